@@ -225,6 +225,19 @@ export function misplaced(sources: Source[], { roomOf }: Pick<Table, 'roomOf'>):
   });
 }
 
+/** Paths that macOS and Windows cannot tell apart, or that one import would find there: `Story.tsx` and `story.ts`, or `story/`. */
+export function caseCollisions(paths: readonly string[]): string[] {
+  const spellings = new Map<string, Set<string>>();
+  for (const path of paths) {
+    const steps = path.replace(/\.(?:tsx?|m?js|json)$/, '').split('/');
+    for (let length = 1; length <= steps.length; length++) {
+      const name = steps.slice(0, length).join('/');
+      spellings.set(name.toLowerCase(), new Set(spellings.get(name.toLowerCase())).add(name));
+    }
+  }
+  return [...spellings.values()].filter(({ size }) => size > 1).map((names) => [...names].join(' and '));
+}
+
 export function deadFiles(sources: Source[], entries: string[]): string[] {
   const byPath = new Map(sources.map((source) => [source.path, source]));
   const paths = new Set(byPath.keys());

@@ -197,6 +197,10 @@ describe('the house', () => {
     const others = [...filesIn('src', /\.css$/), ...filesIn('.ci', /\.(mjs|ts)$/)].map(read);
     expect(tidy.misplaced([...sources, ...journeys, ...others], table)).toEqual([]);
   });
+  test('no two names differ only in case', () => {
+    const paths = ['src', 'e2e', '.ci', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
+    expect(tidy.caseCollisions(paths)).toEqual([]);
+  });
   test('the root has no other files than these', () => {
     const made = ['dist', 'node_modules', 'test-results', 'coverage'];
     const visible = readdirSync(root).filter((name) => !name.startsWith('.') && !made.includes(name));
@@ -362,6 +366,12 @@ describe('the checks', () => {
     );
     expect(tidy.misplaced([source('src/store/a.ts', 'window.parent.postMessage(1)')], table)).toHaveLength(1);
     expect(tidy.misplaced([source('src/worker/a.ts', 'postMessage(1)')], table)).toEqual([]);
+  });
+
+  test('see names that differ only in case, of modules and of folders', () => {
+    expect(tidy.caseCollisions(['a/Story.tsx', 'a/story.ts'])).toEqual(['a/Story and a/story']);
+    expect(tidy.caseCollisions(['a/Why.tsx', 'a/why/index.ts'])).toEqual(['a/Why and a/why']);
+    expect(tidy.caseCollisions(['a/Story.tsx', 'a/story.css', 'b/story.ts'])).toEqual([]);
   });
 
   test('see dead files, and follow workers and lazy imports to live ones', () => {

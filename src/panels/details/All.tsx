@@ -1,6 +1,6 @@
 // Shown when nothing is selected: all nodes and clients, each as a button, and the actions for the whole world.
 import { controls } from '../../store';
-import { Offers } from '../act/Offers';
+import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
 import { useHere, useLiveHere } from '../page/room';
 import { useWords } from '../page/words';

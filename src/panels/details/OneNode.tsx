@@ -1,6 +1,6 @@
 // One node: a sentence, its actions, the few facts that matter; everything else is folded.
 import type { NodeView } from '../../store';
-import { Offers } from '../act/Offers';
+import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
 import { part } from '../page/part';
 import { useHere } from '../page/room';

@@ -3,8 +3,8 @@ import { useMemo } from 'react';
 import type { TermId } from '../../i18n';
 import { useReading } from '../help/reading';
 import { TermButton } from '../page/Term';
-import { piecesOf, termsOf } from './prose';
-import type { Piece } from './prose';
+import { piecesOf, termsOf } from './terms';
+import type { Piece } from './terms';
 
 const shown = (piece: Piece, key: number) => {
   if (typeof piece === 'string') return piece;

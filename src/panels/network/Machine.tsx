@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { NetworkTexts } from '../../i18n';
 import { useStore } from '../../store';
 import type { NodeView } from '../../store';
-import { Offers } from '../act/Offers';
+import { Offers } from '../act/OfferList';
 import { Card, Pick } from './parts';
 
 interface Props {

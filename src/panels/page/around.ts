@@ -1,6 +1,6 @@
 // The parts of the page around a running cluster, as one file that is loaded while the first picture is on its way.
 import './around.css';
-export { Address } from '../share/Address';
+export { Address } from '../share/AddressSync';
 export { DropTarget } from '../share/Arrivals';
 export { Present } from '../present/Present';
 export { Story } from '../story/Story';

@@ -7,8 +7,8 @@ import { part } from '../page/part';
 import { useRoom } from '../page/room';
 import { Words } from '../page/Term';
 import { useWords } from '../page/words';
-import { endsHere, isHindered, showParticipants } from './story';
-import type { Row } from './story';
+import { endsHere, isHindered, showParticipants } from './rows';
+import type { Row } from './rows';
 
 const Why = part(() => import('./why').then((parts) => parts.Why));
 

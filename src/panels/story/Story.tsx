@@ -12,7 +12,7 @@ import type { Chapter } from './chapters';
 import { hasBegun } from './chapters/ahead';
 import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
-import { rowsOf } from './story';
+import { rowsOf } from './rows';
 import { toneOfTelling } from './tone';
 import { toldOf } from './told';
 import { useChapters, useChapterTexts, useComing } from './useChapters';

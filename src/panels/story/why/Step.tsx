@@ -3,7 +3,7 @@ import { noteText, plain, stamp } from '../../../i18n';
 import { whoOf } from '../../../i18n/who';
 import type { Note } from '../../../store';
 import { useHere, useRoom } from '../../page/room';
-import { showParticipants } from '../story';
+import { showParticipants } from '../rows';
 import { useWords } from '../../page/words';
 
 /** `among` are the notes in which its causes are looked up. */

@@ -5,7 +5,7 @@ import type { WhyTexts } from '../../../i18n';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRoom } from '../../page/room';
-import { isHindered } from '../story';
+import { isHindered } from '../rows';
 import { Conditions } from './Conditions';
 import { Step } from './Step';
 import { useWhyTexts } from './texts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Note } from '../../store';
 import { lossesNow, lostOf, noLosses } from './since';
-import { participantsOf, rowsOf } from './story';
+import { participantsOf, rowsOf } from './rows';
 
 const note = (n: number, process: string, content: object, causes: number[] = []): Note =>
   ({ n, at: n, process, causes, ...content }) as unknown as Note;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadReading } from '../../i18n';
 import { readProgress } from './progress';
 import { readPredictions } from './sitting';
-import { piecesOf, termsOf } from './prose';
+import { piecesOf, termsOf } from './terms';
 
 test('code and bold words are marked, and all other signs are text', () => {
   expect(piecesOf('n1 says `OK` **at once**: <b>2 * 3</b>', null, new Set())).toEqual([
