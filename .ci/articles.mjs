@@ -1,18 +1,11 @@
 // Prints the lessons as ordinary pages: a JSON object with the text of each file by its path in the site. It is a program of its own, so
 // that it works while the build does. With the site's address in the variable SITE, the pages have what search engines and previews need.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
-
-/** @param {string} language */
-function lessonsIn(language) {
-  const folder = join(root, 'src/lessons', language);
-  const files = readdirSync(folder).filter((file) => file.endsWith('.md'));
-  return new Map(files.map((file) => [basename(file, '.md'), readFileSync(join(folder, file), 'utf8')]));
-}
 
 /**
  * With a slash at its end; null if none is given.
@@ -36,7 +29,7 @@ async function pages() {
   if (existsSync(kept)) return readFileSync(kept, 'utf8');
   /** @type {typeof import('../src/articles/write.ts')} */
   const { writeArticles } = await import(pathToFileURL(program).href);
-  const files = await writeArticles({ en: lessonsIn('en'), ko: lessonsIn('ko') }, site);
+  const files = await writeArticles(site);
   const text = JSON.stringify(Object.fromEntries(files));
   writeFileSync(`${kept}.${process.pid}`, text);
   renameSync(`${kept}.${process.pid}`, kept); // another process may be reading it

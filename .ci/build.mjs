@@ -1,19 +1,18 @@
-// `npm run build`: the site in dist/, the script for its element, then the two self-contained pages in dist/single/.
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+// `npm run build`: the site in dist/, the script of its element, and the two self-contained pages in dist/single/.
 import { pathToFileURL } from 'node:url';
-import { root } from './install.mjs';
+import { ensureInstalled, root } from './install.mjs';
 
-/** The modes of vite.config.ts, in an order in which no build empties the folder of an earlier one. */
-const modes = ['production', 'embed', 'player', 'single', 'single-embed'];
-
-/** @returns {boolean} whether every artifact was built */
-export function buildSite() {
-  const vite = join(root, 'node_modules/vite/bin/vite.js');
-  return modes.every((mode) => {
-    const args = [vite, 'build', '--mode', mode, '--logLevel', 'warn'];
-    return spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' }).status === 0;
-  });
+export async function buildSite() {
+  process.env.NODE_ENV = 'production'; // whatever the caller has set
+  const { build } = await import('vite');
+  const options = /** @type {const} */ ({ root, logLevel: 'warn' });
+  await build(options); // first, since it empties dist/
+  await build({ ...options, mode: 'player' });
+  for (const input of ['index.html', 'embed.html'])
+    await build({ ...options, mode: 'single', build: { rolldownOptions: { input } } });
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) process.exitCode = buildSite() ? 0 : 1;
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  ensureInstalled();
+  await buildSite();
+}

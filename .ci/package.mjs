@@ -63,7 +63,7 @@ async function buildPrograms() {
 async function buildSite() {
   const vite = (/** @type {string} */ mode) =>
     run('vite/bin/vite.js', ['build', '--mode', mode, '--outDir', site, '--logLevel', 'error']);
-  await vite('package');
+  await vite('production');
   await vite('player');
 }
 

@@ -7,7 +7,6 @@ import { siteAddress } from './articles.mjs';
 import { isCurrent, root } from './install.mjs';
 import { isWanted } from './prepare.mjs';
 import { findFile, serve } from './serve.mjs';
-import { linkedFiles, staticImports } from './size.mjs';
 import { closingLine, fromPlaywright, fromVitest, oneFailed, sum, verdict } from './tally.mjs';
 
 describe('the sum of a test run', () => {
@@ -107,17 +106,5 @@ describe('the address of the site', () => {
   });
   test.each(['your.site', 'ftp://your.site/', 'https://'])('is not %s', (address) => {
     expect(() => siteAddress(address)).toThrow(`SITE=${address} is no address`);
-  });
-});
-
-describe('the size gate', () => {
-  test('sees what a page links to and what a module imports at once', () => {
-    const html =
-      '<script type="module" crossorigin src="./a.js"></script><link rel="stylesheet" crossorigin href="./a.css">';
-    expect(linkedFiles(html)).toEqual(['./a.js', './a.css']);
-    expect(staticImports('import{a}from"./b.js";import"./c.js";const k=()=>import("./ko.js");')).toEqual([
-      './b.js',
-      './c.js',
-    ]);
   });
 });

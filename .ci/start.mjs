@@ -5,9 +5,6 @@ import { ensureInstalled, root } from './install.mjs';
 import { serveOnFreePort } from './serve.mjs';
 
 ensureInstalled();
-if (buildSite()) {
-  const { port } = await serveOnFreePort(join(root, 'dist'));
-  console.log(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)`);
-} else {
-  process.exitCode = 1;
-}
+await buildSite();
+const { port } = await serveOnFreePort(join(root, 'dist'));
+console.log(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)`);

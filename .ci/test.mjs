@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { findOrInstallChromium, howToInstall } from './chromium.mjs';
 import { ensureInstalled, root } from './install.mjs';
 import { installRedis } from './redis.mjs';
-import { sizesFit } from './size.mjs';
 import {
   closingLine,
   fromPlaywright,
@@ -92,7 +91,7 @@ async function types() {
 }
 
 async function lint() {
-  const args = ['--type-aware', '--deny-warnings', 'src', 'e2e', '.ci', 'vite.config.ts'];
+  const args = ['--type-aware', '--deny-warnings'];
   return check((await run('oxlint', args, { priority: 'computes' })).code === 0);
 }
 
@@ -176,7 +175,6 @@ const steps = {
   types,
   lint,
   build,
-  size: () => check(sizesFit()),
   unit,
   oracle: async () => told(oracleReport, await beside.oracle),
   bridge: async () => told(bridgeReport, await beside.bridge),

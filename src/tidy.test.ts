@@ -35,7 +35,6 @@ const doors = [
   'engine/actions/refusals',
   'engine/survey/facts',
   'engine/survey/view',
-  'engine/parts',
 ];
 const pureTexts = [...doors, 'rediscli', 'timeline', 'transcript'];
 const page = ['store', 'view', 'i18n', 'share', 'topology', 'study', 'worker', ...pureTexts];
@@ -73,13 +72,6 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
     'type:engine/record',
     'engine',
   ],
-  'engine/parts': [
-    ...inWorld,
-    'engine/actions',
-    'engine/actions/fields',
-    'engine/insight',
-    'type:engine/record',
-  ],
   engine: [
     ...inWorld,
     'engine/record',
@@ -89,8 +81,7 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
     'engine/survey',
     'type:engine/survey/facts',
     'type:engine/survey/view',
-    'type:engine/insight',
-    'engine/parts',
+    'engine/insight',
   ],
   commandDocs: doors,
   rediscli: doors,
@@ -124,7 +115,7 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
     'type:engine/config',
     'type:engine/actions/refusals',
     'type:engine/survey/view',
-    'type:share',
+    'share',
     'type:topology',
     'type:study',
     'type:lessons',
@@ -220,6 +211,7 @@ describe('the house', () => {
       'src',
       'tsconfig.json',
       'vite.config.ts',
+      'vitest.config.ts',
     ]);
   });
   test('every file is reached from a page, a program or a test', () => {

@@ -22,8 +22,7 @@ const longest = [
 ];
 
 /** The smaller, the earlier. */
-function place({ moduleId, project }: TestSpecification): number {
-  if (project.config.isolate) return -Infinity; // those that share an engine follow each other
+function place({ moduleId }: TestSpecification): number {
   const index = longest.indexOf(relative(root, moduleId).replaceAll('\\', '/'));
   return index < 0 ? -statSync(moduleId).size : index - Number.MAX_SAFE_INTEGER;
 }

@@ -17,7 +17,7 @@ async function compiled(): Promise<string> {
   const folder = join(cached, `engine-${fingerprint()}`);
   if (existsSync(folder)) return folder;
   mkdirSync(cached, { recursive: true });
-  const draft = mkdtempSync(`${folder}.`); // both projects of vite.config.ts may compile at once
+  const draft = mkdtempSync(`${folder}.`);
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(isModule);
   await build({
     configFile: false,

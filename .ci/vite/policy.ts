@@ -4,12 +4,12 @@ import type { Plugin } from 'vite';
 
 const sealed = ["default-src 'none'", "img-src 'self' data:", "base-uri 'none'", "form-action 'none'"];
 
-/** Only this site's own files. blob: is for the second way to start the worker. */
+/** Only this site's own files. */
 export const sitePolicy = [
   ...sealed,
   "script-src 'self'",
   "style-src 'self'",
-  "worker-src 'self' blob:",
+  "worker-src 'self'",
   "connect-src 'self'",
   "frame-src 'self'", // the preview of a figure
 ];

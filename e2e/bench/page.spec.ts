@@ -1,8 +1,6 @@
 // What is promised of the page, measured on the built site: start, memory, frames, React commits, and the engine's rate
 // in the worker. Figures go as JSON lines to the file named in HASHSLOT_FIGURES; `npm run bench` prints them.
-import { basename } from 'node:path';
 import type { Page } from '@playwright/test';
-import { firstLoad } from '../../.ci/size.mjs';
 import { parseConfig } from '../../src/engine/config';
 import { expect, openPage, test } from '../browser/fixtures';
 import { heapsOf, quantile, report } from './measuring';
@@ -16,10 +14,10 @@ const STARTS = 9;
  * Runs on the page. When a cluster ran, and when the scripts were in that the page cannot begin without: what it asks for on
  * demand meanwhile, and the worker's own, which it starts itself, are part of the way and not of the wait for it.
  */
-function startOf(scripts: readonly string[]): { running: number; scripts: number } {
+function startOf(): { running: number; scripts: number } {
   const loaded = performance
     .getEntriesByType('resource')
-    .filter(({ name }) => scripts.some((script) => name.endsWith(`/${script}`)))
+    .filter(({ name }) => /\/(?:index|shared)-[^/]*js$/.test(name))
     .map((entry) => (entry as PerformanceResourceTiming).responseEnd);
   const running = performance.getEntriesByName('running')[0]?.startTime ?? NaN;
   return { running, scripts: Math.max(...loaded) };
@@ -39,11 +37,10 @@ test('the start', async ({ page }) => {
       attributeFilter: ['data-role'],
     });
   });
-  const scripts = firstLoad('index.html').map((file) => basename(file));
   const starts: { running: number; scripts: number }[] = [];
   for (let times = 0; times < STARTS; times++) {
     await openPage(page);
-    starts.push(await page.evaluate(startOf, scripts));
+    starts.push(await page.evaluate(startOf));
   }
   report(
     'page-running-after-load',

@@ -20,7 +20,6 @@ const timeline = [
   { at: 6_000_000, action: { type: 'cut', from: ['n2'], to: ['n3', 'n4'], oneWay: false } },
   { at: 11_000_000, action: { type: 'heal' } },
   { at: 12_000_000, action: { type: 'restart', id: 'n1' } },
-  // The worker loads what that needs before the run begins.
   { at: 15_000_000, action: { type: 'operate', argv: ['rebalance', 'n2', '--cluster-use-empty-masters'] } },
 ] as unknown as TimedAction[];
 const end = 20_000_000;
@@ -33,12 +32,12 @@ test('the same triple has the same hash in Node and in the worker of a browser',
   }
   simulation.runUntil(end as typeof simulation.now);
 
-  const script = readdirSync(join(root, 'dist/assets/worker')).find((file) => file.endsWith('.js'));
+  const script = readdirSync(join(root, 'dist/assets')).find((file) => file.startsWith('worker-'));
   await page.goto('');
   const answer = await page.evaluate(
     ({ url, open, end }) =>
       new Promise<FromWorker>((resolve) => {
-        const worker = new Worker(url, { type: 'module' });
+        const worker = new Worker(url);
         worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
           // The run is shown from its end: ticks are asked for until it has got there.
           if (data.type === 'opened') worker.postMessage({ type: 'tick', run: 1, elapsed: 0 });
@@ -51,7 +50,7 @@ test('the same triple has the same hash in Node and in the worker of a browser',
         worker.postMessage(open);
       }),
     {
-      url: `${site}assets/worker/${script}`,
+      url: `${site}assets/${script}`,
       end,
       open: { type: 'open', run: 1, config, seed: 42, timeline, from: end },
     },
@@ -70,7 +69,7 @@ test.describe('where no worker can be started', () => {
   });
 
   test('because it fails after its start, the engine runs elsewhere', async ({ page, complaints }) => {
-    await page.route('**/assets/worker/*.js', (route) => route.abort());
+    await page.route('**/assets/worker-*.js', (route) => route.abort());
     await openPage(page, FAST);
     await expectLife(page);
     complaints.splice(0); // the browser itself reports the script that did not load
@@ -95,7 +94,7 @@ test('an engine that breaks leaves a report with seed and timeline, and a page t
   page,
 }) => {
   // The worker gets a fault of the kind that no input should cause: its arithmetic fails once a node is killed.
-  await page.route('**/assets/worker/*.js', async (route) => {
+  await page.route('**/assets/worker-*.js', async (route) => {
     const response = await route.fetch();
     const fault = `addEventListener('message', ({ data }) => {
       const sound = Math.imul;

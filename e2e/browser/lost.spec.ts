@@ -110,7 +110,7 @@ test('without locks, the page says that the worker is silent, and restarts it wh
 }) => {
   const without = `Object.defineProperty(navigator, 'locks', { value: undefined });`;
   await page.addInitScript(without);
-  await page.route('**/assets/worker/*.js', async (route) => {
+  await page.route('**/assets/worker-*.js', async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, body: without + (await response.text()) });
   });

@@ -1,7 +1,6 @@
 // Files that are loaded later and cannot be: without a network, or after a new deployment has replaced them. The page says so, goes
 // on, and loads them at the next click.
 import type { Locator, Page } from '@playwright/test';
-import { firstLoad } from '../../.ci/size.mjs';
 import { expect, firstFrame, jumpTo, node, openPage, openTool, seriousViolations, test } from './fixtures';
 
 const missing = (page: Page) =>
@@ -17,8 +16,6 @@ const click = (page: Page) => page.locator('.logo').click();
 const world = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
 
 const nameOf = (url: string): string => url.replace(/^.*\/assets\//, '');
-const first = new Set(['index.html', 'embed.html'].flatMap((page) => firstLoad(page).map(nameOf)));
-const isLater = (name: string): boolean => !first.has(name) && !name.startsWith('worker/worker-');
 
 test.describe('each file that is loaded later may be missing: the page says so, and the next click loads it', () => {
   /** Answers 404 for each file that is loaded later. What is opened then asks for one file after the other, until it is there. */
@@ -27,7 +24,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     const allowed = new Set<string>();
     await page.route('**/assets/**', (route) => {
       const name = nameOf(route.request().url());
-      if (!isLater(name) || allowed.has(name)) return route.continue();
+      if (name.startsWith('worker-') || allowed.has(name)) return route.continue();
       refused.add(name);
       return route.fulfill({ status: 404 });
     });
@@ -47,16 +44,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
-
-  test('the page around the cluster', async ({ page, complaints }) => {
-    const open = await withoutFiles(page);
-    await open(
-      page.getByText('A cluster at work'),
-      () => page.goto(world).then(() => firstFrame(page)),
-      () => click(page),
-    );
-    complaints.splice(0);
-  });
 
   test('dialogs', async ({ page, complaints }) => {
     await openPage(page, world);
@@ -139,11 +126,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       () => button(page, 'Learn').click(),
       () => click(page),
     );
-    await open(
-      page.locator('.lesson'),
-      () => page.getByRole('link', { name: 'Acknowledged, then lost' }).click(),
-      () => click(page),
-    );
     complaints.splice(0);
   });
 
@@ -156,31 +138,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       async () => {
         await button(page, 'Menu').click();
         await page.getByLabel('Language').selectOption('ko');
-      },
-      () => click(page),
-    );
-    complaints.splice(0);
-  });
-
-  test('parts of the engine', async ({ page, complaints }) => {
-    await openPage(page, world);
-    await page.locator('.world-door').first().click();
-    await expect(button(page, /^Three sentinels/)).toBeVisible();
-    await close(page);
-    await openTool(page, 'Terminal');
-    const entry = page.locator('.terminal-entry input');
-    await expect(entry).toBeVisible();
-    const open = await withoutFiles(page);
-    const type = async () => {
-      await entry.fill('PING');
-      await entry.press('Enter');
-    };
-    await open(page.locator('.panel').getByText('PONG').first(), type);
-    await open(
-      node(page, 's1'),
-      async () => {
-        await page.locator('.world-door').first().click();
-        await button(page, /^Three sentinels/).click();
       },
       () => click(page),
     );
@@ -199,10 +156,10 @@ test('the table of a class that did not arrive comes with a reload', async ({ pa
 });
 
 test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
-  await page.route(/assets\/inline-/, (route) => route.fulfill({ status: 404 }));
+  await page.route(/assets\/onPage-/, (route) => route.fulfill({ status: 404 }));
   await page.goto(`${world}&worker=off`);
   await expect(missing(page)).toBeVisible();
-  await page.unroute(/assets\/inline-/);
+  await page.unroute(/assets\/onPage-/);
   await click(page);
   await firstFrame(page);
   complaints.splice(0);

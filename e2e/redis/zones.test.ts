@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { create } from '../../src/engine';
 import { judge } from '../../src/study/losses';
 import { quantile, summarise } from '../../src/study/summary';
 import { live } from '../../src/study/trial';
@@ -91,9 +90,7 @@ test.skipIf(program === null)(
     if (!config) throw new Error('no cluster');
     expect(lost).toHaveLength(2);
     expect(judge(config, new Set(lost)).rule).toBe('open');
-    const outcomes = Array.from({ length: SEEDS }, (_, seed) =>
-      live({ config, lost }, seed, (world, own, listener) => create(world, own, { listener })),
-    );
+    const outcomes = Array.from({ length: SEEDS }, (_, seed) => live({ config, lost }, seed));
     const outage = summarise(outcomes)?.outage;
     const median = quantile(
       all.map(({ took }) => took).toSorted((a, b) => a - b),

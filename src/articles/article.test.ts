@@ -6,6 +6,8 @@ import { articlePage, inline } from './article';
 import type { Article, Figure } from './article';
 import { contentsPage } from './contents';
 import type { Site } from './frame';
+import { english } from '../i18n';
+import { articles as koreanTexts } from '../i18n/ko/articles';
 
 const unknown: Site = { address: null, icon: '<link rel="icon" href="data:," />' };
 
@@ -63,6 +65,7 @@ const figure: Figure = {
 
 const article: Article = {
   language: 'en',
+  texts: english.articles,
   name: 'lost',
   lesson,
   figures: [figure],
@@ -115,7 +118,7 @@ test('links lead to the lesson, its steps, its neighbours and its translation', 
       '../../learn/ko/lost/',
     ]),
   );
-  const korean = articlePage({ ...article, language: 'ko' }, unknown);
+  const korean = articlePage({ ...article, language: 'ko', texts: koreanTexts }, unknown);
   expect(korean).toContain('<html lang="ko">');
   expect(linksIn(korean)).toEqual(
     expect.arrayContaining(['../../../?lesson=lost&amp;lang=ko', '../../../learn/lost/']),
@@ -131,7 +134,7 @@ test('absolute addresses and the preview picture need the address of the site', 
 });
 
 test('the table of contents has title, length and summary of each lesson', () => {
-  const contents = contentsPage('en', [{ name: 'lost', lesson }], unknown);
+  const contents = contentsPage(english, [{ name: 'lost', lesson }], unknown);
   expect(contents).toMatch(
     /<a href="lost\/">A &lt;b&gt;.*8 minutes.*What <code>SET a &lt;b&gt;<\/code> does\./,
   );

@@ -1,14 +1,12 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
-import type { Language } from '../i18n';
+import type { ArticleTexts, Language } from '../i18n';
 import type { Answer, Block, Challenge, Doing, Lesson, Question, Step } from '../lessons/lesson';
 import { escaped } from '../view/sheet';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
 import { wideSize } from './picture';
 import type { Picture } from './picture';
-import { wordsOf } from './words';
-import type { ArticleWords } from './words';
 
 /** The picture at the end of a step, and what the live figure plays in its place. */
 export interface Figure extends Picture {
@@ -26,6 +24,7 @@ interface Named {
 
 export interface Article {
   readonly language: Language;
+  readonly texts: ArticleTexts;
   readonly name: string;
   readonly lesson: Lesson;
   /** Of the steps that change something. */
@@ -70,7 +69,7 @@ export function lessonAddress({ language, name }: Pick<Article, 'language' | 'na
 
 export function articlePage(article: Article, site: Site): string {
   const { language, name, lesson, place, count } = article;
-  const words = wordsOf[language];
+  const words = article.texts;
   let step = 0;
   const parts = lesson.parts.map(({ title, steps }) => {
     const heading = title === null ? '' : `<h2>${inline(title)}</h2>\n`;
@@ -85,11 +84,14 @@ export function articlePage(article: Article, site: Site): string {
     neighbours(article, words),
   ];
   const description = plain(lesson.summary);
-  return framed({ language, name, title: plain(lesson.title), description, main: main.join('\n') }, site);
+  return framed(
+    { language, texts: words, name, title: plain(lesson.title), description, main: main.join('\n') },
+    site,
+  );
 }
 
 function stepOf({ text, question, does, because, challenge }: Step, step: number, article: Article): string {
-  const words = wordsOf[article.language];
+  const words = article.texts;
   const figure = article.figures.find((each) => each.step === step);
   return [
     '<div class="step">',
@@ -105,16 +107,16 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
     .join('\n');
 }
 
-function asked({ text, answers }: Question, words: ArticleWords): string {
+function asked({ text, answers }: Question, words: ArticleTexts): string {
   const items = answers.map((answer: Answer) => `<li>${inline(answer.text)}</li>`).join('');
   const right = answers.find(({ isRight }) => isRight)?.text ?? '';
   return `<p class="question">${inline(text)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${inline(right)}</p>`)}`;
 }
 
-const done = (does: Doing, words: ArticleWords): string =>
+const done = (does: Doing, words: ArticleTexts): string =>
   `<div class="done"><p>${inline(does.label ?? words.goOn)}</p>${transcript(does)}</div>`;
 
-function challenged({ goal, hints, solution }: Challenge, address: string, words: ArticleWords): string {
+function challenged({ goal, hints, solution }: Challenge, address: string, words: ArticleTexts): string {
   const facts = goal.map(({ text }) => `<li><code>${escaped(text)}</code></li>`).join('');
   return [
     `<p class="question">${words.goal}</p>`,
@@ -138,11 +140,11 @@ function figureOf({ step, run, until, headline, line, seen }: Figure, article: A
 <source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
 <img src="${step}.svg" width="${width}" height="${height}" alt="${escaped(seen)}" />
 </picture>
-<a href="${lessonAddress(article, step)}">${wordsOf[language].step}</a>
+<a href="${lessonAddress(article, step)}">${article.texts.step}</a>
 </figure></hashslot-player>`;
 }
 
-function neighbours({ language, before, next }: Article, words: ArticleWords): string {
+function neighbours({ language, before, next }: Article, words: ArticleTexts): string {
   const link = (to: Named | null, rel: string, word: string): string =>
     to
       ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${inline(to.title)}</a>`

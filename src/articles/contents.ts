@@ -3,16 +3,19 @@ import type { Article } from './article';
 import { inline } from './article';
 import { framed } from './frame';
 import type { Site } from './frame';
-import { wordsOf } from './words';
+import type { Catalogue } from '../i18n';
 
 type Entry = Pick<Article, 'name' | 'lesson'>;
 
-export function contentsPage(language: Article['language'], entries: readonly Entry[], site: Site): string {
-  const words = wordsOf[language];
+export function contentsPage(
+  { language, articles: texts }: Catalogue,
+  entries: readonly Entry[],
+  site: Site,
+): string {
   const items = entries.map(
     ({ name, lesson: { title, minutes, summary } }) =>
-      `<li><h2><a href="${name}/">${inline(title)}</a></h2><p class="quiet">${words.minutes(minutes)}</p><p>${inline(summary)}</p></li>`,
+      `<li><h2><a href="${name}/">${inline(title)}</a></h2><p class="quiet">${texts.minutes(minutes)}</p><p>${inline(summary)}</p></li>`,
   );
-  const main = `<h1>${words.lessons}</h1>\n<p class="lead">${words.about}</p>\n<ol class="contents">\n${items.join('\n')}\n</ol>`;
-  return framed({ language, name: null, title: words.lessons, description: words.about, main }, site);
+  const main = `<h1>${texts.lessons}</h1>\n<p class="lead">${texts.about}</p>\n<ol class="contents">\n${items.join('\n')}\n</ol>`;
+  return framed({ language, texts, name: null, title: texts.lessons, description: texts.about, main }, site);
 }

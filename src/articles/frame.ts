@@ -1,9 +1,8 @@
 // What every written page has: the head with its addresses, and the line at the top. Boundary: relative addresses, since the site may
 // lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
-import { languages } from '../i18n';
-import type { Language } from '../i18n';
+import { languageCodes, languages } from '../share/languages';
+import type { ArticleTexts, Language } from '../i18n';
 import { escaped } from '../view/sheet';
-import { wordsOf } from './words';
 
 export interface Site {
   /** The address of the built site, with a slash at its end; null if the build does not know it. */
@@ -14,6 +13,7 @@ export interface Site {
 
 export interface Framed {
   readonly language: Language;
+  readonly texts: ArticleTexts;
   /** The lesson, or null for the table of contents. */
   readonly name: string | null;
   readonly title: string;
@@ -28,13 +28,11 @@ export const folderOf = (language: Language, name: string | null): string =>
 /** From one folder of the site to another. */
 export const pathTo = (from: string, to: string): string => '../'.repeat(from.split('/').length - 1) + to;
 
-const localeOf: Readonly<Record<Language, string>> = { en: 'en_US', ko: 'ko_KR' };
-
 function headOf({ language, name, title, description }: Framed, { address, icon }: Site): string {
   const here = folderOf(language, name);
   const meta = (property: string, content: string): string =>
     `<meta property="${property}" content="${escaped(content)}" />`;
-  const others = (Object.keys(languages) as Language[]).map((other) => {
+  const others = languageCodes.map((other) => {
     const folder = folderOf(other, name);
     const href = address === null ? pathTo(here, folder) : address + folder;
     return `<link rel="alternate" hreflang="${other}" href="${escaped(href)}" />`;
@@ -58,7 +56,7 @@ function headOf({ language, name, title, description }: Framed, { address, icon 
     meta('og:site_name', 'Hashslot'),
     meta('og:title', title),
     meta('og:description', description),
-    meta('og:locale', localeOf[language]),
+    meta('og:locale', languages[language].locale),
     ...absolute,
     ...others,
     icon,
@@ -70,16 +68,14 @@ function headOf({ language, name, title, description }: Framed, { address, icon 
 export function framed(page: Framed, site: Site): string {
   const { language, name, main } = page;
   const here = folderOf(language, name);
-  const others = (Object.keys(languages) as Language[])
+  const others = languageCodes
     .filter((other) => other !== language)
     .map(
       (other) =>
-        `<a href="${pathTo(here, folderOf(other, name))}" hreflang="${other}" lang="${other}">${languages[other]}</a>`,
+        `<a href="${pathTo(here, folderOf(other, name))}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
     );
   const all =
-    name === null
-      ? []
-      : [`<a href="${pathTo(here, folderOf(language, null))}">${wordsOf[language].lessons}</a>`];
+    name === null ? [] : [`<a href="${pathTo(here, folderOf(language, null))}">${page.texts.lessons}</a>`];
   return `<!doctype html>
 <html lang="${language}">
   <head>

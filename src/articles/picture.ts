@@ -33,9 +33,8 @@ interface Drawing {
 
 function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
   const { config } = moment.triple;
-  const texts = config.deployment === 'cluster' ? words.stage : words.slotless?.stage;
+  const texts = config.deployment === 'cluster' ? words.stage : words.slotless.stage;
   const told = tell(moment.look, words);
-  if (!texts || !told) throw new Error('the texts are not complete');
   const input = inputFrom(moment, texts);
   const { svg, scene } = draw.wide(input, told.headline);
   const seen = scene.nodes.flatMap(({ name, label }) =>

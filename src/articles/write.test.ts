@@ -15,7 +15,7 @@ const lessonsIn = (language: string): ReadonlyMap<string, string> => {
 };
 
 const sources = { en: lessonsIn('en'), ko: lessonsIn('ko') };
-const files = await writeArticles(sources, { address: null, icon: '' });
+const files = await writeArticles({ address: null, icon: '' });
 const pages = [...files].filter(([path]) => path.endsWith('.html'));
 /** The build makes them from other sources. */
 const built = ['index.html', 'hashslot.js'];

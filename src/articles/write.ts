@@ -1,13 +1,13 @@
 // Writes all lessons as ordinary pages: paths in the site, and what the files contain. The build calls it in Node.
 // Boundary: reads and writes no files; .ci/articles.mjs does.
-import { completed, loadCatalogue } from '../i18n';
-import type { Catalogue, Language } from '../i18n';
+import { loadCatalogue } from '../i18n';
+import type { Catalogue } from '../i18n';
 import type { Lesson } from '../lessons/lesson';
-import { lessonNames } from '../lessons/order';
-import { parseLesson } from '../lessons/parse';
+import { builtInLessons } from '../lessons/known';
+import { languageCodes } from '../share/languages';
 import { printLink } from '../share/codec';
 import { RULES } from '../share/rules';
-import { describeMistake, isMistake, printTime } from '../transcript';
+import { printTime } from '../transcript';
 import { articlePage } from './article';
 import type { Article, Figure } from './article';
 import { contentsPage } from './contents';
@@ -18,19 +18,13 @@ import { momentsOf } from './moments';
 import type { Moment } from './moments';
 import { createPainter } from './picture';
 
-/** The texts of the lessons by name, in each language. */
-export type Sources = Readonly<Record<Language, ReadonlyMap<string, string>>>;
-
-export async function writeArticles(sources: Sources, site: Site): Promise<ReadonlyMap<string, string>> {
+export async function writeArticles(site: Site): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', style]]);
   const moments = new Map<string, readonly Moment[]>();
-  for (const language of ['en', 'ko'] as const) {
-    const words = await completed(await loadCatalogue(language));
-    const entries = lessonNames.flatMap((name) => {
-      const text = sources[language].get(name);
-      return text === undefined ? [] : [{ name, lesson: read(`${language}/${name}.md`, text) }];
-    });
-    files.set(`${folderOf(language, null)}index.html`, contentsPage(language, entries, site));
+  for (const language of languageCodes) {
+    const words = await loadCatalogue(language);
+    const entries = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
+    files.set(`${folderOf(language, null)}index.html`, contentsPage(words, entries, site));
     for (const [i, { name, lesson }] of entries.entries()) {
       // What happens is the same in every language.
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
@@ -41,16 +35,10 @@ export async function writeArticles(sources: Sources, site: Site): Promise<Reado
         return other ? { name: other.name, title: other.lesson.title } : null;
       };
       const place = { place: i + 1, count: entries.length, before: neighbour(i - 1), next: neighbour(i + 1) };
-      addArticle(files, { language, name, lesson, figures, ...place }, site);
+      addArticle(files, { language, texts: words.articles, name, lesson, figures, ...place }, site);
     }
   }
   return files;
-}
-
-function read(file: string, text: string): Lesson {
-  const lesson = parseLesson(text);
-  if (isMistake(lesson)) throw new Error(`${file}: ${describeMistake(lesson)}`);
-  return lesson;
 }
 
 function addArticle(files: Map<string, string>, article: Article, site: Site): void {

@@ -1,7 +1,5 @@
 // The program behind `npm run bench`; `hashslot bench` does the same.
 import { bench } from './figures';
-import { inlineMore } from './inlining';
 import { parseArguments } from './options';
 
-inlineMore();
 process.exitCode = bench(parseArguments(process.argv.slice(2), { files: 0, flags: ['json'], values: [] }));

@@ -19,7 +19,7 @@ import type { Row } from '../lessons/verdict';
 import { RULES } from '../share/rules';
 import type { SharedRun } from '../share/run';
 import { isMistake, parseTranscript, runTranscript } from '../transcript';
-import { createOnPage } from '../worker/inline';
+import { createOnPage } from '../worker/onPage';
 import { check } from './check';
 import { parseArguments } from './options';
 
@@ -216,7 +216,7 @@ describe('thirty links of a class', async () => {
     const found: Row[] = [];
     const course = {
       engine: engineOver(createOnPage()),
-      lessonNamed: (name: string) => Promise.resolve(name === 'down' ? lesson : null),
+      lessonNamed: (name: string) => (name === 'down' ? lesson : null),
       numbers: { first: 1, last: 30 },
     };
     for await (const row of judge(linksIn(text), course)) found.push(row);

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { classTexts as texts } from '../i18n/en/class';
 import { OWN } from '../lessons/handedIn';
-import { knownLesson } from '../lessons/known';
+import { builtInLessons } from '../lessons/known';
 import type { Lesson } from '../lessons/lesson';
 import { parseLesson } from '../lessons/parse';
 import { linksIn } from '../lessons/pasted';
@@ -13,7 +13,7 @@ import type { Cells } from '../lessons/table';
 import { judge } from '../lessons/verdict';
 import type { Row } from '../lessons/verdict';
 import { describeMistake, isMistake } from '../transcript';
-import { createOnPage } from '../worker/inline';
+import { createOnPage } from '../worker/onPage';
 import { textIn } from './given';
 import { parseRange, UsageError } from './options';
 import type { Arguments } from './options';
@@ -41,13 +41,13 @@ export async function check({ files: [file = '-'], flags, values }: Arguments): 
 }
 
 /** Somebody's own lesson is the only one then. Links name it by its file, or not at all. */
-function lessonsIn(file: string | undefined): (name: string) => Promise<Lesson | null> {
-  if (file === undefined) return knownLesson;
+function lessonsIn(file: string | undefined): (name: string) => Lesson | null {
+  if (file === undefined) return (name) => builtInLessons('en').get(name) ?? null;
   const { name, text } = textIn(file);
   const lesson = parseLesson(text);
   if (isMistake(lesson)) throw new UsageError(`${name}: ${describeMistake(lesson)}`);
   const names = [OWN, basename(file).replace(/\.[^.]*$/, '')];
-  return (wanted) => Promise.resolve(names.includes(wanted) ? lesson : null);
+  return (wanted) => (names.includes(wanted) ? lesson : null);
 }
 
 function aligned(rows: readonly Row[]): string {

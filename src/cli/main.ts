@@ -4,7 +4,6 @@ import { isMainThread, workerData } from 'node:worker_threads';
 import { bench } from './figures';
 import { version } from '../../package.json';
 import { check } from './check';
-import { inlineMore } from './inlining';
 import { lesson } from './lesson';
 import { open } from './open';
 import { parseArguments, UsageError } from './options';
@@ -69,9 +68,6 @@ Exit code: 0, 1 if a run of the swarm failed, a run matches --fail, a lesson doe
 that cannot be read or wrong arguments.
 `;
 
-/** These live through one long run. For many short ones, compiling would take longer than it saves. */
-const longRuns: ReadonlySet<string> = new Set(['run', 'serve', 'bench']);
-
 async function main(argv: readonly string[]): Promise<number> {
   const [command, ...rest] = argv;
   if (
@@ -86,7 +82,6 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(`hashslot ${version}\n`);
     return 0;
   }
-  if (longRuns.has(command)) inlineMore();
   switch (command) {
     case 'run':
       return run(

@@ -1,16 +1,12 @@
 // Composition root of the embedded page: only stage, sentence and transport, in a frame of another page.
-import '../worker/early';
 import { createRoot } from 'react-dom/client';
-import '../view/stage.css';
-import '../panels/page/base.css';
-import '../panels/page/scene.css';
-import '../panels/time/transport.css';
-import '../panels/page/embed.css';
+import './styles.css';
 import { EmbedPage } from '../panels/page/EmbedPage';
 import { openFrom } from '../panels/page/open';
 import type { Opened } from '../panels/page/open';
 import { controls } from '../store';
 import { awaitHost } from './host';
+import { reopen } from '../panels/page/reopen';
 
 const place = document.getElementById('root');
 const root = place && createRoot(place);
@@ -28,8 +24,5 @@ new IntersectionObserver((seen) => controls.sleep(!seen.at(-1)?.isIntersecting))
 const first = openFrom(location, 'one').then(mount);
 awaitHost({
   first,
-  show: async (address) => {
-    const { reopen } = await import('../panels/page/reopen');
-    return mount(await reopen(address, await first));
-  },
+  show: async (address) => mount(await reopen(address, await first)),
 });

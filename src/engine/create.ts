@@ -1,17 +1,31 @@
-// Creates a run with every part of the engine, for Node and tests.
-// Boundary: the page's worker begins with fewer parts, see parts.ts.
-import { staff as commands } from './parts/commandsPart';
+// Creates a run: validates the configuration, and lists what each kind of process does.
+import { clusterClient, plainClient, workloadClient } from './client';
+import { socketsBehaviour } from './client/sockets';
+import { clusterNode } from './cluster/node';
+import { outsideBehaviour } from './cluster/outside';
 import { checkSeed, isConfigError, parseConfig } from './config';
 import type { Config, ConfigError } from './config';
 import { wrongInWorld } from './directives';
-import { staff as operators } from './parts/operatorPart';
-import { staff as outside } from './parts/outsidePart';
-import { staff as sentinels } from './parts/sentinelPart';
-import { staff as sockets } from './parts/socketsPart';
+import type { Behaviours } from './kernel/watch';
+import { operator } from './operator';
+import { sentinel } from './sentinel';
 import { begin } from './simulation';
 import type { CreateOptions, Simulation } from './simulation';
-import { staff as terminals } from './parts/terminalPart';
-import { parseServers } from './servers';
+import { terminal } from './terminal';
+import { standaloneServer } from './world/standalone';
+
+const behaviours: Behaviours = {
+  node: clusterNode,
+  server: standaloneServer,
+  sentinel,
+  client: clusterClient,
+  plain: plainClient,
+  workload: workloadClient,
+  operator,
+  terminal,
+  sockets: socketsBehaviour,
+  outside: outsideBehaviour,
+};
 
 /** A refused configuration or seed: names the field and what is allowed. */
 export class ConfigRefusal extends RangeError {
@@ -24,18 +38,15 @@ export class ConfigRefusal extends RangeError {
 
 /** Throws ConfigRefusal when a field or the seed is out of range. */
 export function create(
-  given: Readonly<Record<string, unknown>> | Config,
+  input: Readonly<Record<string, unknown>> | Config,
   seed: number,
   options: CreateOptions = {},
 ): Simulation {
-  return begin(sound(given, seed), seed, {
-    staff: { ...commands, ...operators, ...outside, ...sentinels, ...sockets, ...terminals },
-    ...options,
-  });
+  return begin(validate(input, seed), seed, behaviours, options);
 }
 
-function sound(given: Readonly<Record<string, unknown>> | Config, seed: number): Config {
-  const config = parseConfig(given as Readonly<Record<string, unknown>>, parseServers);
+function validate(input: Readonly<Record<string, unknown>> | Config, seed: number): Config {
+  const config = parseConfig(input as Readonly<Record<string, unknown>>);
   if (isConfigError(config)) throw new ConfigRefusal(config);
   const refusal = checkSeed(seed) ?? wrongInWorld(config);
   if (refusal) throw new ConfigRefusal(refusal);

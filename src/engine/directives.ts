@@ -1,5 +1,4 @@
 // Checks the lines of redis.conf before there is a server. Source: server/config; SPEC X3.
-// Boundary: small, so that the page can check them without loading the engine. The worker begins without it.
 import type { Config, ConfigError } from './config';
 import {
   NO_EVICTION,

@@ -1,5 +1,5 @@
 // The run: processes, network and time behind a handful of functions. run = f(config, seed, timeline).
-// Boundary: the only file that ties kernel, rooms, checkers and survey together.
+// Boundary: the only file that ties kernel, processes, checkers and survey together.
 import { act } from './actions/act';
 import { drawAction } from './actions/chaos';
 import type { Refusal } from './actions/refusals';
@@ -20,7 +20,7 @@ import type { Action, Flight, Listener, Note } from './record';
 import { isServed, survey } from './survey/survey';
 import type { LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';
 import { membersOf, namesOf } from './world/zones';
-import { addNode, behaviours, buildWorld, clientFor, workloadFor } from './world/build';
+import { addNode, buildWorld, clientFor, workloadFor } from './world/build';
 
 /** An opaque copy of the whole state; restoring it any number of times continues with the same future to the bit. */
 export interface Checkpoint {
@@ -32,7 +32,6 @@ export interface Checkpoint {
 export interface Seen {
   readonly run: RunState;
   readonly config: Config;
-  readonly kinds: Behaviours;
 }
 
 export interface Simulation {
@@ -64,8 +63,6 @@ export interface Simulation {
   wholeLedger(): readonly LedgerRow[];
   /** Sixteen hex digits over every delivery and every stream's counter. */
   hash(): string;
-  /** Adds or replaces kinds of processes, as `staff` does at the beginning. It changes nothing that has already happened. */
-  equip(staff: Behaviours): void;
   /** Replaces the listener; null removes it. */
   listen(listener: Listener | null): void;
   /** The promises broken so far. Only a run created with `checkers` looks for them. */
@@ -78,16 +75,18 @@ export interface CreateOptions {
   readonly listener?: Listener | null;
   /** Checks the promises at every step and notes each broken one as `violation`: pass `promises`. */
   readonly checkers?: PromiseChecks | null;
-  /** Further kinds of processes, or fuller versions of the usual ones. The run carries no code for kinds that it is not given. */
-  readonly staff?: Behaviours;
 }
 
-/** Begins a run. The caller has checked configuration and seed, and hands in the parts that the run needs: see parts.ts. */
-export function begin(config: Config, seed: number, options: CreateOptions = {}): Simulation {
+/** Begins a run. The caller has checked configuration and seed. */
+export function begin(
+  config: Config,
+  seed: number,
+  behaviours: Behaviours,
+  options: CreateOptions,
+): Simulation {
   const watch: Watch = { note: null, sent: null, handled: null };
-  const kinds: Behaviours = { ...behaviours, ...options.staff };
-  const held: Held = { run: buildWorld(config, seed, kinds, (run) => createLoop({ run }, kinds, watch)) };
-  const loop = createLoop(held, kinds, watch);
+  const held: Held = { run: buildWorld(config, seed, (run) => createLoop({ run }, behaviours, watch)) };
+  const loop = createLoop(held, behaviours, watch);
   const observers = createObservers(held, loop, config, options.checkers ?? null);
   const listen = listening(held, watch, observers);
   listen(options.listener ?? null);
@@ -130,15 +129,14 @@ export function begin(config: Config, seed: number, options: CreateOptions = {})
       held.run = copy(checkpoint.state as RunState);
       observers.onRestored();
     },
-    survey: () => survey(held.run, config, kinds),
+    survey: () => survey(held.run, config),
     isServed: () => isServed(held.run, config),
-    read: (reader) => reader({ run: held.run, config, kinds }),
+    read: (reader) => reader({ run: held.run, config }),
     ledger: () => ledgerTotals(held.run),
     ledgerRows: (wanted) => ledgerRows(held.run, wanted),
     wholeLedger: () => wholeLedger(held.run),
     violations: () => violations(held.run),
     hash: () => hash(held.run),
-    equip: loop.equip,
     listen,
   };
 }

@@ -7,10 +7,9 @@ import type { Config } from '../engine/config';
 import { composeOf } from './compose';
 import { serversOf } from './places';
 import { quoted } from './yaml';
-import { parseServers } from '../engine/servers';
 
 function world(given: Readonly<Record<string, unknown>>): Config {
-  const config = parseConfig(given, parseServers);
+  const config = parseConfig(given);
   if (isConfigError(config)) throw new Error(`${config.field}: ${config.allowed}`);
   return config;
 }

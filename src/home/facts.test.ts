@@ -8,10 +8,9 @@ import { yours } from '../i18n/en/yours';
 import { findingText } from '../i18n/findings';
 import { judge, lossesOf } from '../study/losses';
 import { findingFacts, lossFacts, worldFacts } from './facts';
-import { parseServers } from '../engine/servers';
 
 function world(given: Readonly<Record<string, unknown>>): Config {
-  const config = parseConfig(given, parseServers);
+  const config = parseConfig(given);
   if (isConfigError(config)) throw new Error(config.field);
   return config;
 }

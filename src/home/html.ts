@@ -51,12 +51,14 @@ function figure({ svg, description }: NonNullable<Document['picture']>): string 
   return `<figure><img src="data:image/svg+xml,${encodeURIComponent(whole)}" alt="${escaped(description)}"></figure>`;
 }
 
+const policy = ["default-src 'none'", 'img-src data:', "style-src 'unsafe-inline'"];
+
 export const htmlOf = ({ language, title, date, picture, blocks }: Document): string => `<!doctype html>
 <html lang="${escaped(language)}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
 <title>${escaped(title)}</title>
 <style>
 ${style}</style>

@@ -9,6 +9,25 @@ import type { OfferTexts } from './offers';
 import type { Said, Situation, SituationOf } from './situation';
 import type { StageTexts } from './stage';
 import type { Text } from './text';
+import type { Language } from '../share/languages';
+import type { ChapterTexts } from './chapters';
+import type { ClassTexts } from './class';
+import type { CompareTexts } from './compare';
+import type { DetailsTexts } from './details';
+import type { FiguresTexts } from './figures';
+import type { FindingTexts } from './findings';
+import type { ReportTexts } from './home';
+import type { LearnTexts } from './learn';
+import type { NetworkTexts } from './network';
+import type { Reading } from './reading';
+import type { ShareTexts } from './share';
+import type { SlotTexts } from './slots';
+import type { TerminalTexts } from './terminal';
+import type { TimeTexts } from './time';
+import type { WhyTexts } from './why';
+import type { WritesTexts } from './writes';
+import type { YoursTexts } from './yours';
+import type { ArticleTexts } from './articles';
 
 /** The note of one type, also if several types share a shape. */
 export type NoteOf<K extends NoteType, N = Note> = N extends { readonly type: infer T }
@@ -58,20 +77,35 @@ export type SituationTexts = {
   readonly [K in Situation['type']]: (situation: SituationOf<K>) => Said;
 };
 
-export type Language = 'en' | 'ko';
-
 export interface Catalogue {
   readonly language: Language;
   readonly labels: Labels;
-  /** Null until they are loaded: the first picture does not need them. */
-  readonly notes: NoteTexts | null;
-  /** Texts of worlds without slots, of the chooser and of the form. Null until they are loaded. */
-  readonly slotless: SlotlessTexts | null;
-  readonly situations: SituationTexts | null;
-  readonly trouble: TroubleTexts | null;
-  /** What can be done now. Null until loaded. */
-  readonly offers: OfferTexts | null;
+  readonly notes: NoteTexts;
+  /** Texts of worlds without slots, of the chooser and of the form. */
+  readonly slotless: SlotlessTexts;
+  readonly situations: SituationTexts;
+  readonly trouble: TroubleTexts;
+  /** What can be done now. */
+  readonly offers: OfferTexts;
   readonly stage: StageTexts;
+  readonly chapters: ChapterTexts;
+  readonly classTexts: ClassTexts;
+  readonly compare: CompareTexts;
+  readonly details: DetailsTexts;
+  readonly figures: FiguresTexts;
+  readonly findings: FindingTexts;
+  readonly report: ReportTexts;
+  readonly learn: LearnTexts;
+  readonly network: NetworkTexts;
+  readonly reading: Reading;
+  readonly share: ShareTexts;
+  readonly slots: SlotTexts;
+  readonly terminal: TerminalTexts;
+  readonly time: TimeTexts;
+  readonly why: WhyTexts;
+  readonly writes: WritesTexts;
+  readonly yours: YoursTexts;
+  readonly articles: ArticleTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */
   readonly you: string;
   readonly chaos: string;
@@ -122,4 +156,4 @@ export interface TroubleTexts {
 
 /** The text of any note. The table has a function for each type, but the compiler cannot follow that. */
 export const noteText = ({ notes }: Catalogue, note: Note): Text =>
-  notes ? (notes[note.type] as (note: Note) => Text)(note) : [];
+  (notes[note.type] as (note: Note) => Text)(note);

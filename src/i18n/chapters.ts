@@ -1,4 +1,4 @@
-// What a chapter of the story can tell, and the shape of its words. Loaded with the story.
+// What a chapter of the story can tell, and the shape of its words.
 // Boundary: types only; panels/story/chapters finds the notes that make a chapter.
 import type { LossReason } from '../engine/survey/view';
 import type { Deployment } from './slotless';

@@ -1,4 +1,4 @@
-// The shape of a language's texts for classes: handing in a run, and the table of what a class has handed in. Loaded with them.
+// The shape of a language's texts for classes: handing in a run, and the table of what a class has handed in.
 import type { Remark, Verdict } from '../lessons/verdict';
 
 export type Unjudged = Exclude<Verdict, { readonly kind: 'judged' }>;

@@ -1,4 +1,4 @@
-// The shape of a language's texts for two worlds side by side; loaded with them.
+// The shape of a language's texts for two worlds side by side.
 import type { PairName } from '../share/compared';
 import type { Variant } from '../share/variants';
 

@@ -1,4 +1,4 @@
-// The shape of a language's texts for the details of a node, a link or a message. Boundary: types only; loaded with the details.
+// The shape of a language's texts for the details of a node, a link or a message. Boundary: types only.
 import type { Held, SeenConnection } from '../engine';
 
 export type DetailsSection =

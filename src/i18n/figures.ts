@@ -1,4 +1,4 @@
-// The shape of a language's texts for a run over time; loaded with them.
+// The shape of a language's texts for a run over time.
 
 export interface FiguresTexts {
   readonly lead: string;

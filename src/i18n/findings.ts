@@ -1,4 +1,4 @@
-// The shape of a language's texts for what is wrong with a deployment. They are loaded with the page that reads one.
+// The shape of a language's texts for what is wrong with a deployment.
 // Boundary: the rules are in src/topology; here are only the words for what they find.
 import type { Finding, FindingType, Severity, Step } from '../topology/findings';
 

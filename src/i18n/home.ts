@@ -1,4 +1,4 @@
-// The shape of a language's texts for the report about a deployment. Loaded when one is made.
+// The shape of a language's texts for the report about a deployment.
 import type { End } from '../study/effect';
 import type { Severity } from '../topology/findings';
 

@@ -7,25 +7,11 @@ import type { ShareRefusal } from '../share/refusal';
 import { actionNotes } from '../transcript/testdata/anyAction';
 import type { Catalogue } from './index';
 import type { Standing, StateKind } from './stage';
-import {
-  clock,
-  completed,
-  english as incomplete,
-  languageFor,
-  loadCatalogue,
-  loadReading,
-  loadShareTexts,
-  noteText,
-  plain,
-  speedText,
-  stamp,
-} from './index';
+import { clock, english, languageFor, loadCatalogue, noteText, plain, speedText, stamp } from './index';
 import { josa } from './josa';
 import { whoOf } from './who';
 import written from './testdata/notes.json';
 import { wrongIn } from './testdata/wrong';
-
-const english = await completed(incomplete);
 
 const korean = await loadCatalogue('ko');
 
@@ -148,7 +134,7 @@ describe('what is refused', () => {
   const refusal = { refused: 'n1 is dead', why: 'dead', about: 'n1' } as const;
   test('is said in the language of the page', () => {
     expect(english.trouble?.actionRefused(refusal)).toBe('n1 is dead');
-    expect(korean.trouble?.actionRefused(refusal)).toBe('n1은 종료된 상태입니다');
+    expect(korean.trouble.actionRefused(refusal)).toBe('n1은 종료된 상태입니다');
   });
 });
 
@@ -212,7 +198,7 @@ describe.each(['en', 'ko'] as const)('a link that is refused, in %s', (language)
       /3.*1s explode.*expected kill/,
     ],
   ])('says so with what matters: $why', async (refusal, words) => {
-    const { why } = await loadShareTexts(language);
+    const { why } = (await loadCatalogue(language)).share;
     expect(why(refusal)).toMatch(words);
     expect(why(refusal)).toMatch(/\.$/);
   });
@@ -227,7 +213,7 @@ test('the language is the one chosen, or the first of the browser’s that there
 test.each(['en', 'ko'] as const)(
   'what is simulated is said in %s with the figures of the last run',
   async (language) => {
-    const { sections, differ } = (await loadReading(language)).fidelity;
+    const { sections, differ } = (await loadCatalogue(language)).reading.fidelity;
     const text = sections.map(([, part]) => part).join(' ');
     expect(text).toContain('7.0.15');
     expect(text).toContain((replies - differing).toLocaleString('en-US'));

@@ -31,7 +31,7 @@ export interface Labels {
   readonly tools: Readonly<
     Record<'terminal' | 'network' | 'slots' | 'writes' | 'figures' | 'compare', string>
   >;
-  /** Names of the presets. Their descriptions are loaded later. */
+  /** Names of the presets. */
   readonly presets: Readonly<Record<PresetName, string>>;
   readonly stage: {
     readonly name: string;

@@ -1,4 +1,4 @@
-// The shape of a language's texts for lessons; loaded with them. Boundary: the lessons themselves are in src/lessons.
+// The shape of a language's texts for lessons. Boundary: the lessons themselves are in src/lessons.
 import type { Fact } from '../engine';
 
 export interface LearnTexts {

@@ -1,4 +1,4 @@
-// The shape of a language's texts for the network tool; loaded with it.
+// The shape of a language's texts for the network tool.
 import type { ChaosAction } from '../engine/record';
 
 export interface NetworkTexts {

@@ -1,4 +1,4 @@
-// The shape of a language's long explanations; loaded when one is opened.
+// The shape of a language's long explanations.
 import type { LossReason } from '../engine/survey/view';
 import type { Fidelity } from './fidelity';
 import type { TermId } from './terms';

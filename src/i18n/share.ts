@@ -1,4 +1,4 @@
-// The shape of a language's texts for sharing; loaded when a run is shared or a shared one is opened.
+// The shape of a language's texts for sharing.
 import type { Idle } from '../share/idle';
 import type { LineHint, ShareRefusal } from '../share/refusal';
 

@@ -1,5 +1,5 @@
 // Texts for worlds without slots: the sentence, labels on the stage, the chooser and its forms, manual commands.
-// Boundary: types only. Loaded after the first picture, like the notes.
+// Boundary: types only.
 import type { Config } from '../engine/config';
 import type { PresetName } from './labels';
 import type { Away, Cost, CutLine, Said } from './situation';

@@ -1,4 +1,4 @@
-// The shape of a language's texts for the slot map. Boundary: types only; loaded with it.
+// The shape of a language's texts for the slot map. Boundary: types only.
 export interface SlotTexts {
   readonly map: string;
   /** The whole map in a sentence, for screen readers. */

@@ -1,4 +1,4 @@
-// The shape of a language's texts for time: the track, its marks, branches, saved runs. Loaded with the panels that need them.
+// The shape of a language's texts for time: the track, its marks, branches, saved runs.
 // Boundary: the panel that shows a kind of mark finds out whether it has a text.
 
 type Step = 'note' | 'message' | 'cron';

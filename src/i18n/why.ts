@@ -1,4 +1,4 @@
-// The shape of a language's texts for "why" and "why not". Boundary: types only; loaded with the answer.
+// The shape of a language's texts for "why" and "why not". Boundary: types only.
 import type { Condition } from '../engine';
 import type { Note } from '../engine/record';
 

@@ -1,4 +1,4 @@
-// The shape of a language's texts for writes and what became of them; loaded with the tool.
+// The shape of a language's texts for writes and what became of them.
 // Boundary: reading.ts explains why a write was lost.
 
 export interface WritesTexts {

@@ -1,4 +1,4 @@
-// The shape of a language's texts for a person's own cluster: reading it, its zones, and what each loss does. Loaded with the panel.
+// The shape of a language's texts for a person's own cluster: reading it, its zones, and what each loss does.
 import type { Effect } from '../study/effect';
 import type { Loss } from '../study/losses';
 import type { NoTopology, UnreadReason } from '../topology/topology';

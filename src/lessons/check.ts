@@ -2,7 +2,7 @@
 // Source: docs/lessons.md. Boundary: for tests and the command line; the page plays a lesson in its worker.
 import { create } from '../engine';
 import type { Fact, Simulation } from '../engine';
-import { answer } from '../engine/parts/insightPart';
+import { answer } from '../engine';
 import type { Note } from '../engine/record';
 import { isMistake, runTranscript } from '../transcript';
 import type { Mistake } from '../transcript';

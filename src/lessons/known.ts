@@ -1,16 +1,25 @@
-// The lessons of the page by their names, which are those of their files. Each is loaded when it is needed.
-import { isMistake } from '../transcript';
+// The built-in lessons by their names, which are those of their files.
+import type { Language } from '../share/languages';
+import { describeMistake, isMistake } from '../transcript';
 import type { Lesson } from './lesson';
+import { lessonNames } from './order';
 import { parseLesson } from './parse';
 
-const texts: Readonly<Record<string, () => Promise<unknown>>> = import.meta.glob('./{en,ko}/*.md', {
-  query: '?raw',
-  import: 'default',
-});
+const texts = import.meta.glob<string>('./*/*.md', { query: '?raw', import: 'default', eager: true });
+const parsed = new Map<Language, ReadonlyMap<string, Lesson>>();
 
-/** Null when there is none of that name. */
-export async function knownLesson(name: string, language: 'en' | 'ko' = 'en'): Promise<Lesson | null> {
-  const text = await texts[`./${language}/${name}.md`]?.();
-  const lesson = typeof text === 'string' ? parseLesson(text) : null;
-  return lesson && !isMistake(lesson) ? lesson : null;
+function read(file: string): Lesson {
+  const text = texts[`./${file}`];
+  if (text === undefined) throw new Error(`src/lessons/${file} is missing`);
+  const lesson = parseLesson(text);
+  if (isMistake(lesson)) throw new Error(`src/lessons/${file}: ${describeMistake(lesson)}`);
+  return lesson;
+}
+
+/** In the order of the course. */
+export function builtInLessons(language: Language): ReadonlyMap<string, Lesson> {
+  const lessons =
+    parsed.get(language) ?? new Map(lessonNames.map((name) => [name, read(`${language}/${name}.md`)]));
+  parsed.set(language, lessons);
+  return lessons;
 }

@@ -52,7 +52,7 @@ export function engineOver(remote: Remote): Engine {
       await arrive(run, at);
       const { hash } = await ask({ type: 'hash', run }, 'hash');
       const { answer } = await ask({ type: 'look', run, question: { kind: 'facts', facts } }, 'seen');
-      if (answer?.kind !== 'facts') throw new Error('could not load a part of the engine');
+      if (answer?.kind !== 'facts') throw new Error('the engine did not answer with facts');
       return { hash, holds: answer.facts.map(({ holds }) => holds) };
     },
     close: () => remote.close(),

@@ -61,7 +61,7 @@ export interface Row extends Pick<Pasted, 'line' | 'beside' | 'link'> {
 
 export interface Course {
   readonly engine: Engine;
-  readonly lessonNamed: (name: string) => Promise<Lesson | null>;
+  readonly lessonNamed: (name: string) => Lesson | null;
   /** The numbers that students have as seeds. */
   readonly numbers: { readonly first: number; readonly last: number } | null;
 }
@@ -128,7 +128,7 @@ interface Given {
 async function judgeRun({ row, run, task, earlier, isUsual }: Given, course: Course): Promise<Verdict> {
   if (!task) return { kind: 'noLesson' };
   const { lesson: name, part: number } = task;
-  const lesson = await course.lessonNamed(name);
+  const lesson = course.lessonNamed(name);
   const part = lesson?.parts[number - 1];
   if (!lesson || !part) return { kind: 'unknownLesson', lesson: name, part: number };
   if (run.at > LONGEST_US) return { kind: 'tooLong', at: run.at };

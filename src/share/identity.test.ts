@@ -8,7 +8,6 @@ import { anyAction } from '../transcript/testdata/anyAction';
 import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
 import type { SharedRun } from './run';
-import { parseServers } from '../engine/servers';
 
 const share = fc.double({ min: 0, max: 1, noNaN: true }).map((n) => n + 0);
 
@@ -46,7 +45,7 @@ const fields = Object.keys(configFields) as (keyof Config)[];
 
 const configs: fc.Arbitrary<Config> = fc
   .record(Object.fromEntries(fields.map((field) => [field, valueOf(field)])), { requiredKeys: [] })
-  .map((given) => parseConfig(given, parseServers))
+  .map((given) => parseConfig(given))
   .filter((config): config is Config => !isConfigError(config));
 
 const runs: fc.Arbitrary<SharedRun> = fc.record({

@@ -4,20 +4,16 @@ import { create, isConfigError, parseConfig } from '../engine';
 import type { Instant, TimedAction } from '../engine/record';
 import { nameless } from './nameless';
 import type { SharedRun } from './run';
-import { parseServers } from '../engine/servers';
 
-const config = parseConfig(
-  {
-    'cluster-node-timeout': 1000,
-    servers: [
-      { name: 'cache-0', ip: '10.155.161.1', port: 6379, zone: 'seoul', slots: [[0, 8191]] },
-      { name: 'cache-1', ip: '10.155.161.11', port: 6379, zone: 'busan', slots: [[8192, 16_383]] },
-      { name: 'cache-10', ip: '10.155.161.12', port: 6379, zone: 'busan', slots: [] },
-      { name: 'cache-2', ip: 'fd42::61', port: 6379, zone: 'seoul', master: 'cache-1' },
-    ],
-  },
-  parseServers,
-);
+const config = parseConfig({
+  'cluster-node-timeout': 1000,
+  servers: [
+    { name: 'cache-0', ip: '10.155.161.1', port: 6379, zone: 'seoul', slots: [[0, 8191]] },
+    { name: 'cache-1', ip: '10.155.161.11', port: 6379, zone: 'busan', slots: [[8192, 16_383]] },
+    { name: 'cache-10', ip: '10.155.161.12', port: 6379, zone: 'busan', slots: [] },
+    { name: 'cache-2', ip: 'fd42::61', port: 6379, zone: 'seoul', master: 'cache-1' },
+  ],
+});
 if (isConfigError(config)) throw new Error(config.value);
 
 const at = (ms: number, action: TimedAction['action']): TimedAction => ({

@@ -4,12 +4,13 @@ import { MAX_SEED } from '../engine/config';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities';
 import { comparables, firstPresets, presetNames } from './presets';
 import type { Comparable, PresetName } from './presets';
+import { languageCodes } from './languages';
+import type { Language } from './languages';
 
 type Deployment = keyof typeof firstPresets;
 const deployments = Object.keys(firstPresets) as Deployment[];
 
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
-export const languages = ['en', 'ko'] as const;
 export const controlSets = ['full', 'play', 'none'] as const;
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
@@ -25,7 +26,7 @@ export interface Query {
   /** Virtual seconds per wall second. */
   readonly speed: number | null;
   readonly theme: (typeof themes)[number] | null;
-  readonly lang: (typeof languages)[number] | null;
+  readonly lang: Language | null;
   readonly autoplay: boolean | null;
   /** The instant (µs) to show first. */
   readonly t: number | null;
@@ -58,7 +59,7 @@ const oneOf =
     words.find((word) => word === value.replaceAll(/[ _]/g, '-')) ?? null;
 
 /** Also with a region, as in ko-KR. */
-const parseLanguage = (value: string) => oneOf(languages)(value.replace(/[-_].*/, ''));
+const parseLanguage = (value: string) => oneOf(languageCodes)(value.replace(/[-_].*/, ''));
 
 function parseSeed(value: string): number | null {
   const seed = parseInteger(value) ?? Infinity;
@@ -140,7 +141,7 @@ export function parseQuery(search: string): Query {
     seed: read('seed', parseSeed, `0 to ${MAX_SEED}`),
     speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),
     theme: read('theme', oneOf(themes), themes.join(', ')),
-    lang: read('lang', parseLanguage, languages.join(', ')),
+    lang: read('lang', parseLanguage, languageCodes.join(', ')),
     autoplay: read('autoplay', parseFlag, 'yes, no'),
     t: read('t', parseStart, '0s to 60m'),
     present: read('present', parseFlag, 'yes, no'),

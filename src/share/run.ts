@@ -13,7 +13,6 @@ import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
 import type { SharedView } from './sharedView';
-import { parseServers } from '../engine/servers';
 
 export interface SharedRun {
   /** The engine's rules when it was shared: see rules.ts. */
@@ -96,7 +95,7 @@ function readConfig(given: unknown): Config | ShareRefusal {
   const fields: Fields = { ...base, ...Object.fromEntries(known), servers };
   const count = nodesOf(fields);
   if (count > limits.nodes) return { why: 'tooManyNodes', count, limit: limits.nodes };
-  const config = parseConfig(fields, parseServers);
+  const config = parseConfig(fields);
   if (isConfigError(config)) return wrong(config);
   const directive = wrongDirective(config.parameters);
   return directive ? wrong(directive) : config;

@@ -4,8 +4,9 @@ import type { Config } from '../engine/config';
 import { isConfigError, MAX_SEED, parseConfig } from '../engine/config';
 import { otherWorld, pairs } from './compared';
 import { comparables, firstPresets, presetNamed, presetNames, presets } from './presets';
-import { controlSets, languages, parseQuery, printQuery, themes } from './query';
+import { controlSets, parseQuery, printQuery, themes } from './query';
 import { frameCode, playerCode } from './snippet';
+import { languageCodes } from './languages';
 
 describe('presets', () => {
   test('stand in their order, each with a configuration that the engine accepts', () => {
@@ -182,7 +183,7 @@ describe('the query', () => {
       seed: fc.option(fc.integer({ min: 0, max: MAX_SEED })),
       speed: fc.option(fc.constantFrom(0.001, 0.02, 0.5, 1, 2.5, 100)),
       theme: fc.option(fc.constantFrom(...themes)),
-      lang: fc.option(fc.constantFrom(...languages)),
+      lang: fc.option(fc.constantFrom(...languageCodes)),
       autoplay: fc.option(fc.boolean()),
       t: fc.option(fc.integer({ min: 0, max: 3_600_000_000 })),
       present: fc.option(fc.boolean()),

@@ -1,17 +1,14 @@
 // Actions on a run, and questions to it.
 import type { AnswerTo, Question } from '../engine';
 import type { Action, Duration } from '../engine/record';
-import { atNextTry, sayMissing } from './later';
-import { MISSING, answerFrom } from './look';
+import { answerFrom } from './look';
 import type { RunRecord } from './look';
 import { session, send } from './session';
-import { isUnheard } from './state';
 import { front } from './stores';
 import type { Room } from './stores';
 
 /** While two runs are compared, both get every action. */
 function act(action: Action): void {
-  front.state.setState(({ problem }) => (isUnheard(problem) ? { problem: null } : {})); // this is the next try
   send({ type: 'act', action });
   send({ type: 'act', action }, session.beside);
 }
@@ -49,10 +46,7 @@ export async function look<Q extends Question>(room: Room, question: Q): Promise
   if (!asked) return null;
   const answering = answerFrom(asked.run);
   send({ type: 'look', question }, asked);
-  const answer = await answering;
-  if (answer !== MISSING) return answer as AnswerTo<Q> | null;
-  sayMissing();
-  return new Promise((resolve) => atNextTry(() => resolve(look(room, question))));
+  return (await answering) as AnswerTo<Q> | null;
 }
 
 /** The run of a room as it can be shared; null when none is open. */

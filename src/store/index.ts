@@ -68,7 +68,7 @@ export type { LessonPlace, Opening } from './session';
 export type { RunRecord } from './look';
 export { homeOf, panelOf, tools } from './panel';
 export type { Panel, Tool } from './panel';
-export { MAX_NOTES, isUnheard } from './state';
+export { MAX_NOTES } from './state';
 export { beside, front, frames, useLive, useLiveOf, useStateOf, useStore } from './stores';
 export * as controls from './controls';
 export { nodeByName, noteByNumber } from './selectors';

@@ -27,7 +27,8 @@ export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => t
   });
 
 /** For a piece without a place of its own: the page says until the next try that something is missing. */
-export function sayMissing(said: Problem = { kind: 'missing' }): true {
+export function sayMissing(): true {
+  const said: Problem = { kind: 'missing' };
   useStore.setState(({ problem }) => ({ problem: problem ?? said }));
   atNextTry(() => useStore.setState(({ problem }) => ({ problem: problem === said ? null : problem })));
   return true;

@@ -2,12 +2,9 @@
 import type { Answer } from '../engine';
 import type { FromWorker, RunNumber } from '../worker/protocol';
 
-/** In the place of an answer: the part of the engine that reads it could not be loaded. */
-export const MISSING = 'missing';
-
 /** A run as it can be shared: everything that computes it again up to the present instant, and its hash there. */
 export type RunRecord = Pick<Extract<FromWorker, { type: 'hash' }>, 'hash' | 'triple'>;
-type Answered = Answer | RunRecord | null | typeof MISSING;
+type Answered = Answer | RunRecord | null;
 type Settle = (answer: Answered) => void;
 
 /** The questions that wait for an answer, by run, in order. */
@@ -21,8 +18,7 @@ export function answered(message: Extract<FromWorker, { type: 'seen' | 'hash' }>
   const { run } = message;
   const [first, ...others] = waiting.get(run) ?? [];
   waiting.set(run, others);
-  if (message.type === 'hash') first?.(message);
-  else first?.(message.isMissing ? MISSING : message.answer);
+  first?.(message.type === 'hash' ? message : message.answer);
 }
 
 /** Settles the questions to runs that are not open any more. */

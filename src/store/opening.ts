@@ -6,7 +6,6 @@ import { createPump } from '../worker/pump';
 import type { PumpClock } from '../worker/pump';
 import type { Remote } from '../worker/remote';
 import { homeOf, panelOf, withPanel } from './panel';
-import { atNextTry, sayMissing } from './later';
 import { answered, forgetAllBut } from './look';
 import { receive } from './receive';
 import { session, send, seeking, sleeper } from './session';
@@ -45,10 +44,6 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
     if (message.type === 'ready') return;
     if (message.type === 'seen' || message.type === 'hash') return answered(message);
     const { front: first, beside: second } = session;
-    if (message.type === 'panic' && message.isMissing) {
-      sayMissing();
-      return atNextTry(() => first === session.front && again());
-    }
     if (message.type === 'frame' && !message.frame.behind) seeking.onArrival();
     if (message.run === first?.run || message.run === 0)
       receive(front, message, first?.opening.preset ?? null);

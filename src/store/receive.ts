@@ -1,21 +1,17 @@
 // Messages from the run become state: what happened goes to the store, what moves goes to the stage and the clock.
 import type { Note } from '../engine/record';
 import type { NodeView } from '../engine/survey/view';
-import type { Followed, Frame, FromWorker } from '../worker/protocol';
-import type { Exchange } from '../worker/wording';
-import { later, sayMissing } from './later';
+import type { Frame, FromWorker } from '../worker/protocol';
+import { inWords } from '../worker/wording';
+import { reportOf } from './report';
 import { MAX_NOTES } from './state';
-import type { Problem, State } from './state';
+import type { State } from './state';
 import { emptyRun } from './stores';
 import type { Room } from './stores';
 
 /** Text that moves all the time is renewed this often (wall milliseconds). */
 const LIVE_EVERY_MS = 200;
 const shownAt = new WeakMap<Room, number>();
-
-/** Puts an exchange into words. It is loaded after the first picture; until then the middle of the stage is empty. */
-const wording: { inWords: ((followed: Followed) => Exchange) | null } = { inWords: null };
-void later(() => import('../worker/wording')).then(({ inWords }) => (wording.inWords = inWords));
 
 export function receive(room: Room, message: FromWorker, preset: string | null): void {
   const { state: store } = room;
@@ -28,11 +24,11 @@ export function receive(room: Room, message: FromWorker, preset: string | null):
     case 'frame':
       return receiveFrame(room, message.frame, message.run);
     case 'refused':
-      if (message.error.why === 'notLoaded') sayMissing({ kind: 'action', error: message.error });
-      else store.setState({ problem: { kind: 'action', error: message.error } });
+      store.setState({ problem: { kind: 'action', error: message.error } });
       return;
     case 'panic':
-      return receivePanic(room, message);
+      store.setState({ problem: { kind: 'panic', report: reportOf(message) }, playing: false });
+      return;
     case 'ready':
     case 'hash':
     case 'scripted':
@@ -41,16 +37,6 @@ export function receive(room: Room, message: FromWorker, preset: string | null):
     case 'seen':
       return;
   }
-}
-
-function receivePanic({ state: store }: Room, message: Extract<FromWorker, { type: 'panic' }>): void {
-  const problem: Problem = { kind: 'panic', report: message.error };
-  store.setState({ problem, playing: false });
-  const complete = (report: string): void => {
-    if (store.getState().problem !== problem) return; // another run has been opened meanwhile
-    store.setState({ problem: { kind: 'panic', report } });
-  };
-  void later(() => import('./report')).then(({ reportOf }) => complete(reportOf(message)));
 }
 
 function receiveFrame(room: Room, frame: Frame, run: number): void {
@@ -74,7 +60,7 @@ function receiveFrame(room: Room, frame: Frame, run: number): void {
     clients,
     reset: frame.reset,
     fresh: frame.notes,
-    exchanges: frame.exchanges.flatMap((followed) => wording.inWords?.(followed) ?? []),
+    exchanges: frame.exchanges.map(inWords),
     figures: frame.figures,
     flights: frame.flights,
     processes: frame.processes ?? frames.current()?.processes ?? [],

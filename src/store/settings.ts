@@ -1,5 +1,6 @@
 // Settings that outlive the page. Storage throws inside a sandbox and may hold anything; both count as "nothing saved".
 import type { Settings } from './state';
+import { languageCodes } from '../share/languages';
 
 const KEY = 'hashslot.settings';
 
@@ -14,7 +15,7 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 /** The valid values of each setting. An invalid one counts as not saved. */
 const allowed: { readonly [K in keyof Settings]: (value: unknown) => boolean } = {
   theme: oneOf('auto', 'light', 'dark', 'projector'),
-  lang: oneOf('auto', 'en', 'ko'),
+  lang: oneOf('auto', ...languageCodes),
   heartbeats: oneOf(true, false),
   motion: oneOf('auto', 'full', 'reduced'),
   panels: (value) => isObject(value) && Object.values(value).every(oneOf(true, false)),
@@ -26,8 +27,8 @@ export function loadSettings(): Partial<Settings> {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
     if (!isObject(kept)) return {};
-    const sound = Object.entries(allowed).filter(([name, isAllowed]) => isAllowed(kept[name]));
-    return Object.fromEntries(sound.map(([name]) => [name, kept[name]]));
+    const valid = Object.entries(allowed).filter(([name, isAllowed]) => isAllowed(kept[name]));
+    return Object.fromEntries(valid.map(([name]) => [name, kept[name]]));
   } catch {
     return {};
   }

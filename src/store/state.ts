@@ -10,6 +10,7 @@ import type { LineHint } from '../transcript';
 import type { BranchList, Strip } from '../worker/protocol';
 import type { Exchange } from '../worker/wording';
 import type { Opening } from './session';
+import type { Language } from '../share/languages';
 
 export interface RunInfo {
   /** Counts the runs opened on this page, from 1. */
@@ -44,13 +45,9 @@ export type Problem =
       readonly at: number;
     };
 
-/** Whether the run has not heard the last action, since a part of the engine is missing. */
-export const isUnheard = (problem: Problem | null): boolean =>
-  problem?.kind === 'action' && problem.error.why === 'notLoaded';
-
 export interface Settings {
   readonly theme: 'auto' | 'light' | 'dark' | 'projector';
-  readonly lang: 'auto' | 'en' | 'ko';
+  readonly lang: 'auto' | Language;
   /** Whether heartbeats are drawn. */
   readonly heartbeats: boolean;
   readonly motion: 'auto' | 'full' | 'reduced';

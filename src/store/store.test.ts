@@ -149,12 +149,9 @@ describe('the store', () => {
     };
     say({ type: 'panic', run: run(), error: 'Error: the engine broke', what: '{"type":"tick"}', triple });
     expect(useStore.getState()).toMatchObject({ problem: { kind: 'panic' }, playing: false });
-    await expect
-      // The code that writes the report is loaded when it is needed.
-      .poll(() => useStore.getState().problem, { timeout: 20_000 })
-      .toMatchObject({
-        report: expect.stringMatching(/the engine broke[^]*tick[^]*seed=7[^]*at 1\.5s kill n1/),
-      });
+    expect(useStore.getState().problem).toMatchObject({
+      report: expect.stringMatching(/the engine broke[^]*tick[^]*seed=7[^]*at 1\.5s kill n1/),
+    });
     controls.again();
     expect(useStore.getState().problem).toBeNull();
   });

@@ -2,7 +2,6 @@
 import { parseConfig } from '../engine/config';
 import type { Config, ConfigError } from '../engine/config';
 import type { PlacedServer } from '../engine/servers';
-import { parseServers } from '../engine/servers';
 
 export interface Change {
   /** `cluster-node-timeout`, or `down-after-milliseconds` with sentinels. */
@@ -17,7 +16,7 @@ export function changed(config: Config, { timeoutMs, promoted = [] }: Change): C
   const isSame = timeoutMs === undefined || timeoutMs === config[field];
   const servers = promoted.reduce(promote, config.servers);
   if (isSame && servers === config.servers) return null;
-  return parseConfig({ ...config, servers, ...(!isSame && { [field]: timeoutMs }) }, parseServers);
+  return parseConfig({ ...config, servers, ...(!isSame && { [field]: timeoutMs }) });
 }
 
 /** The old master and its other replicas copy the new one. */

@@ -1,14 +1,13 @@
 // What the rules say about a loss, and that a run agrees with them.
 import { describe, expect, test } from 'vitest';
-import { create, isConfigError, parseConfig } from '../engine';
+import { isConfigError, parseConfig } from '../engine';
 import type { Config } from '../engine';
 import { yours } from '../i18n/en/yours';
 import { judge, lossesOf } from './losses';
 import { live } from './trial';
-import { parseServers } from '../engine/servers';
 
 function world(given: Readonly<Record<string, unknown>>): Config {
-  const config = parseConfig({ 'cluster-node-timeout': 1000, ...given }, parseServers);
+  const config = parseConfig({ 'cluster-node-timeout': 1000, ...given });
   if (isConfigError(config)) throw new Error(`${config.field}: ${config.value}`);
   return config;
 }
@@ -78,7 +77,7 @@ test.each<[string, Config]>([
   const config = given.servers.length > 0 ? given : listed(given);
   for (const { cases, ruling } of lossesOf(config)) {
     const [lost = []] = cases;
-    const { outage } = live({ config, lost }, 3, (own, seed, listener) => create(own, seed, { listener }));
+    const { outage } = live({ config, lost }, 3);
     const ends = outage === null ? 'stays down' : outage > 0 ? 'comes back' : 'goes on';
     const expected = {
       served: 'goes on',

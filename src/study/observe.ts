@@ -2,7 +2,7 @@
 // Boundary: looks at a run while somebody else carries it out, and changes nothing in it.
 import { service } from '../engine';
 import type { Simulation } from '../engine';
-import { answer } from '../engine/parts/insightPart';
+import { answer } from '../engine';
 import type { Instant, Note } from '../engine/record';
 import { promotionIn } from './trial';
 import type { Outcome } from './trial';

@@ -7,10 +7,7 @@ import { sample } from './series';
 test('errors begin with the loss and end with the failover', () => {
   const { config } = create({ rate: 200, 'cluster-node-timeout': 1000 }, 1);
   const kill = { at: 3_000_000 as Instant, action: { type: 'kill', id: 'n1' } } as const;
-  const samples = sample(
-    { config, seed: 1, timeline: [kill], end: 12_000_000 as Instant },
-    (world, seed, listener) => create(world, seed, { listener }),
-  );
+  const samples = sample({ config, seed: 1, timeline: [kill], end: 12_000_000 as Instant });
   const errorsIn = (from: number, to: number): number =>
     samples
       .filter(({ at }) => at > from * 1e6 && at <= to * 1e6)

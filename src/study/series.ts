@@ -1,7 +1,7 @@
 // How a run went over time: requests, errors and lag between one instant and the next. Boundary: runs it again; a reader draws it.
+import { create } from '../engine';
 import type { Config } from '../engine/config';
 import type { Instant, TimedAction } from '../engine/record';
-import type { Begin } from './trial';
 
 export interface Course {
   readonly config: Config;
@@ -24,8 +24,8 @@ const STRETCHES = 120;
 const SHORTEST = 100_000;
 const SECOND = 1_000_000;
 
-export function sample({ config, seed, timeline, end }: Course, begin: Begin): readonly Sample[] {
-  const simulation = begin(config, seed, {});
+export function sample({ config, seed, timeline, end }: Course): readonly Sample[] {
+  const simulation = create(config, seed);
   const every = Math.max(SHORTEST, Math.ceil(end / STRETCHES));
   const samples: Sample[] = [];
   let before = { requests: 0, errors: 0 };

@@ -1,9 +1,8 @@
 // One life of a world: some servers are lost, and the time is measured until all slots are served again.
 // Boundary: one run. losses.ts says what can be lost, summary.ts adds up many trials.
-import { service } from '../engine';
-import type { Simulation } from '../engine';
+import { create, service } from '../engine';
 import type { Config } from '../engine/config';
-import type { Instant, Listener, Note, TimedAction } from '../engine/record';
+import type { Instant, Note, TimedAction } from '../engine/record';
 
 export interface Plan {
   readonly config: Config;
@@ -20,8 +19,6 @@ export interface Outcome {
   /** The servers that took over, in that order. */
   readonly elected: readonly string[];
 }
-
-export type Begin = (config: Config, seed: number, listener: Listener) => Simulation;
 
 /** The world has a little past by then: clients have written, heartbeats have spread. */
 export const LOST_AT = 3_000_000 as Instant;
@@ -43,11 +40,11 @@ export const promotionIn = ({ deployment }: Config): Note['type'] =>
 export const timelineOf = (lost: readonly string[]): readonly TimedAction[] =>
   lost.map((id) => ({ at: LOST_AT, action: { type: 'kill', id } }));
 
-export function live(plan: Plan, seed: number, begin: Begin): Outcome {
+export function live(plan: Plan, seed: number): Outcome {
   const elected: string[] = [];
   const promotion = promotionIn(plan.config);
-  const simulation = begin(plan.config, seed, {
-    note: (note) => void (note.type === promotion && elected.push(note.process)),
+  const simulation = create(plan.config, seed, {
+    listener: { note: (note) => void (note.type === promotion && elected.push(note.process)) },
   });
   simulation.runUntil(LOST_AT);
   for (const { action } of timelineOf(plan.lost)) simulation.act(action);

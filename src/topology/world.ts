@@ -4,7 +4,6 @@ import { isConfigError, parseConfig, wrongDirective } from '../engine';
 import type { Config, ConfigError } from '../engine';
 import type { PlacedServer } from '../engine/servers';
 import type { Range, Server, SourceName, Topology } from './topology';
-import { parseServers } from '../engine/servers';
 
 /** The name of a server's zone, by the server's name. A sentinel is named by its address. */
 type Zones = Readonly<Record<string, string>>;
@@ -46,18 +45,15 @@ export function worldLike(topology: Topology, zones: Zones, rate: number): Liken
     port: port || SENTINEL_PORT,
     zone: zones[`${ip}:${port}`] ?? zones[`s${index + 1}`] ?? null,
   }));
-  const config = parseConfig(
-    {
-      deployment,
-      servers: [...servers, ...(deployment === 'sentinel' ? watchers : [])],
-      rate,
-      reads: 0.5,
-      'cluster-node-timeout': NODE_TIMEOUT_MS,
-      ...(watched && given(watched)),
-      ...settingsOf(settings),
-    },
-    parseServers,
-  );
+  const config = parseConfig({
+    deployment,
+    servers: [...servers, ...(deployment === 'sentinel' ? watchers : [])],
+    rate,
+    reads: 0.5,
+    'cluster-node-timeout': NODE_TIMEOUT_MS,
+    ...(watched && given(watched)),
+    ...settingsOf(settings),
+  });
   if (isConfigError(config)) return config;
   const isDead = ({ state }: Server): boolean => ['fail', 'noaddr', 'unreachable'].includes(state);
   return { config, dead: placed.filter(isDead).map(({ name }) => name) };

@@ -1,5 +1,6 @@
 // Carries out a transcript on a simulation, and prints it again with its results.
 // Source: the transcript format. Boundary: time passes only where a line says so, or while a command waits for its reply.
+import { create } from '../engine';
 import { refusalText } from '../engine/actions/refusals';
 import type { Simulation } from '../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../engine/record';
@@ -8,9 +9,12 @@ import type { Line, Mistake, Script, Show, Statement, Triple, World } from './sc
 import { printTime } from './quantities';
 import { withSeed } from './world';
 
+const createPlain = ({ config, seed }: World, listener: Listener): Simulation =>
+  create(config, seed, { listener });
+
 export interface RunOptions {
-  /** Makes the simulation: the engine's create, or a fake in tests. */
-  readonly create: (world: World, listener: Listener) => Simulation;
+  /** For a simulation with checkers, or one that the caller reads, too. */
+  readonly create?: (world: World, listener: Listener) => Simulation;
   /** Replaces the seed in the transcript. */
   readonly seed?: number;
   /** Hears every note, also those that the transcript does not show. */
@@ -69,12 +73,12 @@ interface Running {
   readonly missed: Missed[];
 }
 
-export function runTranscript(script: Script, options: RunOptions): Finished | Mistake {
+export function runTranscript(script: Script, options: RunOptions = {}): Finished | Mistake {
   const seed = options.seed ?? script.world.seed;
   const world = { config: script.world.config, seed };
   const held: { running: Running | null } = { running: null };
   const early: Note[] = [];
-  const simulation = options.create(world, {
+  const simulation = (options.create ?? createPlain)(world, {
     note(note) {
       options.onNote?.(note);
       if (held.running) hear(held.running, note);

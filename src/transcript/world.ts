@@ -9,7 +9,6 @@ import { parseDirective, printDirective } from './directives';
 import { printServer } from './servers';
 import { Wrong } from './script';
 import type { Token, World } from './script';
-import { parseServers } from '../engine/servers';
 
 type Field = keyof Config;
 
@@ -46,7 +45,7 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
       parameters[name] = parseDirective(name, value, token.column);
     else given[name] = parseField(name, value, token.column);
   }
-  const config = parseConfig(given, parseServers);
+  const config = parseConfig(given);
   if (isConfigError(config)) {
     const column = columns.get(config.field) ?? first.column;
     throw new Wrong(column, `${config.field}: expected ${config.allowed}, not ${config.value}`);

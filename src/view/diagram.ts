@@ -1,7 +1,6 @@
 // The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
 // Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
 import { pointer, select } from 'd3';
-import './stage.css';
 import { createBands, nodeAt, paintBands } from './bands';
 import type { Bands } from './bands';
 import type { Brush } from './brush';

@@ -1,7 +1,6 @@
 // A person who types in a terminal gets the answer at once, at any tempo, and also while the run is paused.
 import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
-import { answer } from '../engine/insight';
 import type { Config } from '../engine';
 import type { Note } from '../engine/record';
 import { ageAnswering, answerPace, hearTerminal } from './answering';
@@ -33,7 +32,6 @@ function connect() {
     create: (config, seed, options) => create(config, seed, options),
     wall: { now: () => 0, sliceMs: Infinity, share: 0 },
   });
-  host.readWith(answer);
   const config = parseConfig({ 'cluster-node-timeout': 2000 }) as Config;
   const send = (message: ToWorker): void => host.receive(message);
   send({ type: 'open', run: 1, config, seed: 7, timeline: [], from: 1_000_000 });

@@ -1,12 +1,13 @@
 // The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/bridge only.
 // Boundary: no DOM and no worker; the clock and the engine are handed in, so it runs in a worker, on a page and in tests.
-import type { Behaviours } from '../engine';
 import type { CreateSimulation } from '../timeline';
 import { answerSoon, createClock, join, settle, steer, tick, turnTo } from './clock';
 import type { Clock, Wall } from './clock';
+import { isJob, runJob } from './jobs';
+import type { Job } from './jobs';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { actOn, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
-import type { Reader, Side } from './side';
+import type { Side } from './side';
 
 export interface HostOptions {
   readonly post: (message: FromWorker, transfer?: Transferable[]) => void;
@@ -16,10 +17,6 @@ export interface HostOptions {
 
 export interface Host {
   receive(message: ToWorker): void;
-  /** Gives these kinds of processes to the runs that exist. */
-  equip(staff: Behaviours): void;
-  /** Sets the reader that answers questions. */
-  readWith(reader: Reader): void;
 }
 
 interface Held {
@@ -29,22 +26,16 @@ interface Held {
 
 interface Holding extends HostOptions {
   readonly runs: Map<RunNumber, Held>;
-  reader: Reader | null;
 }
 
 export function createHost(options: HostOptions): Host {
-  const holding: Holding = { ...options, runs: new Map(), reader: null };
+  const holding: Holding = { ...options, runs: new Map() };
   return {
-    equip(staff) {
-      for (const { side } of holding.runs.values()) side.player.simulation.equip(staff);
-    },
-    readWith(reader) {
-      holding.reader = reader;
-    },
     receive(message) {
       const held = holding.runs.get(message.run);
       try {
         if (message.type === 'open') open(holding, message);
+        else if (isJob(message)) options.post(runJob(message));
         else if (held) answer(holding, held, message);
       } catch (error) {
         holding.runs.delete(message.run);
@@ -75,7 +66,7 @@ function open(holding: Holding, message: Extract<ToWorker, { type: 'open' }>): v
 
 const alone = (clock: Clock): Held => ({ clock, side: clock.sides[0] });
 
-function answer(holding: Holding, held: Held, message: Exclude<ToWorker, { type: 'open' }>): void {
+function answer(holding: Holding, held: Held, message: Exclude<ToWorker, Job | { type: 'open' }>): void {
   const { clock, side } = held;
   const { run } = message;
   switch (message.type) {
@@ -94,11 +85,8 @@ function answer(holding: Holding, held: Held, message: Exclude<ToWorker, { type:
     case 'hash':
       holding.post({ type: 'hash', run, ...recordOf(side, holding.create) });
       return;
-    case 'look': {
-      const seen = holding.reader ? lookAt(side, message.question, holding.reader) : null;
-      holding.post({ type: 'seen', run, answer: seen });
-      return;
-    }
+    case 'look':
+      return holding.post({ type: 'seen', run, answer: lookAt(side, message.question) });
     case 'restart':
     case 'retell':
     case 'undo':
@@ -109,10 +97,6 @@ function answer(holding: Holding, held: Held, message: Exclude<ToWorker, { type:
       return nameBranch(side, message.branch, message.name);
     case 'close':
       return close(holding, held, run);
-    case 'script':
-    case 'study':
-    case 'chart':
-      return; // parts.ts has answered it
     default:
       steer(clock, message);
   }

@@ -100,7 +100,6 @@ export type FromWorker =
       readonly type: 'seen';
       readonly run: RunNumber;
       readonly answer: Answer | null;
-      readonly isMissing?: true;
     }
   | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: CarriedOut }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
@@ -112,8 +111,6 @@ export type FromWorker =
       readonly error: string;
       readonly what: string;
       readonly triple: RunSoFar | null;
-      /** The engine is sound, but a part of it that the run needs could not be loaded. */
-      readonly isMissing?: true;
     };
 
 /** What comes of a transcript: a run, or the line that was refused. */

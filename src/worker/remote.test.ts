@@ -1,8 +1,8 @@
-// Where the engine runs: in a worker that answers in time, else in the next kind of worker, else on the page itself.
+// A worker counts when it has said that it is ready, however late, and has failed when it throws or reports an error.
 import { describe, expect, test, vi } from 'vitest';
 import type { FromWorker } from './protocol';
-import { createRemote } from './remote';
-import type { Remote, WorkerLike } from './remote';
+import { connectWorker } from './remote';
+import type { WorkerLike } from './remote';
 
 type Fake = WorkerLike & EventTarget & { terminated: boolean };
 
@@ -22,8 +22,6 @@ function fakeWorker(behaves: 'speaks' | 'errs' | 'staysSilent'): Fake {
   return worker;
 }
 
-const page: Remote = { place: 'page', send() {}, listen() {}, close() {} };
-const onPage = () => Promise.resolve(page);
 const throwing = (): WorkerLike => {
   throw new DOMException('refused by policy', 'SecurityError');
 };
@@ -31,36 +29,34 @@ const throwing = (): WorkerLike => {
 describe('the remote', () => {
   test('takes the worker that says it is ready, and passes messages both ways', async () => {
     const worker = fakeWorker('speaks');
-    const remote = await createRemote([{ place: 'worker', start: () => worker }], onPage);
-    expect(remote.place).toBe('worker');
+    const remote = await connectWorker(() => worker);
+    expect(remote?.place).toBe('worker');
     const heard: FromWorker[] = [];
-    remote.listen((message) => heard.push(message));
+    remote?.listen((message) => heard.push(message));
     const answer: FromWorker = { type: 'seen', run: 1, answer: null };
     worker.dispatchEvent(new MessageEvent('message', { data: answer }));
-    remote.send({ type: 'hash', run: 1 });
+    remote?.send({ type: 'hash', run: 1 });
     expect(heard).toEqual([answer]);
     expect(worker.postMessage).toHaveBeenCalledWith({ type: 'hash', run: 1 }, []);
   });
 
-  test.each([
-    ['throws', throwing],
-    ['errs later', () => fakeWorker('errs')],
-    ['never speaks', () => fakeWorker('staysSilent')],
-  ])('falls back to an inline worker when the first one %s', async (_, start) => {
-    const ways = [
-      { place: 'worker', start },
-      { place: 'inlineWorker', start: () => fakeWorker('speaks') },
-    ] as const;
-    expect((await createRemote(ways, onPage, 20)).place).toBe('inlineWorker');
+  test('gives up a worker that throws', async () => {
+    expect(await connectWorker(throwing)).toBeNull();
   });
 
-  test('runs on the page when no worker can start, and leaves none behind', async () => {
-    const silent = fakeWorker('staysSilent');
-    const ways = [
-      { place: 'worker', start: throwing },
-      { place: 'inlineWorker', start: () => silent },
-    ] as const;
-    expect(await createRemote(ways, onPage, 20)).toBe(page);
-    expect(silent.terminated).toBe(true);
+  test('gives up a worker that reports an error, and ends it', async () => {
+    const worker = fakeWorker('errs');
+    expect(await connectWorker(() => worker)).toBeNull();
+    expect(worker.terminated).toBe(true);
+  });
+
+  test('waits for a worker whose download takes minutes', async ({ onTestFinished }) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const worker = fakeWorker('staysSilent');
+    const connecting = connectWorker(() => worker);
+    await vi.advanceTimersByTimeAsync(300_000);
+    worker.dispatchEvent(new MessageEvent('message', { data: { type: 'ready' } }));
+    expect((await connecting)?.place).toBe('worker');
   });
 });

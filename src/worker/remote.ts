@@ -1,10 +1,9 @@
-// The page's side of the engine: starts a worker, waits for its first message, and falls back if that does not come.
-// A worker fails by throwing or by a later error event. A content policy or a sandbox can cause either, hence the time limit.
+// The page's side of the engine's worker.
 import type { FromWorker, ToWorker } from './protocol';
 
 export interface Remote {
   /** Where the engine runs. */
-  readonly place: 'worker' | 'inlineWorker' | 'page';
+  readonly place: 'worker' | 'page';
   /** The name of a lock that the browser frees when the worker ends: see life.ts. */
   readonly lock?: Promise<string>;
   send(message: ToWorker): void;
@@ -15,47 +14,28 @@ export interface Remote {
 /** The part of a Worker that is used, so that tests can stand in for it. */
 export type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventListener'>;
 
-export interface Way {
-  readonly place: Remote['place'];
-  /** May throw, or return a worker that never answers. */
-  start(): WorkerLike | Promise<WorkerLike>;
-}
-
-const READY_WITHIN_MS = 4000;
-
-/** The first way that works, else the engine on the page. */
-export async function createRemote(
-  ways: readonly Way[],
-  onPage: () => Promise<Remote>,
-  readyWithinMs = READY_WITHIN_MS,
-): Promise<Remote> {
-  for (const way of ways) {
-    const worker = await startWorker(way, readyWithinMs);
-    if (worker) return remoteOver(worker, way.place);
-  }
-  return onPage();
-}
-
-/** Resolves to null when the worker throws, reports an error or stays silent. */
-async function startWorker(way: Way, readyWithinMs: number): Promise<WorkerLike | null> {
+/**
+ * Resolves to null when the worker throws or reports an error, as under a content policy or in a sandbox. There is no time limit:
+ * a slow download is no failure.
+ */
+export async function connectWorker(start: () => WorkerLike): Promise<Remote | null> {
   try {
-    const worker = await way.start();
-    if (await isReady(worker, readyWithinMs)) return worker;
+    const worker = start();
+    if (await isReady(worker)) return remoteOver(worker);
     worker.terminate();
+    return null;
   } catch {
-    // null: the next way is tried
+    return null;
   }
-  return null;
 }
 
-const isReady = (worker: WorkerLike, withinMs: number): Promise<boolean> =>
+const isReady = (worker: WorkerLike): Promise<boolean> =>
   new Promise((resolve) => {
-    setTimeout(resolve, withinMs, false);
     worker.addEventListener('message', () => resolve(true), { once: true }); // its first word is `ready`
     worker.addEventListener(
       'error',
       (event) => {
-        event.preventDefault(); // handled: the next way is tried
+        event.preventDefault(); // handled: the engine runs on the page
         resolve(false);
       },
       { once: true },
@@ -64,9 +44,9 @@ const isReady = (worker: WorkerLike, withinMs: number): Promise<boolean> =>
 
 type Ready = Extract<FromWorker, { type: 'ready' }>;
 
-function remoteOver(worker: WorkerLike, place: Remote['place']): Remote {
+function remoteOver(worker: WorkerLike): Remote {
   return {
-    place,
+    place: 'worker',
     lock: new Promise((resolve) =>
       worker.addEventListener('message', ({ data: { lock } }: MessageEvent<Ready>) => lock && resolve(lock)),
     ),

@@ -1,6 +1,7 @@
 // One run as the clock holds it: its player and what is drawn of it. It runs alone or is one of two that are compared.
 // Boundary: virtual time only; the clock says how fast it flows.
-import type { Answer, Looked, Question } from '../engine';
+import { answer } from '../engine';
+import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
 import type { Action, Note } from '../engine/record';
@@ -162,14 +163,8 @@ export const openedAs = ({
   processes: simulation.processes,
 });
 
-/** Answers questions to a run; it is loaded on demand. */
-export type Reader = (question: Question, looked: Looked) => Answer | null;
-
-export const lookAt = (
-  { player: { simulation, log } }: Side,
-  question: Question,
-  reader: Reader,
-): Answer | null => simulation.read((seen) => reader(question, { ...seen, notes: notesSoFar(log) }));
+export const lookAt = ({ player: { simulation, log } }: Side, question: Question): Answer | null =>
+  simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
 
 /** What is needed to compute the run again up to its present instant. */
 export function tripleOf({ player }: Side): RunSoFar {

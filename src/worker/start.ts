@@ -1,22 +1,11 @@
-// The ways to start the engine on a real page, best first. `?worker=off` in the address skips both kinds of worker: for
-// browsers in which a worker starts and then misbehaves, and for showing that the page works without one.
-import { createRemote } from './remote';
-import type { Remote, Way } from './remote';
+// Starts the engine for a page: in a worker, else on the page itself. `?worker=off` in the address skips the worker, for browsers
+// in which one starts and then misbehaves.
+import { connectWorker } from './remote';
+import type { Remote } from './remote';
 import EngineWorker from './worker?worker';
 
-const ways: readonly Way[] = [
-  { place: 'worker', start: () => new EngineWorker() },
-  {
-    place: 'inlineWorker',
-    async start() {
-      const { default: InlineWorker } = await import('./worker?worker&inline');
-      return new InlineWorker();
-    },
-  },
-];
-
-/** `search` is the page's query. */
-export function startEngine(search: string): Promise<Remote> {
-  const off = new URLSearchParams(search).get('worker') === 'off';
-  return createRemote(off ? [] : ways, async () => (await import('./inline')).createOnPage());
+export async function startEngine(): Promise<Remote> {
+  const isOff = new URLSearchParams(location.search).get('worker') === 'off';
+  const worker = isOff ? null : await connectWorker(() => new EngineWorker());
+  return worker ?? (await import('./onPage')).createOnPage();
 }

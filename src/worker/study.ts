@@ -52,7 +52,7 @@ export function startStudy<K>(plans: ReadonlyMap<K, Plan>, options: Options<K>):
   let resolveStop = (): void => {};
   const stopped = new Promise<void>((resolve) => (resolveStop = resolve));
   async function work(): Promise<void> {
-    const engine = await startEngine(location.search);
+    const engine = await startEngine();
     engines.add(engine);
     const ask = asking(engine);
     let next = jobs.next();

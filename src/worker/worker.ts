@@ -1,7 +1,7 @@
 // The worker's entry: messages in, frames out. The engine lives here, off the page's thread.
-import { promises } from '../engine';
+import { create, promises } from '../engine';
 import { showLife } from './life';
-import { createHostWithParts } from './parts';
+import { createHost } from './host';
 import type { FromWorker, ToWorker } from './protocol';
 
 /** The part of a worker's global scope that is used here; the compiler's DOM library knows only the page's. */
@@ -14,9 +14,10 @@ const scope = globalThis as unknown as WorkerScope;
 // A worker's messages go to the page that made it, so there is no target origin, which the lint rule asks for.
 const post = (message: FromWorker, transfer: Transferable[] = []): void =>
   scope.postMessage(message, transfer);
-const host = createHostWithParts({
+const checkers = import.meta.env.DEV ? promises : null;
+const host = createHost({
   post,
-  checkers: import.meta.env.DEV ? promises : null,
+  create: (config, seed, options) => create(config, seed, { ...options, checkers }),
   wall: { now: () => performance.now(), sliceMs: 28, share: 0.9 }, // the page goes on drawing meanwhile
 });
 

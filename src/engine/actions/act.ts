@@ -3,7 +3,10 @@
 // Boundary: network, processors and disks are in conditions.ts, random faults in chaos.ts.
 import { isServer } from '../checkers/world';
 import { changeChaos } from './chaos';
-import { CLIENTS } from './clients';
+import { actOnBus } from './bus';
+import { operate } from './operate';
+import { actAtSocket } from './socket';
+import { toTerminal } from './terminal';
 import { checkAction } from './check';
 import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
@@ -40,24 +43,13 @@ const does: Does = {
   add: addNode,
   workload: changeWorkload,
   command,
-  operate: handTo('operator', OPERATOR),
-  type: handTo('terminal'),
-  interrupt: handTo('terminal'),
-  hangup: handTo('terminal'),
-  socket: handTo('sockets', CLIENTS),
-  bus: handTo('outside', 'outside'),
+  operate,
+  type: toTerminal,
+  interrupt: toTerminal,
+  hangup: toTerminal,
+  socket: actAtSocket,
+  bus: actOnBus,
 };
-
-/** The part of the engine that has this kind of process carries the action out. */
-function handTo(
-  kind: string,
-  name?: string,
-): (context: Context, action: Action & { id?: string }) => Refusal {
-  return (context, action) => {
-    const answer = context.loop.handAction(kind, context, action);
-    return answer === undefined ? refuse('unknown', name ?? action.id ?? kind) : (answer as Refusal);
-  };
-}
 
 /** The compiler cannot see that each type of action meets its own function, so the type is widened here. */
 export const act = (context: Context, action: Action): Refusal =>

@@ -1,4 +1,4 @@
-// The table of all actions: the values that each takes, with units and ranges, the parts of the engine that it needs, and its
+// The table of all actions: the values that each takes, with units and ranges, and its
 // note. It is the source of the type Action, the lines and JSON of transcripts, the checks, the refusals, the ranges of forms and
 // the types of hashslot/bridge.
 // Boundary: the types of hashslot/bridge are made from this file, so its imports name files. What an action does is in act.ts.
@@ -28,8 +28,6 @@ export interface ActionRow {
   readonly takes: Readonly<Record<string, Field>>;
   /** At least one of the optional values is required. */
   readonly some?: true;
-  /** The parts of the engine that the action needs, see parts.ts. */
-  readonly needs?: readonly string[];
   /** The type of the note that it makes. Unless the note is declared elsewhere, it has the values of the action. */
   readonly note?: string;
   /** Not a fault: requests are served as before. */
@@ -50,8 +48,6 @@ const no = { kind: 'no' } as const;
 /** Without a cluster-port, the bus port is 10000 higher. */
 const port = count(1, 55_535);
 const connection = { socket: bare(count(1, 2 ** 30)) } as const;
-const program = ['commands', 'sockets'] as const;
-const outside = ['commands', 'outside'] as const;
 
 export const actionTable = {
   kill: { takes: member, note: 'killed' },
@@ -131,56 +127,50 @@ export const actionTable = {
    */
   command: {
     takes: { id: { kind: 'process', of: 'nsc' }, argv, wait: may(no) },
-    needs: ['commands'],
     note: 'command',
     harmless: true,
   },
   /** The words after `redis-cli --cluster`, and the answers to its questions. Killing op interrupts it. */
   operate: {
     takes: { argv, answers: may({ kind: 'answers' }) },
-    needs: ['commands', 'operator'],
     note: 'command',
     harmless: true,
   },
   /** A line typed in a terminal (t1). The terminal is created when it is first mentioned, and begins with a shell. */
   type: {
     takes: { ...terminal, line: { kind: 'line' } },
-    needs: ['commands', 'terminal'],
     note: 'typed',
     harmless: true,
   },
   /** Ctrl-C in a terminal, and closing its window. */
-  interrupt: { takes: terminal, needs: ['terminal'], harmless: true },
-  hangup: { takes: terminal, needs: ['terminal'], note: 'hungUp', harmless: true },
+  interrupt: { takes: terminal, harmless: true },
+  hangup: { takes: terminal, note: 'hungUp', harmless: true },
 
   /** A real program's connection to a server or sentinel. The program's side numbers it. `garble`: bytes that are no command. */
   'socket open': {
     takes: { ...connection, to: { kind: 'process', of: 'ns' } },
-    needs: program,
     note: 'socketOpened',
   },
-  'socket say': { takes: { ...connection, argv }, needs: program, note: 'socketSaid' },
+  'socket say': { takes: { ...connection, argv }, note: 'socketSaid' },
   'socket garble': {
     takes: { ...connection, error: { kind: 'quoted' } },
-    needs: program,
     note: 'socketGarbled',
   },
-  'socket close': { takes: connection, needs: program, note: 'socketEnded' },
+  'socket close': { takes: connection, note: 'socketEnded' },
 
   /**
    * Real servers on the bus. After `begin`, every bus port that no node of the run uses belongs to them. Odd numbers are
    * connections that a real server opened. Even numbers are connections that a node wants to open, as the note busSought says.
    */
-  'bus begin': { takes: {}, needs: outside, note: 'busDeed' },
+  'bus begin': { takes: {}, note: 'busDeed' },
   'bus open': {
     takes: { ...connection, to: { kind: 'process', of: 'n' }, from: { kind: 'address' } },
-    needs: outside,
     note: 'busDeed',
   },
-  'bus accept': { takes: connection, needs: outside, note: 'busDeed' },
-  'bus refuse': { takes: connection, needs: outside, note: 'busDeed' },
-  'bus say': { takes: { ...connection, packet: { kind: 'packet' } }, needs: outside, note: 'busDeed' },
-  'bus close': { takes: connection, needs: outside, note: 'busDeed' },
+  'bus accept': { takes: connection, note: 'busDeed' },
+  'bus refuse': { takes: connection, note: 'busDeed' },
+  'bus say': { takes: { ...connection, packet: { kind: 'packet' } }, note: 'busDeed' },
+  'bus close': { takes: connection, note: 'busDeed' },
 } as const satisfies Readonly<Record<string, ActionRow>>;
 
 type Table = typeof actionTable;

@@ -1,5 +1,5 @@
 // The operator, who runs `redis-cli --cluster`: whether somebody is at work there, and Ctrl-C. Source: SPEC O1.
-// Boundary: operate.ts, a part that is loaded when it is wanted, hands the operator a line.
+// Boundary: operate.ts hands the operator a line.
 import { NO_NOTE } from '../kernel/process';
 import type { KernelNote } from '../kernel/notes';
 import type { Loop } from '../kernel/loop';

@@ -20,8 +20,7 @@ export type RefusalReason =
   | 'socketClosed'
   | 'tooManyNodes'
   | 'addressTaken'
-  | 'noBus'
-  | 'notLoaded';
+  | 'noBus';
 
 export interface ActionRefusal {
   readonly why: RefusalReason;
@@ -53,7 +52,6 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
   tooManyNodes: (about) => `there are ${about} nodes already`,
   addressTaken: (about) => `another process listens at ${about}`,
   noBus: (about) => `${about} has no bus`,
-  notLoaded: (about) => `the code that ${about} needs could not be loaded`,
 };
 
 export const refusalText = ({ why, about, allowed = '' }: ActionRefusal): string =>

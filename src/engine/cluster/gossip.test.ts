@@ -9,7 +9,7 @@ import { clusterCron } from './cron';
 import { heartbeat, sendPing } from './gossip';
 import { gossipFlags, gossipId, gossipSecond } from './messages';
 import type { Heartbeat } from './messages';
-import { nodeWithEveryCommand as clusterNode } from './commands/table';
+import { clusterNode } from './node';
 import { onPacket } from './packet';
 import { heartbeatOf, rehearse } from './testdata/rehearsal';
 import type { Rehearsal } from './testdata/rehearsal';

@@ -2,11 +2,13 @@
 // Boundary: hands inputs to the right file; no rule is stated here.
 import type { Behaviour, Input, Outbox } from '../kernel/process';
 import { handleServer, leaveSlots } from '../server';
-import type { Commands } from '../server/commands/lookup';
+import { everyCommand } from '../server/commands/every';
 import type { Deployment } from '../server/deployment';
 import { announce } from './announce';
 import { iAmMaster } from './cluster';
 import type { NodeState } from './cluster';
+import { askingCommand } from './commands/asking';
+import { clusterCommand } from './commands/table';
 import { saveConf } from './conf';
 import { clusterCron } from './cron';
 import { crashNode, loadNode, wipeNode } from './disk';
@@ -24,17 +26,15 @@ import { updateState } from './state';
 import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, restorePing, setFlag } from './table';
 
-/** A node that knows these commands. */
-export function clusterNode(known: Commands<NodeState>): Behaviour<NodeState> {
-  const deployment: Deployment<NodeState> = { ...known, ...bus };
-  return {
-    handle: (node, input, out) => handleServer(node, input, out, deployment),
-    crash: crashNode,
-    wipe: wipeNode,
-  };
-}
+export const clusterNode: Behaviour<NodeState> = {
+  handle: (node, input, out) => handleServer(node, input, out, deployment),
+  crash: crashNode,
+  wipe: wipeNode,
+};
 
-const bus: Omit<Deployment<NodeState>, keyof Commands<NodeState>> = {
+const deployment: Deployment<NodeState> = {
+  library: everyCommand,
+  commands: { asking: askingCommand, cluster: clusterCommand },
   infoCluster: () => ['cluster_enabled:1'],
   busConnections: ({ cluster }) => busConnections(cluster.table),
   publish: sendPublish,

@@ -5,7 +5,7 @@ import { clusterCommand } from './commands/table';
 import { saveConf } from './conf';
 import { dealSlots } from './form';
 import { sendPing } from './gossip';
-import { nodeWithEveryCommand as clusterNode } from './commands/table';
+import { clusterNode } from './node';
 import { setOwner } from './ownership';
 import { NO_NOTE } from '../kernel/process';
 import { keyCount } from '../server';

@@ -1,7 +1,7 @@
 // Chapter S, the second half: when a node answers requests, and where it sends those that are not its own.
 import { describe, expect, test } from 'vitest';
 import { NO_NOTE } from '../kernel/process';
-import { nodeWithEveryCommand as clusterNode } from './commands/table';
+import { clusterNode } from './node';
 import { setOwner } from './ownership';
 import { rehearse } from './testdata/rehearsal';
 import type { Rehearsal, RehearsalOptions } from './testdata/rehearsal';

@@ -29,10 +29,10 @@ export interface Beliefs {
   readonly ring: readonly Segment[];
 }
 
-export function readBeliefs({ as }: BeliefsQuestion, { run, config, kinds }: Looked): Beliefs | null {
+export function readBeliefs({ as }: BeliefsQuestion, { run, config }: Looked): Beliefs | null {
   const index = run.processes.findIndex(({ name }) => name === as);
   const kind = run.processes[index]?.kind;
-  const view = (): Survey => survey(run, config, kinds);
+  const view = (): Survey => survey(run, config);
   const all = { kind: 'beliefs', at: run.now, as, index, sentinels: [] } as const;
   switch (kind) {
     case 'node': {

@@ -43,9 +43,9 @@ export interface Disputes {
   readonly disputes: readonly Dispute[];
 }
 
-export function readDisputes(_: DisputesQuestion, { run, config, kinds }: Looked): Disputes {
+export function readDisputes(_: DisputesQuestion, { run, config }: Looked): Disputes {
   const all = { kind: 'disputes', at: run.now } as const;
-  if (config.deployment === 'sentinel') return { ...all, ...amongSentinels({ run, config, kinds }) };
+  if (config.deployment === 'sentinel') return { ...all, ...amongSentinels({ run, config }) };
   const nodes = nodesOf(run);
   const running = nodes.filter(({ status }) => status === 'up');
   return {
@@ -122,9 +122,8 @@ function slotDisputes(run: RunState, running: readonly SeenNode[]): Dispute[] {
 function amongSentinels({
   run,
   config,
-  kinds,
-}: Pick<Looked, 'run' | 'config' | 'kinds'>): Pick<Disputes, 'about' | 'suspicions' | 'disputes'> {
-  const sentinels = sentinelViews(run, config, kinds).filter(({ process }) => process === 'up');
+}: Pick<Looked, 'run' | 'config'>): Pick<Disputes, 'about' | 'suspicions' | 'disputes'> {
+  const sentinels = sentinelViews(run, config).filter(({ process }) => process === 'up');
   const about = run.processes.flatMap(({ kind, name }) =>
     kind === 'server' || kind === 'sentinel' ? [name] : [],
   );

@@ -21,8 +21,8 @@ export interface SeenFacts {
 }
 
 export function readFacts({ facts }: FactsQuestion, looked: Looked): SeenFacts {
-  const { run, config, kinds } = looked;
-  const seen = survey(run, config, kinds);
+  const { run, config } = looked;
+  const seen = survey(run, config);
   return {
     kind: 'facts',
     at: run.now,

@@ -36,11 +36,11 @@ const NONE = -1;
 
 export interface Dispatcher {
   readonly held: Held;
-  behaviours: Behaviours;
+  readonly behaviours: Behaviours;
   readonly watch: Watch;
   readonly out: Writable;
   /** By process: its kind and behaviour, as they were looked up last. */
-  latest: { readonly kind: string; readonly behaviour: Behaviour<unknown> }[];
+  readonly latest: { readonly kind: string; readonly behaviour: Behaviour<unknown> }[];
 }
 
 export function behaviourOf(at: Dispatcher, index: number): Behaviour<unknown> {

@@ -28,10 +28,6 @@ export interface Loop {
   /** Empties the disk of a process that has ended. */
   wipe(process: number): void;
   thaw(process: number): void;
-  /** Adds behaviours, or replaces those of the same kinds. */
-  equip(staff: Behaviours): void;
-  /** Hands an action to the behaviour of that kind. Undefined if there is none that takes actions. */
-  handAction(kind: string, context: unknown, action: unknown): unknown;
 }
 
 export function createLoop(held: Held, behaviours: Behaviours, watch: Watch): Loop {
@@ -64,11 +60,6 @@ export function createLoop(held: Held, behaviours: Behaviours, watch: Watch): Lo
     crash: (process, how = 'process') => crash(held.run, process, behaviourOf(dispatcher, process), how),
     wipe: (process) => wipe(held.run, process, behaviourOf(dispatcher, process)),
     thaw: (process) => thaw(held.run, process),
-    equip(staff) {
-      dispatcher.behaviours = { ...dispatcher.behaviours, ...staff };
-      dispatcher.latest = [];
-    },
-    handAction: (kind, context, action) => dispatcher.behaviours[kind]?.takeAction?.(context, action),
   };
 }
 

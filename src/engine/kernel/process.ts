@@ -156,8 +156,6 @@ export interface Behaviour<State, M extends Message = Message> {
   crash(state: State, now: Instant, how: Ending): State;
   /** The state of an ended process after its disk was emptied. Without this function its disk cannot be emptied. */
   wipe?(state: State, tools: WipeTools): State;
-  /** Carries out the actions that are about such a process only, so that their code comes with it. Returns why not, or null. */
-  takeAction?(context: unknown, action: unknown): unknown;
 }
 
 export type { Duration, Instant };

@@ -1,4 +1,5 @@
-// What the rest of the engine uses of the sentinels: their behaviour, and the types of their state.
+// What the rest of the engine uses of the sentinels.
 export { sentinel } from './node';
-export type { SentinelBehaviour } from './node';
+export { formSentinels } from './form';
+export { reportOf } from './report';
 export type { SentinelProcess, SentinelState } from './state';

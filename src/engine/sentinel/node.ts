@@ -8,26 +8,14 @@ import { onLinkInput } from './answers';
 import { tellMonitored } from './commands/act';
 import { commands, library, specs } from './commands/table';
 import { flushConf, setPort } from './conf';
-import { formSentinels } from './form';
-import type { SentinelOptions } from './form';
 import type { SentinelNote } from './notes';
 import { readConf, readOwnConf } from './readConf';
-import { reportOf } from './report';
-import type { Names, SentinelReport } from './report';
 import { createSentinel } from './state';
-import type { SentinelProcess, SentinelState } from './state';
+import type { SentinelProcess } from './state';
 import { nextTick, tick } from './timer';
 import { turnOf } from './turn';
 
-/** A process that can also form a settled group of sentinels, and report to an observer. */
-export interface SentinelBehaviour extends Behaviour<SentinelProcess> {
-  form(options: SentinelOptions): SentinelProcess[];
-  report(sentinel: SentinelState, names: Names): SentinelReport;
-}
-
-export const sentinel: SentinelBehaviour = {
-  form: formSentinels,
-  report: reportOf,
+export const sentinel: Behaviour<SentinelProcess> = {
   handle(process, input, out) {
     const turn = turnOf(process, out);
     if ('connection' in input && onLinkInput(turn, input)) return;

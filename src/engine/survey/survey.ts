@@ -9,7 +9,6 @@ import { FAIL, eachNode, hasFlag } from '../cluster/table';
 import type { Config } from '../config';
 import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
-import type { Behaviours } from '../kernel/watch';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
 import { shardOf, staleness, totals } from './observers';
@@ -31,9 +30,9 @@ import type { ClientView, ElectionView, Range, Segment, ServerView, Survey } fro
 import { withoutSlots } from './withoutSlots';
 import type { ServerAlone } from './withoutSlots';
 
-export function survey(run: RunState, config: Config, kinds: Behaviours): Survey {
+export function survey(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {
-    const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config, kinds) : [];
+    const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config) : [];
     return {
       ...withoutSlots(serverViews(run, config), sentinels),
       outlook: [],

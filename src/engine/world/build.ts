@@ -1,22 +1,20 @@
 // The world at time 0: a cluster as `redis-cli --cluster create` left it, or servers without one. The world is settled, and the
 // workload client is about to begin.
 // Boundary: places processes and opens connections; each kind of process knows its own settled state.
-import { clusterClient, createClient, plainClient, workloadClient } from '../client';
+import { createClient } from '../client';
 import type { ClientOptions } from '../client';
 import { deal, formCluster } from '../cluster/form';
 import { freshNode } from '../cluster/fresh';
 import type { Connect } from '../cluster/form';
 import type { NodeState } from '../cluster/cluster';
 import { isSentinelName } from '../names';
-import { nodeWithFewCommands } from '../cluster/commands/few';
 import type { Config } from '../config';
 import type { Loop } from '../kernel/loop';
 import { alreadyOpen } from '../kernel/network';
-import type { Address, Behaviour, ConnectionId, Port } from '../kernel/process';
+import type { Address, ConnectionId, Port } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { createStream, drawBelow } from '../kernel/random';
 import { isServer } from '../checkers/world';
-import type { Behaviours } from '../kernel/watch';
 import { knownBy } from './known';
 import { addSentinels } from './sentinels';
 import { addProcess, addressText, createRunState, intern, processAtIndex, streamOf } from '../kernel/state';
@@ -25,16 +23,8 @@ import type { Path } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { defaultParameters, isObjection, readParameter } from '../server';
 import type { Parameters } from '../server';
-import { copiesOfFirst, formReplication, freshStandalone, serverWithFewCommands } from './standalone';
+import { copiesOfFirst, formReplication, freshStandalone } from './standalone';
 import type { StandaloneState } from './standalone';
-
-export const behaviours: Readonly<Record<string, Behaviour<unknown>>> = {
-  node: nodeWithFewCommands,
-  server: serverWithFewCommands,
-  client: clusterClient,
-  plain: plainClient,
-  workload: workloadClient,
-};
 
 const IP = '127.0.0.1'; // of clients
 const BUS_OFFSET = 10_000; // the bus port when cluster-port is 0
@@ -80,12 +70,7 @@ const usualPath = ({ latency, jitter, loss, duplicate }: Config): Path => ({
 });
 
 /** Builds the world and starts every process. `loopOf` gives the loop that hands out the first inputs. */
-export function buildWorld(
-  config: Config,
-  seed: number,
-  kinds: Behaviours,
-  loopOf: (run: RunState) => Loop,
-): RunState {
+export function buildWorld(config: Config, seed: number, loopOf: (run: RunState) => Loop): RunState {
   const run = createRunState(seed, usualPath(config));
   const chance = createStream(seed, 0xffff, 'world');
   const random = (below: number): number => drawBelow(chance, below);
@@ -102,7 +87,7 @@ export function buildWorld(
       state,
     });
   });
-  if (config.deployment === 'sentinel') addSentinels(run, config, kinds, random);
+  if (config.deployment === 'sentinel') addSentinels(run, config, random);
   const loop = loopOf(run);
   run.processes.forEach((_, index) => loop.give(index, { type: 'boot', cause: NO_NOTE }));
   if (config.rate > 0) {

@@ -1,5 +1,4 @@
 // The sentinels of a world: placed beside the servers that they watch, and what an observer sees of them.
-// Boundary: the room itself is handed in, so that a run without sentinels carries none of its code (see parts.ts).
 import { SENTINEL_PORT } from '../config';
 import type { Config } from '../config';
 import { serversOf } from '../checkers/world';
@@ -8,8 +7,8 @@ import { cutProcesses } from '../kernel/paths';
 import type { Address, ConnectionId, Port } from '../kernel/process';
 import { addProcess, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { Behaviours } from '../kernel/watch';
-import type { SentinelBehaviour, SentinelProcess } from '../sentinel';
+import { formSentinels, reportOf } from '../sentinel';
+import type { SentinelProcess } from '../sentinel';
 import type { Doubts, SentinelView } from '../survey/view';
 import { zoneOf } from './zones';
 
@@ -23,22 +22,11 @@ function addressesOf({ ip, servers }: Config, index: number): Record<Port, Addre
 
 const nameOf = (index: number): string => `s${index + 1}`;
 
-/** Finds the behaviour of sentinels among the kinds of processes that were handed in. */
-function roomIn(kinds: Behaviours): SentinelBehaviour {
-  if (kinds.sentinel === undefined) throw new Error('nobody was handed in who could be a sentinel');
-  return kinds.sentinel as SentinelBehaviour;
-}
-
 /** Q15. Adds s1 … after the servers, which already exist. */
-export function addSentinels(
-  run: RunState,
-  config: Config,
-  kinds: Behaviours,
-  random: (below: number) => number,
-): void {
+export function addSentinels(run: RunState, config: Config, random: (below: number) => number): void {
   const servers = serversOf(run);
   const first = run.processes.length;
-  const states = roomIn(kinds).form({
+  const states = formSentinels({
     addresses: Array.from({ length: config.sentinels }, (_, index) => addressesOf(config, index).client),
     servers: servers.map(({ server }) => server),
     quorum: config.quorum,
@@ -63,11 +51,7 @@ export function addSentinels(
 }
 
 /** What each sentinel believes, with processes by their names. */
-export function sentinelViews(
-  run: RunState,
-  config: Config,
-  kinds: Behaviours,
-): Omit<SentinelView, keyof Doubts>[] {
+export function sentinelViews(run: RunState, config: Config): Omit<SentinelView, keyof Doubts>[] {
   const cut = cutProcesses(run.paths);
   const sentinels = run.processes.flatMap((process, index) =>
     process.kind === 'sentinel' ? [{ process, index, state: process.state as SentinelProcess }] : [],
@@ -84,6 +68,6 @@ export function sentinelViews(
     const { ip, port } = addresses.client;
     const zone = zoneOf(config, name);
     const seen = { index, name, zone, address: `${ip}:${port}`, process: status, cutOff: cut.has(index) };
-    return { role: 'sentinel', ...seen, ...roomIn(kinds).report(state.sentinel, names) };
+    return { role: 'sentinel', ...seen, ...reportOf(state.sentinel, names) };
   });
 }

@@ -1,5 +1,7 @@
 // A server without a cluster as a process, and the worlds made of such servers: one alone, or a master and its replicas.
 // Source: SPEC R14; server.c with cluster-enabled no. Boundary: every rule of the server itself is in server/.
+import { askingCommand } from '../cluster/commands/asking';
+import { clusterCommand } from '../cluster/commands/table';
 import type { Connect } from '../cluster/form';
 import type { Address, Behaviour, ConnectionId } from '../kernel/process';
 import { microseconds } from '../kernel/time';
@@ -14,8 +16,9 @@ import {
   wipeDisk,
 } from '../server';
 import type { FreshServerOptions, Parameters, ServerState } from '../server';
-import { fewCommands } from '../server/commands/few';
-import type { Commands } from '../server/commands/lookup';
+import { everyCommand } from '../server/commands/every';
+import type { Command } from '../server/commands/table';
+import { error } from '../server/reply';
 import { withoutCluster } from '../server/deployment';
 import type { Deployment } from '../server/deployment';
 import type { ServerProcess } from '../server/state';
@@ -24,17 +27,20 @@ export interface StandaloneState extends ServerProcess {
   readonly kind: 'server';
 }
 
-/** The behaviour of a server that has these commands. */
-export function standaloneServer(known: Commands<StandaloneState>): Behaviour<StandaloneState> {
-  const deployment: Deployment<StandaloneState> = { ...known, ...alone };
-  return {
-    handle: (state, input, out) => handleServer(state, input, out, deployment),
-    crash: ({ server }, now, how) => ({ kind: 'server', server: crashServer(server, now, how) }),
-    wipe: (state) => (wipeDisk(state.server), state),
-  };
-}
+const NOT_A_CLUSTER = error('ERR This instance has cluster support disabled');
 
-const alone: Omit<Deployment<StandaloneState>, keyof Commands<StandaloneState>> = {
+/** Outside a cluster, CLUSTER and its subcommands are known, but refused. */
+const refused = (command: Omit<Command<never>, 'run'>): Command<StandaloneState> => ({
+  ...(command as Command<StandaloneState>),
+  subcommands: Object.fromEntries(
+    Object.entries(command.subcommands ?? {}).map(([name, subcommand]) => [name, refused(subcommand)]),
+  ),
+  run: () => NOT_A_CLUSTER,
+});
+
+const deployment: Deployment<StandaloneState> = {
+  library: everyCommand,
+  commands: { asking: refused(askingCommand), cluster: refused(clusterCommand) },
   ...withoutCluster,
   infoCluster: () => ['cluster_enabled:0'],
   startsAsReplica: ({ server }) => server.master !== null,
@@ -42,7 +48,11 @@ const alone: Omit<Deployment<StandaloneState>, keyof Commands<StandaloneState>> 
   handleBus: () => undefined,
 };
 
-export const serverWithFewCommands = standaloneServer({ library: fewCommands, commands: {} });
+export const standaloneServer: Behaviour<StandaloneState> = {
+  handle: (state, input, out) => handleServer(state, input, out, deployment),
+  crash: ({ server }, now, how) => ({ kind: 'server', server: crashServer(server, now, how) }),
+  wipe: (state) => (wipeDisk(state.server), state),
+};
 
 export interface PlacedCopy {
   readonly address: Address;

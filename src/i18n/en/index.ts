@@ -1,8 +1,31 @@
-// English: all that the first picture needs; what it says of notes follows.
+// English.
 import type { Catalogue } from '../catalogue';
 import { count, length, list, number } from './format';
 import { labels } from './labels';
 import { slotsOf, stage, state, stateOf } from './stage';
+import { slotless } from './slotless';
+import { notes } from './notes';
+import { offers } from './offers';
+import { situations } from './situations';
+import { trouble } from './trouble';
+import { chapters } from './chapters';
+import { classTexts } from './class';
+import { compare } from './compare';
+import { details } from './details';
+import { figures } from './figures';
+import { findings } from './findings';
+import { report } from './home';
+import { learn } from './learn';
+import { network } from './network';
+import { reading } from './reading';
+import { share } from './share';
+import { slots } from './slots';
+import { terminal } from './terminal';
+import { time } from './time';
+import { why } from './why';
+import { writes } from './writes';
+import { yours } from './yours';
+import { articles } from './articles';
 
 /** The network and the run itself are `-`. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -13,12 +36,30 @@ const begins: Readonly<Record<string, string>> = { you: 'You', chaos: 'Chaos' };
 export const catalogue: Catalogue = {
   language: 'en',
   labels,
-  notes: null,
-  slotless: null,
-  situations: null,
-  trouble: null,
-  offers: null,
+  notes,
+  slotless,
+  situations,
+  trouble,
+  offers,
   stage,
+  chapters,
+  classTexts,
+  compare,
+  details,
+  figures,
+  findings,
+  report,
+  learn,
+  network,
+  reading,
+  share,
+  slots,
+  terminal,
+  time,
+  why,
+  writes,
+  yours,
+  articles,
   you: 'you',
   chaos: 'chaos',
   subject,

@@ -22,7 +22,6 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   tooManyNodes: (about) => `there are ${about} nodes already`,
   addressTaken: (about) => `another process listens at ${about}`,
   noBus: (about) => `${about} has no bus`,
-  notLoaded: () => 'the part of the engine that does this could not be loaded; try again',
 };
 
 export const trouble: TroubleTexts = {

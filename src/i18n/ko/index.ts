@@ -1,4 +1,4 @@
-// Korean, complete; loaded when it is chosen.
+// Korean.
 import type { Catalogue } from '../catalogue';
 import { josa } from '../josa';
 import { length, list, number } from './format';
@@ -9,6 +9,24 @@ import { offers } from './offers';
 import { situations } from './situations';
 import { process, role, slotsOf, stage, state, stateOf } from './stage';
 import { trouble } from './trouble';
+import { chapters } from './chapters';
+import { classTexts } from './class';
+import { compare } from './compare';
+import { details } from './details';
+import { figures } from './figures';
+import { findings } from './findings';
+import { report } from './home';
+import { learn } from './learn';
+import { network } from './network';
+import { reading } from './reading';
+import { share } from './share';
+import { slots } from './slots';
+import { terminal } from './terminal';
+import { time } from './time';
+import { why } from './why';
+import { writes } from './writes';
+import { yours } from './yours';
+import { articles } from './articles';
 
 /** The user is not named, nor are the network and the run itself (`-`). */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
@@ -22,6 +40,24 @@ export const catalogue: Catalogue = {
   trouble,
   offers,
   stage,
+  chapters,
+  classTexts,
+  compare,
+  details,
+  figures,
+  findings,
+  report,
+  learn,
+  network,
+  reading,
+  share,
+  slots,
+  terminal,
+  time,
+  why,
+  writes,
+  yours,
+  articles,
   you: '',
   chaos: '카오스',
   subject,

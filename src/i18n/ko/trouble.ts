@@ -42,7 +42,6 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   tooManyNodes: (about) => `노드가 이미 ${about}대입니다`,
   addressTaken: (about) => `${about}에서 이미 다른 프로세스가 수신 대기하고 있습니다`,
   noBus: (about) => `${josa(about, '은/는')} 클러스터 버스를 쓰지 않습니다`,
-  notLoaded: () => '필요한 엔진 모듈을 불러오지 못했습니다. 다시 시도해 주세요',
 };
 
 export const trouble: TroubleTexts = {

@@ -1,5 +1,5 @@
 // What no text of the page may contain, whatever its figures and names: for tests.
-import type { Language } from '../catalogue';
+import type { Language } from '..';
 import { particle } from '../josa';
 import type { Pair } from '../josa';
 

@@ -1,6 +1,5 @@
 // What readers of a figure may do, where its author says so: the next action stands beside its node, and a click on another node
 // shows the actions on that one.
-import './act.css';
 import { useMemo } from 'react';
 import type { Layout } from '../../view/layout';
 import { Notices } from '../page/Trouble';

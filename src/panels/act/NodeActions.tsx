@@ -1,5 +1,4 @@
 // Actions right at their node: its menu after a click on it, else the page's suggestion.
-import './act.css';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../view/layout';
 import { useWords } from '../page/words';
@@ -16,7 +15,7 @@ function Prompt({ layout }: { readonly layout: Layout }) {
   const preset = useStore(({ run }) => run?.preset ?? null);
   const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
   const offer = promptIn(world, { notes, preset });
-  if (!offer || !texts || isAsked) return null;
+  if (!offer || isAsked) return null;
   return (
     <Beside layout={layout} node={placeOf(offer, world)} className="prompt">
       <button type="button" className="primary danger" onClick={() => carryOut(offer)}>

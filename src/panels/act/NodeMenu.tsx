@@ -53,9 +53,8 @@ interface Props {
 export function NodeMenu({ layout, node, close }: Props) {
   const { offers: texts, stage, slotless } = useWords();
   const world = useWorld();
-  const told = world.deployment === 'cluster' ? stage : slotless?.stage;
-  const line = useHere(({ notes, nodes }) => told && lineAbout({ node, notes, nodes }, told));
-  if (!texts || !told) return null;
+  const told = world.deployment === 'cluster' ? stage : slotless.stage;
+  const line = useHere(({ notes, nodes }) => lineAbout({ node, notes, nodes }, told));
   const isBroad = layout.width < narrow;
   const showAll = () => {
     controls.show('details');

@@ -1,5 +1,4 @@
 // All offers for one node, or for the whole world: in groups, each with the commands that it sends.
-import './act.css';
 import { useState } from 'react';
 import { offerGroups } from '../../i18n';
 import type { OfferGroup } from '../../i18n';
@@ -22,7 +21,7 @@ function Row({ offers }: { readonly offers: readonly Offer[] }) {
   const { offers: texts } = useWords();
   const [wanted, choose] = useState('');
   const offer = offers.find((each) => keyOf(each) === wanted) ?? offers[0];
-  if (!offer || !texts) return null;
+  if (!offer) return null;
   const name = texts.names[offer.kind](offer);
   return (
     <li data-offer={offer.kind}>
@@ -65,7 +64,6 @@ const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 
 export function Offers({ node = null }: { readonly node?: NodeView | null }) {
   const { offers: texts } = useWords();
   const world = useWorld();
-  if (!texts) return null;
   const offers = node ? offersFor(node, world) : offersForAll(world);
   return offerGroups.map((group) => {
     const kinds = kindsOf(offers.filter((offer) => isIn(group, offer)));

@@ -75,7 +75,7 @@ export function Said() {
   const page = useLook({ kind: 'said', count: SHOWN }, LOOK_EVERY_MS);
   const lines = page?.lines ?? none;
   const { frame, onScroll } = useNewest(lines);
-  if (!slotless || !page || lines.length === 0) return null;
+  if (!page || lines.length === 0) return null;
   const texts = slotless.labels.said;
   const hidden = page.all - lines.length;
   return (

@@ -21,7 +21,6 @@ export function WaitForm({ node }: { readonly node: ServerView }) {
   const { offers: texts } = useWords();
   const [given, setGiven] = useState<Readonly<Record<Field, string>>>({ replicas: '1', timeout: '1000' });
   const [wrong, setWrong] = useState<Field | null>(null);
-  if (!texts) return null;
   const actions = waitFor(node, String(typedNumber(given.replicas)), String(typedNumber(given.timeout)));
   const send = () => {
     const refused = fields.find((field) => !isRight(field, given[field])) ?? null;

@@ -11,7 +11,6 @@ import { figureText, figures } from '../story/Counters';
 import { differenceText, usePair } from '../time/compared';
 import { failoverTime } from '../time/failover';
 import { standAt } from '../time/moves';
-import { useTimeTexts } from '../time/texts';
 import { Letter, useWorldName } from './names';
 
 const rooms = [front, beside] as const;
@@ -31,16 +30,16 @@ export function Figure({ of, room }: { readonly of: (typeof figures)[number]; re
 /** How long the first failover took; of two branches, the first one after they parted. */
 function Failover({ room, from }: { readonly room: Room; readonly from: number }) {
   const words = useWords();
-  const texts = useTimeTexts();
+  const texts = words.time;
   const time = useStateOf(room, ({ notes }) => failoverTime(notes, from));
-  return <td className="figure">{time === null ? texts?.noFailover : words.length(time)}</td>;
+  return <td className="figure">{time === null ? texts.noFailover : words.length(time)}</td>;
 }
 
 function FirstDifference() {
   const words = useWords();
-  const texts = useTimeTexts();
+  const texts = words.time;
   const pair = usePair();
-  if (!pair || !texts) return null;
+  if (!pair) return null;
   return (
     <button type="button" className="compare-parting" onClick={() => standAt(pair.parting)}>
       {differenceText(words, texts, pair, `${stamp(pair.parting)} s`)}
@@ -50,7 +49,7 @@ function FirstDifference() {
 
 export function AllFigures({ texts }: { readonly texts: CompareTexts }) {
   const { counters } = useWords().labels;
-  const time = useTimeTexts();
+  const time = useWords().time;
   const parting = usePair()?.parting ?? 0;
   const names = [useWorldName(front), useWorldName(beside)];
   return (
@@ -78,7 +77,7 @@ export function AllFigures({ texts }: { readonly texts: CompareTexts }) {
         </thead>
         <tbody>
           <tr data-figure="failover">
-            <th scope="row">{time?.failover}</th>
+            <th scope="row">{time.failover}</th>
             {rooms.map((room, at) => (
               <Failover key={at} room={room} from={parting} />
             ))}

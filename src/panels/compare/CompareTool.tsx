@@ -2,7 +2,6 @@
 // what clients have met with in both.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import { loadCompare } from '../../i18n';
 import type { CompareTexts } from '../../i18n';
 import { otherWorld, pairs } from '../../share/compared';
 import type { PairName } from '../../share/compared';
@@ -13,11 +12,8 @@ import type { Variant } from '../../share/variants';
 import { controls, useStore } from '../../store';
 import type { Opening, RunInfo } from '../../store';
 import { Fold } from '../page/Fold';
-import { useLoaded } from '../page/texts';
 import { useWords } from '../page/words';
 import { AllFigures } from './AllFigures';
-import '../page/column.css';
-import './compare.css';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
@@ -112,10 +108,10 @@ function Choice({ texts, run }: Props) {
 }
 
 export function CompareTool() {
-  const texts = useLoaded(loadCompare);
+  const texts = useWords().compare;
   const run = useStore((state) => state.run);
   const comparing = useStore((state) => state.comparing);
-  if (!texts || !run) return null;
+  if (!run) return null;
   return (
     <div className="column">
       {comparing ? <AllFigures texts={texts} /> : <Choice texts={texts} run={run} />}

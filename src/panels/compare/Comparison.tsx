@@ -1,15 +1,12 @@
 // A second world beside the page's own: its scene, the names of both, three figures of both, and the choice of whose
 // story is shown.
-import { loadCompare } from '../../i18n';
 import { beside, controls, front } from '../../store';
 import type { Room } from '../../store';
 import { InRoom } from '../page/room';
 import { Scene } from '../page/Scene';
-import { useLoaded } from '../page/texts';
 import { useWords } from '../page/words';
 import { Figure } from './AllFigures';
 import { Letter, useWorldName } from './names';
-import './compare.css';
 
 const rooms = [front, beside] as const;
 
@@ -41,14 +38,14 @@ const shown = ['unserved', 'errors', 'lost'] as const;
 /** Replaces the three figures of one world. */
 export function FiguresOfBoth() {
   const { counters } = useWords().labels;
-  const texts = useLoaded(loadCompare);
+  const texts = useWords().compare;
   return (
     <div className="both">
-      <table aria-label={texts?.figures}>
+      <table aria-label={texts.figures}>
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">{texts?.world}</span>
+              <span className="unseen">{texts.world}</span>
             </th>
             {shown.map((of) => (
               <th key={of} scope="col">
@@ -71,18 +68,18 @@ export function FiguresOfBoth() {
         </tbody>
       </table>
       <button type="button" className="quiet" onClick={controls.stopComparing}>
-        {texts?.stop}
+        {texts.stop}
       </button>
     </div>
   );
 }
 
 export function WhoseStory({ room, choose }: { readonly room: Room; readonly choose: (room: Room) => void }) {
-  const texts = useLoaded(loadCompare);
+  const texts = useWords().compare;
   const names = [useWorldName(front), useWorldName(beside)];
   return (
     <fieldset className="whose">
-      <legend className="unseen">{texts?.whose}</legend>
+      <legend className="unseen">{texts.whose}</legend>
       {rooms.map((each, at) => (
         <label key={at} data-chosen={each === room}>
           <input type="radio" name="whose" checked={each === room} onChange={() => choose(each)} />

@@ -7,12 +7,10 @@ import { useWords } from '../page/words';
 import { BeliefsPart } from './Beliefs';
 import { NodeTable } from './NodeTable';
 import { Section } from './Section';
-import { useTexts } from './texts';
 import { WirePart } from './WireSection';
 
 function Clients() {
-  const texts = useTexts();
-  const { number, labels } = useWords();
+  const { details: texts, number, labels } = useWords();
   const clients = useLiveHere((live) => live.clients);
   if (clients.length === 0) return null;
   return (

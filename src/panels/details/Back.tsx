@@ -4,7 +4,7 @@ import { controls } from '../../store';
 import { readPicked } from '../../view/picked';
 import { useHere } from '../page/room';
 import { useEscape } from '../page/useEscape';
-import { useTexts } from './texts';
+import { useWords } from '../page/words';
 
 /** A button of the details adds a step to the way back; a click on the stage starts a new one. */
 const isFromHere = (): boolean => document.activeElement?.closest('.details') != null;
@@ -41,7 +41,7 @@ function useTrail(selection: string): readonly string[] {
 }
 
 export function Back({ selection }: { readonly selection: string }) {
-  const { all } = useTexts();
+  const { all } = useWords().details;
   const to = useTrail(selection).at(-1) ?? null;
   const isSeen = useHere((state) => state.as !== null); // that view ends first
   const step = useCallback(() => controls.select(to), [to]);

@@ -4,7 +4,6 @@ import type { Dispute, Held } from '../../store';
 import { useWords } from '../page/words';
 import { useDisputes } from './disputes';
 import { Scrolling } from './Scrolling';
-import { useTexts } from './texts';
 
 /** So many columns fit. If there are more nodes, only those with a suspicion are shown. */
 const MOST_COLUMNS = 8;
@@ -13,7 +12,7 @@ const MOST_NAMES = 8;
 const isCalm = (held: Held): boolean => held === 'ok' || held === 'myself';
 
 function Matrix({ about, rows }: { readonly about: readonly string[]; readonly rows: Rows }) {
-  const { beliefs: texts } = useTexts();
+  const { beliefs: texts } = useWords().details;
   const suspected = about.map((_, at) => rows.some(({ holds }) => !isCalm(holds[at] ?? 'ok')));
   if (!suspected.includes(true)) return <p className="muted">{texts.nobodySuspects}</p>;
   const columns = about.flatMap((name, at) =>
@@ -51,8 +50,8 @@ function Matrix({ about, rows }: { readonly about: readonly string[]; readonly r
 type Rows = readonly { readonly by: string; readonly holds: readonly Held[] }[];
 
 function Differing({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
-  const { beliefs: texts } = useTexts();
   const words = useWords();
+  const { beliefs: texts } = words.details;
   const said = (what: string): string => {
     if (topic === 'state') return texts.states[what as Held] ?? what;
     if (topic === 'slots') return what || texts.nobody;
@@ -83,7 +82,7 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
 }
 
 export function BeliefsPart() {
-  const { beliefs: texts } = useTexts();
+  const { beliefs: texts } = useWords().details;
   const seen = useDisputes();
   if (!seen) return null;
   const { about, suspicions, disputes } = seen;

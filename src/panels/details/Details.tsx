@@ -10,17 +10,14 @@ import { OneLink } from './OneLink';
 import { OneMessage } from './OneMessage';
 import { OneNode } from './OneNode';
 import { OneStretch } from './OneStretch';
-import { InTexts, useLoadedTexts } from './texts';
 
 export function Details() {
-  const texts = useLoadedTexts();
   const node = useHere((state) => nodeByName(state, state.selection));
   const run = useHere((state) => state.run?.number);
   const selection = useHere((state) => state.selection) ?? '';
   const isClient = useHere((state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection));
   const picked = readPicked(selection);
   const slots = readSlots(selection);
-  if (!texts) return null;
   const key = `${run} ${selection}`;
   const shown = (): ReactNode => {
     if (node) return <OneNode key={key} node={node} />;
@@ -31,11 +28,9 @@ export function Details() {
     return isClient ? <OneClient key={key} name={selection} /> : <All />;
   };
   return (
-    <InTexts value={texts}>
-      <div className="column details">
-        <Back selection={selection} />
-        {shown()}
-      </div>
-    </InTexts>
+    <div className="column details">
+      <Back selection={selection} />
+      {shown()}
+    </div>
   );
 }

@@ -4,11 +4,10 @@ import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Changing } from './changed';
 import { ReportLines } from './ReportSection';
-import { useTexts } from './texts';
 
 export function Disk({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const { number } = useWords();
-  const { disk: texts } = useTexts();
+  const { disk: texts } = useWords().details;
   const seen = useLook({ kind: 'disk', name });
   if (!seen) return null;
   const { rdb, aof, child, inMemory, afterKill, afterOutage } = seen;

@@ -7,7 +7,7 @@ import { useLook } from '../page/look';
 import { useHere, useRoom } from '../page/room';
 import { asBelieved } from './believed';
 import { useDisputes } from './disputes';
-import { useLoadedTexts } from './texts';
+import { useWords } from '../page/words';
 
 const LOOK_EVERY_MS = 200;
 
@@ -29,10 +29,9 @@ function useBelief(as: string, room: Room): void {
 
 function Chip({ as }: { readonly as: string }) {
   const room = useRoom();
-  const texts = useLoadedTexts()?.beliefs;
+  const texts = useWords().details.beliefs;
   useBelief(as, room);
   const disputes = useDisputes();
-  if (!texts) return null;
   return (
     <div className="eyes" data-as={as}>
       <p role="status">

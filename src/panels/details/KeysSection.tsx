@@ -6,7 +6,6 @@ import { toBytes } from '../../transcript/bytes';
 import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Scrolling } from './Scrolling';
-import { useTexts } from './texts';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];
@@ -16,7 +15,7 @@ interface TableProps {
 
 function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolean }) {
   const words = useWords();
-  const { keys: texts } = useTexts();
+  const { keys: texts } = words.details;
   const { key, type, slot, ttl, length, value } = row;
   const left = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
   return (
@@ -33,7 +32,7 @@ function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolea
 }
 
 function Table({ rows, slotted, label }: TableProps) {
-  const { keys: texts } = useTexts();
+  const { keys: texts } = useWords().details;
   const columns = (['key', 'type', 'slot', 'ttl', 'value'] as const).filter(
     (column) => slotted || column !== 'slot',
   );
@@ -65,7 +64,7 @@ interface TurningProps {
 }
 
 function Turning({ seen: { page, pages }, turn }: TurningProps) {
-  const { keys: texts } = useTexts();
+  const { keys: texts } = useWords().details;
   return (
     <div className="details-tools">
       <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => turn(page - 1)}>
@@ -86,7 +85,7 @@ function Turning({ seen: { page, pages }, turn }: TurningProps) {
 
 export function Keys({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const words = useWords();
-  const { keys: texts } = useTexts();
+  const { keys: texts } = words.details;
   const [match, setMatch] = useState('*');
   const [page, setPage] = useState(0);
   const [db, setDb] = useState(0);

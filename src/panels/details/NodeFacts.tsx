@@ -12,7 +12,6 @@ import { useHere } from '../page/room';
 import { TermButton } from '../page/Term';
 import { useWords } from '../page/words';
 import { Changing } from './changed';
-import { useTexts } from './texts';
 
 interface FactProps {
   readonly name: string;
@@ -45,7 +44,6 @@ function Fact({ name, term, children }: FactProps) {
 
 function WatchFacts({ watch }: { readonly watch: SentinelView }) {
   const { slotless } = useWords();
-  if (!slotless) return null;
   const { labels } = slotless;
   const { verdicts, vote, failover, follows, currentEpoch, tilt, quorum } = watch;
   const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
@@ -79,7 +77,7 @@ const MB = 1024 * 1024;
 
 function useFigures(node: ServerView) {
   const words = useWords();
-  const { facts } = useTexts();
+  const { facts } = words.details;
   return {
     offset: useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [node, words]),
     keys: useCallback((latest: Latest) => words.number(keysIn(latest, node)), [node, words]),
@@ -89,7 +87,7 @@ function useFigures(node: ServerView) {
 }
 
 function ServerFacts({ node }: { readonly node: ServerView }) {
-  const { facts: labels, slots } = useTexts();
+  const { facts: labels, slots } = useWords().details;
   const { keys, lag } = useFigures(node);
   const nodes = useHere((state) => state.nodes);
   const replicas = nodes.flatMap((other) =>
@@ -117,7 +115,7 @@ function ServerFacts({ node }: { readonly node: ServerView }) {
 /** The few facts that matter to everyone, without those in the first sentence. */
 export function NodeFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
-  const { facts: labels } = useTexts();
+  const { facts: labels } = words.details;
   const { suspectedBy, state } = node;
   return (
     <dl className="facts">
@@ -139,7 +137,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
 
 function ClusterFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts: labels } = useTexts();
+  const { facts: labels } = words.details;
   const { election } = node;
   return (
     <>
@@ -173,7 +171,7 @@ function ClusterFacts({ node }: { readonly node: ServerView }) {
 
 function ReplicationFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts: labels } = useTexts();
+  const { facts: labels } = words.details;
   const { offset, memory } = useFigures(node);
   const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
   const link = node.linkUp ? labels.linkUp : labels.linkDown;
@@ -195,7 +193,7 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
       {slotted ? (
         <ClusterFacts node={node} />
       ) : (
-        <Fact name={words.slotless?.labels.memory ?? ''}>
+        <Fact name={words.slotless.labels.memory}>
           <LatestText read={memory} />
         </Fact>
       )}
@@ -206,13 +204,13 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
 /** All other facts that an observer can read. */
 export function MoreFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
-  const { facts: labels } = useTexts();
+  const { facts: labels } = words.details;
   return (
     <dl className="facts">
       <Fact name={labels.process}>{words.process[node.process]}</Fact>
       <Fact name={labels.role}>{words.role[node.role]}</Fact>
       {node.zone && (
-        <Fact name={words.slotless?.labels.zone ?? ''} term="zone">
+        <Fact name={words.slotless.labels.zone} term="zone">
           {node.zone}
         </Fact>
       )}

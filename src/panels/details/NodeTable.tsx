@@ -8,7 +8,6 @@ import { useHere } from '../page/room';
 import { TermButton } from '../page/Term';
 import { useWords } from '../page/words';
 import { lagText, offsetIn } from './figures';
-import { useTexts } from './texts';
 
 const useSlotted = (): boolean => useHere((state) => state.run?.config.deployment === 'cluster');
 
@@ -20,7 +19,7 @@ const heldBy = ({ verdicts, tilt }: SentinelView): string =>
 
 function Figures({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts } = useTexts();
+  const { facts } = words.details;
   const offset = useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [words, node]);
   const lag = useCallback((latest: Latest) => lagText(words, facts, latest, node), [words, facts, node]);
   return (
@@ -67,7 +66,7 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
 
 export function NodeTable() {
   const { slotless } = useWords();
-  const { facts: names, table } = useTexts();
+  const { facts: names, table } = useWords().details;
   const slotted = useSlotted();
   const nodes = useHere((state) => state.nodes);
   return (
@@ -79,7 +78,7 @@ export function NodeTable() {
           <th scope="col">{names.state}</th>
           <th scope="col">
             <TermButton id={slotted ? 'slot' : 'sdown'}>
-              {slotted ? names.slots : slotless?.labels.verdicts}
+              {slotted ? names.slots : slotless.labels.verdicts}
             </TermButton>
           </th>
           <th scope="col" className="details-widest">

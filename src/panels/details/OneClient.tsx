@@ -6,11 +6,10 @@ import { useWords } from '../page/words';
 import { LinksPart } from './OneLink';
 import { Section } from './Section';
 import { SeeAs } from './SeeAs';
-import { useTexts } from './texts';
 import { WirePart } from './WireSection';
 
 function SlotTable({ name }: { readonly name: string }) {
-  const { client: texts } = useTexts();
+  const { client: texts } = useWords().details;
   const ring = useLook({ kind: 'beliefs', as: name })?.ring ?? [];
   const owned = new Map<string, string[]>();
   for (const { first, last, owner } of ring) {
@@ -34,7 +33,7 @@ function SlotTable({ name }: { readonly name: string }) {
 
 export function OneClient({ name }: { readonly name: string }) {
   const words = useWords();
-  const { says, client: texts } = useTexts();
+  const { says, client: texts } = words.details;
   const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
   const client = useLiveHere(({ clients }) => clients.find((each) => each.name === name));
   if (!client) return null;

@@ -6,7 +6,6 @@ import { Fold } from '../page/Fold';
 import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Changing } from './changed';
-import { useTexts } from './texts';
 import { WirePart } from './WireSection';
 
 type Ends = readonly [string, string];
@@ -15,7 +14,7 @@ const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
 /** A column for each direction. */
 function Ways({ link: { ways } }: { readonly link: SeenLink }) {
   const words = useWords();
-  const { link: texts } = useTexts();
+  const { link: texts } = words.details;
   const percent = (share: number) => `${words.number(share * 100)} %`;
   const rows: readonly (readonly [string, (way: SeenLink['ways'][number]) => string])[] = [
     [texts.cut, ({ cut }) => (cut ? texts.isCut : texts.isOpen)],
@@ -57,7 +56,7 @@ function Ways({ link: { ways } }: { readonly link: SeenLink }) {
 /** What one end knows of the other, as pairs of name and value. */
 function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   const words = useWords();
-  const { link: texts } = useTexts();
+  const { link: texts } = words.details;
   const ago = (ms: number | null, never: string) =>
     ms === null ? never : texts.ago(words.length(ms * 1000));
   return (end) => {
@@ -90,7 +89,7 @@ function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
 }
 
 function Known({ link }: { readonly link: SeenLink }) {
-  const { link: texts } = useTexts();
+  const { link: texts } = useWords().details;
   const factsOf = useFacts();
   return link.ends.map((name) => {
     const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
@@ -114,7 +113,7 @@ function Known({ link }: { readonly link: SeenLink }) {
 }
 
 function Actions({ ends: [a, b], link }: { readonly ends: Ends; readonly link: SeenLink }) {
-  const { link: texts } = useTexts();
+  const { link: texts } = useWords().details;
   return (
     <div className="details-actions">
       {isCutNow(link) ? (
@@ -136,7 +135,7 @@ function Actions({ ends: [a, b], link }: { readonly ends: Ends; readonly link: S
 }
 
 function Connections({ link: { connections } }: { readonly link: SeenLink }) {
-  const { link: texts } = useTexts();
+  const { link: texts } = useWords().details;
   if (connections.length === 0) return <p className="muted">{texts.nothing}</p>;
   return (
     <ul className="details-list">
@@ -150,7 +149,7 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
 }
 
 export function OneLink({ ends }: { readonly ends: Ends }) {
-  const { says, link: texts, sections } = useTexts();
+  const { says, link: texts, sections } = useWords().details;
   const link = useLook({ kind: 'links', of: ends })?.links[0];
   if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
   const cuts = link.ways.filter(({ cut }) => cut).length;
@@ -178,7 +177,7 @@ export function OneLink({ ends }: { readonly ends: Ends }) {
 
 /** All links of a process, each as a button. */
 export function LinksPart({ name }: { readonly name: string }) {
-  const { link: texts } = useTexts();
+  const { link: texts } = useWords().details;
   const seen = useLook({ kind: 'links', of: [name] });
   if (!seen) return null;
   if (seen.links.length === 0) return <p className="muted">{texts.nobody}</p>;

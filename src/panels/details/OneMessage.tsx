@@ -10,7 +10,6 @@ import { useLook } from '../page/look';
 import { useLiveHere } from '../page/room';
 import { useWords } from '../page/words';
 import { Fields, Tampering } from './Packet';
-import { useTexts } from './texts';
 
 const MOST = 200;
 
@@ -46,7 +45,7 @@ const aboutOf = ({ says }: SeenMessage): string =>
 export function OneMessage(props: Props) {
   const { from, to, arrivesAt } = props;
   const words = useWords();
-  const { says, raw, change, wire: texts, link: linkTexts } = useTexts();
+  const { says, raw, change, wire: texts, link: linkTexts } = words.details;
   const { message, isThere, at, lastAt } = useMessage(props);
   const now = useLiveHere((live) => live.at);
   const isAhead = now < (lastAt ?? arrivesAt); // later it has arrived, or was removed

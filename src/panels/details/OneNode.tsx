@@ -14,10 +14,10 @@ import { Section } from './Section';
 import { SeeAs } from './SeeAs';
 import { Settings } from './SettingsSection';
 import { Stream } from './StreamSection';
-import { useTexts } from './texts';
 import { toldOf } from './told';
 import { Watched } from './WatchedSection';
 import { WirePart } from './WireSection';
+import { useWords } from '../page/words';
 
 const ReplicaWhyNot = part(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
 
@@ -44,7 +44,7 @@ function ServerSections({ name, slotted }: { readonly name: string; readonly slo
 }
 
 export function OneNode({ node }: { readonly node: NodeView }) {
-  const { says } = useTexts();
+  const { says } = useWords().details;
   const nodes = useHere((state) => state.nodes);
   const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
   const { name, role } = node;

@@ -5,7 +5,6 @@ import type { SlotMap } from '../../store';
 import { useLook } from '../page/look';
 import { useHere } from '../page/room';
 import { useWords } from '../page/words';
-import { useTexts } from './texts';
 
 const SLOTS = 16_384;
 
@@ -20,7 +19,7 @@ function keysIn({ keys }: SlotMap, [first, last]: readonly [number, number]): nu
 }
 
 export function OneStretch({ slots }: { readonly slots: readonly [first: number, last: number] }) {
-  const { says, slots: texts } = useTexts();
+  const { says, slots: texts } = useWords().details;
   const { number } = useWords();
   const segment = useHere(({ ring }) =>
     ring.find(({ first, last }) => first <= slots[0] && last >= slots[0]),

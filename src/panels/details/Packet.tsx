@@ -4,8 +4,8 @@ import type { FormEvent } from 'react';
 import { readable } from '../../i18n/wire';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
-import { useTexts } from './texts';
 import { typedNumber } from '../page/typedNumber';
+import { useWords } from '../page/words';
 
 const US = 1000;
 /** The range that the engine allows, ms. */
@@ -19,7 +19,7 @@ interface Props {
 }
 
 function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
-  const { wire: texts } = useTexts();
+  const { wire: texts } = useWords().details;
   const [typed, setTyped] = useState('1000');
   const [wrong, setWrong] = useState(false);
   const id = useId();
@@ -60,7 +60,7 @@ function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
  * the effect.
  */
 export function Tampering({ message, onDelay }: Props) {
-  const { wire: texts } = useTexts();
+  const { wire: texts } = useWords().details;
   const { number, bus } = message;
   return (
     <div className="details-tamper">
@@ -85,7 +85,7 @@ export function Tampering({ message, onDelay }: Props) {
 }
 
 export function Fields({ message: { says, gossip } }: Props) {
-  const { wire: texts } = useTexts();
+  const { wire: texts } = useWords().details;
   return (
     <>
       <dl className="facts">

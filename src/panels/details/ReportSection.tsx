@@ -5,7 +5,7 @@ import { useLook } from '../page/look';
 import { useHere } from '../page/room';
 import { useBefore } from './changed';
 import { Scrolling } from './Scrolling';
-import { useTexts } from './texts';
+import { useWords } from '../page/words';
 
 type Which = Extract<Question, { readonly kind: 'report' }>['which'];
 
@@ -25,7 +25,7 @@ function parted(line: string, which: Which): readonly [name: string, rest: strin
 }
 
 export function ReportLines({ name, which }: { readonly name: string; readonly which: Which }) {
-  const texts = useTexts();
+  const texts = useWords().details;
   const text = useLook({ kind: 'report', name, which })?.text;
   const before = useBefore(text);
   const nodes = useHere((state) => state.nodes);

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../i18n';
 import { Fold } from '../page/Fold';
-import { useTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface Props {
   readonly name: DetailsSection;
@@ -12,7 +12,7 @@ interface Props {
 
 /** Shared runs remember open parts by this name, so it must not change. */
 export const Section = ({ name, open = false, children }: Props) => (
-  <Fold id={`inspect ${name}`} name={useTexts().sections[name]} open={open}>
+  <Fold id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
     {children}
   </Fold>
 );

@@ -10,7 +10,7 @@ import { quoteText } from '../../transcript/words';
 import { useLook } from '../page/look';
 import { useRoom } from '../page/room';
 import { useBefore } from './changed';
-import { useTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface FieldProps {
   readonly id: string;
@@ -62,7 +62,7 @@ interface RowProps {
 
 function Row({ node, row, runs }: RowProps) {
   const room = useRoom();
-  const { settings: texts, was } = useTexts();
+  const { settings: texts, was } = useWords().details;
   const { parameter, usual, inFile, fixed, words } = row;
   const value = readable(row.value);
   const before = useBefore(value);
@@ -111,7 +111,7 @@ function Row({ node, row, runs }: RowProps) {
 }
 
 export function Settings({ name }: { readonly name: string }) {
-  const { settings: texts, notRunning } = useTexts();
+  const { settings: texts, notRunning } = useWords().details;
   const seen = useLook({ kind: 'settings', name });
   const [wanted, setWanted] = useState('');
   const [onlyChanged, setOnlyChanged] = useState(false);

@@ -3,13 +3,12 @@ import { commandText } from '../../i18n/wire';
 import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Scrolling } from './Scrolling';
-import { useTexts } from './texts';
 
 const SHOWN = 20;
 
 export function Stream({ name }: { readonly name: string }) {
   const words = useWords();
-  const { stream: texts } = useTexts();
+  const { stream: texts } = words.details;
   const seen = useLook({ kind: 'stream', name, count: SHOWN });
   if (!seen) return null;
   const { replid, offset, firstByte, commands, replicas } = seen;

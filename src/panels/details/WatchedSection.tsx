@@ -3,11 +3,10 @@ import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Changing } from './changed';
 import { Scrolling } from './Scrolling';
-import { useTexts } from './texts';
 
 export function Watched({ name }: { readonly name: string }) {
   const words = useWords();
-  const { watched: texts, notRunning, link } = useTexts();
+  const { watched: texts, notRunning, link } = words.details;
   const seen = useLook({ kind: 'watched', name });
   if (!seen) return null;
   if (seen.rows === null) return <p className="muted">{notRunning(name)}</p>;

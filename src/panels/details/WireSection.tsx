@@ -4,7 +4,6 @@ import type { SeenMessage } from '../../store';
 import { useLook } from '../page/look';
 import { useWords } from '../page/words';
 import { Fields, Tampering } from './Packet';
-import { useTexts } from './texts';
 
 const SHOWN = 30;
 
@@ -17,7 +16,7 @@ interface RowProps {
 
 function Row({ message, now, isOpen, toggle }: RowProps) {
   const words = useWords();
-  const { wire: texts } = useTexts();
+  const { wire: texts } = words.details;
   const { from, to, what, arrivesAt, number } = message;
   return (
     <li data-message={number}>
@@ -38,7 +37,7 @@ function Row({ message, now, isOpen, toggle }: RowProps) {
 /** The messages of all processes, of one, or of a link. */
 export function WirePart({ of }: { readonly of: readonly string[] }) {
   const words = useWords();
-  const { wire: texts } = useTexts();
+  const { wire: texts } = words.details;
   const [chosen, setChosen] = useState<number | null>(null);
   const seen = useLook({ kind: 'wire', of, count: SHOWN });
   if (!seen) return null;

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useHere } from '../page/room';
-import { useTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface Kept<T> {
   readonly note: number;
@@ -40,7 +40,7 @@ interface Props {
 
 /** A text that marks its changes. */
 export function Changing({ value, children }: Props) {
-  const texts = useTexts();
+  const texts = useWords().details;
   const before = useBefore(value);
   const hasChanged = before !== value;
   return (

@@ -1,8 +1,8 @@
 // The first sentence about a node says what matters most.
 import { expect, test } from 'vitest';
-import { loadDetails } from '../../i18n';
 import type { ServerView } from '../../store';
 import { toldOf } from './told';
+import { loadCatalogue } from '../../i18n';
 
 const usual = {
   process: 'up',
@@ -34,7 +34,7 @@ test.each([
   [node({ cutOff: true, slots: range }), [], 'n1 is cut off from others'],
   [node({ knows: 1 }), [], 'n1 knows no other node'],
 ])('%#', async (about, others, sentence) => {
-  const { says } = await loadDetails('en');
+  const { says } = (await loadCatalogue('en')).details;
   expect(says.node(toldOf(about, [about, ...others], true))).toBe(sentence);
 });
 
@@ -43,6 +43,6 @@ test.each([
   [node({ process: 'dead', slots: [[0, 16_383]] }), 'n1 is dead'],
   [node({ ...n4, chosen: true }), 'n4 is chosen to take over'],
 ])('outside a cluster nobody speaks of slots or votes: %#', async (about, sentence) => {
-  const { says } = await loadDetails('en');
+  const { says } = (await loadCatalogue('en')).details;
   expect(says.node(toldOf(about, [about], false))).toBe(sentence);
 });

@@ -1,14 +1,12 @@
 // The run over time: requests, errors, and how far replicas are behind. A click goes to that instant.
 // Boundary: study/series.ts counts, view/lines.ts draws.
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { loadFigures } from '../../i18n';
 import type { FiguresTexts } from '../../i18n';
 import { controls, useLive, useStore } from '../../store';
 import type { Sample } from '../../study/series';
 import { drawLine } from '../../view/lines';
-import { useLoaded } from '../page/texts';
-import '../page/column.css';
-import './figures.css';
+import { samplesOf } from '../../worker/background';
+import { useWords } from '../page/words';
 
 const kinds = ['requests', 'errors', 'behind'] as const;
 type Kind = (typeof kinds)[number];
@@ -19,8 +17,7 @@ const GROWTH = 1.2;
 async function countAgain(): Promise<readonly Sample[]> {
   const record = await controls.record();
   if (!record) return [];
-  const { courseOf } = await import('../../worker/series');
-  return courseOf(record.triple);
+  return samplesOf(record.triple);
 }
 
 /** Null until the run has been counted for the first time. */
@@ -68,9 +65,8 @@ function Chart({ texts, kind, samples }: ChartProps) {
 }
 
 export function FiguresTool() {
-  const texts = useLoaded(loadFigures);
+  const texts = useWords().figures;
   const samples = useSamples();
-  if (!texts) return null;
   return (
     <div className="column figures">
       <p className="muted">{samples ? texts.lead : texts.counting}</p>

@@ -3,8 +3,7 @@ import { useEffect, useRef } from 'react';
 import type { TermId } from '../../i18n';
 import { usePause } from '../page/pausing';
 import { placeBeside } from '../page/popover';
-import { useReading } from './reading';
-import './help.css';
+import { useWords } from '../page/words';
 
 interface Props {
   readonly term: TermId;
@@ -13,7 +12,7 @@ interface Props {
 }
 
 export function Explained({ term, opener, onClose }: Props) {
-  const entry = useReading()?.glossary[term];
+  const entry = useWords().reading.glossary[term];
   const popover = useRef<HTMLSpanElement>(null);
   usePause(true);
   useEffect(() => {
@@ -24,19 +23,17 @@ export function Explained({ term, opener, onClose }: Props) {
     current.focus(); // so that it is read aloud; closing it returns the focus
   }, [entry, opener]);
   return (
-    entry && (
-      <span
-        ref={popover}
-        popover="auto"
-        className="popover explained"
-        role="dialog"
-        aria-label={entry.word}
-        tabIndex={-1}
-        onToggle={({ newState }) => newState === 'closed' && onClose()}
-      >
-        <strong>{entry.word}</strong>
-        <span>{entry.meaning}</span>
-      </span>
-    )
+    <span
+      ref={popover}
+      popover="auto"
+      className="popover explained"
+      role="dialog"
+      aria-label={entry.word}
+      tabIndex={-1}
+      onToggle={({ newState }) => newState === 'closed' && onClose()}
+    >
+      <strong>{entry.word}</strong>
+      <span>{entry.meaning}</span>
+    </span>
   );
 }

@@ -1,24 +1,21 @@
-// The dialogs that explain: the glossary, the list of keys, what is simulated. Their texts are loaded on demand.
+// The dialogs that explain: the glossary, the list of keys, what is simulated.
 import { termIds } from '../../i18n';
 import type { Reading } from '../../i18n';
 import { DialogFrame } from '../page/DialogFrame';
-import './help.css';
-import { useReading } from './reading';
 import { useWords } from '../page/words';
 
 export function GlossaryDialog() {
   const { labels } = useWords();
-  const glossary = useReading()?.glossary;
+  const glossary = useWords().reading.glossary;
   return (
     <DialogFrame title={labels.page.glossary}>
       <dl className="glossary">
-        {glossary &&
-          termIds.map((id) => (
-            <div key={id}>
-              <dt>{glossary[id].word}</dt>
-              <dd>{glossary[id].meaning}</dd>
-            </div>
-          ))}
+        {termIds.map((id) => (
+          <div key={id}>
+            <dt>{glossary[id].word}</dt>
+            <dd>{glossary[id].meaning}</dd>
+          </div>
+        ))}
       </dl>
     </DialogFrame>
   );
@@ -29,7 +26,7 @@ export function KeysDialog() {
   return (
     <DialogFrame title={labels.page.keys}>
       <dl className="keys">
-        {useReading()?.keys.map(([keys, what]) => (
+        {useWords().reading.keys.map(([keys, what]) => (
           <div key={keys}>
             <dt>
               <kbd>{keys}</kbd>
@@ -103,17 +100,17 @@ function Differences({ title, each }: Reading['fidelity']['differ']) {
 
 export function AboutDialog() {
   const { labels } = useWords();
-  const fidelity = useReading()?.fidelity;
+  const fidelity = useWords().reading.fidelity;
   return (
     <DialogFrame title={labels.page.about}>
-      {fidelity?.sections.map(([title, text]) => (
+      {fidelity.sections.map(([title, text]) => (
         <section key={title}>
           <h3>{title}</h3>
           <p>{text}</p>
         </section>
       ))}
-      {fidelity && <Times {...fidelity.times} />}
-      {fidelity && <Differences {...fidelity.differ} />}
+      <Times {...fidelity.times} />
+      <Differences {...fidelity.differ} />
     </DialogFrame>
   );
 }

@@ -6,7 +6,7 @@ import { showOneWay } from './moves';
 import { Prose } from './Prose';
 import { note } from './sitting';
 import type { Sitting } from './sitting';
-import { useLearnTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface Props {
   readonly challenge: Wanted;
@@ -15,8 +15,7 @@ interface Props {
 }
 
 export function Challenge({ challenge: { goal, hints, solution }, place, sitting }: Props) {
-  const texts = useLearnTexts();
-  if (!texts) return null;
+  const texts = useWords().learn;
   const { isShown, isReached } = sitting;
   const isMore = sitting.hints < hints.length;
   return (

@@ -1,5 +1,4 @@
 // The table of contents: what each lesson is about, how long it takes, and how far one has got.
-import './learn.css';
 import type { MouseEvent } from 'react';
 import type { Lesson } from '../../lessons/lesson';
 import { parseQuery } from '../../share/query';
@@ -9,7 +8,8 @@ import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
 import { Line } from './Prose';
 import { useProgress } from './progress';
-import { useLearnTexts, useLessons } from './texts';
+import { useWords } from '../page/words';
+import { builtInLessons } from '../../lessons/known';
 
 interface EntryProps {
   readonly id: string;
@@ -19,7 +19,7 @@ interface EntryProps {
 }
 
 function Entry({ id, lesson, done }: EntryProps) {
-  const texts = useLearnTexts();
+  const texts = useWords().learn;
   const all = stopsOf(lesson).length;
   const step = done < all ? done + 1 : 1;
   const open = (event: MouseEvent) => {
@@ -32,21 +32,20 @@ function Entry({ id, lesson, done }: EntryProps) {
       <a href={`?lesson=${id}${step > 1 ? `&step=${step}` : ''}`} onClick={open}>
         {lesson.title}
       </a>
-      <span className="muted">{done >= all ? `✓ ${texts?.finished}` : texts?.minutes(lesson.minutes)}</span>
+      <span className="muted">{done >= all ? `✓ ${texts.finished}` : texts.minutes(lesson.minutes)}</span>
       <p>
         <Line text={lesson.summary} />
       </p>
-      {done > 0 && done < all && <p className="muted">{texts?.halfway(done, all)}</p>}
+      {done > 0 && done < all && <p className="muted">{texts.halfway(done, all)}</p>}
     </li>
   );
 }
 
 export function Contents() {
-  const texts = useLearnTexts();
-  const lessons = useLessons();
+  const texts = useWords().learn;
+  const lessons = builtInLessons(useWords().language);
   const progress = useProgress();
   const dialogs = useDialogs();
-  if (!texts || !lessons) return null;
   const { lesson: asked } = parseQuery(location.search);
   const isUnknown = asked !== null && asked !== '' && !lessons.has(asked);
   return (

@@ -8,7 +8,7 @@ import { hasActed } from '../time/acted';
 import { done } from './moves';
 import { note } from './sitting';
 import type { Sitting } from './sitting';
-import { useLearnTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface Props {
   readonly goal: Challenge['goal'];
@@ -28,7 +28,7 @@ function useFirstAct(): boolean {
 }
 
 export function Goal({ goal, place, sitting: { isReached, isShown } }: Props) {
-  const texts = useLearnTexts();
+  const texts = useWords().learn;
   const acted = useFirstAct();
   const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });
   const holds = goal.map((_, i) => seen?.facts[i]?.holds ?? false);
@@ -41,7 +41,6 @@ export function Goal({ goal, place, sitting: { isReached, isShown } }: Props) {
     }
     if (!acted && isReached) note(place, { isReached: false }); // the task has begun again
   }, [acted, isAll, isReached, isShown, place]);
-  if (!texts) return null;
   return (
     <section className="goal" aria-label={texts.goal}>
       <h3>{texts.goal}</h3>

@@ -1,5 +1,4 @@
 // A lesson in the place of the story: one step at a time, beside the scene that answers.
-import './learn.css';
 import { useEffect, useMemo, useRef } from 'react';
 import type { Lesson as Read } from '../../lessons/lesson';
 import { parseQuery } from '../../share/query';
@@ -10,19 +9,24 @@ import { useWords } from '../page/words';
 import { useCell } from '../time/cell';
 import { Contents } from './Contents';
 import { stopsOf } from './lessons';
-import type { Lessons, Stop } from './lessons';
+import type { Stop } from './lessons';
 import { goTo, isWanted, trouble, tryFreely } from './moves';
 import type { After } from './Next';
 import { useSitting } from './sitting';
 import { Step } from './Step';
-import { useLearnTexts, useLesson, useLessons } from './texts';
+import { useLesson } from './useLesson';
 import { useClicker } from './useClicker';
+import { builtInLessons } from '../../lessons/known';
 
-function afterOf({ id, step }: LessonPlace, stops: readonly Stop[], lessons: Lessons | null): After {
+function afterOf(
+  { id, step }: LessonPlace,
+  stops: readonly Stop[],
+  lessons: ReadonlyMap<string, Read>,
+): After {
   if (step < stops.length) return { type: 'step' };
-  const all = [...(lessons ?? [])];
+  const all = [...lessons];
   const [next, lesson] = all[all.findIndex(([name]) => name === id) + 1] ?? [];
-  return next !== undefined && lesson && lessons?.has(id)
+  return next !== undefined && lesson && lessons.has(id)
     ? { type: 'lesson', id: next, title: lesson.title }
     : null;
 }
@@ -36,13 +40,13 @@ const Bars = ({ step, of }: { readonly step: number; readonly of: number }) => (
 );
 
 /** The step has changed, and the button that was pressed is gone: reading goes on at the title. */
-function useReadingOn(place: LessonPlace, isShown: boolean) {
+function useReadingOn(place: LessonPlace) {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     const { activeElement } = document;
     const isFree = activeElement === document.body || activeElement?.closest('#panel');
     if (isWanted(place) && isFree) title.current?.focus();
-  }, [place, isShown]);
+  }, [place]);
   return title;
 }
 
@@ -55,8 +59,7 @@ function Foot({
   readonly of: number;
   readonly isTask: boolean;
 }) {
-  const texts = useLearnTexts();
-  if (!texts) return null;
+  const texts = useWords().learn;
   const back = () =>
     place.step > 1 ? void goTo({ ...place, step: place.step - 1 }) : controls.show('learn');
   return (
@@ -84,17 +87,17 @@ function useTitle(title: string): void {
 }
 
 function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
-  const texts = useLearnTexts();
-  const lessons = useLessons();
+  const { learn: texts, language } = useWords();
+  const lessons = builtInLessons(language);
   const wrong = useCell(trouble);
   const stops = useMemo(() => stopsOf(lesson), [lesson]);
   const stop = stops[place.step - 1];
-  const title = useReadingOn(place, texts !== null);
+  const title = useReadingOn(place);
   const after = afterOf(place, stops, lessons);
   const { phase } = useSitting(place);
   useClicker(place, stop ?? null, after);
   useTitle(lesson.title);
-  if (!texts || !stop) return null;
+  if (!stop) return null;
   const asked = parseQuery(location.search).step ?? 1;
   return (
     <article className="lesson">

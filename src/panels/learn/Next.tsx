@@ -3,7 +3,7 @@ import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
 import { done, goTo, run } from './moves';
 import type { Sitting } from './sitting';
-import { useLearnTexts } from './texts';
+import { useWords } from '../page/words';
 
 /** Null after the last lesson. */
 export type After =
@@ -30,8 +30,7 @@ interface Props {
 }
 
 export function Next({ place, after, sitting: { phase, isReached, isShown } }: Props) {
-  const texts = useLearnTexts();
-  if (!texts) return null;
+  const texts = useWords().learn;
   const isLast = after?.type !== 'step';
   const isOwn = isReached && !isShown;
   return (

@@ -1,10 +1,10 @@
 // Paragraphs of a lesson. A word that the glossary has is a button that explains it.
 import { useMemo } from 'react';
 import type { TermId } from '../../i18n';
-import { useReading } from '../help/reading';
 import { TermButton } from '../page/Term';
 import { piecesOf, termsOf } from './terms';
 import type { Piece } from './terms';
+import { useWords } from '../page/words';
 
 const shown = (piece: Piece, key: number) => {
   if (typeof piece === 'string') return piece;
@@ -21,10 +21,8 @@ const shown = (piece: Piece, key: number) => {
 export const Line = ({ text }: { readonly text: string }) => piecesOf(text, null, new Set()).map(shown);
 
 export function Prose({ text }: { readonly text: readonly string[] }) {
-  const glossary = useReading()?.glossary;
-  const terms = useMemo(() => glossary && termsOf(glossary), [glossary]);
+  const glossary = useWords().reading.glossary;
+  const terms = useMemo(() => termsOf(glossary), [glossary]);
   const known = new Set<TermId>();
-  return text.map((paragraph) => (
-    <p key={paragraph}>{piecesOf(paragraph, terms ?? null, known).map(shown)}</p>
-  ));
+  return text.map((paragraph) => <p key={paragraph}>{piecesOf(paragraph, terms, known).map(shown)}</p>);
 }

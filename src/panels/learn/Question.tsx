@@ -4,7 +4,7 @@ import type { LessonPlace } from '../../store';
 import { Line } from './Prose';
 import { note } from './sitting';
 import type { Sitting } from './sitting';
-import { useLearnTexts } from './texts';
+import { useWords } from '../page/words';
 
 interface Props {
   readonly question: Asked;
@@ -13,7 +13,7 @@ interface Props {
 }
 
 export function Question({ question, place, sitting: { chosen, phase, isOther } }: Props) {
-  const texts = useLearnTexts();
+  const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
   return (
     <fieldset className="question" disabled={phase !== 'asked'}>
@@ -30,8 +30,8 @@ export function Question({ question, place, sitting: { chosen, phase, isOther } 
           />
           <span>
             <Line text={text} />
-            {isAnswered && isRight && <small>✓ {texts?.marks.right}</small>}
-            {isAnswered && !isRight && chosen === i && <small>{texts?.marks.yours}</small>}
+            {isAnswered && isRight && <small>✓ {texts.marks.right}</small>}
+            {isAnswered && !isRight && chosen === i && <small>{texts.marks.yours}</small>}
           </span>
         </label>
       ))}

@@ -12,7 +12,7 @@ import { Prose } from './Prose';
 import { Question } from './Question';
 import { useSitting } from './sitting';
 import type { Sitting } from './sitting';
-import { useLearnTexts, useMissed } from './texts';
+import { useMissed } from './useLesson';
 
 const Handing = part(() => import('./class').then((parts) => parts.Handing));
 
@@ -28,9 +28,9 @@ function Do({
   place,
   sitting: { phase, chosen },
 }: Omit<Props, 'after'> & { sitting: Sitting }) {
-  const texts = useLearnTexts();
+  const texts = useWords().learn;
   const isPlaying = phase === 'playing';
-  if (!texts || !step.does || (step.question && chosen === null)) return null;
+  if (!step.does || (step.question && chosen === null)) return null;
   return (
     <div className="lesson-acts">
       <button
@@ -52,8 +52,7 @@ function Do({
 
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
 function Answer({ stop, place, sitting }: Omit<Props, 'after'> & { sitting: Sitting }) {
-  const { length } = useWords();
-  const texts = useLearnTexts();
+  const { length, learn: texts } = useWords();
   const missed = useMissed(stop, place);
   const isSaid = !stop.step.question || sitting.isOther; // else the lesson means it: nobody is promoted
   const answer = useRef<HTMLDivElement>(null);
@@ -64,12 +63,12 @@ function Answer({ stop, place, sitting }: Omit<Props, 'after'> & { sitting: Sitt
   const chosen = sitting.chosen === null ? undefined : stop.step.question?.answers[sitting.chosen];
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
-      {sitting.isOther && <p className="refused">{texts?.other}</p>}
-      {chosen && !sitting.isOther && <p className="muted">{texts?.[chosen.isRight ? 'right' : 'wrong']}</p>}
+      {sitting.isOther && <p className="refused">{texts.other}</p>}
+      {chosen && !sitting.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
       {isSaid &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
-            {texts?.missed(note, length(within))}
+            {texts.missed(note, length(within))}
           </p>
         ))}
       <Prose text={stop.step.because} />

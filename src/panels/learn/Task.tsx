@@ -1,5 +1,4 @@
 // The way back to a task, below a tool or the story: with its goal, while a student works on it.
-import './learn.css';
 import { isRefusal } from '../../share/refusal';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
@@ -7,10 +6,11 @@ import { Goal } from './Goal';
 import { stopsOf } from './lessons';
 import { backToTask } from './moves';
 import { useSitting } from './sitting';
-import { useLearnTexts, useLesson } from './texts';
+import { useLesson } from './useLesson';
+import { useWords } from '../page/words';
 
 function Shown({ place }: { readonly place: LessonPlace }) {
-  const texts = useLearnTexts();
+  const texts = useWords().learn;
   const sitting = useSitting(place);
   const lesson = useLesson(place.id)?.lesson;
   const stop = lesson && !isRefusal(lesson) ? stopsOf(lesson)[place.step - 1] : undefined;
@@ -22,7 +22,7 @@ function Shown({ place }: { readonly place: LessonPlace }) {
       )}
       {!isFree && sitting.isReached && (
         <p className="over" role="status">
-          {texts?.reached}
+          {texts.reached}
         </p>
       )}
       <button
@@ -30,7 +30,7 @@ function Shown({ place }: { readonly place: LessonPlace }) {
         className="soft"
         onClick={() => (isFree ? void backToTask(place) : controls.goHome())}
       >
-        {texts?.backToTask}
+        {texts.backToTask}
       </button>
     </aside>
   );

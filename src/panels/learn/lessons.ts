@@ -1,6 +1,6 @@
 // The lessons that the page has, and the one that somebody brought in a link or a file. Boundary: reads them; opens no run.
 import type { Language } from '../../i18n';
-import { lessonNames } from '../../lessons/order';
+import { builtInLessons } from '../../lessons/known';
 import type { Lesson, Part, Step } from '../../lessons/lesson';
 import { parseLesson } from '../../lessons/parse';
 import { readLessonLink } from '../../share/codec';
@@ -10,27 +10,6 @@ import { isRefusal } from '../../share/refusal';
 import type { ShareRefusal } from '../../share/refusal';
 import { isMistake } from '../../transcript';
 import type { Mistake } from '../../transcript';
-import { later, sayMissing } from '../../store';
-
-export type Lessons = ReadonlyMap<string, Lesson>;
-
-const read = new Map<Language, Lessons>();
-const textsIn = (language: Language) => (language === 'en' ? import('./en') : import('./ko'));
-
-/** By name, in their order. */
-export async function loadLessons(language: Language): Promise<Lessons> {
-  const known = read.get(language);
-  if (known) return known;
-  const { texts } = await textsIn(language);
-  const all = new Map<string, Lesson>();
-  for (const name of lessonNames) {
-    const text = Object.entries(texts).find(([path]) => path.endsWith(`/${name}.md`))?.[1];
-    const lesson = text === undefined ? null : parseLesson(text);
-    if (lesson && !isMistake(lesson)) all.set(name, lesson);
-  }
-  read.set(language, all);
-  return all;
-}
 
 /** Lessons that came with a link, by that link. */
 const brought = new Map<string, Lesson>();
@@ -38,7 +17,7 @@ export const remember = (link: string, lesson: Lesson): void => void brought.set
 
 /** Null when there is none of that name. */
 export async function findLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
-  if (!isLessonLink(id)) return (await later(() => loadLessons(language), sayMissing)).get(id) ?? null;
+  if (!isLessonLink(id)) return builtInLessons(language).get(id) ?? null;
   const known = brought.get(id);
   if (known) return known;
   const text = await readLessonLink(id);

@@ -10,6 +10,7 @@ import type { LessonPlace, Opening } from '../../store';
 import { onPage, sceneOf } from '../share/config';
 import type { CarriedOut } from '../../worker/protocol';
 import type { Stop } from './lessons';
+import { carryOutScript } from '../../worker/background';
 
 type Played = Exclude<CarriedOut, { readonly mistake: Mistake }>;
 
@@ -32,7 +33,6 @@ function carryOut(script: Script): Promise<CarriedOut> {
   const known = carried.get(key);
   if (known) return known;
   const carrying = later(async () => {
-    const { carryOutScript } = await import('../../worker/script');
     const done = await carryOutScript(script);
     return 'mistake' in done
       ? done

@@ -1,8 +1,6 @@
 // The network tool: cuts first; then single links, traffic, chaos and nodes, all folded.
-import { loadNetwork } from '../../i18n';
 import { Fold } from '../page/Fold';
 import { useHere } from '../page/room';
-import { useLoaded } from '../page/texts';
 import { Chaos } from './Chaos';
 import { Cut } from './Cut';
 import { Link } from './Link';
@@ -10,14 +8,13 @@ import { Machine } from './Machine';
 import { Members } from './Members';
 import { Traffic } from './Traffic';
 import { hasSeat, isClientName, isWorkloadName } from '../../engine/names';
-import '../page/column.css';
-import './network.css';
+import { useWords } from '../page/words';
 
 export function NetworkTool() {
-  const texts = useLoaded(loadNetwork);
+  const texts = useWords().network;
   const nodes = useHere((state) => state.nodes);
   const run = useHere((state) => state.run);
-  if (!texts || !run) return null;
+  if (!run) return null;
   const { config, processes } = run;
   const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isWorkloadName(name));
   return (

@@ -25,7 +25,7 @@ export function Traffic({ texts, usual }: TrafficProps) {
   });
   const [distribution, distribute] = useState<Distribution>(usual.distribution);
   const { traffic } = texts;
-  const named = useWords().slotless?.labels.distributions;
+  const named = useWords().slotless.labels.distributions;
   const read = fields.map((field) => [field, valueIn(configFields[field], given[field])] as const);
   const isRight = read.every(([, value]) => value !== null);
   const { rate, keys, reads } = Object.fromEntries(read) as Record<Field, number>;
@@ -45,7 +45,7 @@ export function Traffic({ texts, usual }: TrafficProps) {
         <Pick
           name={traffic.distribution}
           value={distribution}
-          options={distributions.map((each) => [each, named?.[each] ?? each])}
+          options={distributions.map((each) => [each, named[each]])}
           choose={distribute}
         />
       </div>

@@ -2,13 +2,14 @@
 import { useEffect, useRef } from 'react';
 import type { Chapter } from '../story/chapters';
 import { toldOf } from '../story/told';
-import { useChapters, useChapterTexts, useComing } from '../story/useChapters';
+import { useChapters, useComing } from '../story/useChapters';
+import { useWords } from './words';
 
 const EVERY_MS = 2500;
 const MOST_AT_ONCE = 3;
 
 export function Announcer() {
-  const texts = useChapterTexts();
+  const texts = useWords().chapters;
   const chapters = useChapters();
   const never = useComing(chapters)?.never;
   const region = useRef<HTMLDivElement>(null);

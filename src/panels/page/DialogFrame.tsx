@@ -2,7 +2,6 @@
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs';
-import './dialog.css';
 import { useWords } from './words';
 
 interface Props {

@@ -10,7 +10,8 @@ import { useKeys } from './keys';
 import type { Opened } from './open';
 import { useHere } from './room';
 import { Scene } from './Scene';
-import { Announcer, RefusedPage } from './parts';
+import { Announcer } from './Announcer';
+import { RefusedPage } from '../share/RefusedPage';
 import { Speaking, useWords } from './words';
 
 const moreKeys = { f: toggleFullScreen };

@@ -2,7 +2,7 @@
 import { controls, panelOf, useStore } from '../../store';
 import { PopoverButton } from './PopoverButton';
 import { Share, World, Yours } from './headButtons';
-import { PageMenu, ToolsMenu } from './parts';
+import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from './words';
 
 export function Header() {

@@ -6,7 +6,7 @@ import { NoDialog } from './Missing';
 import { part } from './part';
 
 const explanations = () => import('../help/Explanations');
-const dialog = (load: () => Promise<ComponentType>) => part(load, null, <NoDialog />);
+const dialog = (load: () => Promise<ComponentType>) => part(load, <NoDialog />);
 
 const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   glossary: dialog(() => explanations().then((help) => help.GlossaryDialog)),
@@ -15,7 +15,7 @@ const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   worlds: dialog(() => import('../worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
   form: dialog(() => import('../worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
   class: dialog(() => import('../learn/class').then((parts) => parts.HandedDialog)),
-  share: dialog(() => import('../share').then((share) => share.ShareDialog)),
+  share: dialog(() => import('../share/ShareDialog').then((share) => share.ShareDialog)),
 };
 
 export function OpenDialog() {

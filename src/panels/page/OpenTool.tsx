@@ -22,4 +22,4 @@ export function OpenTool({ tool }: { readonly tool: InPlace }) {
   return <Part />;
 }
 
-export const Task = part(() => learn().then((parts) => parts.Task), null, null);
+export const Task = part(() => learn().then((parts) => parts.Task), null);

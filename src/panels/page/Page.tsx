@@ -12,11 +12,16 @@ import type { Opened } from './open';
 import { Panel } from './Panel';
 import { Scene } from './Scene';
 import { Transport } from '../time/Transport';
-import { Address, Announcer, DropTarget, OpenDialog, Present, RefusedPage } from './parts';
+import { AddressSync } from '../share/AddressSync';
+import { Announcer } from './Announcer';
+import { DropTarget } from '../share/Arrivals';
+import { OpenDialog } from './OpenDialog';
+import { Present } from '../present/Present';
+import { RefusedPage } from '../share/RefusedPage';
 import { Speaking, useWords } from './words';
 
 const comparison = () => import('../compare/Comparison');
-const FrontName = part(() => comparison().then((parts) => parts.FrontName), null, null);
+const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
 const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
 
 /** The address names the run, so it does not name the panel. */
@@ -53,7 +58,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       </main>
       <Panel />
       <Transport />
-      <Address />
+      <AddressSync />
       <Announcer />
       <DropTarget />
       <Present />

@@ -6,14 +6,18 @@ import type { Panel as PanelName, Tool } from '../../store';
 import { readPicked } from '../../view/picked';
 import { Counters } from '../story/Counters';
 import { Grip } from './Grip';
-import { part } from './part';
+import { ErrorBoundary, part } from './part';
 import { InRoom } from './room';
-import { Details, Edge, KeptRun, OpenTool, Story, Task } from './parts';
+import { Edge } from './Edge';
+import { KeptRun } from '../time/KeptRun';
+import { OpenTool, Task } from './OpenTool';
+import { Story } from '../story/Story';
 import { useWords } from './words';
 
+const Details = part(() => import('../details').then((parts) => parts.Details));
 const comparison = () => import('../compare/Comparison');
-const FiguresOfBoth = part(() => comparison().then((parts) => parts.FiguresOfBoth), null, null);
-const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), null, null);
+const FiguresOfBoth = part(() => comparison().then((parts) => parts.FiguresOfBoth), null);
+const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), null);
 
 interface TabsProps {
   readonly shown: PanelName;
@@ -95,7 +99,15 @@ export function Panel() {
         ) : (
           <>
             {comparing && <WhoseStory room={room} choose={setChosen} />}
-            <InRoom value={room}>{shown === 'story' ? <Story /> : <Details />}</InRoom>
+            <InRoom value={room}>
+              {shown === 'story' ? (
+                <ErrorBoundary>
+                  <Story />
+                </ErrorBoundary>
+              ) : (
+                <Details />
+              )}
+            </InRoom>
           </>
         )}
       </div>

@@ -6,8 +6,14 @@ import type { Layout } from '../../view/layout';
 import { Sentence } from '../story/Sentence';
 import { useHere } from './room';
 import { Missing } from './Missing';
-import { AllowedActions, ArrivalNotices, Eyes, NodeActions, Notices, Problem } from './parts';
+import { AllowedActions } from '../act/AllowedActions';
+import { ShareNotices } from '../share/ShareNotices';
+import { NodeActions } from '../act/NodeActions';
+import { Notices, Problem } from './Trouble';
 import { Stage } from './Stage';
+import { ErrorBoundary, part } from './part';
+
+const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
 
 interface Props {
   /** Invalid values in the address, which count as not given. */
@@ -30,13 +36,15 @@ export function Scene({ fallen, name, acts = true, looks = true }: Props) {
   return (
     <div className="scene">
       {name}
-      <Sentence />
+      <ErrorBoundary>
+        <Sentence />
+      </ErrorBoundary>
       {/* There from the start, so that a screen reader announces what is added. */}
       <div className="trouble" role="status">
         {isMissing && <Missing role="none" />}
         <Notices fallen={fallen} />
         <Problem />
-        <ArrivalNotices />
+        <ShareNotices />
       </div>
       <div className="stage-frame">
         {isSeen && <Eyes />}

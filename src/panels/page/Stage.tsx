@@ -45,10 +45,10 @@ export function Stage({ looks, onLayout, onPress }: Props) {
   const words = useWords();
   const room = useRoom();
   const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
-  const texts = slotted ? words.stage : words.slotless?.stage; // loaded soon; nothing is drawn without them
+  const texts = slotted ? words.stage : words.slotless.stage;
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!place.current || !texts) return;
+    if (!place.current) return;
     const diagram = createDiagram(place.current, {
       onSelect: (name) => {
         controls.select(name);

@@ -3,8 +3,7 @@ import { useState } from 'react';
 import type { QueryProblem } from '../../share/query';
 import { controls } from '../../store';
 import { copy } from './clipboard';
-import { Reload } from './Missing';
-import { Lost, useRevival } from './Lost';
+import { Lost } from './Lost';
 import { Notice } from './Notice';
 import { useHere } from './room';
 import { useWords } from './words';
@@ -12,7 +11,6 @@ import { useWords } from './words';
 function Panic({ report }: { readonly report: string }) {
   const { trouble } = useWords();
   const [copied, setCopied] = useState(false);
-  if (!trouble) return null;
   return (
     <section className="panic" role="alert">
       <h2>{trouble.panic}</h2>
@@ -40,13 +38,11 @@ function Panic({ report }: { readonly report: string }) {
 export function Problem() {
   const { trouble } = useWords();
   const problem = useHere((state) => state.problem);
-  useRevival();
-  if (!trouble) return null;
   switch (problem?.kind) {
     case undefined:
       return null;
     case 'missing':
-      return null; // the scene shows it, since this file may be missing too
+      return null; // the scene shows it
     case 'file':
       return null; // share/ShareNotices shows it
     case 'config':
@@ -56,9 +52,7 @@ export function Problem() {
         <Notice
           text={`${trouble.refusedAction} ${trouble.actionRefused(problem.error)}`}
           onClose={controls.dismissProblem}
-        >
-          {problem.error.why === 'notLoaded' && <Reload />}
-        </Notice>
+        />
       );
     case 'panic':
       return <Panic report={problem.report} />;
@@ -72,7 +66,6 @@ export function Problem() {
 export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { trouble } = useWords();
   const [closed, setClosed] = useState<readonly string[]>([]);
-  if (!trouble) return null;
   return fallen
     .filter(({ field }) => !closed.includes(field))
     .map((problem) => (

@@ -1,4 +1,5 @@
 // What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
+import { otherWorld } from '../../share/compared';
 import { firstPresets, presetNamed } from '../../share/presets';
 import type { Query } from '../../share/query';
 import { later, sayMissing, useStore } from '../../store';
@@ -43,7 +44,6 @@ export async function startOf(query: Query, room: 'one' | 'two'): Promise<FirstR
   const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
   const opening = { ...preset, seed: seed ?? preset.seed, from: t ?? preset.from, preset: name };
   if (compare === null || room === 'one') return { opening, ...pace };
-  const { otherWorld } = await later(() => import('../../share/compared'), sayMissing);
   const other = otherWorld(compare, opening);
   return { opening, beside: other && { ...other, from: opening.from }, ...pace };
 }

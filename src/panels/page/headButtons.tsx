@@ -18,7 +18,7 @@ export function World() {
       type="button"
       className="plain world-door"
       aria-haspopup="dialog"
-      aria-label={slotless?.labels.choose(title) ?? labels.page.scenario}
+      aria-label={slotless.labels.choose(title)}
       onClick={() => open('worlds')}
     >
       {title} <span aria-hidden="true">▾</span>

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { MAX_SEED } from '../../engine/config';
-import { languages } from '../../i18n';
+import { languageCodes, languages } from '../../share/languages';
 import { presetNamed } from '../../share/presets';
 import { parseQuery } from '../../share/query';
 import { controls, later, sayMissing, tools, useStore } from '../../store';
@@ -15,6 +15,7 @@ import { lessons } from './lessons';
 import { isReduced } from './Stage';
 import { useWords } from './words';
 import { typedNumber } from './typedNumber';
+import type { Language } from '../../i18n';
 
 interface ItemProps {
   readonly onChoose: () => void;
@@ -46,7 +47,7 @@ export function ToolsMenu() {
         .filter((tool) => tool !== 'slots' || slotted)
         .map((tool) => (
           <Item key={tool} onChoose={() => controls.show(tool)}>
-            {labels.tools[tool]} <small>{slotless?.labels.tools[tool]}</small>
+            {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
           </Item>
         ))}
     </ul>
@@ -106,7 +107,12 @@ function View() {
       <Choice
         label={labels.page.language}
         value={language}
-        choices={languages}
+        choices={
+          Object.fromEntries(languageCodes.map((code) => [code, languages[code].name])) as Record<
+            Language,
+            string
+          >
+        }
         onChoose={(lang) => set({ lang })}
       />
       <Switch label={settings.heartbeats} on={heartbeats} onChange={(shown) => set({ heartbeats: shown })} />

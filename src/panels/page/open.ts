@@ -5,9 +5,11 @@ import type { Catalogue } from '../../i18n';
 import type { ShareRefusal } from '../../share/refusal';
 import { parseQuery } from '../../share/query';
 import type { Query, QueryProblem } from '../../share/query';
-import { atNextTry, controls, later, sayMissing, useStore } from '../../store';
-import { engine } from '../../worker/early';
-import type { Arrival } from '../share/opening';
+import { atNextTry, controls, sayMissing, useStore } from '../../store';
+import { reviveWhenLost } from '../../store/reviving';
+import { startEngine } from '../../worker/start';
+import { follow as followAddress } from '../share/address';
+import { arrive } from '../share/opening';
 import { dress, isLink, isOtherAddress, startOf } from './address';
 import type { FirstRun } from './address';
 import { lessons } from './lessons';
@@ -21,7 +23,12 @@ export interface Opened {
   readonly query: Query;
 }
 
-const share = () => import('../share');
+/** Starts with the page. An error is reported where a run waits for it. */
+export const engine = startEngine();
+engine.then(
+  (remote) => reviveWhenLost(remote, startEngine),
+  () => undefined,
+);
 
 /** Resolves as soon as there are texts to show; the engine follows. */
 export async function openFrom(
@@ -31,9 +38,9 @@ export async function openFrom(
   const query = parseQuery(search);
   isOtherAddress(); // it is known from now on
   addEventListener('popstate', () => {
-    if (isOtherAddress()) void later(share, sayMissing).then(({ follow }) => follow(room));
+    if (isOtherAddress()) void followAddress(room);
   });
-  const arrival = isLink(hash) ? arriving(hash.slice(1), query) : null;
+  const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
   if (!arrival) void begin(startOf(query, room)).then(() => showLessons(query));
   dress(query);
   followTheme();
@@ -49,20 +56,15 @@ export async function openFrom(
   return { first, fallen: query.problems, refusal: null, query };
 }
 
-/** Null when the code that reads links cannot be loaded. Then the page has no run. */
-export const arriving = (link: string, query: Query): Promise<Arrival | ShareRefusal | null> =>
-  share().then(({ arrive }) => arrive(link, query), beginAgain);
-
 /** The list of lessons says that the address names none of them. */
 function showLessons({ lesson }: Query): void {
   if (lesson !== null && lessons.load && !useStore.getState().opened?.world.lesson) controls.show('learn');
 }
 
 /** A page without a run has nothing to lose: its next try is a reload. */
-function beginAgain(): null {
+function beginAgain(): void {
   sayMissing();
   atNextTry(() => location.reload());
-  return null;
 }
 
 /** Sets [data-theme] on the root for the stylesheets. It must be set before the stage reads its colours. */

@@ -1,82 +1,48 @@
-// Code that the first picture does not need: a part is loaded when it is first shown, with a placeholder until then. If it cannot
-// be loaded, one line in its place says so. Boundary: store/later.ts decides when to try again.
-import { Component, createContext, createElement, useContext, useEffect, useState } from 'react';
+// Tools, dialogs and lessons are loaded when they are first shown. If one cannot be loaded, a line in its place says so.
+// Boundary: store/later.ts decides when to try again.
+import { Component, createElement, useEffect, useState } from 'react';
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
 import { later } from '../../store';
 import { Missing } from './Missing';
 
-interface Props {
-  readonly children: ReactNode;
-  readonly meanwhile: ReactNode;
-}
-
-/** If a part throws, the placeholder stays and the rest of the page works. */
-class Guarded extends Component<Props, { readonly failed: boolean }> {
+/** If a part throws, the rest of the page works. */
+export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly failed: boolean }> {
   override state = { failed: false };
   static getDerivedStateFromError = () => ({ failed: true });
   override render() {
-    return this.state.failed ? this.props.meanwhile : this.props.children;
+    return this.state.failed ? null : this.props.children;
   }
 }
 
-/** Counts what is missing in the part around it: its code, or texts. */
-const Lack = createContext<(change: (count: number) => number) => void>(() => undefined);
-
-/** What `load` brings; null until then. `load` must be the same function each time. */
-export function useLater<T>(load: () => Promise<T>, known: T | null = null): T | null {
-  const lack = useContext(Lack);
-  const [found, setFound] = useState(() => known);
+/** The value that `load` brings, or null until then; and whether the last try failed. `load` must be the same function each time. */
+export function useLater<T>(load: () => Promise<T>, known: T | null = null) {
+  const [state, setState] = useState({ value: known, isMissing: false });
   useEffect(() => {
     let wanted = true;
-    let lacks = 0;
-    const tell = (now: number) => {
-      const change = now - lacks;
-      lacks = now;
-      if (change !== 0) lack((count) => count + change);
-    };
     const failed = () => {
-      if (wanted) tell(1);
+      if (wanted) setState(({ value }) => ({ value, isMissing: true }));
       return wanted;
     };
-    const find = async () => {
-      const value = await later(load, failed);
-      if (!wanted) return;
-      tell(0);
-      setFound(() => value);
-    };
-    void find();
+    void later(load, failed).then((value) => wanted && setState({ value, isMissing: false }));
     return () => {
       wanted = false;
-      tell(0);
     };
-  }, [load, lack]);
-  return found;
+  }, [load]);
+  return state;
 }
 
 /**
- * `const Story = part(() => import(…).then((parts) => parts.Story))` is a component like any other. `missing` is shown when it
- * could not be loaded: nothing, for what is only decoration.
+ * `const Why = part(() => import(…).then((parts) => parts.Why))` is a component like any other. `missing` is shown when it could
+ * not be loaded.
  */
 export function part<P extends object = object>(
   load: () => Promise<ComponentType<P>>,
-  meanwhile: ReactNode = null,
   missing: ReactNode = <Missing />,
 ): FunctionComponent<P> {
   let known: ComponentType<P> | null = null;
   const remember = () => load().then((loaded) => (known = loaded));
-  function Here(props: P) {
-    const loaded = useLater(remember, known);
-    return loaded ? createElement(loaded, props) : meanwhile;
-  }
-  return function Later(props: P) {
-    const [count, lack] = useState(0);
-    return (
-      <Lack value={lack}>
-        <Guarded meanwhile={meanwhile}>
-          {count > 0 && missing}
-          <Here {...props} />
-        </Guarded>
-      </Lack>
-    );
+  return function Part(props: P) {
+    const { value, isMissing } = useLater(remember, known);
+    return <ErrorBoundary>{value ? createElement(value, props) : isMissing && missing}</ErrorBoundary>;
   };
 }

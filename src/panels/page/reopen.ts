@@ -4,10 +4,10 @@ import { presetNamed } from '../../share/presets';
 import { parseQuery } from '../../share/query';
 import type { Query } from '../../share/query';
 import { controls, useStore } from '../../store';
-import { engine } from '../../worker/early';
+import { arrive } from '../share/opening';
 import { dress, isLink, startOf } from './address';
 import type { FirstRun } from './address';
-import { arriving } from './open';
+import { engine } from './open';
 import type { Opened } from './open';
 
 type Address = Pick<Location, 'search' | 'hash'>;
@@ -20,7 +20,7 @@ export async function reopen({ search, hash }: Address, { first }: Opened): Prom
   dress(query);
   if (isSame) keep(before, query);
   else {
-    const arrived = isLink(hash) ? await arriving(hash.slice(1), query) : null;
+    const arrived = isLink(hash) ? await arrive(hash.slice(1), query) : null;
     if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
     await begin(arrived?.start ?? (await startOf(query, 'one')));
     arrived?.follow();

@@ -1,7 +1,7 @@
 // The language of the page.
 import { createContext, useContext, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { completed, languageFor, loadCatalogue } from '../../i18n';
+import { languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { later, sayMissing, useStore } from '../../store';
 
@@ -19,9 +19,9 @@ export function Speaking({ first, children }: { readonly first: Catalogue; reado
   const [words, setWords] = useState(first);
   const language = languageFor(chosen, navigator.languages);
   useEffect(() => {
-    if (language === words.language && words.notes) return;
+    if (language === words.language) return;
     let wanted = true;
-    const load = async () => completed(language === words.language ? words : await loadCatalogue(language));
+    const load = () => loadCatalogue(language);
     void later(load, () => wanted && sayMissing()).then((loaded) => wanted && setWords(loaded));
     return () => {
       wanted = false;

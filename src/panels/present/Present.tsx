@@ -1,5 +1,4 @@
 // The page as a slide: sentence, scene and a thin track. It listens to the keys of a presenter's remote control.
-import './present.css';
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { isFree } from '../page/keys';

@@ -1,13 +1,8 @@
-// Runs that arrive while the page is open: a file that is dropped on it, and the messages about it.
+// Runs that arrive while the page is open: a file that is dropped on it, or pasted text.
 // Boundary: notices that there is a file; src/share reads it.
 import { useEffect, useState } from 'react';
-import { later, sayMissing } from '../../store';
-import { part } from '../page/part';
-import { useHere } from '../page/room';
-
-const load = () => import('.');
-const DropPlace = part(() => load().then((parts) => parts.DropPlace), null, null);
-const ShareNotices = part(() => load().then((parts) => parts.ShareNotices));
+import { DropPlace } from './DropPlace';
+import { openFile, openPasted } from './opening';
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false;
 
@@ -31,20 +26,14 @@ export function DropTarget() {
       event.preventDefault();
       setHeld(false);
       const file = event.dataTransfer?.files[0];
-      if (file) void later(load, sayMissing).then(({ openFile }) => openFile(file));
+      if (file) void openFile(file);
     });
     const paste = (event: ClipboardEvent) => {
       const text = pasted(event);
-      if (text !== '') void later(load, sayMissing).then(({ openPasted }) => openPasted(text));
+      if (text !== '') void openPasted(text);
     };
     addEventListener('paste', paste, { signal: over.signal });
     return () => over.abort();
   }, []);
   return held && <DropPlace />;
-}
-
-/** Loaded only when there is a message. */
-export function ArrivalNotices() {
-  const wanted = useHere(({ shared, problem }) => shared !== null || problem?.kind === 'file');
-  return wanted && <ShareNotices />;
 }

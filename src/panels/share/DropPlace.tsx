@@ -1,11 +1,11 @@
 // Covers the page while a file is held over it.
-import { useShareTexts } from './texts';
+import { useWords } from '../page/words';
 
 export function DropPlace() {
-  const texts = useShareTexts();
+  const texts = useWords().share;
   return (
     <div className="drop-place" role="status">
-      <p>{texts?.file.drop}</p>
+      <p>{texts.file.drop}</p>
     </div>
   );
 }

@@ -2,12 +2,9 @@
 import { presetNames } from '../../share/presets';
 import type { ShareRefusal } from '../../share/refusal';
 import { useWords } from '../page/words';
-import { useShareTexts } from './texts';
 
 export function RefusedPage({ refusal }: { readonly refusal: ShareRefusal }) {
-  const { labels } = useWords();
-  const texts = useShareTexts();
-  if (!texts) return null;
+  const { labels, share: texts } = useWords();
   const { title, nothingRan, instead, usual } = texts.refused;
   return (
     <main className="refused-page">

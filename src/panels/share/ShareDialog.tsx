@@ -17,7 +17,6 @@ import type { Copying } from './copying';
 import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import { currentRun, figureFor, saveLedger, saveNotes, savePicture, saveRun, transcriptOf } from './sharing';
-import { useShareTexts } from './texts';
 
 interface PartProps {
   readonly run: SharedRun;
@@ -185,7 +184,7 @@ function FigurePart({ run, texts: { embed }, copying }: PartProps) {
 }
 
 export function ShareDialog() {
-  const texts = useShareTexts();
+  const texts = useWords().share;
   const copying = useCopying();
   const [whole, setWhole] = useState<SharedRun | null>(null);
   const [isNamed, setNamed] = useState(false);
@@ -193,7 +192,6 @@ export function ShareDialog() {
     void currentRun().then(setWhole);
   }, []);
   const run = useMemo(() => whole && (isNamed ? whole : nameless(whole)), [whole, isNamed]);
-  if (!texts) return null;
   const parts = run && { run, texts, copying };
   return (
     <DialogFrame title={texts.title}>

@@ -5,7 +5,7 @@ import type { ShareTexts } from '../../i18n';
 import type { Shared } from '../../store';
 import { Notice } from '../page/Notice';
 import { useHere } from '../page/room';
-import { useShareTexts } from './texts';
+import { useWords } from '../page/words';
 
 /** Null when there is nothing to say. */
 function bannerOf(
@@ -25,10 +25,9 @@ function bannerOf(
 }
 
 export function ShareNotices() {
-  const texts = useShareTexts();
+  const texts = useWords().share;
   const shared = useHere((state) => state.shared);
   const problem = useHere((state) => state.problem);
-  if (!texts) return null;
   const banner = shared && bannerOf(shared, texts);
   return (
     <>

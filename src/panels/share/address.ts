@@ -101,6 +101,6 @@ async function write(before: State): Promise<void> {
 const writing: { last: Promise<void> } = { last: Promise.resolve() };
 
 /** Writes the address of what the page shows. `before` is the state that the address names so far. */
-export function tell(before: State): void {
+export function writeAddress(before: State): void {
   writing.last = writing.last.then(() => write(before)).catch(() => undefined); // a sandbox may forbid it
 }

@@ -14,6 +14,7 @@ import type { Script } from '../../transcript';
 import type { Opening, RunRecord, Shared, Start } from '../../store';
 import { lessons } from '../page/lessons';
 import { onPage, presetOf } from './config';
+import { carryOutScript } from '../../worker/background';
 
 export interface Arrival {
   readonly start: Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
@@ -95,7 +96,6 @@ const refuse = (name: string, refusal: ShareRefusal): void =>
 async function openScript(name: string, script: Script): Promise<void> {
   const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
   useStore.setState({ shared: computing, problem: null });
-  const { carryOutScript } = await import('../../worker/script');
   const done = await carryOutScript(script);
   if (useStore.getState().shared !== computing) return; // something else has been opened meanwhile
   useStore.setState({ shared: null });

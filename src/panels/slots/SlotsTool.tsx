@@ -1,13 +1,12 @@
 // All slots: the map, the same as a table, the slot of a key, and moving slots.
 import { useMemo, useState } from 'react';
-import { loadSlotTexts, slotsText } from '../../i18n';
+import { slotsText } from '../../i18n';
 import type { SlotTexts } from '../../i18n';
 import { controls } from '../../store';
 import type { SlotMap } from '../../store';
 import { isServer } from '../../view/servers';
 import { useLook } from '../page/look';
 import { useHere } from '../page/room';
-import { useLoaded } from '../page/texts';
 import { useWords } from '../page/words';
 import { mapped, meant, moveArgv } from './cells';
 import type { Drag, Mapped } from './cells';
@@ -15,8 +14,6 @@ import { KeyFinder } from './KeyFinder';
 import { SLOTS } from './paint';
 import { Reshard } from './Reshard';
 import { SlotCanvas } from './SlotCanvas';
-import '../page/column.css';
-import './slots.css';
 
 const LOOK_EVERY_MS = 250;
 const NONE: ReadonlySet<number> = new Set();
@@ -161,10 +158,10 @@ function Body({ seen, texts }: BodyProps) {
 }
 
 export function SlotsTool() {
-  const texts = useLoaded(loadSlotTexts);
+  const texts = useWords().slots;
   const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
   const seen = useLook(slotted ? { kind: 'slots' } : null, LOOK_EVERY_MS);
-  if (!texts || !seen) return null;
+  if (!seen) return null;
   return (
     <div className="column slots">
       <Body seen={seen} texts={texts} />

@@ -69,9 +69,7 @@ export function Counters() {
   const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   return (
     <dl className="counters" aria-label={counters.name}>
-      <Counter of="unserved">
-        {slotted ? counters.unserved : (slotless?.labels.withoutMaster ?? counters.unserved)}
-      </Counter>
+      <Counter of="unserved">{slotted ? counters.unserved : slotless.labels.withoutMaster}</Counter>
       <Counter of="errors">{counters.errors}</Counter>
       <Writes />
     </dl>

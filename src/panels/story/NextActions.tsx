@@ -8,7 +8,6 @@ import { replay } from '../time/runs';
 import type { Chapter } from './chapters';
 import { hasBegun, isAtRest } from './chapters/ahead';
 import type { Coming } from './chapters/ahead';
-import { useChapterTexts } from './useChapters';
 
 const isAct = ({ telling }: Chapter): boolean =>
   'by' in telling && telling.by === 'you' && ['action', 'cut', 'healed'].includes(telling.type);
@@ -20,13 +19,12 @@ export function NextActions({
   readonly chapters: readonly Chapter[];
   readonly coming: Coming;
 }) {
-  const { offers } = useWords();
-  const texts = useChapterTexts();
+  const { offers, chapters: texts } = useWords();
   const world = useWorld();
   const preset = useHere(({ run }) => run?.preset ?? null);
   const taken = chapters.filter(isAct).length;
   const isResting = hasBegun(chapters) && isAtRest(coming);
-  if (!isResting || !texts || !offers) return null;
+  if (!isResting) return null;
   const next = nextOffers(world, preset, taken);
   return (
     <div className="next-acts">

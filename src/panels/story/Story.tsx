@@ -1,5 +1,4 @@
 // The story of the run in chapters, in reading order; steps that are still to come are grey.
-import './chapters.css';
 import { useState } from 'react';
 import type { ChapterTexts } from '../../i18n/chapters';
 import { noteText, plain } from '../../i18n';
@@ -15,7 +14,7 @@ import { NoteRow } from './NoteRow';
 import { rowsOf } from './rows';
 import { toneOfTelling } from './tone';
 import { toldOf } from './told';
-import { useChapters, useChapterTexts, useComing } from './useChapters';
+import { useChapters, useComing } from './useChapters';
 import { useFollowing } from './useFollowing';
 
 /** If there are more voters, they are counted instead of named. */
@@ -23,8 +22,8 @@ const mostNamed = 5;
 
 /** The nodes that have voted and those that have not, while votes are coming in. */
 function Votes({ telling }: Pick<Chapter, 'telling'>) {
-  const texts = useChapterTexts();
-  if (!texts || telling.type !== 'election' || telling.step !== 'asks') return null;
+  const texts = useWords().chapters;
+  if (telling.type !== 'election' || telling.step !== 'asks') return null;
   const { yes, unanswered, need } = telling;
   if (yes.length + unanswered.length > mostNamed) return <p>{texts.votes(yes.length, need)}</p>;
   return (
@@ -93,14 +92,13 @@ function withoutGreeting(chapters: readonly Chapter[]): readonly Chapter[] {
 }
 
 export function Story() {
-  const { labels } = useWords();
-  const texts = useChapterTexts();
+  const { labels, chapters: texts } = useWords();
   const chapters = useChapters();
   const coming = useComing(chapters);
   const deployment = useHere(({ run }) => run?.config.deployment ?? 'cluster');
   const preset = useHere(({ run }) => run?.preset ?? null);
   const story = useFollowing();
-  if (!texts || !coming) return <div ref={story} />;
+  if (!coming) return <div ref={story} />;
   const { ahead, never } = coming;
   const named = presetNamed(preset ?? '')?.name;
   const start = (named && texts.openings[named]) ?? texts.start[deployment];

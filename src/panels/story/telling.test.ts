@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Action, Duration } from '../../engine';
-import { completed, english as incomplete, loadCatalogue } from '../../i18n';
+import { english, loadCatalogue } from '../../i18n';
 import { wrongIn } from '../../i18n/testdata/wrong';
 import type { Look } from './eyes';
 import { pageOf, play } from './testdata/looks';
@@ -11,7 +11,6 @@ import type { Played } from './testdata/looks';
 import { heal, kill, operate, restart, say } from './testdata/played';
 import { tell } from './telling';
 
-const english = await completed(incomplete);
 const korean = await loadCatalogue('ko');
 
 const type = (line: string): Action => ({ type: 'type', id: 't1', line });

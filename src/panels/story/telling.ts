@@ -1,4 +1,4 @@
-// The present situation in words, with slots or without. Loaded while the first picture is on its way.
+// The present situation in words, with slots or without.
 import type {
   Catalogue,
   Cost,
@@ -17,9 +17,7 @@ export interface Told extends Said {
   readonly tone: Tone;
 }
 
-/** Null until the words are loaded. */
-export function tell(known: Known, { situations, slotless }: Catalogue): Told | null {
-  if (!situations || !slotless) return null;
+export function tell(known: Known, { situations, slotless }: Catalogue): Told {
   return known.run.config.deployment === 'cluster'
     ? ofCluster(known, situations)
     : ofSlotless(known, slotless);

@@ -1,15 +1,10 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
-import type { ChapterTexts } from '../../i18n/chapters';
-import { loadChapters } from '../../i18n';
 import { useHere } from '../page/room';
-import { useLoaded } from '../page/texts';
 import { chaptersOf } from './chapters';
 import type { Chapter } from './chapters';
 import { comingOf } from './chapters/ahead';
 import type { Coming } from './chapters/ahead';
-
-export const useChapterTexts = (): ChapterTexts | null => useLoaded(loadChapters);
 
 export function useChapters(): readonly Chapter[] {
   const run = useHere((state) => state.run);

@@ -2,18 +2,16 @@
 // the connection.
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { loadTerminal } from '../../i18n';
 import type { TerminalTexts } from '../../i18n';
 import type { Screen } from '../../rediscli';
 import { controls } from '../../store';
 import { isOpenedByHand } from '../page/focus';
 import { useHere } from '../page/room';
-import { useLoaded } from '../page/texts';
 import { TerminalScreen } from './TerminalScreen';
 
 import { useWindows } from './useWindows';
 import { isClientName, isSentinelName } from '../../engine/names';
-import './terminal.css';
+import { useWords } from '../page/words';
 
 type Windows = ReturnType<typeof useWindows>;
 
@@ -227,11 +225,11 @@ function Window({ of, screen, isNew, texts }: WindowProps) {
 }
 
 export function TerminalTool() {
-  const texts = useLoaded(loadTerminal);
+  const texts = useWords().terminal;
   const of = useWindows();
   const [isNew, setNew] = useState(takesKeyboard);
   const { windows, current } = of;
-  if (!texts || !current) return null;
+  if (!current) return null;
   const anew = { ...of, more: () => (setNew(true), of.more()) };
   return (
     <div className="terminal">

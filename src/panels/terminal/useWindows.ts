@@ -3,7 +3,7 @@ import { isClientName } from '../../engine/names';
 import { useRef, useState } from 'react';
 import { toBytes } from '../../transcript/bytes';
 import { splitText } from '../../transcript/words';
-import { controls, isUnheard } from '../../store';
+import { controls } from '../../store';
 import { useHere, useRoom } from '../page/room';
 import { useScreens } from './screens';
 import { namesOf, nextName, openingLine, targetsOf, unopened, usualTarget } from './windows';
@@ -47,7 +47,7 @@ export function useWindows() {
       return argv.length > 0 ? controls.command(name, argv) : undefined;
     }
     const session = `${generation} ${name}`; // the first lines may come before the screen
-    if (current === waiting && (isUnheard(room.state.getState().problem) || connected.current !== session)) {
+    if (current === waiting && connected.current !== session) {
       connected.current = session;
       controls.type(name, openingLine(target, wish.follows));
     }

@@ -5,14 +5,12 @@ import { useWords } from '../page/words';
 import { useCell } from './cell';
 import { clockText } from './clock';
 import { discard, goOn, keepRuns, offer } from './keeping';
-import { useTimeTexts } from './texts';
 
 export function Kept() {
-  const { labels } = useWords();
-  const texts = useTimeTexts();
+  const { labels, time: texts } = useWords();
   const kept = useCell(offer);
   useEffect(keepRuns, []);
-  if (!kept || !texts) return null;
+  if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
   return (

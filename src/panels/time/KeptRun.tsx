@@ -1,5 +1,4 @@
-// Shows the offer of a saved run, when there is one or when there is something to save. Its code is loaded with the time bar, so
-// that a run is saved also when nothing more can be loaded.
+// Shows the offer of a saved run, when there is one or when there is something to save.
 import { useState } from 'react';
 import { useStore } from '../../store';
 import { hasActed } from './acted';

@@ -3,14 +3,14 @@ import { useLive, useStore } from '../../store';
 import { PopoverButton } from '../page/PopoverButton';
 import { hasActed } from './acted';
 import { useBarRoom } from './room';
-import { useTimeTexts } from './texts';
 import { TimeMenu } from './TimeMenu';
 import { isLong } from './view';
 import { useView } from './window';
+import { useWords } from '../page/words';
 
 export function TimeEnd() {
   const room = useBarRoom();
-  const texts = useTimeTexts();
+  const texts = useWords().time;
   const acted = useStore(hasActed);
   const playing = useStore((state) => state.playing);
   const versions = useStore(({ branches }) => branches.all.length);
@@ -18,14 +18,12 @@ export function TimeEnd() {
   const { whole } = useView();
   return (
     <div className="time-end" data-of-use={room !== 'wide' || acted || !playing || isLongRun || !whole}>
-      {texts && (
-        <PopoverButton
-          {...(room === 'small' && { name: texts.moreOfTime })}
-          label={versions > 1 ? texts.versions(versions) : texts.more}
-        >
-          <TimeMenu />
-        </PopoverButton>
-      )}
+      <PopoverButton
+        {...(room === 'small' && { name: texts.moreOfTime })}
+        label={versions > 1 ? texts.versions(versions) : texts.more}
+      >
+        <TimeMenu />
+      </PopoverButton>
     </div>
   );
 }

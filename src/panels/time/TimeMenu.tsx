@@ -13,7 +13,6 @@ import { stepTo } from './moves';
 import { Director, Speed } from './Pace';
 import { useBarRoom } from './room';
 import { otherChances, restart } from './runs';
-import { useTimeTexts } from './texts';
 import { isLong } from './view';
 import { useView, zoom } from './window';
 
@@ -41,9 +40,8 @@ const Item = ({ name, help, onChoose }: ItemProps) => (
 
 function Undoings() {
   const words = useWords();
-  const texts = useTimeTexts();
+  const texts = words.time;
   const { undo, redo } = useStore((state) => state.branches);
-  if (!texts) return null;
   return (
     <>
       {undo && <Item name={texts.undo} help={actionText(words, undo.action)} onChoose={controls.undo} />}
@@ -53,8 +51,7 @@ function Undoings() {
 }
 
 function Runs() {
-  const texts = useTimeTexts();
-  if (!texts) return null;
+  const texts = useWords().time;
   return (
     <ul className="menu">
       <Item name={texts.restart} help={texts.restartHelp} onChoose={restart} />
@@ -92,8 +89,7 @@ const units = ['note', 'message', 'cron'] as const satisfies readonly StepBy[];
 const instantOf = ({ at }: Latest): string => exactText(at);
 
 function Steps() {
-  const texts = useTimeTexts();
-  if (!texts) return null;
+  const texts = useWords().time;
   return (
     <fieldset>
       <legend>
@@ -110,10 +106,10 @@ function Steps() {
 }
 
 function Zoom() {
-  const texts = useTimeTexts();
+  const texts = useWords().time;
   const { whole } = useView();
   const isLongRun = useLive(({ end }) => isLong(end));
-  if (!texts || (whole && !isLongRun)) return null;
+  if (whole && !isLongRun) return null;
   return (
     <fieldset>
       <Row name={texts.zoom}>

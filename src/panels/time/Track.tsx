@@ -1,6 +1,5 @@
 // The track: the run as a line on which a person can drag. The playhead moves past React, and during a drag at once.
 // Boundary: shows what the run says, and asks for instants.
-import './time.css';
 import { createRef, useEffect, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { frames } from '../../store';
@@ -14,7 +13,6 @@ import { standAt } from './moves';
 import { namesAt } from './named';
 import { Painted } from './Painted';
 import type { Moving } from './Painted';
-import { useTimeTexts } from './texts';
 import { instantAt, xOf } from './view';
 import { follow, showWhole, useView, viewNow } from './window';
 
@@ -97,7 +95,7 @@ const Tip = ({ x, text, width }: Pointed & { readonly width: number }) => (
 export function Track() {
   useTimeKeys();
   const words = useWords();
-  const texts = useTimeTexts();
+  const texts = words.time;
   const view = useView();
   const [element, setElement] = useState<HTMLElement | null>(null);
   const [tip, setTip] = useState<Pointed | null>(null);
@@ -111,12 +109,11 @@ export function Track() {
       frames.subscribe((latest) => {
         follow(latest.at, latest.end);
         place(moving, drag.current?.at ?? latest.at, latest.end, width);
-        if (element && texts) tell(element, { words, texts }, latest, width);
+        if (element) tell(element, { words, texts }, latest, width);
       }),
     [element, texts, words, width, view, drag, moving],
   );
   const point = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): void => {
-    if (!texts) return;
     const x = Math.min(width, Math.max(0, clientX - currentTarget.getBoundingClientRect().left));
     const at = instantAt(view, x / Math.max(1, width));
     const names = namesAt({ words, texts }, view, at, width);
@@ -129,7 +126,7 @@ export function Track() {
         className="strip"
         role="slider"
         tabIndex={0}
-        aria-label={texts?.timeline ?? ''}
+        aria-label={texts.timeline}
         aria-valuemin={0}
         aria-valuenow={0}
         {...hand}
@@ -145,7 +142,7 @@ export function Track() {
       </div>
       {!view.whole && (
         <button type="button" className="whole" onClick={showWhole}>
-          {texts?.wholeRun}
+          {texts.wholeRun}
         </button>
       )}
     </div>

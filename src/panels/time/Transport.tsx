@@ -2,22 +2,13 @@
 import { controls, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { LatestText } from '../page/live';
-import { part } from '../page/part';
 import { useWords } from '../page/words';
 import { clockText } from './clock';
 import { Events } from './Events';
 import { Pace } from './Pace';
 import { useBarRoom } from './room';
-
-const parts = () => import('./time');
-const Track = part(() => parts().then(({ Track: part }) => part), <div className="track" />, null);
-/** In a figure it comes alone: there is nothing else for time. */
-const FramedTrack = part(
-  () => import('./Track').then(({ Track: part }) => part),
-  <div className="track" />,
-  null,
-);
-const TimeEnd = part(() => parts().then(({ TimeEnd: part }) => part), <div className="time-end" />, null);
+import { TimeEnd } from './TimeEnd';
+import { Track } from './Track';
 
 function PlayButton() {
   const { transport } = useWords().labels;
@@ -46,7 +37,7 @@ export function Transport({ framed }: { readonly framed?: 'full' | 'play' }) {
     return (
       <section className="transport" aria-label={transport.name}>
         <PlayButton />
-        {framed === 'full' && <FramedTrack />}
+        {framed === 'full' && <Track />}
       </section>
     );
   return (

@@ -9,7 +9,6 @@ import { useWords } from '../page/words';
 import { branchName, treeOf } from './actionText';
 import type { Tree } from './actionText';
 import { compareWithCurrent } from './compared';
-import { useTimeTexts } from './texts';
 
 interface NamingProps {
   readonly branch: Branch;
@@ -112,9 +111,8 @@ function Subtree({
 }
 
 export function Versions() {
-  const texts = useTimeTexts();
+  const texts = useWords().time;
   const tree = treeOf(useStore((state) => state.branches));
-  if (!texts) return null;
   return (
     <fieldset className="versions">
       <legend>{texts.versions(tree.all.length)}</legend>

@@ -12,7 +12,7 @@ type Action = Timed['action'];
 const line = (argv: readonly string[]): string => argv.map((word) => toText(word) ?? '…').join(' ');
 
 const named = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
-  offers?.names[kind]({ who, whom: '', amount: 0 }) ?? `${kind} ${who}`;
+  offers.names[kind]({ who, whom: '', amount: 0 });
 
 /** The parts of the address that are new: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777. */
 function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): string {

@@ -6,7 +6,6 @@ import type { Branch } from '../../timeline/branches';
 import { useWords } from '../page/words';
 import { actionText, branchName, treeOf } from './actionText';
 import type { Tree } from './actionText';
-import { useTimeTexts } from './texts';
 
 interface Pair {
   readonly tree: Tree;
@@ -41,8 +40,8 @@ export function usePair(): Pair | null {
 export function useBranchName(which: 'own' | 'other'): string | null {
   const pair = usePair();
   const words = useWords();
-  const texts = useTimeTexts();
-  return pair && texts && branchName({ words, texts }, pair.tree, pair[which]);
+  const texts = words.time;
+  return pair && branchName({ words, texts }, pair.tree, pair[which]);
 }
 
 /** The first action that differs, in each of the two branches. */

@@ -9,7 +9,6 @@ import { deployments } from '../../i18n';
 import type { Deployment, FormField } from '../../i18n';
 import { controls, useStore } from '../../store';
 import { DialogFrame } from '../page/DialogFrame';
-import '../page/tables.css';
 import { useWords } from '../page/words';
 import { typedNumber } from '../page/typedNumber';
 
@@ -106,7 +105,7 @@ function useForm() {
     const { masters, replicas } = config as { masters: unknown; replicas: unknown };
     if (deployment !== 'cluster' || (masters !== 1 && masters !== 2) || typeof replicas !== 'number')
       return null;
-    const text = (words.slotless?.labels.threeMasters ?? '')
+    const text = words.slotless.labels.threeMasters
       .replace('{nodes}', String(masters * (1 + replicas)))
       .replace('{replicas}', String(replicas))
       .replace('{needed}', String(3 * (1 + replicas)));
@@ -115,7 +114,7 @@ function useForm() {
 
   const refusal = (error: ConfigError): Refused => ({
     field: error.field,
-    text: words.trouble?.configRefused(error) ?? error.allowed,
+    text: words.trouble.configRefused(error),
   });
 
   const submit = (event: FormEvent<HTMLFormElement>): void => {
@@ -134,7 +133,6 @@ function useForm() {
 export function ConfigDialog() {
   const { slotless } = useWords();
   const { deployment, choose, refused, clear, base, submit } = useForm();
-  if (!slotless) return null;
   const fields = fieldsOf[deployment];
   const elsewhere = refused && !(fields as readonly string[]).includes(refused.field);
   return (

@@ -7,7 +7,6 @@ import { DialogFrame } from '../page/DialogFrame';
 import { useDialogs } from '../page/dialogs';
 import { useWords } from '../page/words';
 import { deployed } from './deployed';
-import './worlds.css';
 
 /** Closes the dialog by the element itself, so that the focus returns. */
 const leave = (from: Element): void => from.closest('dialog')?.close();
@@ -16,7 +15,6 @@ function World({ deployment }: { readonly deployment: Deployment }) {
   const { labels, slotless } = useWords();
   const running = useStore((state) => state.run?.config.deployment);
   const chosen = useStore((state) => state.run?.preset);
-  if (!slotless) return null;
   const { name, survives } = slotless.labels.deployments[deployment];
   return (
     <section className="world" aria-label={name}>
@@ -58,7 +56,6 @@ function World({ deployment }: { readonly deployment: Deployment }) {
 export function WorldsDialog() {
   const { slotless } = useWords();
   const { open } = useDialogs();
-  if (!slotless) return null;
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
       <p className="muted">{slotless.labels.keeps}</p>

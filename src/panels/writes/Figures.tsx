@@ -38,7 +38,7 @@ function Memory() {
   const read = useCallback((latest: Latest) => `${number(memoryIn(latest) / MB)} MB`, [number]);
   return (
     <div data-figure="memory">
-      <dt>{slotless?.labels.memoryOf(copies)}</dt>
+      <dt>{slotless.labels.memoryOf(copies)}</dt>
       <dd>
         <LatestText read={read} />
       </dd>

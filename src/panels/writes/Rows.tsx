@@ -3,7 +3,7 @@ import { stamp } from '../../i18n';
 import type { WritesTexts } from '../../i18n';
 import { commandText } from '../../i18n/wire';
 import type { LedgerPage } from '../../store';
-import { useReading } from '../help/reading';
+import { useWords } from '../page/words';
 
 type Row = LedgerPage['rows'][number];
 
@@ -16,11 +16,11 @@ interface Props {
 }
 
 export function Rows({ rows, texts }: Props) {
-  const why = useReading()?.ledger.why;
+  const why = useWords().reading.ledger.why;
   const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
   /** What became of a write that failed or was lost. */
   const fate = ({ failed, lost }: Row): string | undefined =>
-    failed !== null ? texts.failed(failed) : lost === null ? undefined : why?.[lost];
+    failed !== null ? texts.failed(failed) : lost === null ? undefined : why[lost];
   const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
     client: row.client,
     by: row.by || texts.nobody,

@@ -1,6 +1,5 @@
 // What became of all writes: in a sentence, in figures, by place, one by one, and as a file.
 import { useState } from 'react';
-import { loadWrites } from '../../i18n';
 import type { WritesTexts } from '../../i18n';
 import { ledgerCsv } from '../../share/ledgerCsv';
 import { controls } from '../../store';
@@ -9,12 +8,9 @@ import { Fold } from '../page/Fold';
 import { useLook } from '../page/look';
 import { useLiveHere, useRoom } from '../page/room';
 import { saveFile } from '../page/saveFile';
-import { useLoaded } from '../page/texts';
 import { useWords } from '../page/words';
 import { Figures } from './Figures';
 import { Rows } from './Rows';
-import '../page/column.css';
-import './writes.css';
 
 const SHOWN = 100;
 const LOOK_EVERY_MS = 1000;
@@ -79,10 +75,9 @@ function List({ texts }: { readonly texts: WritesTexts }) {
 }
 
 export function WritesTool() {
-  const texts = useLoaded(loadWrites);
+  const texts = useWords().writes;
   const room = useRoom();
   const page = useLook({ kind: 'ledger', count: 0, lostOnly: false }, LOOK_EVERY_MS);
-  if (!texts) return null;
   return (
     <div className="column">
       <Verdict texts={texts} />

@@ -1,17 +1,17 @@
 // What is wrong with the cluster, the gravest first: what it costs, the rule, and the commands that mend it.
 import { useMemo } from 'react';
-import { findingText, loadFindings } from '../../i18n';
+import { findingText } from '../../i18n';
 import type { YoursTexts } from '../../i18n';
 import { useYours } from '../../store/yours';
 import { findingsOf } from '../../topology/findings';
-import { useLoaded } from '../page/texts';
+import { useWords } from '../page/words';
 
 export function FindingsList({ texts: own }: { readonly texts: YoursTexts }) {
-  const texts = useLoaded(loadFindings);
+  const texts = useWords().findings;
   const topology = useYours((state) => state.topology);
   const zones = useYours((state) => state.zones);
   const findings = useMemo(() => (topology ? findingsOf(topology, zones) : []), [topology, zones]);
-  if (!texts || !topology) return null;
+  if (!topology) return null;
   const { unread } = topology;
   return (
     <>

@@ -5,7 +5,7 @@ import { useWords } from '../page/words';
 import { saveCompose, saveReport, saveTranscript } from './taking';
 
 export function TakeHome({ texts }: { readonly texts: YoursTexts }) {
-  const { language } = useWords();
+  const words = useWords();
   const likeness = useYours((state) => state.likeness);
   if (!likeness) return null;
   const { home } = texts;
@@ -14,10 +14,10 @@ export function TakeHome({ texts }: { readonly texts: YoursTexts }) {
       <li>
         <p>{home.report}</p>
         <div className="yours-buttons">
-          <button type="button" className="primary" onClick={() => void saveReport('html', language)}>
+          <button type="button" className="primary" onClick={() => saveReport('html', words)}>
             {home.html}
           </button>
-          <button type="button" onClick={() => void saveReport('markdown', language)}>
+          <button type="button" onClick={() => saveReport('markdown', words)}>
             {home.markdown}
           </button>
         </div>

@@ -2,17 +2,14 @@
 // Boundary: store/yours.ts reads and computes.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { loadYours } from '../../i18n';
 import type { YoursTexts } from '../../i18n';
 import { useYours } from '../../store/yours';
-import { useLoaded } from '../page/texts';
 import { FindingsList } from './FindingsList';
 import { Paste } from './Paste';
 import { Servers } from './Servers';
 import { TakeHome } from './TakeHome';
 import { WhatIf } from './WhatIf';
-import '../page/column.css';
-import './yours.css';
+import { useWords } from '../page/words';
 
 const tabs = ['losses', 'findings', 'servers', 'home'] as const;
 type Tab = (typeof tabs)[number];
@@ -65,10 +62,9 @@ function Read({ texts, change }: { readonly texts: YoursTexts; readonly change: 
 }
 
 export function YoursTool() {
-  const texts = useLoaded(loadYours);
+  const texts = useWords().yours;
   const isRead = useYours((state) => state.topology !== null);
   const [isChanging, setChanging] = useState(false);
-  if (!texts) return null;
   return (
     <div className="column yours">
       {isRead && !isChanging ? (

@@ -3,8 +3,8 @@ import type { Config } from '../../engine/config';
 import { composeOf } from '../../home/compose';
 import { findingFacts, lossFacts, worldFacts } from '../../home/facts';
 import { reportOf } from '../../home/report';
-import { findingText, loadFindings, loadHome, loadYours } from '../../i18n';
-import type { Language } from '../../i18n';
+import { findingText } from '../../i18n';
+import type { Catalogue } from '../../i18n';
 import { RULES } from '../../share/rules';
 import { useYours } from '../../store/yours';
 import { LOST_AT, timelineOf } from '../../study/trial';
@@ -30,14 +30,10 @@ export function saveTranscript({ config }: Likeness): void {
   save('cluster.txt', 'text/plain', copyRun({ config, seed: 1, timeline, end }));
 }
 
-export async function saveReport(form: 'html' | 'markdown', language: Language): Promise<void> {
+export function saveReport(form: 'html' | 'markdown', words: Catalogue): void {
   const { topology, zones, rows, likeness } = useYours.getState();
   if (!topology || !likeness) return;
-  const [texts, findingTexts, report] = await Promise.all([
-    loadYours(language),
-    loadFindings(language),
-    loadHome(language),
-  ]);
+  const { language, yours: texts, findings: findingTexts, report } = words;
   const findings = findingsOf(topology, zones).map((finding) =>
     findingFacts(finding, findingText(findingTexts, finding), findingTexts),
   );

@@ -110,7 +110,6 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       throw new Error('a fake cannot be looked into');
     },
     hash: () => state.mix.toString(16),
-    equip() {},
     listen(next) {
       listener = next;
     },

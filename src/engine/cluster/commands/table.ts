@@ -1,16 +1,14 @@
 // CLUSTER and its subcommands as the command table has them. Source: clusterCommand; SPEC S12.
+import { NO_NOTE } from '../../kernel/process';
+import type { NoteNumber } from '../../kernel/process';
 import { keySlot } from '../../server';
-import { everyCommand } from '../../server/commands/every';
 import { OK, array, bulk, error, integer, verbatim } from '../../server/reply';
 import type { Reply } from '../../server/reply';
 import { failureReportsOf } from '../failure';
 import { infoText, nodesText } from '../reports';
-import { clusterNode } from '../node';
-import { linksReply, nodeLines, shardsReply } from '../shards';
+import { linksReply, nodeLines, shardsReply, slotsReply } from '../shards';
 import { NOBODY } from '../slots';
 import { REPLICA, hasFlag } from '../table';
-import { askingCommand } from './asking';
-import { slotsCommand } from './few';
 import { memberCommands } from './members';
 import { setSlotCommand } from './setslot';
 import { slotCommands } from './slots';
@@ -39,6 +37,12 @@ function countFailureReports(call: NodeCall): Reply {
   return id === NOBODY ? unknownNode(text) : integer(failureReportsOf(process, id, out));
 }
 
+/** C23. The cause of the answer is the latest change of an owner. */
+function slots(call: NodeCall): Reply {
+  call.because = Math.max(NO_NOTE, ...call.process.cluster.why.claim.values()) as NoteNumber;
+  return slotsReply(call.process, call.out);
+}
+
 const subcommands: readonly NodeCommand[] = [
   ...memberCommands,
   ...slotCommands,
@@ -54,12 +58,7 @@ const subcommands: readonly NodeCommand[] = [
   subcommand('saveconfig', saveConfig),
   subcommand('shards', ({ process, out }) => shardsReply(process, out)),
   subcommand('slaves', replicas),
-  slotsCommand,
+  subcommand('slots', slots),
 ];
 
 export const clusterCommand: NodeCommand = clusterCommandOf(subcommands);
-
-export const nodeWithEveryCommand = clusterNode({
-  library: everyCommand,
-  commands: { asking: askingCommand, cluster: clusterCommand },
-});

@@ -72,7 +72,6 @@ export const library: Library = {
   commands: new Map(
     [...everyCommand.commands].filter(([name]) => shared.includes(name.split('|', 1)[0] ?? '')),
   ),
-  isWhole: true,
   later: null,
 };
 

@@ -39,7 +39,6 @@ export const standIns: ReadonlyMap<string, Command<ServerProcess>> = new Map(
 
 export const everyCommand: Library = {
   commands: new Map([...standIns, ...byName(Object.values(catalogue).flat())]),
-  isWhole: true,
   later: {
     isMigrationSocket,
     onMigrationSocket,

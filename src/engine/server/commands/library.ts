@@ -1,5 +1,4 @@
-// The commands that the servers of a run know: all of Redis, or the few that servers and clients use among themselves. A run
-// begins with the few, and gets all of them before a person sends a command. Boundary: shapes only.
+// The commands that a kind of process knows: a server has all of Redis, a sentinel has a few. Boundary: shapes only.
 import type { ConnectionId, Input, Outbox } from '../../kernel/process';
 import type { Receiver } from '../replication/replica';
 import type { ServerProcess, ServerState } from '../state';
@@ -8,9 +7,7 @@ import type { Command } from './table';
 export interface Library {
   /** By lower-case name. Subcommands that are not simulated are listed under their full names (`client|trackinginfo`). */
   readonly commands: ReadonlyMap<string, Command<ServerProcess>>;
-  /** The library is complete: a command that it lacks does not exist. */
-  readonly isWhole: boolean;
-  /** Null in the library of the few: none of their commands leads to any of it. */
+  /** Null for a sentinel. */
   readonly later: Later | null;
 }
 

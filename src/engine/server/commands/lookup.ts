@@ -4,7 +4,6 @@ import { unknownCommand, unknownSubcommand, wrongArity } from '../render';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import type { CommandFlag } from '../specs/parse';
-import type { Library } from './library';
 import type { Command } from './table';
 
 /** A command under its full name: `get`, `client|list`. */
@@ -13,7 +12,7 @@ export interface Found<P extends ServerProcess> {
   readonly name: string;
 }
 
-/** The parts of a deployment in which commands are found. A run can get a larger library later: see library.ts. */
+/** The parts of a deployment in which commands are found. */
 export type Commands<P extends ServerProcess> = Pick<Deployment<P>, 'commands' | 'library'>;
 
 /** What workloads send all the time, and what no deployment replaces: found without lowering the case of the word. */
@@ -39,18 +38,12 @@ function search<P extends ServerProcess>(
   const name = (argv[0] ?? '').toLowerCase();
   const known = own(commands, name) ?? library.commands.get(name);
   const command = name.includes('|') ? undefined : known; // the full name of a subcommand is not a command
-  if (command === undefined) return missing(library, unknownCommand(argv));
+  if (command === undefined) return unknownCommand(argv);
   if (command.subcommands === undefined || argv[1] === undefined) return { command, name };
   const sub = argv[1].toLowerCase();
   const subcommand = own(command.subcommands, sub) ?? library.commands.get(`${name}|${sub}`);
-  if (subcommand === undefined) return missing(library, unknownSubcommand(argv));
+  if (subcommand === undefined) return unknownSubcommand(argv);
   return { command: subcommand, name: `${name}|${sub}` };
-}
-
-/** A library with only a few commands cannot tell whether another one exists. */
-function missing({ isWhole }: Library, reply: Reply): Reply {
-  if (!isWhole) throw new Error('this run has not been handed all commands');
-  return reply;
 }
 
 /** C3. Null if the command takes this number of arguments, else the error. */

@@ -9,7 +9,7 @@ import { RULES } from '../../../share/rules';
 import { controls } from '../../../store';
 import { copy } from '../../page/clipboard';
 import { typedNumber } from '../../page/typedNumber';
-import { useClassTexts } from './texts';
+import { useWords } from '../../page/words';
 
 interface Props extends Task {
   /** The number that the teacher has given out. It is the seed of the run; null until it is known. */
@@ -66,11 +66,10 @@ function YourNumber({ texts, begin }: { readonly texts: ClassTexts['handIn'] } &
 }
 
 export function HandIn({ lesson, part, said, number, begin }: Props) {
-  const texts = useClassTexts()?.handIn;
+  const texts = useWords().classTexts.handIn;
   /** Undefined until the link has been asked for. */
   const [link, setLink] = useState<string | null>();
   const [isCopied, setCopied] = useState(false);
-  if (!texts) return null;
   const handIn = async () => {
     const made = await linkTo({ lesson, part, said });
     setCopied(made !== null && (await copy(made)));

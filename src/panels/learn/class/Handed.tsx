@@ -7,7 +7,7 @@ import type { Row } from '../../../lessons/verdict';
 import { copy } from '../../page/clipboard';
 import { DialogFrame } from '../../page/DialogFrame';
 import { useVerdicts } from './judging';
-import { useClassTexts } from './texts';
+import { useWords } from '../../page/words';
 
 interface TableProps {
   readonly rows: readonly Row[];
@@ -132,12 +132,10 @@ function Judged({ texts }: { readonly texts: ClassTexts }) {
 }
 
 export function HandedDialog() {
-  const texts = useClassTexts();
+  const texts = useWords().classTexts;
   return (
-    texts && (
-      <DialogFrame wide title={texts.handed.title}>
-        <Judged texts={texts} />
-      </DialogFrame>
-    )
+    <DialogFrame wide title={texts.handed.title}>
+      <Judged texts={texts} />
+    </DialogFrame>
   );
 }

@@ -4,7 +4,7 @@ import type { LessonPlace } from '../../../store';
 import { stopsOf } from '../lessons';
 import { goTo } from '../moves';
 import { sittingAt } from '../sitting';
-import { useLesson } from '../texts';
+import { useLesson } from '../useLesson';
 import { HandIn } from './HandIn';
 
 export function Handing({ place }: { readonly place: LessonPlace }) {

@@ -1,12 +1,11 @@
 // Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
 import { useEffect, useState } from 'react';
-import { knownLesson } from '../../../lessons/known';
+import { builtInLessons } from '../../../lessons/known';
 import type { Pasted } from '../../../lessons/pasted';
 import { engineOver } from '../../../lessons/replay';
 import type { Engine } from '../../../lessons/replay';
 import { judge } from '../../../lessons/verdict';
 import type { Course, Row } from '../../../lessons/verdict';
-import { later, sayMissing } from '../../../store';
 import { startEngine } from '../../../worker/start';
 
 export interface Judging {
@@ -14,7 +13,7 @@ export interface Judging {
   readonly hasFailed: boolean;
 }
 
-const lessonNamed: Course['lessonNamed'] = (name) => later(() => knownLesson(name), sayMissing);
+const lessonNamed: Course['lessonNamed'] = (name) => builtInLessons('en').get(name) ?? null;
 
 /** The rows come one after the other. Other links begin anew. */
 export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']): Judging {
@@ -24,7 +23,7 @@ export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']
     const work = async () => {
       setJudging({ rows: [], hasFailed: false });
       if (links.length === 0) return;
-      const engine = engineOver(await startEngine(location.search));
+      const engine = engineOver(await startEngine());
       held.engine = engine;
       if (!held.isOver)
         for await (const row of judge(links, { engine, lessonNamed, numbers })) {

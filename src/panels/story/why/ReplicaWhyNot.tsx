@@ -1,13 +1,12 @@
 // In the details of a replica: why it does not take over. Folded at first.
 import { useId, useState } from 'react';
 import { Conditions } from './Conditions';
-import { useWhyTexts } from './texts';
+import { useWords } from '../../page/words';
 
 export function ReplicaWhyNot({ name }: { readonly name: string }) {
-  const texts = useWhyTexts();
+  const texts = useWords().why;
   const [isOpen, setOpen] = useState(false);
   const id = useId();
-  if (!texts) return null;
   return (
     <div className="why-replica">
       <button

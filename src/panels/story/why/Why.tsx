@@ -8,7 +8,7 @@ import { useRoom } from '../../page/room';
 import { isHindered } from '../rows';
 import { Conditions } from './Conditions';
 import { Step } from './Step';
-import { useWhyTexts } from './texts';
+import { useWords } from '../../page/words';
 
 type Seen = AnswerTo<{ readonly kind: 'why'; readonly note: number }>;
 type Cause = Seen['cause'];
@@ -60,7 +60,7 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
 }
 
 export function Why({ note }: { readonly note: Note }) {
-  const texts = useWhyTexts();
+  const texts = useWords().why;
   const room = useRoom();
   const [seen, setSeen] = useState<Seen | null>(null);
   useEffect(() => {
@@ -70,7 +70,7 @@ export function Why({ note }: { readonly note: Note }) {
       wanted = false;
     };
   }, [room, note]);
-  if (!texts || !seen) return null;
+  if (!seen) return null;
   return (
     <div className="why">
       {isHindered(note) && <Conditions about={note.n} texts={texts} />}

@@ -1,4 +1,3 @@
 // "Why" and "why not", as one file that is loaded on demand.
-import './why.css';
 export { ReplicaWhyNot } from './ReplicaWhyNot';
 export { Why } from './Why';

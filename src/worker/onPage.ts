@@ -1,6 +1,7 @@
 // The same host on the page itself, for browsers in which no worker can start. Its ticks are short, so the page stays usable.
+import { create } from '../engine';
 import type { FromWorker } from './protocol';
-import { createHostWithParts } from './parts';
+import { createHost } from './host';
 import type { Remote } from './remote';
 
 /** A program that draws nothing meanwhile may have longer ticks. */
@@ -8,7 +9,8 @@ export function createOnPage(sliceMs = 10): Remote {
   let listener: (message: FromWorker) => void = () => {};
   // Messages arrive as they would from a worker: later, never inside the call that caused them.
   const post = (message: FromWorker): void => queueMicrotask(() => listener(message));
-  const host = createHostWithParts({
+  const host = createHost({
+    create,
     post,
     wall: { now: () => performance.now(), sliceMs, share: 0 },
   });

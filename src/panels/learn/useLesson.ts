@@ -1,21 +1,15 @@
-// The lessons, and the texts around them, in the page's language.
+// A lesson in the page's language, and what its steps came to.
 import { useCallback } from 'react';
-import { loadLearnTexts } from '../../i18n';
-import type { LearnTexts } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import type { ShareRefusal } from '../../share/refusal';
 import { useLater } from '../page/part';
-import { useLoaded } from '../page/texts';
 import { useWords } from '../page/words';
 import { isMistake } from '../../transcript';
 import type { LessonPlace } from '../../store';
-import { findLesson, loadLessons } from './lessons';
-import type { Lessons, Stop } from './lessons';
+import { findLesson } from './lessons';
+import type { Stop } from './lessons';
 import { stretchOf } from './playing';
 import type { Stretch } from './playing';
-
-export const useLearnTexts = (): LearnTexts | null => useLoaded(loadLearnTexts);
-export const useLessons = (): Lessons | null => useLoaded(loadLessons);
 
 interface Found {
   readonly id: string;
@@ -26,13 +20,13 @@ interface Found {
 export function useLesson(id: string): Found | null {
   const { language } = useWords();
   const find = useCallback(async () => ({ id, lesson: await findLesson(id, language) }), [id, language]);
-  const found = useLater<Found>(find);
+  const found = useLater<Found>(find).value;
   return found?.id === id ? found : null;
 }
 
 /** Notes for which a step waited in vain. */
 export function useMissed(stop: Stop, { seed }: LessonPlace): Stretch['missed'] {
   const find = useCallback(() => stretchOf(stop, { seed }), [stop, seed]);
-  const stretch = useLater(find);
+  const stretch = useLater(find).value;
   return stretch && !isMistake(stretch) ? stretch.missed : [];
 }

@@ -1,2 +1,0 @@
-// The version of JavaScript for all scripts of the site.
-export const target = 'es2022';

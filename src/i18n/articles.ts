@@ -1,0 +1,19 @@
+// The shape of a language's texts around the lessons as ordinary pages.
+export interface ArticleTexts {
+  readonly lessons: string;
+  readonly about: string;
+  readonly minutes: (n: number) => string;
+  /** Its place among all lessons. */
+  readonly place: (n: number, of: number) => string;
+  readonly start: string;
+  readonly step: string;
+  readonly answer: string;
+  /** For a button without a text of its own. */
+  readonly goOn: string;
+  readonly goal: string;
+  readonly hint: (n: number) => string;
+  readonly solution: string;
+  readonly tryIt: string;
+  readonly before: string;
+  readonly next: string;
+}

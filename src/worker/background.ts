@@ -1,0 +1,25 @@
+// The page's side of jobs.ts. A job may take long, so it gets an engine of its own, and the run on the page goes on.
+import type { Course, Sample } from '../study/series';
+import type { Script } from '../transcript';
+import type { Job } from './jobs';
+import type { CarriedOut, FromWorker } from './protocol';
+import { startEngine } from './start';
+
+async function inBackground<T>(job: Job, resultOf: (message: FromWorker) => T | false): Promise<T> {
+  const engine = await startEngine();
+  return new Promise<T>((resolve, reject) => {
+    engine.listen((message) => {
+      const result = resultOf(message);
+      if (result) resolve(result);
+      else if (message.type === 'panic') reject(new Error(message.error));
+    });
+    engine.send(job);
+  }).finally(() => engine.close());
+}
+
+export const carryOutScript = (script: Script): Promise<CarriedOut> =>
+  inBackground({ type: 'script', run: 0, script }, (message) => message.type === 'scripted' && message.done);
+
+/** Computes the run again, since its samples are not kept. */
+export const samplesOf = (course: Course): Promise<readonly Sample[]> =>
+  inBackground({ type: 'chart', run: 0, course }, (message) => message.type === 'charted' && message.samples);
