@@ -4,10 +4,10 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
-import { articles } from './.ci/vite/articles.ts';
-import { licences } from './.ci/vite/licences.ts';
-import { notStarted } from './.ci/vite/notStarted.ts';
-import { contentSecurityPolicy, singlePolicy, sitePolicy } from './.ci/vite/policy.ts';
+import { articles } from './scripts/vite/articles.ts';
+import { licences } from './scripts/vite/licences.ts';
+import { notStarted } from './scripts/vite/notStarted.ts';
+import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
 
 /** The oldest browsers that are supported. */
 const target = ['chrome111', 'firefox115', 'safari16.4'];
@@ -37,7 +37,12 @@ const player = (): UserConfig => ({
   build: {
     target,
     emptyOutDir: false,
-    lib: { entry: 'src/player/main.ts', formats: ['iife'], name: 'hashslot', fileName: () => 'hashslot.js' },
+    lib: {
+      entry: 'src/web/player/main.ts',
+      formats: ['iife'],
+      name: 'hashslot',
+      fileName: () => 'hashslot.js',
+    },
     rolldownOptions: { checks },
   },
 });

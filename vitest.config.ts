@@ -1,7 +1,7 @@
 // How the unit tests run.
 import { defineConfig } from 'vitest/config';
-import { LongestFirst } from './.ci/vite/longestFirst.ts';
-import { nativeEngine } from './.ci/vite/nativeEngine.ts';
+import { LongestFirst } from './scripts/vite/longestFirst.ts';
+import { nativeEngine } from './scripts/vite/nativeEngine.ts';
 
 /** `vitest run`. In watch mode, tests need the engine's sources, which change. */
 const runsOnce = process.argv.includes('run');
@@ -9,7 +9,7 @@ const runsOnce = process.argv.includes('run');
 export default defineConfig({
   plugins: runsOnce ? [nativeEngine()] : [],
   test: {
-    include: ['src/**/*.test.{ts,tsx}', '.ci/*.test.ts', 'e2e/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,tsx}', 'scripts/*.test.ts', 'e2e/**/*.test.ts'],
     isolate: false, // the engine keeps no state between runs, so one copy of it serves every file
     testTimeout: 60_000, // a property over a whole simulation, on a busy computer
     css: { include: [/\?raw$/] }, // style sheets that are read as text

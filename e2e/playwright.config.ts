@@ -1,7 +1,7 @@
 // How the browser tests run: one Chromium, no retries (a test that needs a second try is not a passing test),
 // no server here: the fixtures serve the built site themselves on two origins.
 import { defineConfig } from '@playwright/test';
-import { findChromium } from '../.ci/chromium.mjs';
+import { findChromium } from '../scripts/chromium.mjs';
 
 const executablePath = (await findChromium()) ?? undefined;
 const isRoot = process.getuid?.() === 0;

@@ -4,8 +4,8 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import * as tidy from '../.ci/tidy';
-import type { Source } from '../.ci/tidy';
+import * as tidy from '../scripts/tidy';
+import type { Source } from '../scripts/tidy';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -137,14 +137,14 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   zustand: ['store'],
   'es-hangul': ['i18n'],
   'node:': ['bridge', 'cli'],
-  '.ci': ['cli'],
+  scripts: ['cli'],
 };
 
 const pureRooms = /^src\/(engine|timeline)\/(?!testdata\/)/;
 
 /** The entry of a file in the table: its folder under src, a folder of the engine, or the file itself. */
 function roomOf(path: string): string {
-  if (path === 'src/main.tsx' || path === 'src/embed/main.tsx') return 'main';
+  if (path === 'src/web/app/main.tsx' || path === 'src/web/embed/main.tsx') return 'main';
   const alone = path.slice('src/'.length, -'.ts'.length);
   if (alone in rooms) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
@@ -185,11 +185,11 @@ describe('the house', () => {
     expect(pure.flatMap(tidy.mutableState)).toEqual([]);
   });
   test('folders have meaningful names, files stay short, and the page uses no postMessage of its own', () => {
-    const others = [...filesIn('src', /\.css$/), ...filesIn('.ci', /\.(mjs|ts)$/)].map(read);
+    const others = [...filesIn('src', /\.css$/), ...filesIn('scripts', /\.(mjs|ts)$/)].map(read);
     expect(tidy.misplaced([...sources, ...journeys, ...others], table)).toEqual([]);
   });
   test('no two names differ only in case', () => {
-    const paths = ['src', 'e2e', '.ci', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
+    const paths = ['src', 'e2e', 'scripts', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
     expect(tidy.caseCollisions(paths)).toEqual([]);
   });
   test('the root has no other files than these', () => {
@@ -216,11 +216,11 @@ describe('the house', () => {
   });
   test('every file is reached from a page, a program or a test', () => {
     const programs = [
-      'src/player/main.ts',
-      'src/cli/main.ts',
-      'src/cli/bench.ts',
-      'src/cli/loadFigures.ts',
-      'src/package/index.ts',
+      'src/web/player/main.ts',
+      'src/node/cli/main.ts',
+      'src/node/cli/bench/main.ts',
+      'src/node/cli/bench/bridgeLoad.ts',
+      'src/api/index.ts',
     ];
     const tests = [...sources, ...journeys]
       .map(({ path }) => path)
@@ -256,55 +256,60 @@ describe('the checks', () => {
     ],
     [
       'node in a page',
-      'src/store/a.ts',
+      'src/web/store/a.ts',
       "import { join } from 'node:path';",
       'may not import the package node:path',
     ],
     [
       'a script in a page',
-      'src/store/a.ts',
+      'src/web/store/a.ts',
       "import { serve } from '../../.ci/serve.mjs';",
       'may not import the package ../../.ci/serve.mjs',
     ],
     [
       'react in the view',
-      'src/view/a.ts',
+      'src/web/view/a.ts',
       "export { memo } from 'react';",
       'may not import the package react',
     ],
     [
       'a value where types may pass',
-      'src/view/a.ts',
+      'src/web/view/a.ts',
       "import { s } from '../store/s';",
       'view may not import store',
     ],
     [
       'the engine entered by a window',
-      'src/store/a.ts',
+      'src/web/store/a.ts',
       "import { b } from '../engine/cluster/b';",
       'may not import engine/cluster',
     ],
-    ['a lazy import', 'src/store/a.ts', "const p = import('../panels/p');", 'store may not import panels'],
+    [
+      'a lazy import',
+      'src/web/store/a.ts',
+      "const p = import('../panels/p');",
+      'store may not import panels',
+    ],
     ['a room nobody planned', 'src/misc/a.ts', '', 'not in the table'],
-    ['a file that is not there', 'src/store/a.ts', "import './gone';", 'is not there'],
+    ['a file that is not there', 'src/web/store/a.ts', "import './gone';", 'is not there'],
   ])('see %s', (_, path, text, finding) => {
-    const others = ['src/engine/cluster/b.ts', 'src/store/s.ts', 'src/panels/p.ts'].map((other) =>
+    const others = ['src/engine/cluster/b.ts', 'src/web/store/s.ts', 'src/web/panels/p.ts'].map((other) =>
       source(other, ''),
     );
     expect(tidy.forbiddenImports([source(path, text), ...others], table).join()).toContain(finding);
   });
 
   test('let types pass where only types may', () => {
-    const type = source('src/view/a.ts', "import type { S } from '../store/s';");
-    expect(tidy.forbiddenImports([type, source('src/store/s.ts', '')], table)).toEqual([]);
+    const type = source('src/web/view/a.ts', "import type { S } from '../store/s';");
+    expect(tidy.forbiddenImports([type, source('src/web/store/s.ts', '')], table)).toEqual([]);
   });
 
   test('see a cycle, even one of types', () => {
     const ring = [
-      source('src/store/a.ts', "import type { B } from './b';"),
-      source('src/store/b.ts', "export * from './a';"),
+      source('src/web/store/a.ts', "import type { B } from './b';"),
+      source('src/web/store/b.ts', "export * from './a';"),
     ];
-    expect(tidy.cycles(ring)).toEqual(['src/store/a.ts -> src/store/b.ts -> src/store/a.ts']);
+    expect(tidy.cycles(ring)).toEqual(['src/web/store/a.ts -> src/web/store/b.ts -> src/web/store/a.ts']);
   });
 
   test.each([
@@ -352,11 +357,13 @@ describe('the checks', () => {
   });
 
   test('see bad folders, long files and postMessage in the wrong place', () => {
-    expect(tidy.misplaced([source('src/store/utils/a.ts', '')], table)).toHaveLength(1);
-    expect(tidy.misplaced([source('src/store/a.ts', '\n'.repeat(tidy.longestFile + 1))], table)).toHaveLength(
-      1,
-    );
-    expect(tidy.misplaced([source('src/store/a.ts', 'window.parent.postMessage(1)')], table)).toHaveLength(1);
+    expect(tidy.misplaced([source('src/web/store/utils/a.ts', '')], table)).toHaveLength(1);
+    expect(
+      tidy.misplaced([source('src/web/store/a.ts', '\n'.repeat(tidy.longestFile + 1))], table),
+    ).toHaveLength(1);
+    expect(
+      tidy.misplaced([source('src/web/store/a.ts', 'window.parent.postMessage(1)')], table),
+    ).toHaveLength(1);
     expect(tidy.misplaced([source('src/worker/a.ts', 'postMessage(1)')], table)).toEqual([]);
   });
 
@@ -367,10 +374,13 @@ describe('the checks', () => {
   });
 
   test('see dead files, and follow workers and lazy imports to live ones', () => {
-    const main = source('src/main.tsx', "import W from './worker/entry?worker'; import('./i18n/ko');");
+    const main = source(
+      'src/web/app/main.tsx',
+      "import W from './worker/entry?worker'; import('./i18n/ko');",
+    );
     const found = tidy.deadFiles(
       [main, source('src/worker/entry.ts', ''), source('src/i18n/ko.ts', ''), source('src/old.ts', '')],
-      ['src/main.tsx'],
+      ['src/web/app/main.tsx'],
     );
     expect(found).toEqual(['src/old.ts']);
   });

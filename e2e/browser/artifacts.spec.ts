@@ -1,7 +1,7 @@
 // The two artifacts open wherever people put them: under a sub-path, in frames of other origins, from a file.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { expect, test } from './fixtures';
 
 const mounted = '#root > *';

@@ -1,13 +1,13 @@
 // A teacher pastes what a class has handed in, and each run is replayed on the page.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { create } from '../../src/engine';
 import { printHandedIn } from '../../src/lessons/handedIn';
 import { parseLesson } from '../../src/lessons/parse';
 import { scriptOf } from '../../src/lessons/script';
-import { RULES } from '../../src/share/rules';
-import { isMistake, runTranscript } from '../../src/transcript';
+import { RULES } from '../../src/runs/share/rules';
+import { isMistake, runTranscript } from '../../src/runs/transcript';
 import { expect, openPage, seriousViolations, test } from './fixtures';
 
 /** What a student with this number hands in, with or without having solved the task. */

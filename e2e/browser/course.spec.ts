@@ -1,9 +1,9 @@
 // Three lessons of the page, taken by clicks from the first step to the last.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { parseLesson } from '../../src/lessons/parse';
-import { isMistake } from '../../src/transcript';
+import { isMistake } from '../../src/runs/transcript';
 import { expect, openPage, test } from './fixtures';
 
 for (const name of ['failover', 'slots', 'lost'])

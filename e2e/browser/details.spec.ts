@@ -3,8 +3,8 @@ import type { Page } from '@playwright/test';
 import { create, parseConfig } from '../../src/engine';
 import type { Config } from '../../src/engine';
 import { answer } from '../../src/engine/insight';
-import { printLink } from '../../src/share/codec';
-import { RULES } from '../../src/share/rules';
+import { printLink } from '../../src/runs/share/codec';
+import { RULES } from '../../src/runs/share/rules';
 import { expect, node, openPage, seriousViolations, test } from './fixtures';
 
 const told = { timeout: 40_000 };

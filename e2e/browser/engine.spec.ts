@@ -2,7 +2,7 @@
 // breaks leaves a report and a page that goes on.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { create, parseConfig } from '../../src/engine';
 import type { Config, TimedAction } from '../../src/engine';
 import type { FromWorker } from '../../src/worker/protocol';

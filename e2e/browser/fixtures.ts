@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { root } from '../../.ci/install.mjs';
-import { serve } from '../../.ci/serve.mjs';
+import { root } from '../../scripts/install.mjs';
+import { serve } from '../../scripts/serve.mjs';
 
 interface Origins {
   /** Address of the built site, under a sub-path as on a project page: ends with a slash. */

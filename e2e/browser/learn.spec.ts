@@ -1,6 +1,6 @@
 // Lessons as students take them: by mouse, by keyboard alone, on a phone, in Korean, on a slide; and a lesson of their own.
 import type { Page } from '@playwright/test';
-import { printLessonLink } from '../../src/share/codec';
+import { printLessonLink } from '../../src/runs/share/codec';
 import { expect, node, openPage, openTool, seriousViolations, test } from './fixtures';
 
 /** Of its own, since the lessons of the page change. The scene answers fast here, not at a pace that people can follow. */

@@ -2,9 +2,9 @@
 import type { Page } from '@playwright/test';
 import { create, parseConfig } from '../../src/engine';
 import type { Config } from '../../src/engine';
-import { printLink } from '../../src/share/codec';
-import { RULES } from '../../src/share/rules';
-import type { SharedRun } from '../../src/share/run';
+import { printLink } from '../../src/runs/share/codec';
+import { RULES } from '../../src/runs/share/rules';
+import type { SharedRun } from '../../src/runs/share/run';
 import { expect, jumpTo, moving, node, openPage, test } from './fixtures';
 
 test.use(moving);

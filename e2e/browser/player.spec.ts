@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { expect, node, seriousViolations, test as base } from './fixtures';
 
 const contentTypes: Readonly<Record<string, string>> = {

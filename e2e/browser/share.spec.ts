@@ -4,12 +4,12 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { create, parseConfig } from '../../src/engine';
 import type { Config } from '../../src/engine';
-import { crc32 } from '../../src/share/crc32';
-import { printLink } from '../../src/share/codec';
-import { RULES } from '../../src/share/rules';
-import type { SharedRun } from '../../src/share/run';
-import { createPlayer, runUntil } from '../../src/timeline';
-import { isMistake, parseTranscript, runTranscript } from '../../src/transcript';
+import { crc32 } from '../../src/runs/share/crc32';
+import { printLink } from '../../src/runs/share/codec';
+import { RULES } from '../../src/runs/share/rules';
+import type { SharedRun } from '../../src/runs/share/run';
+import { createPlayer, runUntil } from '../../src/runs/timeline';
+import { isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
 import { expect, firstFrame, jumpTo, node, openPage, seriousViolations, test } from './fixtures';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();

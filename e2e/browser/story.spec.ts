@@ -1,4 +1,4 @@
-// The story as the page tells it, in the language that was asked for. What it says of other runs is held by src/panels/story.
+// The story as the page tells it, in the language that was asked for. What it says of other runs is held by src/web/panels/story.
 import { expect, openPage, test } from './fixtures';
 
 test('in Korean a failover is told in chapters, each with its notes', async ({ page }) => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { root } from '../../.ci/install.mjs';
+import { root } from '../../scripts/install.mjs';
 import { expect, node, openPage, test } from './fixtures';
 
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
@@ -69,7 +69,7 @@ test('a duplicated tab begins with a copy, and neither overwrites the other', as
 });
 
 test('a run that the first release kept opens whole', async ({ page }) => {
-  const kept = readFileSync(join(root, 'src/share/testdata/released-kept.txt'), 'utf8');
+  const kept = readFileSync(join(root, 'src/runs/share/testdata/released-kept.txt'), 'utf8');
   await page.addInitScript((text) => localStorage.setItem('hashslot.run', text), kept);
   await openPage(page);
   await expect(page.getByText('A partition, 3 actions, at 0:13.8')).toBeVisible();

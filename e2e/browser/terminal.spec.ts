@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { masked } from '../redis/terminal/mask';
-import { printLink } from '../../src/share/codec';
-import { RULES } from '../../src/share/rules';
-import { isMistake, parseTranscript } from '../../src/transcript';
+import { printLink } from '../../src/runs/share/codec';
+import { RULES } from '../../src/runs/share/rules';
+import { isMistake, parseTranscript } from '../../src/runs/transcript';
 import { expect, openPage, openTool, seriousViolations, test } from './fixtures';
 
 const recorded = (name: string) => readFileSync(join(import.meta.dirname, '../redis/terminal', name), 'utf8');

@@ -1,11 +1,11 @@
 // The world of a scenario as simulated servers behind real ports: the same bytes, the same redis-cli, another server.
 // Boundary: real time, so that waits are as long as on real servers; what the simulation would answer by itself is simulated.ts.
-import { startBridge, worldOf } from '../../src/bridge';
-import type { Line } from '../../src/transcript';
+import { startBridge, worldOf } from '../../src/node/bridge';
+import type { Line } from '../../src/runs/transcript';
 import { tellServed } from './served';
 import type { Opened } from './served';
 import type { Setting } from './setting';
-import type { Story } from './told';
+import type { Story } from './replies';
 
 /** `world` is the first line of the scenario. */
 export const tellBridged = (setting: Setting, world: string, lines: readonly Line[]): Promise<Story> =>

@@ -1,12 +1,12 @@
 // The printed form of a reply in which both sides can be compared: node ids as names, addresses of the simulation, masks and
 // orders of the table. Boundary: the table is rules.ts; here is only how it is applied.
-import { formatReply } from '../../src/rediscli';
-import type { Reply } from '../../src/rediscli';
+import { formatReply } from '../../src/runs/rediscli';
+import type { Reply } from '../../src/runs/rediscli';
 import { unordered } from './orders';
 import { masks } from './rules';
 import type { Moment } from './rules';
-import { inOrder } from './told';
-import type { Arrival, Story, Told } from './told';
+import { inOrder } from './replies';
+import type { Arrival, Story, Told } from './replies';
 
 /** One line of a scenario as it is compared, recorded and shown. */
 export interface Block {

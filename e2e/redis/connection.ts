@@ -2,7 +2,7 @@
 // nobody asked for apart from them. Source: SPEC C21, C28. Boundary: one socket; who connects where is the caller's.
 import { connect } from 'node:net';
 import { isAnswered } from '../../src/engine/client/links';
-import type { Reply } from '../../src/rediscli';
+import type { Reply } from '../../src/runs/rediscli';
 import { encodeCommand, readReplies } from './resp';
 
 export type Outcome = Reply | 'timeout' | 'unreachable';

@@ -2,8 +2,8 @@
 // the replication stream behind them. Source: SPEC S14; nodes.conf is written as a cluster's nodes would have saved it.
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatReply } from '../../src/rediscli';
-import type { Reply } from '../../src/rediscli';
+import { formatReply } from '../../src/runs/rediscli';
+import type { Reply } from '../../src/runs/rediscli';
 import { openConnection } from './connection';
 import { createServer, kill, start, writeDirectives } from './server';
 import type { Server } from './server';

@@ -1,14 +1,14 @@
 // [C83] [C85] Bytes that are no command, and some that only look so: the same to a real server and through the bridge. Each case ends
-// with the end of its connection. Boundary: needs a redis-server 7.0; the words alone are held in src/bridge/decode.test.ts.
+// with the end of its connection. Boundary: needs a redis-server 7.0; the words alone are held in src/node/bridge/decode.test.ts.
 import { Buffer } from 'node:buffer';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Bridge } from '../../src/bridge';
-import { startBridge, worldOf } from '../../src/bridge';
-import { freePorts } from '../../src/bridge/testing';
+import type { Bridge } from '../../src/node/bridge';
+import { startBridge, worldOf } from '../../src/node/bridge';
+import { freePorts } from '../../src/node/bridge/testdata/testing';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 

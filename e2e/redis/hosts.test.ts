@@ -5,8 +5,8 @@ import { networkInterfaces } from 'node:os';
 import { promisify } from 'node:util';
 import { Cluster, Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
-import { openBridge } from '../../src/bridge';
-import { freePorts } from '../../src/bridge/testing';
+import { openBridge } from '../../src/node/bridge';
+import { freePorts } from '../../src/node/bridge/testdata/testing';
 import { hasRedisCli } from './operator';
 import { claimPlace } from './place';
 

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { startBridge, worldOf } from '../../src/bridge';
+import { startBridge, worldOf } from '../../src/node/bridge';
 import { form } from './formation';
 import { hasRedisCli, operatorReply } from './operator';
 import { claimPlace } from './place';

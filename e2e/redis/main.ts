@@ -14,7 +14,7 @@ import { tellBridged } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
 import { compareBlocks } from './compare';
-import { summaryOf, withFigures, withTiming } from './figures';
+import { summaryOf, withFigures, withTiming } from './summary';
 import { awaited, differences } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
@@ -32,7 +32,7 @@ import type { Scenario } from './scenario';
 import { findRedis } from './server';
 import { tellSimulated } from './simulated';
 import { printTiming, timeBoth } from './timing';
-import type { Story } from './told';
+import type { Story } from './replies';
 
 const folder = join(process.cwd(), 'e2e/redis/recordings');
 const page = join(process.cwd(), 'docs/simulated.md');

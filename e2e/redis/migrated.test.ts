@@ -5,9 +5,9 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { startBridge, worldOf } from '../../src/bridge';
-import type { Bridge } from '../../src/bridge';
-import { freePorts, replayed } from '../../src/bridge/testing';
+import { startBridge, worldOf } from '../../src/node/bridge';
+import type { Bridge } from '../../src/node/bridge';
+import { freePorts, replayed } from '../../src/node/bridge/testdata/testing';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 

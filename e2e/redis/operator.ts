@@ -2,7 +2,7 @@
 // Boundary: what it prints, without colours; the order of nodes in it is orders.ts.
 import { spawn, spawnSync } from 'node:child_process';
 import type { Action } from '../../src/engine';
-import type { Reply } from '../../src/rediscli';
+import type { Reply } from '../../src/runs/rediscli';
 import type { Setting } from './setting';
 
 type Operate = Extract<Action, { type: 'operate' }>;

@@ -1,19 +1,19 @@
 // The parts of the comparison that could say "all is equal" when it is not. What real servers say is in recordings.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Reply } from '../../src/rediscli';
-import type { Line } from '../../src/transcript';
+import type { Reply } from '../../src/runs/rediscli';
+import type { Line } from '../../src/runs/transcript';
 import { blockLines, canonical, readBlock } from './canon';
 import type { Block } from './canon';
 import { compareBlocks } from './compare';
 import { encodeCommand, readReplies } from './resp';
-import { summaryOf, withFigures } from './figures';
+import { summaryOf, withFigures } from './summary';
 import { judge, printResult, printSum } from './result';
 import type { Known } from './result';
 import { leftOut } from './leftOut';
 import summary from './recordings/summary.json' with { type: 'json' };
 import { unknownScenarios } from './scenario';
-import type { Arrival } from './told';
+import type { Arrival } from './replies';
 
 const bulk = (value: string | null): Reply => ({ type: 'bulk', value });
 const array = (...items: Reply[]): Reply => ({ type: 'array', items });

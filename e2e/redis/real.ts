@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Line } from '../../src/transcript';
+import type { Line } from '../../src/runs/transcript';
 import { form } from './formation';
 import { formSentinels } from './sentinels';
 import { tellServed } from './served';
@@ -10,7 +10,7 @@ import type { Opened } from './served';
 import { kill, signal, start } from './server';
 import type { Server } from './server';
 import type { Setting } from './setting';
-import type { Story } from './told';
+import type { Story } from './replies';
 
 export const tellReal = (setting: Setting, lines: readonly Line[], program: string): Promise<Story> =>
   tellServed(setting, lines, (ip) => openReal(setting, program, ip));

@@ -2,8 +2,8 @@
 // Boundary: reads and writes the files of e2e/redis/recordings.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeMistake, isMistake, parseTranscript, resultBlock } from '../../src/transcript';
-import type { Line } from '../../src/transcript';
+import { describeMistake, isMistake, parseTranscript, resultBlock } from '../../src/runs/transcript';
+import type { Line } from '../../src/runs/transcript';
 import { blockLines, readBlock } from './canon';
 import type { Block } from './canon';
 import { parsableWorld, readSetting } from './setting';

@@ -1,7 +1,7 @@
 // Real sentinels as the sentinel world begins: each knows the master, its replicas and the others, and has heard of all.
 // Source: what a sentinel of 7.0.15 writes into its sentinel.conf. Boundary: the servers they watch are formed before.
 import { join } from 'node:path';
-import type { Reply } from '../../src/rediscli';
+import type { Reply } from '../../src/runs/rediscli';
 import { replyOf, until } from './formation';
 import { createSentinel, kill, start } from './server';
 import type { Server } from './server';

@@ -4,8 +4,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Action } from '../../src/engine';
 import { keySlot } from '../../src/engine';
-import type { Reply } from '../../src/rediscli';
-import type { Line, Statement } from '../../src/transcript';
+import type { Reply } from '../../src/runs/rediscli';
+import type { Line, Statement } from '../../src/runs/transcript';
 import { noteClientId, readClientIds } from './clientIds';
 import { openConnection } from './connection';
 import type { Connection, Outcome } from './connection';
@@ -13,8 +13,8 @@ import { runIds } from './sentinels';
 import { runOperator } from './operator';
 import { claimPlace } from './place';
 import type { Setting } from './setting';
-import { inOrder } from './told';
-import type { Arrival, Story, Told } from './told';
+import { inOrder } from './replies';
+import type { Arrival, Story, Told } from './replies';
 
 const SETTLE_MS = 30; // for what other connections are told because of a command: a bus hop, a served waiter
 const PATIENCE_MS = 2000; // a busy machine is no silent server

@@ -2,7 +2,7 @@
 // Source: the transcript format. Boundary: what the engine thinks of the line is the engine's business.
 import { createHash } from 'node:crypto';
 import { create } from '../../src/engine';
-import { isMistake, parseTime, parseTranscript } from '../../src/transcript';
+import { isMistake, parseTime, parseTranscript } from '../../src/runs/transcript';
 
 export interface Setting {
   readonly deployment: 'cluster' | 'standalone' | 'replication' | 'sentinel';

@@ -1,13 +1,13 @@
 // Carries out a scenario on the engine. Boundary: a scenario that the engine cannot finish yet is told as far as it goes.
-import { documented } from '../../src/commandDocs';
+import { documented } from '../../src/runs/commandDocs';
 import { create } from '../../src/engine';
 import type { Duration, Note } from '../../src/engine';
-import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../src/transcript';
-import type { Line } from '../../src/transcript';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
+import type { Line } from '../../src/runs/transcript';
 import { operatorReply } from './operator';
-import { inOrder } from './told';
+import { inOrder } from './replies';
 import { noteClientId, withClientIds } from './clientIds';
-import type { Arrival, Story, Told } from './told';
+import type { Arrival, Story, Told } from './replies';
 
 interface Telling {
   readonly told: Told[];

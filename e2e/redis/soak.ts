@@ -6,8 +6,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePorts } from '../../src/bridge/testing';
-import type { Bridge } from '../../src/bridge';
+import { freePorts } from '../../src/node/bridge/testdata/testing';
+import type { Bridge } from '../../src/node/bridge';
 import type { Action } from '../../src/engine/record';
 import { kindOf, libraries } from './journey';
 
@@ -68,9 +68,9 @@ interface Served {
 async function startServing(): Promise<Served> {
   const first = await freePorts();
   // Whoever is first after a change bundles the program, and would keep the bundler's memory.
-  spawnSync(process.execPath, ['.ci/run-ts.mjs', 'src/cli/main.ts', '--help']);
+  spawnSync(process.execPath, ['scripts/run-ts.mjs', 'src/node/cli/main.ts', '--help']);
   const words = `serve --masters ${MASTERS} --replicas 1 --port ${first} --control ${first + 19} --seed ${SEED} --node-timeout 1000`;
-  const child = spawn(process.execPath, ['.ci/run-ts.mjs', 'src/cli/main.ts', ...words.split(' ')], {
+  const child = spawn(process.execPath, ['scripts/run-ts.mjs', 'src/node/cli/main.ts', ...words.split(' ')], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   process.on('exit', () => child.kill('SIGKILL'));

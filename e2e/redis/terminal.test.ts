@@ -2,13 +2,13 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withDocuments } from '../../src/commandDocs';
-import { helpLines, readCommandHelp } from '../../src/commandDocs/commandHelp';
+import { withDocuments } from '../../src/runs/commandDocs';
+import { helpLines, readCommandHelp } from '../../src/runs/commandDocs/commandHelp';
 import { create } from '../../src/engine';
 import type { Duration, Note } from '../../src/engine';
-import { screenText, showNotes } from '../../src/rediscli';
-import type { Screens } from '../../src/rediscli';
-import { isMistake, parseTranscript, runTranscript } from '../../src/transcript';
+import { screenText, showNotes } from '../../src/runs/rediscli';
+import type { Screens } from '../../src/runs/rediscli';
+import { isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
 import { masked } from './terminal/mask';
 
 const folder = join(import.meta.dirname, 'terminal');

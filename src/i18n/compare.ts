@@ -1,6 +1,6 @@
 // The shape of a language's texts for two worlds side by side.
-import type { PairName } from '../share/compared';
-import type { Variant } from '../share/variants';
+import type { PairName } from '../runs/share/compared';
+import type { Variant } from '../runs/share/variants';
 
 export interface CompareTexts {
   readonly lead: string;

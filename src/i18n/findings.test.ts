@@ -1,7 +1,7 @@
 // Every finding has words in both languages, whatever its names and numbers.
 import { expect, test } from 'vitest';
-import type { Finding, FindingData, FindingType, Severity } from '../topology/findings';
-import type { Range } from '../topology/topology';
+import type { Finding, FindingData, FindingType, Severity } from '../analysis/topology/findings';
+import type { Range } from '../analysis/topology/topology';
 import { findings as english } from './en/findings';
 import { findingText } from './findings';
 import { findings as korean } from './ko/findings';

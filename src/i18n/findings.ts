@@ -1,6 +1,6 @@
 // The shape of a language's texts for what is wrong with a deployment.
-// Boundary: the rules are in src/topology; here are only the words for what they find.
-import type { Finding, FindingType, Severity, Step } from '../topology/findings';
+// Boundary: the rules are in src/analysis/topology; here are only the words for what they find.
+import type { Finding, FindingType, Severity, Step } from '../analysis/topology/findings';
 
 export interface FindingText {
   /** One short sentence with the names of the servers. */

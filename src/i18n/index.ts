@@ -1,6 +1,6 @@
 // The texts of the page, a catalogue for each language. English comes with the page; another language is loaded whole.
-import { isLanguage } from '../share/languages';
-import type { Language } from '../share/languages';
+import { isLanguage } from '../runs/share/languages';
+import type { Language } from '../runs/share/languages';
 import type { Catalogue } from './catalogue';
 import { catalogue as english } from './en';
 
@@ -37,7 +37,7 @@ export type { Term, Text } from './text';
 export type { WhyTexts } from './why';
 export type { WritesTexts } from './writes';
 export { findingText } from './findings';
-export type { FiguresTexts } from './figures';
+export type { FiguresTexts } from './charts';
 export type { FindingTexts } from './findings';
 export type { YoursTexts } from './yours';
 export { noteText } from './catalogue';

@@ -8,7 +8,7 @@ const files = import.meta.glob(['./{en,ko}/**/*.ts', '!./**/{index,part,notes,op
   eager: true,
 });
 const fillings = [1, 3, 4].map((figure) => ({ name: `n${figure}`, figure }));
-/** What is said of a finding depends on all that was found: src/topology tests it with whole findings. */
+/** What is said of a finding depends on all that was found: src/analysis/topology tests it with whole findings. */
 const functions = Object.entries(files)
   .flatMap(([path, exported]) => [...functionsIn(exported, path)])
   .filter(([path]) => !/findings\.(?:of|where)/.test(path));

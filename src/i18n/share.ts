@@ -1,6 +1,6 @@
 // The shape of a language's texts for sharing.
-import type { Idle } from '../share/idle';
-import type { LineHint, ShareRefusal } from '../share/refusal';
+import type { Idle } from '../runs/share/idle';
+import type { LineHint, ShareRefusal } from '../runs/share/refusal';
 
 export interface ShareTexts {
   readonly title: string;

@@ -1,5 +1,5 @@
 // Texts around terminals. Their content comes from redis-cli and is the same in every language.
-import type { Hint } from '../share/refusal';
+import type { Hint } from '../runs/share/refusal';
 
 export interface TerminalTexts {
   readonly windows: string;

@@ -1,7 +1,7 @@
 // The shape of a language's texts for a person's own cluster: reading it, its zones, and what each loss does.
-import type { Effect } from '../study/effect';
-import type { Loss } from '../study/losses';
-import type { NoTopology, UnreadReason } from '../topology/topology';
+import type { Effect } from '../analysis/study/effect';
+import type { Loss } from '../analysis/study/losses';
+import type { NoTopology, UnreadReason } from '../analysis/topology/topology';
 
 export interface YoursTexts {
   readonly name: string;

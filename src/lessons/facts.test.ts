@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { create } from '../engine';
 import type { Simulation } from '../engine';
 import type { Note } from '../engine/record';
-import { isMistake, parseTranscript, runTranscript } from '../transcript';
-import { Wrong } from '../transcript/script';
+import { isMistake, parseTranscript, runTranscript } from '../runs/transcript';
+import { Wrong } from '../runs/transcript/script';
 import { isTrue } from './check';
 import { parseFact } from './facts';
 

@@ -1,9 +1,9 @@
 // Reads a fact, such as `n1 dead` or `lost > 0`. Source: docs/lessons.md. Boundary: engine/insight/facts.ts says whether it holds.
 import { quantities, quantitiesOfServers, states } from '../engine/survey/facts';
 import type { Comparison, Fact, State } from '../engine';
-import { isNoteType, parseInteger, parseTime } from '../transcript';
-import { Wrong } from '../transcript/script';
-import type { Token } from '../transcript/script';
+import { isNoteType, parseInteger, parseTime } from '../runs/transcript';
+import { Wrong } from '../runs/transcript/script';
+import type { Token } from '../runs/transcript/script';
 
 /** States that are said of something else, too, and how they are written. */
 const objects: Readonly<Partial<Record<State, RegExp>>> = {

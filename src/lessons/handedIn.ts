@@ -1,7 +1,7 @@
 // What a student hands in: a link to the run, with the lesson, the part and the predictions in its query:
 // ?handed=lost.2&said=1.0.-#d1:… Boundary: addresses only; the run has its hash in it, and verdict.ts judges it.
-import { printLink } from '../share/codec';
-import type { SharedRun } from '../share/run';
+import { printLink } from '../runs/share/codec';
+import type { SharedRun } from '../runs/share/run';
 
 export interface Task {
   /** The name of a lesson of the page; OWN for one that somebody brought. */

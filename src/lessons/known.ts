@@ -1,6 +1,6 @@
 // The built-in lessons by their names, which are those of their files.
-import type { Language } from '../share/languages';
-import { describeMistake, isMistake } from '../transcript';
+import type { Language } from '../runs/share/languages';
+import { describeMistake, isMistake } from '../runs/transcript';
 import type { Lesson } from './lesson';
 import { lessonNames } from './order';
 import { parseLesson } from './parse';

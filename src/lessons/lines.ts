@@ -1,6 +1,6 @@
 // The Markdown of a lesson as pieces: blocks, and lines by their sign, however an editor writes them. Source: CommonMark.
 // Boundary: says which sign a line has; what it means there is for parse.ts.
-import type { Mistake } from '../transcript';
+import type { Mistake } from '../runs/transcript';
 import type { Block } from './lesson';
 
 export type Sign = 'title' | 'part' | 'rule' | 'question' | 'answer' | 'number' | 'hint' | 'text';

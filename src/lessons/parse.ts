@@ -1,7 +1,7 @@
 // Reads a lesson: Markdown with a few signs of its own. A wrong line is a Mistake with its number. Source: docs/lessons.md.
-import { isMistake, linesOf } from '../transcript';
-import type { Mistake } from '../transcript';
-import { Wrong } from '../transcript/script';
+import { isMistake, linesOf } from '../runs/transcript';
+import type { Mistake } from '../runs/transcript';
+import { Wrong } from '../runs/transcript/script';
 import { parseFact, plainFact } from './facts';
 import type { Answer, Block, Challenge, Doing, Lesson, Part, Question, Step, WrittenFact } from './lesson';
 import { WrongLine, piecesOf, placeOf } from './lines';

@@ -1,6 +1,6 @@
 // The links of a class in a text as a teacher has it: a list, a mail, a table with names, Markdown, HTML. Lines that a mail program
 // has broken are mended. Boundary: finds the links and what stands beside them; verdict.ts reads them.
-import { linesOf } from '../transcript';
+import { linesOf } from '../runs/transcript';
 import { readTask } from './handedIn';
 import type { Task } from './handedIn';
 

@@ -1,8 +1,8 @@
 // An engine that carries out transcripts and replays shared runs: in a worker for the page, on the same thread in Node.
 // Boundary: speaks the worker's protocol; verdict.ts knows what the answers mean.
 import type { Fact } from '../engine';
-import type { SharedRun } from '../share/run';
-import type { Script } from '../transcript';
+import type { SharedRun } from '../runs/share/run';
+import type { Script } from '../runs/transcript';
 import type { CarriedOut, FromWorker, ToWorker } from '../worker/protocol';
 import type { Remote } from '../worker/remote';
 

@@ -1,6 +1,6 @@
 // The transcript of a part of a lesson, up to one of its steps. Boundary: makes the transcript; check.ts and the worker carry it out.
-import { isMistake, parseTranscript } from '../transcript';
-import type { Mistake, Script } from '../transcript';
+import { isMistake, parseTranscript } from '../runs/transcript';
+import type { Mistake, Script } from '../runs/transcript';
 import type { Block, Part } from './lesson';
 
 export interface Upto {

@@ -1,14 +1,14 @@
 // Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
 // command line call the same function. Boundary: verdicts are data; src/i18n has the words.
-import { readLink } from '../share/codec';
-import { isSameWorld } from '../share/address';
-import type { ShareRefusal } from '../share/refusal';
-import { isRefusal } from '../share/refusal';
-import { RULES, isSameRun } from '../share/rules';
-import type { SharedRun } from '../share/run';
+import { readLink } from '../runs/share/codec';
+import { isSameWorld } from '../runs/share/address';
+import type { ShareRefusal } from '../runs/share/refusal';
+import { isRefusal } from '../runs/share/refusal';
+import { RULES, isSameRun } from '../runs/share/rules';
+import type { SharedRun } from '../runs/share/run';
 import type { TimedAction } from '../engine/record';
-import { isMistake } from '../transcript';
-import type { Triple } from '../transcript';
+import { isMistake } from '../runs/transcript';
+import type { Triple } from '../runs/transcript';
 import type { Task } from './handedIn';
 import type { Lesson, Part } from './lesson';
 import type { Pasted } from './pasted';

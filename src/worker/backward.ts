@@ -1,6 +1,6 @@
 // Where a step leads through time that is known. Notes are found in the log, messages by running again up to the present instant.
 // Boundary: finds the instant; the clock goes there.
-import { jumpBefore, runUntil } from '../timeline';
+import { jumpBefore, runUntil } from '../runs/timeline';
 import { retold } from './frames';
 import type { Side } from './side';
 import { turnsOn } from './strip';

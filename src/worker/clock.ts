@@ -2,8 +2,8 @@
 // can follow, how they get to another instant. Two runs share one clock, and the earlier event comes first.
 // Boundary: a player knows virtual time only, the director wall time only; here they meet.
 import type { Note } from '../engine/record';
-import { nextAt, runUntil, stepUntil } from '../timeline';
-import type { CreateSimulation } from '../timeline';
+import { nextAt, runUntil, stepUntil } from '../runs/timeline';
+import type { CreateSimulation } from '../runs/timeline';
 import { ANSWER_WITHIN_US, ageAnswering, answerPace, hearTerminal } from './answering';
 import type { Answering } from './answering';
 import { createDirector, hear, isStill, look, pace, reset, spend } from './director';

@@ -2,8 +2,8 @@
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
 import type { Flight, Note } from '../engine/record';
 import type { Survey } from '../engine/survey/view';
-import { currentOf, notesSoFar, print } from '../timeline';
-import type { Branches, Branching, Player } from '../timeline';
+import { currentOf, notesSoFar, print } from '../runs/timeline';
+import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
 import type { Sent } from './changes';
 import {

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config, Instant } from '../engine';
-import type { CreateSimulation } from '../timeline';
-import { createFake, refusalOf } from '../timeline/testdata/fake';
+import type { CreateSimulation } from '../runs/timeline';
+import { createFake, refusalOf } from '../runs/timeline/testdata/fake';
 import { createHost } from './host';
 import { FLIGHT_STRIDE } from './protocol';
 import type { Frame, FromWorker, ToWorker } from './protocol';

@@ -1,6 +1,6 @@
-// The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/bridge only.
+// The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/node/bridge only.
 // Boundary: no DOM and no worker; the clock and the engine are handed in, so it runs in a worker, on a page and in tests.
-import type { CreateSimulation } from '../timeline';
+import type { CreateSimulation } from '../runs/timeline';
 import { answerSoon, createClock, join, settle, steer, tick, turnTo } from './clock';
 import type { Clock, Wall } from './clock';
 import { isJob, runJob } from './jobs';

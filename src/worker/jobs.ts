@@ -1,8 +1,8 @@
 // Jobs compute a run of their own from start to end, and show nothing on the way: a transcript, the samples of a chart, or trials.
-import { sample } from '../study/series';
-import { live } from '../study/trial';
-import { isMistake, runTranscript } from '../transcript';
-import type { Script } from '../transcript';
+import { sample } from '../analysis/study/series';
+import { live } from '../analysis/study/trial';
+import { isMistake, runTranscript } from '../runs/transcript';
+import type { Script } from '../runs/transcript';
 import type { CarriedOut, FromWorker, ToWorker } from './protocol';
 
 export type Job = Extract<ToWorker, { type: 'script' | 'study' | 'chart' }>;

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config, Instant } from '../engine';
-import type { CreateSimulation } from '../timeline';
-import { createFake } from '../timeline/testdata/fake';
+import type { CreateSimulation } from '../runs/timeline';
+import { createFake } from '../runs/timeline/testdata/fake';
 import { createHost } from './host';
 import type { Frame, FromWorker } from './protocol';
 

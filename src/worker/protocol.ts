@@ -4,10 +4,10 @@ import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, Note, NoteContent, TimedAction } from '../engine/record';
 import type { Config } from '../engine/config';
 import type { Answer, Question } from '../engine';
-import type { Course, Sample } from '../study/series';
-import type { Outcome, Plan } from '../study/trial';
-import type { PrintedBranches } from '../timeline';
-import type { Finished, Mistake, Script, Triple } from '../transcript';
+import type { Course, Sample } from '../analysis/study/series';
+import type { Outcome, Plan } from '../analysis/study/trial';
+import type { PrintedBranches } from '../runs/timeline';
+import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
 
 export type RunNumber = number;

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Action, Config, Instant, Question } from '../engine';
 import { createHost } from './host';
-import { describeMistake, isMistake, parseTranscript } from '../transcript';
-import type { Script } from '../transcript';
+import { describeMistake, isMistake, parseTranscript } from '../runs/transcript';
+import type { Script } from '../runs/transcript';
 import type { FromWorker, ToWorker } from './protocol';
 
 const config = parseConfig({ masters: 3, replicas: 0, rate: 20, 'cluster-node-timeout': 2000 }) as Config;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config, TimedAction } from '../engine';
-import { createPlayer, runUntil, seek, stepUntil } from '../timeline';
+import { createPlayer, runUntil, seek, stepUntil } from '../runs/timeline';
 import { createSide, recordOf } from './side';
 import type { Side } from './side';
 

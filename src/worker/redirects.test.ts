@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config } from '../engine';
 import type { Action, TimedAction } from '../engine/record';
-import { presets } from '../share/presets';
+import { presets } from '../runs/share/presets';
 import { createHost } from './host';
 import type { Frame, FromWorker } from './protocol';
 

@@ -22,8 +22,8 @@ import {
   switchOn,
   timelineOf,
   undoOn,
-} from '../timeline';
-import type { Branching, CreateSimulation, Player } from '../timeline';
+} from '../runs/timeline';
+import type { Branching, CreateSimulation, Player } from '../runs/timeline';
 import {
   arrive,
   createFraming,

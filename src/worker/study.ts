@@ -1,5 +1,5 @@
 // Lives through losses for the page: many runs, divided among a few engines of their own. Boundary: study/ knows what is measured.
-import type { Outcome, Plan } from '../study/trial';
+import type { Outcome, Plan } from '../analysis/study/trial';
 import type { Remote } from './remote';
 import { startEngine } from './start';
 

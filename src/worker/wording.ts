@@ -1,8 +1,8 @@
 // The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
-import { formatReply } from '../rediscli';
-import { toText } from '../transcript/bytes';
-import { quoteText } from '../transcript/words';
+import { formatReply } from '../runs/rediscli';
+import { toText } from '../runs/transcript/bytes';
+import { quoteText } from '../runs/transcript/words';
 import type { Followed, FollowedHop } from './protocol';
 
 export interface Exchange extends Pick<Followed, 'client' | 'number' | 'key' | 'slot' | 'done'> {

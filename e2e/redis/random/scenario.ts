@@ -1,7 +1,7 @@
 // Scenarios of requests at random, which a real server and the engine have to answer alike: each is made from its seed.
 // Boundary: writes them down; carrying them out is no different from what stands in the recordings.
 import fc from 'fast-check';
-import { quoteArgument } from '../../../src/rediscli';
+import { quoteArgument } from '../../../src/runs/rediscli';
 import { request } from './grammar';
 
 const REQUESTS = 500;

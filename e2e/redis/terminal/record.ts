@@ -1,4 +1,4 @@
-// `node .ci/run-ts.mjs e2e/redis/terminal/record.ts [NAME …]`: types NAME.txt (all, without a name) into real shells with redis-cli
+// `node scripts/run-ts.mjs e2e/redis/terminal/record.ts [NAME …]`: types NAME.txt (all, without a name) into real shells with redis-cli
 // 7.0.15, each in a pseudo-terminal, over a real cluster of the same ids and ports, and writes what then stands in the windows beside
 // it; with --bridge over a simulated cluster behind real ports, to say which lines are not as recorded.
 // Boundary: Linux with util-linux's `script`; what differs from run to run is masked by whoever compares (mask.ts).
@@ -7,9 +7,9 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startBridge, worldOf } from '../../../src/bridge';
+import { startBridge, worldOf } from '../../../src/node/bridge';
 import type { Action } from '../../../src/engine';
-import { isMistake, parseTranscript } from '../../../src/transcript';
+import { isMistake, parseTranscript } from '../../../src/runs/transcript';
 import { form } from '../formation';
 import { masked } from './mask';
 import { claimPlace } from '../place';

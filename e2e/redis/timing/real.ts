@@ -65,7 +65,7 @@ export function partitionsReal(count: number): Promise<Summaries | null> {
   const words = [
     '--net',
     process.execPath,
-    '.ci/run-ts.mjs',
+    'scripts/run-ts.mjs',
     'e2e/redis/timing/realPartitions.ts',
     String(count),
   ];

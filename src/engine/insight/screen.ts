@@ -1,5 +1,5 @@
 // The notes that make the screens of terminals and of c1 …, in order.
-// Source: SPEC T1. Boundary: reads only; src/rediscli makes the lines.
+// Source: SPEC T1. Boundary: reads only; src/runs/rediscli makes the lines.
 import type { Note, NoteType } from '../record';
 import type { Looked } from './looked';
 

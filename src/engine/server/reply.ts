@@ -28,7 +28,7 @@ export type Reply =
   /** A message that answers no request. In RESP2 it is an array. */
   | { readonly type: 'push'; readonly items: readonly Reply[] }
   /**
-   * COMMAND DOCS of these commands. The texts are in src/commandDocs, and the
+   * COMMAND DOCS of these commands. The texts are in src/runs/commandDocs, and the
    * page or the program that shows the reply adds them.
    */
   | { readonly type: 'documents'; readonly names: readonly string[]; readonly resp3: boolean }

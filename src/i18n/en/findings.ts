@@ -1,8 +1,8 @@
 // English: what is wrong with a deployment that was pasted, what it costs, and what to do.
-// The data of each finding is described in src/topology/findingsData.ts.
+// The data of each finding is described in src/analysis/topology/findingsData.ts.
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../format';
-import type { Range } from '../../topology/topology';
+import type { Range } from '../../analysis/topology/topology';
 import { count, list, number } from './format';
 
 const slotsOf = (ranges: readonly Range[]): string => {

@@ -1,6 +1,6 @@
 // Handing a run on, in English.
 import type { ShareTexts } from '../share';
-import type { LineHint, NotText } from '../../share/refusal';
+import type { LineHint, NotText } from '../../runs/share/refusal';
 import { count, number } from './format';
 
 function notText(reason: NotText): string {

@@ -1,9 +1,9 @@
 // Korean: what is wrong with a deployment that was pasted, what it costs, and what to do.
-// The data of each finding is described in src/topology/findingsData.ts.
+// The data of each finding is described in src/analysis/topology/findingsData.ts.
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../format';
 import { josa } from '../josa';
-import type { Range } from '../../topology/topology';
+import type { Range } from '../../analysis/topology/topology';
 import { list, number } from './format';
 
 const slotsOf = (ranges: readonly Range[]): string =>

@@ -1,6 +1,6 @@
 // Handing a run on, in Korean.
 import type { ShareTexts } from '../share';
-import type { LineHint, NotText } from '../../share/refusal';
+import type { LineHint, NotText } from '../../runs/share/refusal';
 import { josa } from '../josa';
 import { number } from './format';
 import { allowedInKorean } from './trouble';

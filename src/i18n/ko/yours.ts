@@ -1,7 +1,7 @@
 // Korean: a person's own cluster.
-import type { Effect } from '../../study/effect';
-import type { Loss } from '../../study/losses';
-import type { Summary } from '../../study/summary';
+import type { Effect } from '../../analysis/study/effect';
+import type { Loss } from '../../analysis/study/losses';
+import type { Summary } from '../../analysis/study/summary';
 import { josa } from '../josa';
 import type { YoursTexts } from '../yours';
 import { number } from './format';

@@ -1,0 +1,39 @@
+// In which order the unit tests run: the longest first, so that no core is idle while another one finishes a long file. By itself, vitest
+// goes by the size of the files, and the longest tests are written in a few lines.
+import { statSync } from 'node:fs';
+import { relative } from 'node:path';
+import type { TestSequencer, TestSpecification } from 'vitest/node';
+import { root } from '../install.mjs';
+
+/** Each takes more than ten seconds. */
+const longest = [
+  'src/runs/transcript/transcripts.test.ts',
+  'src/lessons/lessons.test.ts',
+  'src/api/package.test.ts',
+  'src/node/cli/main.test.ts',
+  'src/node/cli/study/study.test.ts',
+  'src/worker/tempo.test.ts',
+  'e2e/redis/journey.test.ts',
+  'src/engine/simulation.test.ts',
+  'e2e/redis/interop.test.ts',
+  'e2e/redis/zones.test.ts',
+  'e2e/redis/timing/timing.test.ts',
+  'src/runs/timeline/engine.test.ts',
+];
+
+/** The smaller, the earlier. */
+function place({ moduleId }: TestSpecification): number {
+  const index = longest.indexOf(relative(root, moduleId).replaceAll('\\', '/'));
+  return index < 0 ? -statSync(moduleId).size : index - Number.MAX_SAFE_INTEGER;
+}
+
+export class LongestFirst implements TestSequencer {
+  sort(files: TestSpecification[]): TestSpecification[] {
+    return files.toSorted((a, b) => place(a) - place(b) || 0);
+  }
+
+  /** All tests run on one machine. */
+  shard(files: TestSpecification[]): TestSpecification[] {
+    return files;
+  }
+}

@@ -1,0 +1,22 @@
+// The course of a run: requests at the given rate, errors while a master is missing, and none before.
+import { expect, test } from 'vitest';
+import { create } from '../../engine';
+import type { Instant } from '../../engine/record';
+import { sample } from './series';
+
+test('errors begin with the loss and end with the failover', () => {
+  const { config } = create({ rate: 200, 'cluster-node-timeout': 1000 }, 1);
+  const kill = { at: 3_000_000 as Instant, action: { type: 'kill', id: 'n1' } } as const;
+  const samples = sample({ config, seed: 1, timeline: [kill], end: 12_000_000 as Instant });
+  const errorsIn = (from: number, to: number): number =>
+    samples
+      .filter(({ at }) => at > from * 1e6 && at <= to * 1e6)
+      .reduce((sum, { errors }) => sum + errors, 0);
+  expect(samples).toHaveLength(120);
+  expect(errorsIn(0, 3)).toBe(0);
+  expect(errorsIn(3, 6)).toBeGreaterThan(0);
+  expect(errorsIn(9, 12)).toBe(0);
+  const calm = samples.slice(0, 30).reduce((sum, { requests }) => sum + requests, 0) / 30;
+  expect(calm).toBeGreaterThan(150);
+  expect(calm).toBeLessThan(250);
+});

@@ -1,0 +1,191 @@
+// Each rule with the smallest deployment that shows it, and one that does not.
+import { describe, expect, test } from 'vitest';
+import { findingsOf } from './findings';
+import type { Finding, FindingType } from './findings';
+import {
+  cluster,
+  master,
+  mendOf,
+  replica,
+  sixNodes,
+  thirds,
+  threeZones,
+  typesOf,
+} from './testdata/findingsSample';
+import type { Server, Topology } from './topology';
+import type { Zones } from './zones';
+
+const found = (given: Topology, zones: Zones = {}): readonly string[] => typesOf(findingsOf(given, zones));
+const one = <Type extends FindingType>(type: Type, given: Topology, zones: Zones = {}): Finding | undefined =>
+  findingsOf(given, zones).find((finding) => finding.type === type);
+const mend = (type: FindingType, given: Topology, zones: Zones = {}): readonly string[] =>
+  mendOf(findingsOf(given, zones), type);
+const failed: Partial<Server> = { state: 'fail' };
+
+test('nothing is wrong with six nodes in three zones', () => {
+  expect(found(sixNodes(), threeZones)).toEqual([]);
+});
+
+test('the gravest comes first', () => {
+  const given = sixNodes(master('m1', [thirds[0]], failed), replica('r1', 'm1', failed), master('m4'));
+  expect(
+    findingsOf({ ...given, settings: { 'cluster-node-timeout': '50' } }, {}).map((f) => f.severity),
+  ).toEqual(['down', 'risk', 'hint']);
+});
+
+describe('a failed master', () => {
+  const dead = master('m1', [thirds[0]], failed);
+  test('is told to be replaced by the replica with the most data', () => {
+    const given = sixNodes(dead, replica('r1', 'm1', { offset: 5 }), replica('r4', 'm1', { offset: 7 }));
+    expect(one('failedMaster', given)).toMatchObject({ why: 'soon', replicas: ['r4', 'r1'] });
+    expect(mend('failedMaster', given)).toEqual(['r4> CLUSTER FAILOVER FORCE']);
+  });
+  test('needs a running replica', () => {
+    const given = sixNodes(dead, replica('r1', 'm1', failed));
+    expect(one('failedMaster', given)).toMatchObject({ why: 'noReplica', mend: [] });
+  });
+  test('cannot be voted on when the majority is suspected: then only TAKEOVER helps', () => {
+    const given = sixNodes(
+      master('m1', [thirds[0]], { state: 'fail?' }),
+      master('m2', [thirds[1]], { state: 'fail?' }),
+    );
+    expect(one('failedMaster', given)).toMatchObject({ why: 'noMajority' });
+    expect(mend('failedMaster', given)).toEqual([
+      'r1> CLUSTER FAILOVER TAKEOVER',
+      'r2> CLUSTER FAILOVER TAKEOVER',
+    ]);
+  });
+  test('is only suspected while a majority runs', () => {
+    expect(found(sixNodes(master('m1', [thirds[0]], { state: 'fail?' })))).toEqual(['suspected']);
+  });
+  test('stays failed where replicas may not stand', () => {
+    const given = { ...sixNodes(dead), settings: { 'cluster-slave-no-failover': 'yes' } };
+    expect(one('failedMaster', given)).toMatchObject({ why: 'forbidden' });
+    expect(found(given)).toEqual(['failedMaster', 'noFailover']);
+  });
+});
+
+describe('slots', () => {
+  test('that no master owns are for redis-cli, which must reach all masters', () => {
+    const given = sixNodes(master('m1', [[0, 5000]]));
+    expect(one('unownedSlots', given)).toMatchObject({ slots: [[5001, 5460]] });
+    expect(mend('unownedSlots', given)).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
+    const without = sixNodes(master('m1', [[0, 5000]]), master('m4', [], failed));
+    expect(one('unownedSlots', without)).toMatchObject({ unreachable: ['m4'], mend: [] });
+  });
+  test('are not judged by texts that do not list them', () => {
+    expect(found({ ...cluster(master('m1')), read: ['CLUSTER INFO'] })).toEqual([]);
+  });
+  test('that two masters claim go to the greater config epoch', () => {
+    const given = sixNodes(master('m1', [[0, 5470]], { epoch: 3 }));
+    expect(one('twoOwners', given)).toMatchObject({
+      slots: [[5461, 5470]],
+      masters: ['m1', 'm2'],
+      loser: 'm2',
+    });
+  });
+  test('of a master that has lost its address go to its replica', () => {
+    const given = sixNodes(master('m1', [thirds[0]], { state: 'noaddr' }));
+    expect(found(given)).toEqual(['lostAddress']);
+    expect(mend('lostAddress', given)).toEqual(['r1> CLUSTER FAILOVER FORCE']);
+  });
+  test('are open once, whichever side says so', () => {
+    const from = master('m1', [thirds[0]], { migrating: [{ slot: 7, other: 'm2' }] });
+    const to = master('m2', [thirds[1]], { importing: [7, 8].map((slot) => ({ slot, other: 'm1' })) });
+    expect(one('openSlots', sixNodes(from, to))).toMatchObject({ slots: [[7, 8]], from: 'm1', to: 'm2' });
+    expect(mend('openSlots', sixNodes(from, to))).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
+  });
+  test('are closed if they are open towards a server that is gone', () => {
+    const given = sixNodes(master('m1', [thirds[0]], { migrating: [{ slot: 7, other: '#gone' }] }));
+    expect(mend('openSlots', given)).toEqual(['m1> CLUSTER SETSLOT 7 STABLE']);
+  });
+});
+
+describe('masters and replicas', () => {
+  test('a master without a replica gets one that is not missed', () => {
+    const given = sixNodes(replica('r1', 'm2'));
+    expect(one('noReplica', given)).toMatchObject({ masters: ['m1'], left: [] });
+    expect(mend('noReplica', given, threeZones)).toEqual(['r1> CLUSTER REPLICATE #m1']);
+  });
+  test('no master loses its only replica to another', () => {
+    const given = sixNodes(replica('r1', 'm1', failed));
+    expect(one('noReplica', given)).toMatchObject({ masters: ['m1'], down: ['r1'], left: ['m1'], mend: [] });
+  });
+  test('a replica of a failed master stays: it has the only copy', () => {
+    const given = sixNodes(
+      master('m1', [thirds[0]], failed),
+      replica('r4', 'm1'),
+      replica('r2', 'm2', failed),
+    );
+    expect(mend('noReplica', given)).toEqual([]);
+  });
+  test('one or two masters cannot replace each other', () => {
+    const two = cluster(
+      master('m1', [[0, 8191]]),
+      master('m2', [[8192, 16383]]),
+      replica('r1', 'm1'),
+      replica('r2', 'm2'),
+    );
+    expect(found(two)).toEqual(['fewMasters']);
+  });
+  test('a replica is no use to an unknown master, an empty one, a replica, or without data', () => {
+    const unfit = (given: Topology): unknown => findingsOf(given, {}).find((f) => f.type === 'unfitReplica');
+    expect(unfit(sixNodes(replica('r4', null)))).toMatchObject({ why: 'noMaster', mend: [] });
+    expect(unfit(sixNodes(replica('r4', 'r1')))).toMatchObject({ why: 'ofReplica' });
+    expect(unfit(sixNodes(replica('r4', 'm4'), master('m4', [], failed)))).toMatchObject({ why: 'noSlots' });
+    const behind = sixNodes(master('m1', [thirds[0]], { offset: 90 }), replica('r1', 'm1', { offset: 0 }));
+    expect(unfit(behind)).toMatchObject({ why: 'noData' });
+  });
+  test('a master without slots can be a replica, but not if the cluster lacks a third vote', () => {
+    expect(mend('emptyMaster', sixNodes(master('m4')))).toEqual(['m4> CLUSTER REPLICATE #m1']);
+    const two = cluster(master('m1', [[0, 8191]]), master('m2', [[8192, 16383]]), master('m3'));
+    expect(found(two)).toEqual(['fewMasters', 'noReplica', 'emptyMaster']);
+    expect(mend('emptyMaster', two)).toEqual([]);
+  });
+  test('servers that the others only half know', () => {
+    const strays = [
+      replica('r4', 'm1', failed),
+      master('x', [], { state: 'noaddr' }),
+      master('y', [], { state: 'handshake' }),
+    ];
+    expect(found(sixNodes(...strays))).toEqual(['replicaDown', 'leftover', 'handshake']);
+    expect(mend('leftover', sixNodes(...strays))).toEqual([
+      '$> redis-cli --cluster call 10.0.0.1:6379 CLUSTER FORGET #x',
+    ]);
+  });
+});
+
+describe('zones', () => {
+  test('a replica in the zone of its master changes places with another', () => {
+    const near = { ...threeZones, r1: 'a', r3: 'b' };
+    expect(one('sameZone', sixNodes(), near)).toMatchObject({
+      shards: [{ master: 'm1', replicas: ['r1'], zone: 'a' }],
+    });
+    expect(mend('sameZone', sixNodes(), near)).toEqual([
+      'r1> CLUSTER REPLICATE #m2',
+      'r2> CLUSTER REPLICATE #m1',
+    ]);
+  });
+  test('one replica elsewhere is enough', () => {
+    expect(found(sixNodes(replica('r4', 'm1')), { ...threeZones, r4: 'a' })).toEqual([]);
+  });
+  test('a zone with most masters gives some away, if no other zone then has most', () => {
+    const heavy = { m1: 'a', m2: 'a', m3: 'c', r1: 'b', r2: 'c', r3: 'a' };
+    expect(one('zoneMajority', sixNodes(), heavy)).toMatchObject({
+      zone: 'a',
+      masters: ['m1', 'm2'],
+      left: 1,
+      needed: 2,
+    });
+    expect(mend('zoneMajority', sixNodes(), heavy)).toEqual(['r1> CLUSTER FAILOVER']);
+    expect(mend('zoneMajority', sixNodes(), { ...heavy, m3: 'b', r2: 'b' })).toEqual([]);
+  });
+  test('half of the masters is too many, and a master without slots does not count', () => {
+    const halves = cluster(
+      ...[0, 1, 2, 3].map((n) => master(`m${n}`, [[n * 4096, n * 4096 + 4095]])),
+      master('m4'),
+    );
+    const zones = { m0: 'a', m1: 'a', m2: 'b', m3: 'c', m4: 'b' };
+    expect(one('zoneMajority', halves, zones)).toMatchObject({ zone: 'a', left: 2, needed: 3 });
+  });
+});

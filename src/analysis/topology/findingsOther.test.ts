@@ -1,0 +1,112 @@
+// Rules about settings, plain replication and sentinels: the smallest deployment that shows each, and one that does not.
+import { describe, expect, test } from 'vitest';
+import { findingsOf } from './findings';
+import { master, mendOf, replica, sixNodes, topology, typesOf } from './testdata/findingsSample';
+import type { Sentinel, Topology, Watched } from './topology';
+import type { Zones } from './zones';
+
+const found = (given: Topology, zones: Zones = {}): readonly string[] => typesOf(findingsOf(given, zones));
+
+describe('settings of a cluster', () => {
+  test.each([
+    ['fullCoverage', { 'cluster-require-full-coverage': 'yes' }, { 'cluster-require-full-coverage': 'no' }],
+    ['readsWhenDown', { 'cluster-allow-reads-when-down': 'yes' }, { 'cluster-allow-reads-when-down': 'no' }],
+    ['nodeTimeout', { 'cluster-node-timeout': '500' }, { 'cluster-node-timeout': '2000' }],
+    [
+      'validityFactor',
+      { 'cluster-replica-validity-factor': '0' },
+      { 'cluster-replica-validity-factor': '10' },
+    ],
+    ['validityFactor', { 'cluster-slave-validity-factor': '2' }, { 'cluster-slave-validity-factor': '5' }],
+    ['fewerThanMinReplicas', { 'min-replicas-to-write': '2' }, { 'min-replicas-to-write': '1' }],
+    ['noPersistence', { appendonly: 'no', save: '' }, { appendonly: 'no', save: '3600 1' }],
+    ['noFailover', { 'cluster-replica-no-failover': 'yes' }, { 'cluster-replica-no-failover': 'no' }],
+  ])('%s', (type, bad, good) => {
+    expect(found({ ...sixNodes(), settings: bad })).toEqual([type]);
+    expect(found({ ...sixNodes(), settings: good })).toEqual([]);
+  });
+  test('are changed on all nodes at once', () => {
+    const given = { ...sixNodes(), settings: { appendonly: 'no', save: '' } };
+    expect(mendOf(findingsOf(given, {}), 'noPersistence')).toEqual([
+      '$> redis-cli --cluster call 10.0.0.1:6379 CONFIG SET appendonly yes',
+    ]);
+  });
+});
+
+describe('plain replication', () => {
+  const pair = [master('a'), replica('b', 'a')];
+  const plain = (...servers: Topology['servers']): Topology =>
+    topology({ deployment: 'replication', read: ['INFO'], servers });
+  test('has one master, with a replica', () => {
+    expect(found(plain(...pair))).toEqual([]);
+    expect(found(plain(master('a')))).toEqual(['noReplica']);
+  });
+  test('with two masters loses writes', () => {
+    expect(findingsOf(plain(...pair, master('c')), {})).toMatchObject([
+      { type: 'twoMasters', masters: ['a', 'c'], alone: ['c'], mend: [] },
+    ]);
+  });
+  test('does not replace its master by itself', () => {
+    const given = plain(master('a', [], { state: 'unreachable' }), replica('b', 'a'));
+    expect(findingsOf(given, {})).toMatchObject([{ type: 'masterDown', replicas: ['b'], mend: [] }]);
+  });
+});
+
+describe('sentinels', () => {
+  const watched: Watched = {
+    name: 'mymaster',
+    quorum: 2,
+    downAfterMs: 30_000,
+    failoverTimeoutMs: 180_000,
+    parallelSyncs: 1,
+  };
+  /** The first is the one that was asked, so the texts do not tell its address. */
+  const sentinels = (...hosts: readonly string[]): readonly Sentinel[] =>
+    ['', ...hosts].map((ip) => ({ ip, port: 26379, isDown: false }));
+  const watching = (more: Partial<Topology>): Topology =>
+    topology({
+      deployment: 'sentinel',
+      read: ['SENTINEL masters', 'SENTINEL replicas', 'SENTINEL sentinels'],
+      servers: [master('a'), replica('b', 'a', { ip: '10.0.0.2' })],
+      sentinels: sentinels('10.0.1.2', '10.0.1.3'),
+      watched,
+      ...more,
+    });
+  test('three of them, with a quorum of two, are fine', () => {
+    expect(found(watching({}))).toEqual([]);
+  });
+  test('must be three or more, and an odd number', () => {
+    expect(found(watching({ sentinels: sentinels('10.0.1.2') }))).toEqual(['fewSentinels']);
+    expect(found(watching({ sentinels: sentinels('10.0.1.2', '10.0.1.3', '10.0.1.4') }))).toEqual([
+      'evenSentinels',
+    ]);
+  });
+  test('are not counted by texts that do not list them', () => {
+    expect(found(watching({ sentinels: [], read: ['SENTINEL masters'] }))).toEqual([]);
+  });
+  test('need a quorum that they can reach', () => {
+    const withQuorum = (quorum: number): Topology => watching({ watched: { ...watched, quorum } });
+    expect(findingsOf(withQuorum(4), {})).toMatchObject([{ type: 'quorum', never: true, severity: 'risk' }]);
+    expect(findingsOf(withQuorum(3), {})).toMatchObject([{ type: 'quorum', never: false, severity: 'hint' }]);
+    expect(mendOf(findingsOf(withQuorum(4), {}), 'quorum')).toEqual(['$> SENTINEL SET mymaster quorum 2']);
+  });
+  test('must not all go with one host or zone', () => {
+    const onHost = watching({ sentinels: sentinels('10.0.0.1', '10.0.0.1') });
+    expect(findingsOf(onHost, {})).toMatchObject([{ type: 'sentinelsTogether', zone: null, master: 'a' }]);
+    const zones = { '10.0.1.2:26379': 'x', '10.0.1.3:26379': 'x' };
+    expect(findingsOf(watching({}), zones)).toMatchObject([
+      { type: 'sentinelsTogether', zone: 'x', together: 2 },
+    ]);
+  });
+  test('that are down, or too quick to judge', () => {
+    const down = watching({
+      sentinels: sentinels('10.0.1.2', '10.0.1.3').map((one) => ({ ...one, isDown: one.ip === '10.0.1.3' })),
+    });
+    expect(findingsOf(down, {})).toMatchObject([{ type: 'sentinelDown', sentinels: ['10.0.1.3:26379'] }]);
+    expect(found(watching({ watched: { ...watched, downAfterMs: 300 } }))).toEqual(['downAfter']);
+  });
+  test('can be told to replace a master', () => {
+    const given = watching({ servers: [master('a', [], { state: 'fail' }), replica('b', 'a')] });
+    expect(mendOf(findingsOf(given, {}), 'masterDown')).toEqual(['$> SENTINEL FAILOVER mymaster']);
+  });
+});

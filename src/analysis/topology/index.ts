@@ -1,0 +1,17 @@
+// What src/analysis/topology exports: the deployment that is read from what its servers print.
+// Boundary: nothing else of this folder is imported from outside.
+export { isTopology } from './read/beginning';
+export { readTopology } from './read/topology';
+export { sources } from './topology';
+export type {
+  NoTopology,
+  OpenSlot,
+  Range,
+  Sentinel,
+  Server,
+  SourceName,
+  Topology,
+  UnreadLine,
+  UnreadReason,
+  Watched,
+} from './topology';

@@ -1,0 +1,112 @@
+// INFO, INFO replication and CLUSTER INFO: lines such as role:master, in blocks of one server each.
+// Boundary: the fields and the title above them. Which server that is, readOwners.ts finds out.
+import type { Line } from './lines';
+import { toCount, toPort } from './sighting';
+import type { Finding, Info, Taken } from './sighting';
+import { ownerIn } from './title';
+import type { Watched } from '../topology';
+
+/** The names without an underscore that a block may begin with. */
+const shortNames = /^(?:role|os|hz|loading|(?:slave|db|master|listener)\d{1,5})$/;
+const field = /^([a-z]\w{0,80}) ?: ?(.*)$/;
+
+function fieldOf(text: string, isFirst: boolean): readonly [name: string, value: string] | null {
+  const [, name = '', value = ''] = field.exec(text) ?? [];
+  // A host name with a port looks the same: redis_1:6379.
+  const isHost = /\d$/.test(name) && /^\d{2,5}$/.test(value);
+  const isName = shortNames.test(name) || (!isHost && (!isFirst || name.includes('_')));
+  return name !== '' && isName ? [name, value.trim()] : null;
+}
+
+/** The end of a replica's line that mail has broken: offset=14,lag=0 */
+const isRest = /^[\w.:-]*[,=][\w.,:=-]*$/;
+
+const isSection = (text: string): boolean => /^# ?[A-Z][A-Za-z_ ]{2,30}$/.test(text);
+
+export function readInfo(lines: readonly Line[], at: number): Taken | null {
+  if (!fieldOf(lines[at]?.text ?? '', true)) return null;
+  // A sentinel's reply may have redis_node:6379 in the line behind `name`.
+  if (lines[at - 1]?.text === 'name') return null;
+  const fields = new Map<string, string>();
+  let next = at;
+  let last = '';
+  for (let i = at; i < lines.length; i++) {
+    const text = lines[i]?.text ?? '';
+    const read = fieldOf(text, i === at);
+    if (!read && isRest.test(text) && next === i) {
+      fields.set(last, `${fields.get(last) ?? ''}${text}`);
+      next = i + 1;
+      continue;
+    }
+    // The next server's INFO begins with a name that this one has had.
+    if (read ? fields.has(read[0]) : text !== '' && !isSection(text)) break;
+    if (!read) continue;
+    fields.set(...read);
+    last = read[0];
+    next = i + 1;
+  }
+  return { next, found: findingsIn({ line: lines[at]?.number ?? 0, owner: ownerAbove(lines, at), fields }) };
+}
+
+function ownerAbove(lines: readonly Line[], at: number): Info['owner'] {
+  for (let i = at - 1; i >= Math.max(0, at - 5); i--) {
+    const text = lines[i]?.text ?? '';
+    if (text !== '' && !isSection(text)) return fieldOf(text, true) ? null : ownerIn(text);
+  }
+  return null;
+}
+
+const ofCluster = /^cluster_(?:state|slots|known|size|current|my|stats)|^total_cluster_/;
+
+function findingsIn(info: Info): readonly Finding[] {
+  const names = [...info.fields.keys()];
+  const found: Finding[] = [];
+  if (names.some((name) => !ofCluster.test(name))) found.push({ type: 'source', source: 'INFO' });
+  if (names.some((name) => ofCluster.test(name))) {
+    found.push({ type: 'source', source: 'CLUSTER INFO' }, { type: 'cluster' });
+  }
+  if (info.fields.get('cluster_enabled') === '1') found.push({ type: 'cluster' });
+  return [...found, ...watchedIn(info), { type: 'info', info }];
+}
+
+/** A sentinel's own INFO: master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3 */
+function watchedIn({ fields }: Info): readonly Finding[] {
+  const parts = partsOf(fields.get('master0'));
+  const name = parts.get('name');
+  const sentinels = toCount(parts.get('sentinels'));
+  return name === undefined ? [] : [{ type: 'watched', watched: { ...unknownWatch, name }, sentinels }];
+}
+
+export const unknownWatch: Watched = {
+  name: '',
+  quorum: null,
+  downAfterMs: null,
+  failoverTimeoutMs: null,
+  parallelSyncs: null,
+};
+
+/** ip=10.0.0.2,port=6379,state=online,offset=14,lag=0 */
+export const partsOf = (value = ''): ReadonlyMap<string, string> =>
+  new Map(
+    value.split(',').map((part): [string, string] => {
+      const sign = part.indexOf('=');
+      return [part.slice(0, Math.max(0, sign)), part.slice(sign + 1)];
+    }),
+  );
+
+export interface Listed {
+  readonly host: string;
+  readonly port: number;
+  readonly offset: number | null;
+}
+
+/** The replicas that an INFO names. Redis 2.6 wrote slave0:10.0.0.2,6379,online */
+export const replicasIn = ({ fields }: Info): readonly Listed[] =>
+  [...fields].flatMap(([name, value]) => {
+    if (!/^slave\d+$/.test(name)) return [];
+    const parts = partsOf(value);
+    const [oldHost = '', oldPort] = value.split(',');
+    const host = parts.get('ip') ?? oldHost;
+    const port = toPort(parts.get('port') ?? oldPort);
+    return port === null ? [] : [{ host, port, offset: toCount(parts.get('offset')) }];
+  });

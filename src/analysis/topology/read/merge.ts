@@ -1,0 +1,105 @@
+// Puts together what several texts say about the same server. It is known by its id, else by its address.
+// Boundary: no names yet, and masters are still references. readTopology.ts makes the servers of it.
+import { isIp } from './sighting';
+import type { Reference, SeenOpenSlot, Sighting } from './sighting';
+import { settleSlots } from './slotOwners';
+import type { Server } from '../topology';
+
+export interface Merged {
+  readonly servers: readonly Sighting[];
+  /** Lines that say something else than an earlier one. */
+  readonly contrary: readonly number[];
+  /** The index of a server. */
+  readonly find: (reference: Reference) => number | undefined;
+}
+
+export function merge(sightings: readonly Sighting[]): Merged {
+  const servers: Sighting[] = [];
+  const contrary = new Set<number>();
+  const indexes = new Map<string, number>();
+  const find = (reference: Reference) => indexes.get(keyOf(reference));
+  for (const seen of sightings) {
+    const index = indexOf(seen, servers, find) ?? servers.length;
+    const known = servers[index];
+    if (known && isContrary(known, seen)) contrary.add(seen.line);
+    servers[index] = known ? join(known, seen) : seen;
+    for (const reference of referencesTo(seen)) {
+      const key = keyOf(reference);
+      // A new server may have the address of one that failed. Who names the address means the one that runs.
+      const other = servers[indexes.get(key) ?? index];
+      if (!indexes.has(key) || (other && isGone(other) && !isGone(seen))) indexes.set(key, index);
+    }
+  }
+  return { servers: contrary.size > 0 ? settleSlots(servers) : servers, contrary: [...contrary], find };
+}
+
+const isGone = ({ state }: Sighting): boolean => state === 'fail' || state === 'handshake';
+
+function keyOf(reference: Reference): string {
+  if ('id' in reference) return `id ${reference.id}`;
+  if ('runId' in reference) return `run ${reference.runId}`;
+  return `at ${reference.host.toLowerCase()} ${reference.port}`;
+}
+
+function referencesTo({ id, runId, host, hostname, port }: Sighting): readonly Reference[] {
+  const hosts = port > 0 ? [host, hostname ?? ''].filter((one) => one !== '') : [];
+  return [
+    ...(id === null ? [] : [{ id }]),
+    ...(runId === null ? [] : [{ runId }]),
+    ...hosts.map((one) => ({ host: one, port })),
+  ];
+}
+
+function indexOf(seen: Sighting, servers: readonly Sighting[], find: Merged['find']): number | undefined {
+  const isOther = (index: number): boolean => {
+    const id = servers[index]?.id ?? null;
+    return id !== null && seen.id !== null && id !== seen.id;
+  };
+  return referencesTo(seen)
+    .map(find)
+    .find((index) => index !== undefined && !isOther(index));
+}
+
+const severity: readonly Server['state'][] = ['ok', 'unreachable', 'fail?', 'handshake', 'noaddr', 'fail'];
+
+function join(known: Sighting, seen: Sighting): Sighting {
+  const isBetter = outweighs(seen, known);
+  const [first, second] = isBetter ? [seen, known] : [known, seen];
+  const isWorse = severity.indexOf(seen.state) > severity.indexOf(known.state);
+  return {
+    line: known.line,
+    id: known.id ?? seen.id,
+    runId: known.runId ?? seen.runId,
+    host: [known.host, seen.host].find(isIp) ?? (known.host || seen.host),
+    port: known.port || seen.port,
+    busPort: known.busPort ?? seen.busPort,
+    hostname: known.hostname ?? seen.hostname,
+    role: first.role ?? second.role,
+    master: first.role === 'master' ? null : (first.master ?? second.master),
+    slots: first.slots ?? second.slots,
+    epoch: first.epoch ?? second.epoch,
+    state: isWorse ? seen.state : known.state,
+    migrating: union(known.migrating, seen.migrating),
+    importing: union(known.importing, seen.importing),
+    offset: known.offset ?? seen.offset,
+    isOwn: known.isOwn || seen.isOwn,
+  };
+}
+
+/** A server knows best about itself. Of others, the one with the later epoch is right. */
+const outweighs = (seen: Sighting, known: Sighting): boolean =>
+  seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
+
+const union = (known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] => [
+  ...known,
+  ...seen.filter(({ slot }) => !known.some((one) => one.slot === slot)),
+];
+
+function isContrary(known: Sighting, seen: Sighting): boolean {
+  const isOtherRole = known.role !== null && seen.role !== null && known.role !== seen.role;
+  const isOtherRange =
+    known.slots !== null && seen.slots !== null && known.slots.join() !== seen.slots.join();
+  const [one, other] = [known.master, seen.master];
+  const isOtherMaster = one !== null && other !== null && 'id' in one && 'id' in other && one.id !== other.id;
+  return isOtherRole || isOtherRange || isOtherMaster;
+}

@@ -1,0 +1,40 @@
+// Korean: the report about a deployment.
+import type { ReportTexts } from '../report';
+import { findings } from './findings';
+import { yours } from './yours';
+
+export const report: ReportTexts = {
+  language: 'ko',
+  findings: findings.heading,
+  noFindings: findings.none,
+  severities: findings.severities,
+  cost: findings.cost,
+  rule: findings.rule,
+  todo: findings.todo,
+
+  losses: '장애 예측',
+  loss: '장애',
+  result: '결과',
+  happens: '영향',
+  basis: '근거',
+  ends: yours.ends,
+
+  servers: '서버',
+  zone: '존',
+  server: '서버',
+  role: '역할',
+  master: '마스터',
+  replicaOf: (master) => `${master}의 레플리카`,
+  sentinel: '센티널',
+  address: '주소',
+  slots: '슬롯',
+
+  settings: '설정',
+  noSettings: '모두 기본값입니다.',
+  setting: '항목',
+  value: '값',
+
+  repeat: '다시 실행하기',
+  version: '버전',
+  seeds: '시드',
+};

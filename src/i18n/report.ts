@@ -1,0 +1,40 @@
+// The shape of a language's texts for the report about a deployment.
+import type { End } from '../analysis/study/effect';
+import type { Severity } from '../analysis/topology/findings';
+
+export interface ReportTexts {
+  /** As `lang` of HTML. */
+  readonly language: string;
+  readonly findings: (count: number) => string;
+  readonly noFindings: string;
+  readonly severities: Readonly<Record<Severity, string>>;
+  readonly cost: string;
+  readonly rule: string;
+  readonly todo: string;
+
+  readonly losses: string;
+  readonly loss: string;
+  readonly result: string;
+  readonly happens: string;
+  readonly basis: string;
+  readonly ends: Readonly<Record<End, string>>;
+
+  readonly servers: string;
+  readonly zone: string;
+  readonly server: string;
+  readonly role: string;
+  readonly master: string;
+  readonly replicaOf: (master: string) => string;
+  readonly sentinel: string;
+  readonly address: string;
+  readonly slots: string;
+
+  readonly settings: string;
+  readonly noSettings: string;
+  readonly setting: string;
+  readonly value: string;
+
+  readonly repeat: string;
+  readonly version: string;
+  readonly seeds: string;
+}

@@ -1,0 +1,287 @@
+// The same engine behind real TCP sockets: a port for each server and sentinel, in real time, and one for control.
+// Source: SPEC C80 to C82. Boundary: composes clock, ports, notes and control; no bytes and no rules here.
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { create, promises } from '../../engine';
+import type { Config, Simulation } from '../../engine';
+import type { Action, Instant, Note, TimedAction } from '../../engine/record';
+import type { NodeView } from '../../engine/survey/view';
+import { copyRun, printTimed } from '../../runs/transcript';
+import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
+import type { Buses } from './bus';
+import { actNow, catchUp, overdue, startClock, stopClock } from './clock';
+import type { WallClock } from './clock';
+import { createControl } from './control';
+import type { Steered } from './control';
+import { closePort, createPorts, flush, onNote, openPort, closePorts } from './ports';
+import type { Ports } from './ports';
+import { createNotes } from './notes';
+import { readInTurns, readTimeline } from './timeline';
+import type { Notes } from './notes';
+
+export interface BridgeOptions {
+  readonly config: Config;
+  readonly seed: number;
+  /** The address on which servers listen. */
+  readonly host: string;
+  /** The port of the control; 0 = any that is free, null = none. */
+  readonly control: number | null;
+  /** Whether nodes also listen on their bus ports, and connect to those of real servers. */
+  readonly bus?: boolean;
+}
+
+/** A process as GET /state shows it. */
+export interface StateOfProcess {
+  readonly id: string;
+  readonly address: string;
+  readonly process: 'up' | 'frozen' | 'dead';
+  readonly role: string;
+  readonly view: NodeView;
+}
+
+export interface Bridge extends Steered {
+  readonly config: Config;
+  /** The address on which servers listen. The config says which one they announce. */
+  readonly host: string;
+  /** By name: n1 → 127.0.0.1:7000. */
+  addresses(): Readonly<Record<string, string>>;
+  /** Address of the control, or null. */
+  readonly control: string | null;
+  /** Carries out an action at once; `at` is its instant in µs. */
+  act(action: Action): { readonly at: number } | { readonly error: string };
+  state(): {
+    readonly at: number;
+    readonly nodes: readonly StateOfProcess[];
+    readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
+  };
+  /**
+   * The transcript that replays this session up to now. Its head names the hash that the run then has. Null when the
+   * session is too long. The servers stand still until it is made.
+   */
+  timeline(): string | null;
+  /** The same text in pieces. The servers go on between them. */
+  timelineInPieces(): AsyncIterable<string> | null;
+  /** How many milliseconds the run's next event is late; 0 while it is in time. */
+  overdue(): number;
+  /** Resolves when the engine has thrown and the run has ended. */
+  readonly ended: Promise<void>;
+  /** Why the run has ended by itself, or null. */
+  broken(): string | null;
+  close(): Promise<void>;
+}
+
+/** The parts of a bridge, which need each other. */
+interface Parts {
+  readonly simulation: Simulation;
+  readonly seed: number;
+  readonly host: string;
+  readonly notes: Notes;
+  readonly ports: Ports;
+  /** null without real servers on the bus. */
+  readonly buses: Buses | null;
+  broken: string | null;
+}
+
+export async function startBridge(options: BridgeOptions): Promise<Bridge> {
+  const { config, control } = options;
+  const parts = makeParts(options);
+  const { simulation, ports, buses } = parts;
+  const held: { control: Server | null } = { control: null };
+  const end = async (): Promise<void> => {
+    if (ports.clock) stopClock(ports.clock);
+    await Promise.all([
+      closePorts(ports),
+      buses && shutBuses(buses),
+      held.control && endControl(held.control),
+    ]);
+  };
+  const ending = endingOf();
+  const inside = new Set<string>();
+  ports.isInside = (ip, at) => {
+    if (!inside.has(`${ip}:${at}`))
+      for (const address of Object.values(addressesOf(simulation))) inside.add(address);
+    return inside.has(`${ip}:${at}`);
+  };
+  try {
+    for (const { name } of listeners(simulation)) await openPorts(parts, name);
+    const begin = sinceStart(config);
+    simulation.runUntil(begin ?? (0 as Instant));
+    ports.clock = startClock(simulation, {
+      epoch: begin === null ? null : config['start-time'] * 1000,
+      afterTurn: () => flush(ports),
+      onPanic(error) {
+        parts.broken = error instanceof Error ? (error.stack ?? error.message) : String(error);
+        ending.resolve();
+      },
+    });
+    if (buses) {
+      buses.clock = ports.clock;
+      actNow(ports.clock, { type: 'bus', does: 'begin' });
+    }
+    const bridge = bridgeOf(parts, ports.clock, { end, ended: ending.promise });
+    if (control === null) return bridge;
+    held.control = createControl(bridge);
+    return Object.assign(bridge, { control: await listenForControl(held.control, control) });
+  } catch (error) {
+    await end();
+    throw error;
+  }
+}
+
+/** Virtual 0 is a whole second, so a run of today begins with the fraction that has passed. Null = it is one of another day. */
+function sinceStart(config: Config): Instant | null {
+  const passed = Date.now() * 1000 - config['start-time'] * 1_000_000;
+  return passed >= 0 && passed < MAX_HASTE_US ? (passed as Instant) : null;
+}
+const MAX_HASTE_US = 10_000_000;
+
+function makeParts({ config, seed, host, bus }: BridgeOptions): Parts {
+  const notes = createNotes();
+  const ports = createPorts(host, config.deployment === 'cluster' ? 'RESTORE-ASKING' : 'RESTORE');
+  const buses = bus ? createBuses(host) : null;
+  const simulation = create(config, seed, {
+    checkers: promises,
+    listener: {
+      note(note) {
+        notes.hear(note);
+        onNote(ports, note);
+        if (buses) onBusNote(buses, note);
+        followProcess(parts, note);
+      },
+    },
+  });
+  const parts: Parts = { simulation, seed, host, notes, ports, buses, broken: null };
+  return parts;
+}
+
+/** Opens the port of a server, and of a node also its bus port. */
+async function openPorts({ simulation, ports, buses }: Parts, name: string): Promise<void> {
+  const process = listeners(simulation).find((one) => one.name === name);
+  if (process === undefined) return;
+  await openPort(ports, name, process.addresses.client.port);
+  if (buses && process.kind === 'node') await openBus(buses, name, process.addresses.bus.port);
+}
+
+/** Only a running process listens. */
+function followProcess(parts: Parts, note: Note): void {
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+    case 'exited':
+      closePort(parts.ports, note.process);
+      if (parts.buses) closeBus(parts.buses, note.process);
+      return;
+    case 'restarted':
+    case 'added':
+      // If another program has taken the port meanwhile, the server cannot be reached, like a real one that could not bind.
+      openPorts(parts, note.process).catch(() => {});
+      return;
+    default:
+  }
+}
+
+function bridgeOf(
+  parts: Parts,
+  clock: WallClock,
+  { end, ended }: { readonly end: () => Promise<void>; readonly ended: Promise<void> },
+): Bridge {
+  const { simulation, seed, host, notes } = parts;
+  return {
+    config: simulation.config,
+    host,
+    seed,
+    control: null,
+    notes,
+    ended,
+    addresses: () => addressesOf(simulation),
+    act(action) {
+      catchUp(clock);
+      const { now } = simulation;
+      const error = actNow(clock, action);
+      return error === null ? { at: now } : { error };
+    },
+    state: () => stateOf(simulation),
+    timeline() {
+      const timeline = readTimeline(clock.timeline);
+      if (timeline === null) return null;
+      const { head, end } = frameOf(simulation);
+      return [head, linesOf(timeline), end].join('');
+    },
+    timelineInPieces() {
+      const actions = readInTurns(clock.timeline);
+      return actions && textOf(frameOf(simulation), actions);
+    },
+    overdue: () => overdue(clock),
+    broken: () => parts.broken,
+    close: end,
+  };
+}
+
+interface Frame {
+  readonly head: string;
+  readonly end: string;
+}
+
+/** What stands before and behind the actions in the transcript of a run that ends now. */
+function frameOf(simulation: Simulation): Frame {
+  const { config, seed, now: end } = simulation;
+  const text = copyRun({ config, seed, timeline: [], end }, `hash ${simulation.hash()}`);
+  const lastLine = text.lastIndexOf('run until=');
+  return { head: text.slice(0, lastLine), end: text.slice(lastLine) };
+}
+
+const linesOf = (actions: readonly TimedAction[]): string =>
+  actions.map((timed) => `at ${printTimed(timed)}\n`).join('');
+
+async function* textOf(
+  { head, end }: Frame,
+  actions: AsyncIterable<readonly TimedAction[]>,
+): AsyncGenerator<string> {
+  yield head;
+  for await (const some of actions) yield linesOf(some);
+  yield end;
+}
+
+function endingOf(): { readonly promise: Promise<void>; readonly resolve: () => void } {
+  let resolve = (): void => {};
+  const promise = new Promise<void>((done) => {
+    resolve = done;
+  });
+  return { promise, resolve };
+}
+
+/** Listens on loopback, wherever the servers listen. Returns the control's address. */
+async function listenForControl(server: Server, port: number): Promise<string> {
+  await new Promise<void>((done, failed) => {
+    server.once('error', failed);
+    server.listen({ host: '127.0.0.1', port }, done);
+  });
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+function endControl(server: Server): Promise<void> {
+  server.closeAllConnections();
+  return new Promise((done) => void server.close(() => done()));
+}
+
+/** The processes that listen: servers and sentinels. */
+const listeners = ({ state: { processes } }: Simulation): Simulation['state']['processes'] =>
+  processes.filter(({ kind }) => kind === 'node' || kind === 'server' || kind === 'sentinel');
+
+const addressesOf = (simulation: Simulation): Record<string, string> =>
+  Object.fromEntries(
+    listeners(simulation).map(({ name, addresses: { client } }) => [name, `${client.ip}:${client.port}`]),
+  );
+
+function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
+  const { nodes, sentinels } = simulation.survey();
+  const violations = simulation.violations();
+  return {
+    at: simulation.now,
+    nodes: [...nodes, ...sentinels].map((view) => {
+      const { name: id, address, process, role } = view;
+      return { id, address, process, role, view };
+    }),
+    checkers: { ok: violations.length === 0, violations },
+  };
+}

@@ -1,0 +1,185 @@
+// Keeps the run in step with real time: a microsecond there is a microsecond here. It does what is due in turns of a few
+// milliseconds, and sockets get their turn in between. Boundary: knows no sockets.
+import { performance } from 'node:perf_hooks';
+import type { Simulation } from '../../engine';
+import { refusalText } from '../../engine';
+import type { Action, Instant } from '../../engine/record';
+import { append, createTimeline } from './timeline';
+import type { Timeline } from './timeline';
+
+const TURN_MS = 5; // the longest time that one turn computes
+/** What is due so soon is done at once, since another turn of Node's event loop would take longer. */
+const AT_ONCE_US = 20;
+/**
+ * Node's timers are late by up to a millisecond, which is more than a reply takes. So for a while after an action, the last bit is
+ * waited for without a timer. That takes a whole core, so it ends when all replies are out, or after LONG_MS.
+ */
+const NEAR_MS = 1.5;
+const LONG_MS = 50;
+/**
+ * When there has been no action for PATIENT_MS, the run may be so late. If a hundred nodes took a turn every few milliseconds, each
+ * turn would find the processor's caches cold, and the run would cost several times as much.
+ */
+const IDLE_MS = 50;
+const PATIENT_MS = 10_000;
+
+export interface WallClock {
+  readonly simulation: Simulation;
+  readonly timeline: Timeline;
+  /** When virtual 0 was, in ms of a clock that only goes forward. */
+  began: number;
+  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. */
+  readonly epoch: number | null;
+  stopped: boolean;
+  timer: NodeJS.Timeout | null;
+  /** When the timer ends. */
+  timerAt: number;
+  immediate: NodeJS.Immediate | null;
+  /** When the latest action came, or -Infinity. */
+  askedAt: number;
+  /** Somebody waits for a reply to it. */
+  isAsked: boolean;
+  /** Runs after every turn, so that replies of the run can go out. */
+  readonly afterTurn: () => void;
+  /** The engine threw: the run has ended. */
+  readonly onPanic: (error: unknown) => void;
+}
+
+export function startClock(
+  simulation: Simulation,
+  { afterTurn, onPanic, epoch }: Pick<WallClock, 'afterTurn' | 'onPanic' | 'epoch'>,
+): WallClock {
+  const clock: WallClock = {
+    simulation,
+    timeline: createTimeline(),
+    began: performance.now() - simulation.now / 1000,
+    epoch,
+    stopped: false,
+    timer: null,
+    timerAt: 0,
+    immediate: null,
+    askedAt: -Infinity,
+    isAsked: false,
+    afterTurn,
+    onPanic,
+  };
+  wait(clock);
+  return clock;
+}
+
+const CLOCK_WAS_SET = 1000; // ms: the servers do not jump with a clock that somebody sets
+
+/**
+ * How much real time has passed since virtual 0, in µs. The machine's clock is corrected all the time, and the other one is not,
+ * so they drift apart. The first shows whole milliseconds only: the time here is moved just so far that both can be right.
+ */
+function wall(clock: WallClock): number {
+  const now = performance.now();
+  if (clock.epoch !== null) {
+    const passed = now - clock.began;
+    const shown = Date.now() - clock.epoch;
+    const behindBy = passed < shown ? shown - passed : Math.min(0, shown + 1 - passed);
+    if (Math.abs(behindBy) < CLOCK_WAS_SET) clock.began -= behindBy;
+  }
+  return Math.floor((now - clock.began) * 1000);
+}
+
+/** How many milliseconds the run is behind real time. */
+export const behind = (clock: WallClock): number => Math.max(0, (wall(clock) - clock.simulation.now) / 1000);
+
+/** How many milliseconds the run's next event is late. */
+export function overdue(clock: WallClock): number {
+  const due = clock.simulation.nextAt();
+  return due === null ? 0 : Math.max(0, (wall(clock) - due) / 1000);
+}
+
+/** Carries out an action at once and records it. Returns why it was refused, or null. */
+export function actNow(clock: WallClock, action: Action): string | null {
+  if (clock.stopped) return 'the simulation has ended';
+  const { simulation } = clock;
+  let refusal: string | null = null;
+  guarded(clock, () => {
+    const at = simulation.now;
+    simulation.runUntil(at); // an action comes after every event of its instant
+    const why = simulation.act(action);
+    if (why) refusal = refusalText(why);
+    else append(clock.timeline, { at, action });
+  });
+  clock.askedAt = performance.now();
+  clock.isAsked = true;
+  clock.immediate ??= setImmediate(turn, clock);
+  return refusal;
+}
+
+/** All replies have gone out. What else follows from the latest action, such as a published message, is still to come. */
+export function rest(clock: WallClock): void {
+  clock.isAsked = false;
+}
+
+/** Brings the run up to real time, or as far as one turn gets. */
+export function catchUp(clock: WallClock): void {
+  if (clock.stopped) return;
+  guarded(clock, () => run(clock));
+  clock.afterTurn();
+}
+
+/** Does what has come of the latest actions by now, and sets the next turn. */
+export function follow(clock: WallClock): void {
+  catchUp(clock);
+  if (clock.immediate !== null) clearImmediate(clock.immediate);
+  clock.immediate = null;
+  wait(clock);
+}
+
+export function stopClock(clock: WallClock): void {
+  clock.stopped = true;
+  if (clock.timer !== null) clearTimeout(clock.timer);
+  if (clock.immediate !== null) clearImmediate(clock.immediate);
+}
+
+/** Sets the next turn to the instant of the next event. */
+function wait(clock: WallClock): void {
+  if (clock.stopped || clock.immediate !== null) return;
+  const due = clock.simulation.nextAt();
+  if (due === null) return;
+  const now = performance.now();
+  const delay = (due - wall(clock)) / 1000;
+  const waited = now - clock.askedAt;
+  if (delay < -IDLE_MS || (clock.isAsked && waited < LONG_MS && delay < NEAR_MS)) {
+    clock.immediate = setImmediate(turn, clock);
+    return;
+  }
+  const ms = waited < PATIENT_MS ? Math.max(1, delay - 1) : Math.max(IDLE_MS, delay);
+  if (clock.timer !== null && clock.timerAt <= now + ms) return; // an early turn does no harm
+  if (clock.timer !== null) clearTimeout(clock.timer);
+  clock.timer = setTimeout(onTimer, ms, clock);
+  clock.timerAt = now + ms;
+}
+
+function onTimer(clock: WallClock): void {
+  clock.timer = null;
+  turn(clock);
+}
+
+function turn(clock: WallClock): void {
+  clock.immediate = null;
+  catchUp(clock);
+  wait(clock);
+}
+
+function run(clock: WallClock): void {
+  const { simulation } = clock;
+  const until = (wall(clock) + AT_ONCE_US) as Instant;
+  const enough = performance.now() + TURN_MS;
+  while (simulation.step(until)) if (performance.now() > enough) return; // a single event may take that long
+  simulation.runUntil(until);
+}
+
+function guarded(clock: WallClock, what: () => void): void {
+  try {
+    what();
+  } catch (error) {
+    clock.stopped = true;
+    clock.onPanic(error);
+  }
+}

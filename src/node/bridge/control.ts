@@ -1,0 +1,175 @@
+// Control of a bridged run over HTTP: act, look, listen, and get the session as a transcript (GET /timeline). JSON only, from
+// this machine only. Boundary: a web page must not control it, so Host must be loopback and a POST must say that it is JSON.
+import { createServer } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { Readable, pipeline } from 'node:stream';
+import { isNotText, isWrongAction, readAction, readText } from '../../runs/transcript';
+import type { Action } from '../../engine/record';
+import { lineOf } from './noteLines';
+import type { Notes } from './notes';
+
+const MAX_BODY = 8 * 1024 * 1024;
+
+/** What the control needs of a bridge. */
+export interface Steered {
+  readonly seed: number;
+  readonly notes: Notes;
+  act(action: Action): { readonly at: number } | { readonly error: string };
+  /** Returns what becomes JSON. */
+  state(): object;
+  /** Null when the session is too long. */
+  timelineInPieces(): AsyncIterable<string> | null;
+}
+
+/** An answer that ends the request. */
+interface Answer {
+  readonly status: number;
+  readonly body: unknown;
+  readonly allow?: string;
+}
+
+const wrong = (status: number, error: string, allow?: string): Answer => ({
+  status,
+  body: { error },
+  ...(allow !== undefined && { allow }),
+});
+
+export function createControl(steered: Steered): Server {
+  return createServer({ requestTimeout: 30_000 }, (request, response) => {
+    request.on('error', () => {});
+    response.on('error', () => {});
+    if (!isLoopback(request.headers.host))
+      return reply(response, wrong(403, 'Host must name this machine: 127.0.0.1, localhost or [::1]'));
+    const url = URL.parse(request.url ?? '', 'http://127.0.0.1');
+    if (!url) return reply(response, wrong(400, 'this is not a valid address'));
+    try {
+      const answer = route(steered, request, response, url);
+      if (answer) reply(response, answer);
+    } catch {
+      reply(response, wrong(500, 'the answer is too long'));
+    }
+  });
+}
+
+/** null when the answer is a stream, which writes itself. */
+function route(
+  steered: Steered,
+  request: IncomingMessage,
+  response: ServerResponse,
+  url: URL,
+): Answer | null {
+  const { pathname, searchParams } = url;
+  const isGet = request.method === 'GET';
+  switch (pathname) {
+    case '/act':
+      if (request.method !== 'POST') return wrong(405, '/act takes POST', 'POST');
+      takeAction(steered, request, response);
+      return null;
+    case '/state':
+      return isGet ? { status: 200, body: steered.state() } : wrong(405, '/state takes GET', 'GET');
+    case '/timeline': {
+      if (!isGet) return wrong(405, '/timeline takes GET', 'GET');
+      const pieces = steered.timelineInPieces();
+      if (pieces === null) return wrong(409, 'this session has too many actions for a transcript');
+      response.writeHead(200, headersFor('text/plain; charset=utf-8'));
+      pipeline(Readable.from(pieces), response, () => {}); // a reader may hang up
+      return null;
+    }
+    case '/notes': {
+      if (!isGet) return wrong(405, '/notes takes GET', 'GET');
+      const from = searchParams.get('from');
+      if (from !== null && !/^\d{1,15}$/.test(from)) return wrong(400, 'from: expected the number of a note');
+      return stream(steered, response, from === null ? null : Number(from));
+    }
+    default:
+      return wrong(404, 'there is only POST /act, GET /state, GET /notes and GET /timeline');
+  }
+}
+
+/** Whether Host names loopback, with any port. A page of another site that resolves to this machine sends its own name there. */
+const isLoopback = (host = ''): boolean => /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d{1,5})?$/i.test(host);
+
+function takeAction(steered: Steered, request: IncomingMessage, response: ServerResponse): void {
+  if (!/^application\/json(?:\s*;|$)/i.test(request.headers['content-type'] ?? '')) {
+    request.resume();
+    return reply(response, wrong(415, 'expected content-type: application/json'));
+  }
+  const pieces: Buffer[] = [];
+  let length = 0;
+  request.on('data', (piece: Buffer) => {
+    length += piece.length;
+    if (length <= MAX_BODY) pieces.push(piece);
+  });
+  request.on('end', () => {
+    if (length > MAX_BODY) return reply(response, wrong(413, 'an action takes at most 8 MiB'));
+    reply(response, act(steered, Buffer.concat(pieces)));
+  });
+}
+
+function act(steered: Steered, body: Uint8Array): Answer {
+  const text = readText(body);
+  if (isNotText(text)) return wrong(400, 'expected JSON in UTF-8 or UTF-16');
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return wrong(400, 'this is not JSON');
+  }
+  const action = readAction(value);
+  if (isWrongAction(action)) return wrong(400, action.wrong);
+  const result = steered.act(action);
+  return 'error' in result ? wrong(400, result.error) : { status: 200, body: result };
+}
+
+/** One line a note, for as long as the client listens and as fast as it reads. */
+function stream({ notes, seed }: Steered, response: ServerResponse, from: number | null): Answer | null {
+  let next = from ?? notes.last() + 1;
+  if (notes.isForgotten(next)) return wrong(410, FORGOTTEN);
+  response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store' });
+  response.flushHeaders();
+  let line: Iterator<string> | null = null; // of a note that takes several turns
+  const pump = (): void => {
+    while (!response.writableNeedDrain && !response.destroyed) {
+      if (line === null) {
+        const note = notes.from(next);
+        if (note === null) return;
+        if (notes.isForgotten(next) && next > 1) return void response.destroy(); // it read too slowly: an end is better than a gap
+        next = note.n + 1;
+        line = lineOf(note, seed);
+      }
+      const piece = nextOf(line);
+      if (piece === null) return void response.destroy();
+      if (piece.done === true) line = null;
+      else if (response.write(piece.value) && piece.value.length > LONG) return void setImmediate(pump);
+    }
+  };
+  response.on('drain', pump);
+  response.on('close', notes.follow(pump));
+  pump();
+  return null;
+}
+
+/** A longer piece than this ends the turn. */
+const LONG = 10_000;
+
+/** null for a piece that is too long for a string. An exception here would end the run, which is in the middle of an event. */
+function nextOf(line: Iterator<string>): IteratorResult<string> | null {
+  try {
+    return line.next();
+  } catch {
+    return null;
+  }
+}
+
+const FORGOTTEN = 'these notes are no longer kept; replay the timeline to get them';
+
+const headersFor = (type: string) => ({
+  'content-type': type,
+  'cache-control': 'no-store',
+  'x-content-type-options': 'nosniff',
+});
+
+function reply(response: ServerResponse, { status, body, allow }: Answer): void {
+  response.writeHead(status, { ...headersFor('application/json'), ...(allow !== undefined && { allow }) });
+  response.end(`${JSON.stringify(body)}\n`);
+}

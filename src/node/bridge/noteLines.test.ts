@@ -1,0 +1,31 @@
+// A long note is the same line as it would be in one piece.
+import { expect, test } from 'vitest';
+import type { Note } from '../../engine/record';
+import { noteToJson } from '../../runs/transcript';
+import { lineOf } from './noteLines';
+
+const words = (count: number): string[] => Array.from({ length: count }, (_, i) => `"items":[] ${i} \xff`);
+const frame = { n: 9, at: 1000, process: 'clients', socket: 1, causes: [4] };
+
+const replied = (count: number): Note =>
+  ({
+    ...frame,
+    type: 'socketReply',
+    from: 'n1',
+    reply: { type: 'array', items: words(count).map((value) => ({ type: 'bulk', value })) },
+  }) as unknown as Note;
+
+const said = (count: number): Note =>
+  ({ ...frame, type: 'socketSaid', argv: words(count) }) as unknown as Note;
+
+test.each([
+  ['a reply of no items', replied(0), 1],
+  ['a reply of 1,000 items', replied(1000), 1],
+  ['a reply of 2,500 items', replied(2500), 5],
+  ['a command of 100 words', said(100), 1],
+  ['a command of 2,500 words', said(2500), 5],
+])('%s comes in as many pieces as it needs', (_, note, pieces) => {
+  const line = [...lineOf(note, 7)];
+  expect(line).toHaveLength(pieces);
+  expect(line.join('')).toBe(`${noteToJson(note, 7)}\n`);
+});

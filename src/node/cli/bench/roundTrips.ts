@@ -1,0 +1,68 @@
+// How long one client waits for a GET, at a simulated server and at a real one, in turns, so that a busy machine delays both.
+// Boundary: the client is a process of its own.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { startBridge, worldOf } from '../../bridge';
+import { freePorts } from '../../bridge/testdata/testing';
+import type { Figure } from './measured';
+
+const ROUNDS = 40; // for each server
+const ASKED = 500; // GETs in a round
+const WARM_UP = 10; // rounds that do not count
+
+/** Prints the median of the fastest round for each port, in µs. The others show how busy the machine was. */
+const client = (ports: readonly number[]): string => `
+  const { connect } = require('node:net');
+  const median = (list) => list.sort((a, b) => a - b)[list.length >> 1];
+  const round = (socket) => new Promise((done) => {
+    const waits = [];
+    let at = 0;
+    const ask = () => { at = performance.now(); socket.write('GET key\\r\\n'); };
+    socket.removeAllListeners('data').on('data', () => {
+      waits.push((performance.now() - at) * 1000);
+      if (waits.length < ${ASKED}) ask();
+      else done(median(waits));
+    });
+    ask();
+  });
+  const sockets = ${JSON.stringify(ports)}.map((port) => connect(port, '127.0.0.1').setNoDelay(true));
+  const medians = sockets.map(() => []);
+  (async () => {
+    for (let i = 0; i < ${ROUNDS + WARM_UP}; i++)
+      for (const [at, socket] of sockets.entries()) {
+        const wait = await round(socket);
+        if (i >= ${WARM_UP}) medians[at].push(wait);
+      }
+    console.log(JSON.stringify(medians.map((list) => Math.min(...list))));
+    process.exit();
+  })();`;
+
+/** None without redis-server. */
+export async function roundTrips(): Promise<Figure[]> {
+  if (spawnSync('redis-server', ['--version']).status !== 0) return [];
+  const port = await freePorts();
+  const real = port + 1;
+  const world = worldOf({ deployment: 'standalone', port, seed: 7 });
+  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: null });
+  const server = spawn('redis-server', ['--port', String(real), '--bind', '127.0.0.1', '--save', ''], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  try {
+    for await (const text of server.stdout) if (String(text).includes('Ready to accept')) break;
+    const child = spawn(process.execPath, ['--eval', client([port, real])], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    let out = '';
+    child.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
+    await once(child, 'close');
+    const [simulated = NaN, theirs = NaN] = JSON.parse(out) as number[];
+    return [
+      { name: 'bridge-round-trip', value: simulated, unit: 'us' },
+      { name: 'redis-server-round-trip', value: theirs, unit: 'us' },
+      { name: 'bridge-round-trip-ratio', value: simulated / theirs, unit: 'times' },
+    ];
+  } finally {
+    server.kill('SIGKILL');
+    await bridge.close();
+  }
+}

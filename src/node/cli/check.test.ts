@@ -1,0 +1,225 @@
+// Thirty links that a class has handed in: what each of them is, and that the command line and the page say the same.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { create } from '../../engine';
+import type { ClassTexts } from '../../i18n';
+import { classTexts } from '../../i18n/en/class';
+import { classTexts as korean } from '../../i18n/ko/class';
+import { wrongIn } from '../../i18n/testdata/wrong';
+import { printHandedIn } from '../../lessons/handedIn';
+import type { Task } from '../../lessons/handedIn';
+import { parseLesson } from '../../lessons/parse';
+import { linksIn } from '../../lessons/pasted';
+import { engineOver } from '../../lessons/replay';
+import { cellsOf } from '../../export/classTable';
+import { judge } from '../../lessons/verdict';
+import type { Row } from '../../lessons/verdict';
+import { RULES } from '../../runs/share/rules';
+import type { SharedRun } from '../../runs/share/run';
+import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { createOnPage } from '../../worker/onPage';
+import { check } from './check';
+import { parseArguments } from './options';
+
+const folder = mkdtempSync(join(tmpdir(), 'hashslot-class-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+const LESSON = `# Down (1 minute)
+
+\`\`\`world
+cluster masters=3 replicas=1 seed=7
+run until=1s
+\`\`\`
+
+? n1 dies. What do the others know?
+- all of it
+- * nothing yet {n1 dead}
+
+\`\`\`do
+kill n1
+run for=200ms
+\`\`\`
+
+## Get it back
+
+\`\`\`do
+kill n1
+run for=200ms
+\`\`\`
+
+\`\`\`goal
+n1 up, n2 up
+\`\`\`
+
+\`\`\`solution
+restart n1
+\`\`\`
+`;
+const PAGE = 'https://hashslot.example/class/';
+const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
+const BEGINNING = 'cluster masters=3 replicas=1\nrun until=1s\nkill n1\nrun for=200ms\n';
+
+interface Student {
+  readonly seed: number;
+  readonly does?: string;
+  readonly beginning?: string;
+  readonly change?: (run: SharedRun) => SharedRun;
+  readonly task?: Partial<Task> | null;
+}
+
+/** What the page gives to a student who has done this. */
+async function linkOf({
+  seed,
+  does = 'restart n1',
+  beginning = BEGINNING,
+  ...more
+}: Student): Promise<string> {
+  const script = parseTranscript(beginning + does);
+  if (isMistake(script)) throw new Error(script.message);
+  const finished = runTranscript(script, {
+    create: ({ config }, listener) => create(config, seed, { listener }),
+    seed,
+  });
+  if (isMistake(finished)) throw new Error(finished.message);
+  const { triple, hash } = finished;
+  const run = { ...triple, rules: RULES, at: triple.end, hash, view };
+  const task = { lesson: 'down', part: 2, said: [1], ...more.task };
+  const link = (await printHandedIn(PAGE, task, more.change?.(run) ?? run)) ?? '';
+  return more.task === null ? link.replace(/\?.*#/, '#') : link;
+}
+
+const careful = (ms: number): string => `restart n1\nrun for=${ms}ms\nnode n1 PING`;
+const right = (seed: number): Student => ({ seed, does: careful(100 + seed) });
+
+const handed: readonly (readonly [name: string, student: Student, cells: string, cut?: number])[] = [
+  ...Array.from(
+    { length: 12 },
+    (_, i) => [`Student ${i + 1}`, right(i + 1), `reached|1 of 1|2|${i + 1}|`] as const,
+  ),
+  ['Ada, in one step', { seed: 13 }, 'reached|1 of 1|1|13|'],
+  ['Grace, in one step, too', { seed: 14 }, 'reached|1 of 1|1|14|'],
+  ['predicted wrong', { ...right(15), task: { said: [0] } }, 'reached|0 of 1|2|15|'],
+  ['predicted nothing', { ...right(16), task: { said: [null] } }, 'reached|0 of 1|2|16|'],
+  ['did nothing', { seed: 17, does: 'run for=1s' }, 'not reached|1 of 1|0|17|'],
+  ['lost another', { seed: 18, does: 'restart n1\nkill n2' }, 'not reached|1 of 1|2|18|'],
+  ['stopped too early', { seed: 19, does: 'run for=300ms\nkill n3' }, 'not reached|1 of 1|1|19|'],
+  ['the link of row 3', right(3), 'reached|1 of 1|2|3|the same run as row 3'],
+  ['row 4 with a new number', { seed: 20, does: careful(104) }, 'reached|1 of 1|2|20|the same run as row 4'],
+  ['the number of row 5', { seed: 5, does: careful(333) }, 'reached|1 of 1|2|5|the same number as row 5'],
+  ['an invented number', right(77), 'reached|1 of 1|2|77|this number was not given out'],
+  ['cut short', right(21), '||||the link was cut short', 60],
+  ['cut within its head', right(22), '||||the link was cut short', 5],
+  ['another lesson', { ...right(23), task: { lesson: 'lost' } }, '||||another lesson: lost, part 2'],
+  [
+    'another part',
+    { ...right(24), task: { part: 1 } },
+    'no task|1 of 1|3|24|another lesson or part than the others',
+  ],
+  ['shared, not handed in', { ...right(25), task: null }, '||||a run that belongs to no lesson'],
+  [
+    'an easier world',
+    { ...right(26), beginning: BEGINNING.replace('masters=3', 'masters=4') },
+    'not reached|1 of 1|2|26|begins in another world than the task',
+  ],
+  [
+    'a changed link',
+    { ...right(27), change: (run) => ({ ...run, at: run.at + 5000 }) },
+    'reached|1 of 1|2|27|does not match its hash: the link was changed',
+  ],
+];
+
+const lessonFile = join(folder, 'down.md');
+writeFileSync(lessonFile, LESSON);
+
+/** As a teacher has it: a form's table, some of it from a mail that breaks lines, or from a chat with the name above the link. */
+async function collected(): Promise<string> {
+  const lines = await Promise.all(
+    handed.map(async ([name, student, , cut], i) => {
+      const whole = await linkOf(student);
+      const link = cut === undefined ? whole : whole.slice(0, whole.indexOf('#') + 1 + cut);
+      if (i % 5 === 1 && cut === undefined) return `${name}:\n> ${link.replaceAll(/.{76}/g, '$&\n> ')}`;
+      if (i % 5 === 2) return `${name}\n${link}`;
+      if (i % 5 === 3) return `| ${name} | [my run](${link}) |`;
+      if (i % 5 === 4) return `<li>${name} <a href="${link.replaceAll('&', '&amp;')}">here</a></li>`;
+      return `${name}\t${link}`;
+    }),
+  );
+  return `Number, link\n${lines.join('\n')}\n`;
+}
+
+function said(): { out: string } {
+  const all = { out: '' };
+  vi.spyOn(process.stdout, 'write').mockImplementation((words) => Boolean((all.out += String(words))));
+  return all;
+}
+
+describe('thirty links of a class', async () => {
+  const text = await collected();
+  const file = join(folder, 'links.txt');
+  writeFileSync(file, text);
+  const allowed = { files: 1, flags: ['json', 'csv'], values: ['lesson', 'numbers'] };
+  const argv = [file, '--lesson', lessonFile, '--numbers', '1..30'];
+  const all = said();
+  const code = await check(parseArguments([...argv, '--json'], allowed));
+  const rows = all.out
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Row);
+
+  test('each has a row, with what stands beside it', () => {
+    expect(code).toBe(0);
+    expect(handed).toHaveLength(30);
+    expect(rows).toHaveLength(30);
+  });
+
+  test.each(handed.map(([name, , cells], i) => [i + 1, name, cells] as const))(
+    '%i: %s',
+    (number, name, cells) => {
+      const { beside, goal, predictions, actions, seed, remarks } = cellsOf(
+        rows[number - 1] as Row,
+        classTexts,
+      );
+      expect(beside).toContain(name.split(',')[0]);
+      expect([goal, predictions, actions, seed, remarks].join('|')).toBe(cells);
+    },
+  );
+
+  test('no remark has a hole or a wrong particle, in either language', () => {
+    const remarks = (texts: ClassTexts): string[] =>
+      rows.map((row) => cellsOf(row, texts).remarks).filter((text) => text !== '');
+    expect(remarks(classTexts).flatMap((text) => wrongIn(text, 'en'))).toEqual([]);
+    expect(remarks(korean).flatMap((text) => wrongIn(text, 'ko'))).toEqual([]);
+    expect(new Set(remarks(korean)).size).toBe(new Set(remarks(classTexts)).size);
+  });
+
+  test('as a table for reading, and for a spreadsheet', async () => {
+    const few = join(folder, 'few.txt'); // the second link is on several lines
+    writeFileSync(few, text.split('\n').slice(0, 4).join('\n'));
+    const table = said();
+    await check(parseArguments([few, '--lesson', lessonFile], allowed));
+    expect(table.out).toBe(
+      'No.  Beside the link  Goal     Right predictions  Actions  Number  Remarks\n' +
+        '1    Student 1        reached  1 of 1             2        1\n' +
+        '2    Student 2                                                     the link was cut short\n',
+    );
+    const csv = said();
+    await check(parseArguments([few, '--lesson', lessonFile, '--csv'], allowed));
+    expect(csv.out.split('\n')[1]).toBe('1,Student 1,reached,1 of 1,2,1,');
+  });
+
+  test('the function that the page calls says the same', async () => {
+    const lesson = parseLesson(LESSON);
+    if (isMistake(lesson)) throw new Error(lesson.message);
+    const found: Row[] = [];
+    const course = {
+      engine: engineOver(createOnPage()),
+      lessonNamed: (name: string) => (name === 'down' ? lesson : null),
+      numbers: { first: 1, last: 30 },
+    };
+    for await (const row of judge(linksIn(text), course)) found.push(row);
+    expect(JSON.parse(JSON.stringify(found))).toEqual(rows);
+  });
+});

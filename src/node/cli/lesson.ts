@@ -1,0 +1,57 @@
+// `hashslot lesson`: checks a lesson while somebody writes it. Each complaint is a line that editors can follow: FILE:line:column.
+// Boundary: files and streams only; src/lessons reads a lesson and lives through it.
+import { checkLesson } from '../../lessons/check';
+import type { Lesson } from '../../lessons/lesson';
+import { parseLesson } from '../../lessons/parse';
+import { scriptOf } from '../../lessons/script';
+import { describeHint, isMistake } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
+import { textIn } from './input';
+import { parseRange } from './options';
+import type { Arguments } from './options';
+
+const USUAL = '1..40';
+
+export function lesson({ files: [file = '-'], values }: Arguments): number {
+  const { first, last } = parseRange('seeds', values.get('seeds') ?? USUAL);
+  const { name, text } = textIn(file, values.get('encoding'));
+  const print = ({ line, column, message }: Mistake): string => `${name}:${line}:${column}: ${message}\n`;
+  const read = parseLesson(text);
+  if (isMistake(read)) {
+    process.stderr.write(print(read));
+    return 2;
+  }
+  for (const hint of hintsIn(read)) process.stderr.write(print(hint));
+  const seeds = last - first + 1;
+  const found = complaintsAbout(read, first, last);
+  for (const [complaint, { seed, count }] of found)
+    process.stdout.write(`${complaint} (seed ${seed}${seeds > 1 ? `; ${count} of ${seeds} seeds` : ''})\n`);
+  if (found.size === 0)
+    process.stdout.write(`${name}: holds under ${seeds} ${seeds > 1 ? 'seeds' : 'seed'}\n`);
+  return found.size === 0 ? 0 : 1;
+
+  /** Each one with the first seed under which it came, and with how many it did. */
+  function complaintsAbout(given: Lesson, from: number, to: number) {
+    const all = new Map<string, { readonly seed: number; readonly count: number }>();
+    for (let seed = from; seed <= to; seed++)
+      for (const complaint of new Set(checkLesson(given, seed).map((one) => print(one).trimEnd()))) {
+        const known = all.get(complaint);
+        all.set(complaint, { seed: known?.seed ?? seed, count: (known?.count ?? 0) + 1 });
+      }
+    return all;
+  }
+}
+
+/** What commands contain that their writer hardly meant, such as quotes of a word processor. */
+function hintsIn({ parts }: Lesson): readonly Mistake[] {
+  const found = parts.flatMap((part) =>
+    part.steps.flatMap((_, i) => {
+      const script = scriptOf(part, { steps: i + 1, solved: true });
+      return isMistake(script) ? [] : script.hints;
+    }),
+  );
+  const hints = found.map((hint) => ({ line: hint.line, column: hint.column, message: describeHint(hint) }));
+  return hints.filter(
+    ({ line, column }, i) => hints.findIndex((one) => one.line === line && one.column === column) === i,
+  );
+}

@@ -1,0 +1,118 @@
+// `hashslot run`: a transcript in, the same transcript with its results (or its notes as JSON lines) out.
+// Boundary: files and streams only; src/runs/transcript reads and runs transcripts.
+import { closeSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { documented } from '../../runs/commandDocs';
+import { create } from '../../engine';
+import type { Instant, Simulation } from '../../engine';
+import {
+  copyRun,
+  describeHint,
+  describeMistake,
+  endToJson,
+  isMistake,
+  noteToJson,
+  parseTranscript,
+  runTranscript,
+} from '../../runs/transcript';
+import type { Script } from '../../runs/transcript';
+import { readFile } from '../../runs/share/file';
+import { ledgerCsv } from '../../runs/share/ledgerCsv';
+import { isRefusal } from '../../runs/share/refusal';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { textIn } from './input';
+import { parseCount, parseRange, UsageError } from './options';
+import type { Arguments } from './options';
+
+export function run({ files, flags, values }: Arguments): number {
+  const [file = '-'] = files;
+  const seed = values.get('seed');
+  const seeds = values.get('seeds');
+  if (seed !== undefined && seeds !== undefined)
+    throw new UsageError('--seed and --seeds cannot be used together');
+  const ledger = values.get('ledger') ?? null;
+  if (ledger !== null && seeds !== undefined)
+    throw new UsageError('--ledger and --seeds cannot be used together');
+  if (ledger !== null) mustBeWritable(ledger);
+  const { name, text: given } = textIn(file, values.get('encoding'));
+  const saved = /^\s*\{/.test(given) ? readFile(given) : null;
+  if (saved && isRefusal(saved)) return complain(name, describeRefusal(saved));
+  const text = saved ? copyRun({ ...saved, end: saved.at as Instant }) : given;
+  const script = parseTranscript(text);
+  if (isMistake(script)) return complain(name, describeMistake(script));
+  for (const hint of script.hints)
+    complain(name, `line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`);
+  const chosen = chooseSeeds({ seed, seeds, named: script.world.seed });
+  for (let current = chosen.first; current <= chosen.last; current++) {
+    const mistake = runOnce(script, {
+      seed: current,
+      rename: seed !== undefined || seeds !== undefined,
+      json: flags.has('json'),
+      ledger,
+    });
+    if (mistake !== null) return complain(name, mistake);
+    if (!flags.has('json') && current < chosen.last) process.stdout.write('\n');
+  }
+  if (!saved && !flags.has('json') && script.lines.every(({ show }) => show === null))
+    complain(
+      name,
+      'no line has show=…, so no results are printed; write show=all behind a line, or use --json',
+    );
+  return 0;
+}
+
+/** The page says more about a saved run that is refused. */
+function describeRefusal(refusal: ShareRefusal): string {
+  if (refusal.why === 'wrongJson') return `line ${refusal.line}, column ${refusal.column}: this is no JSON`;
+  if (refusal.why === 'wrongAction')
+    return `action ${refusal.number}: ${refusal.expected}, not ${refusal.text}`;
+  if (refusal.why === 'wrongValue')
+    return `${refusal.field}: expected ${refusal.allowed}, not ${refusal.value}`;
+  return 'expected a transcript, or a run that the page has saved';
+}
+
+function chooseSeeds({ seed, seeds, named }: { seed?: string; seeds?: string; named: number }) {
+  if (seeds !== undefined) return parseRange('seeds', seeds);
+  const first = seed === undefined ? named : parseCount('seed', seed);
+  return { first, last: first };
+}
+
+function complain(name: string, words: string): number {
+  process.stderr.write(`hashslot: ${name}: ${words}\n`);
+  return 2;
+}
+
+/** Returns what is wrong, or null. */
+function runOnce(
+  script: Script,
+  { seed, rename, json, ledger }: { seed: number; rename: boolean; json: boolean; ledger: string | null },
+): string | null {
+  const held: { simulation: Simulation | null } = { simulation: null };
+  const finished = runTranscript(script, {
+    create: (world, listener) =>
+      (held.simulation = create(world.config, world.seed, { listener: documented(listener) })),
+    ...(rename && { seed }),
+    ...(json && { onNote: (note) => void process.stdout.write(`${noteToJson(note, seed)}\n`) }),
+  });
+  if (isMistake(finished)) return describeMistake(finished);
+  const { triple, hash, text } = finished;
+  process.stdout.write(json ? `${endToJson({ seed, end: triple.end, hash })}\n` : text);
+  if (ledger !== null && held.simulation) writeLedger(ledger, held.simulation);
+  return null;
+}
+
+/** Checked before an hour of simulation, not after it. A pipe is not opened, since its reader would see it end. */
+function mustBeWritable(file: string): void {
+  try {
+    const found = statSync(file, { throwIfNoEntry: false });
+    if (found && !found.isFile() && !found.isDirectory()) return;
+    closeSync(openSync(file, 'a'));
+    if (!found) rmSync(file);
+  } catch (error) {
+    throw new UsageError(`cannot write ${file}: ${(error as NodeJS.ErrnoException).code ?? String(error)}`);
+  }
+}
+
+/** Writes every write in the ledger as CSV. Keys are written byte for byte. */
+function writeLedger(file: string, simulation: Simulation): void {
+  writeFileSync(file, Buffer.from(ledgerCsv(simulation.wholeLedger()), 'latin1'));
+}

@@ -1,0 +1,123 @@
+// `hashslot serve`: a simulated Redis behind real ports until Ctrl-C. Boundary: arguments, and the line that says it is ready.
+import { once } from 'node:events';
+import { isIP } from 'node:net';
+import { WrongWorld, openBridge } from '../bridge';
+import type { Bridge } from '../bridge';
+import { MAX_SEED } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { isSentinelName } from '../../engine/names';
+import { isTopology, readTopology } from '../../analysis/topology';
+import { worldLike } from '../../analysis/topology/world';
+import {
+  describeHint,
+  describeMistake,
+  hintsOnWorld,
+  isMistake,
+  parseTranscript,
+  printServer,
+} from '../../runs/transcript';
+import type { Hint } from '../../runs/transcript';
+import { textIn } from './input';
+import { UsageError, parseCount } from './options';
+import { takenPort } from './takenPort';
+
+const ports = { min: 1, max: 65_535 };
+const CONTROL_BEHIND = 100; // the control's default port: 7100 beside 7000
+
+export async function serve(argv: readonly string[]): Promise<number> {
+  const { control, servers, ...own } = pairsOf(argv);
+  const rest = { ...(servers !== undefined && serversIn(servers)), ...own };
+  const seed = rest['seed'] ?? String(Math.floor(Math.random() * (MAX_SEED + 1)));
+  const bridge = await open({ ...rest, seed }, control);
+  for (const hint of hintsOn(own)) process.stderr.write(`hashslot: --${describeHint(hint)}\n`);
+  process.stdout.write(`${readyLine(bridge)}\n`);
+  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
+  await bridge.close();
+  const broken = bridge.broken();
+  if (broken === null) return 0;
+  process.stderr.write(`hashslot: the simulation broke; seed ${seed}\n${broken}\n`);
+  return 1;
+}
+
+/** The servers of a transcript, or of a cluster whose servers have printed them. */
+function serversIn(file: string): Readonly<Record<string, string>> {
+  const { name, text } = textIn(file);
+  const { config } = worldIn(name, text);
+  if (config.servers.length === 0) throw new UsageError(`${name}: lists no servers`);
+  return { deployment: config.deployment, servers: config.servers.map(printServer).join('\n') };
+}
+
+function worldIn(name: string, text: string): { readonly config: Config } {
+  if (!isTopology(text)) {
+    const script = parseTranscript(text);
+    if (isMistake(script)) throw new UsageError(`${name}: ${describeMistake(script)}`);
+    return script.world;
+  }
+  const topology = readTopology(text);
+  const likeness = 'why' in topology ? null : worldLike(topology, {}, 0);
+  if (likeness === null) throw new UsageError(`${name}: no servers are named there`);
+  if ('field' in likeness) throw new UsageError(`${name}: ${likeness.value}: expected ${likeness.allowed}`);
+  return likeness;
+}
+
+/** Options are the settings of a transcript's first line. */
+const hintsOn = ({ deployment = 'cluster', ...rest }: ReturnType<typeof pairsOf>): readonly Hint[] =>
+  hintsOnWorld(
+    [deployment, ...Object.entries(rest).map((pair) => pair.join('='))].map((text) => ({ text, column: 1 })),
+  );
+
+/** --name value or --name=value, each once. bridge/open.ts knows the names. */
+function pairsOf(argv: readonly string[]): Record<string, string | undefined> {
+  const pairs = new Map<string, string>();
+  for (let i = 0; i < argv.length; i++) {
+    const [, name = '', written] = /^--([a-z][a-z-]*)(?:=(.*))?$/.exec(argv[i] ?? '') ?? [];
+    if (name === '') throw new UsageError(`expected --name value, not ${argv[i]}; see hashslot --help`);
+    const value = written ?? argv[++i];
+    if (value === undefined) throw new UsageError(`--${name} needs a value`);
+    if (pairs.has(name)) throw new UsageError(`--${name} is given twice`);
+    pairs.set(name, value);
+  }
+  return Object.fromEntries(pairs);
+}
+
+async function open(
+  options: Readonly<Record<string, string | undefined>>,
+  control: string | undefined,
+): Promise<Bridge> {
+  let controlPort = 0;
+  const controlOf = (port: number): number => {
+    controlPort = control === undefined ? port + CONTROL_BEHIND : parseCount('control', control, ports);
+    return controlPort;
+  };
+  try {
+    return await openBridge(options, controlOf);
+  } catch (error) {
+    if (error instanceof WrongWorld) throw new UsageError(error.message);
+    const { code, port, address } = error as NodeJS.ErrnoException & { port?: number; address?: string };
+    if (code === 'EADDRINUSE' && port !== undefined)
+      throw new UsageError(takenPort(port, controlPort, options));
+    if (code === 'EADDRNOTAVAIL')
+      throw new UsageError(`cannot listen on ${address}: this machine has no such address`);
+    throw error;
+  }
+}
+
+/** ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7 */
+function readyLine(bridge: Bridge): string {
+  const portsOf = (sentinel: boolean): string[] =>
+    Object.entries(bridge.addresses()).flatMap(([name, address]) =>
+      isSentinelName(name) === sentinel ? [address.slice(address.lastIndexOf(':') + 1)] : [],
+    );
+  const { host, config } = bridge;
+  const place = isIP(host) === 6 ? `[${host}]` : host;
+  const range = (list: readonly string[]): string =>
+    `${place}:${list.length > 1 ? `${list[0]}-${list.at(-1)}` : list[0]}`;
+  const sentinels = portsOf(true);
+  return [
+    `ready ${range(portsOf(false))}`,
+    ...(sentinels.length > 0 ? [`sentinels ${range(sentinels)}`] : []),
+    ...(config.ip === host ? [] : [`announced as ${config.ip}`]),
+    `control ${bridge.control}`,
+    `seed ${bridge.seed}`,
+  ].join(' ');
+}

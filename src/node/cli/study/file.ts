@@ -1,0 +1,88 @@
+// Studies as files of JSON lines: what is studied in the first one, then one for each run. --keep appends to them, --shard prints
+// them, --merge reads them. Boundary: a line that was cut short is left out, so that its run is done again.
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { UsageError } from '../options';
+import type { Done, Shard, Study } from './plan';
+
+export interface Saved {
+  readonly file: string;
+  readonly study: Study;
+  readonly shard: Shard;
+  readonly done: readonly Done[];
+}
+
+export const headLine = (study: Study, shard: Shard): string => `${JSON.stringify({ study, shard })}\n`;
+
+export const runLine = ({ blocks }: Study, done: Done): string => {
+  const setting = blocks[done.block]?.setting ?? '';
+  const { block, seed, outage, writesLost: lost, agreement, elected } = done;
+  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, lost, agreement, elected })}\n`;
+};
+
+/** Null if the file is not there yet, or empty. */
+export function readSaved(file: string): Saved | null {
+  if (!existsSync(file)) return null;
+  const lines = contentOf(file).split('\n');
+  let head: Pick<Saved, 'study' | 'shard'> | null = null;
+  const done: Done[] = [];
+  for (const line of lines) {
+    const value = parse(line);
+    if (value === null) continue;
+    if (isHead(value)) head = value;
+    else if (head && isRun(value)) {
+      const { block, seed, outage, lost: writesLost, agreement, elected } = value;
+      done.push({ block, seed, outage, writesLost, agreement, elected });
+    }
+  }
+  if (head) return { file, ...head, done };
+  if (lines.every((line) => line.trim() === '')) return null;
+  throw new UsageError(`${file}: expected what hashslot study --shard prints, or a file of --keep`);
+}
+
+export function append(file: string, lines: string): void {
+  try {
+    appendFileSync(file, lines);
+  } catch (error) {
+    throw new UsageError(`cannot write ${file}: ${codeOf(error)}`);
+  }
+}
+
+function contentOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch (error) {
+    throw new UsageError(`cannot read ${file}: ${codeOf(error)}`);
+  }
+}
+
+const codeOf = (error: unknown): string =>
+  error instanceof Error && 'code' in error ? String(error.code) : String(error);
+
+function parse(line: string): object | null {
+  try {
+    const value: unknown = JSON.parse(line);
+    return typeof value === 'object' ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+interface Run {
+  readonly block: number;
+  readonly seed: number;
+  readonly outage: number | null;
+  readonly lost: number;
+  readonly agreement: number | null;
+  readonly elected: readonly string[];
+}
+
+const isRun = (value: object): value is Run =>
+  'block' in value &&
+  'seed' in value &&
+  'outage' in value &&
+  'lost' in value &&
+  'agreement' in value &&
+  'elected' in value;
+
+const isHead = (value: object): value is Pick<Saved, 'study' | 'shard'> =>
+  'study' in value && 'shard' in value;

@@ -1,0 +1,86 @@
+// `--fail "lost > 0"`: which runs it means, and the worst of them as a transcript.
+// Source: the facts of docs/lessons.md, and two words of our own. Boundary: results of runs, no runs.
+import { compare } from '../../../engine/survey/facts';
+import { plainFact } from '../../../lessons/facts';
+import { parseInteger, parseTime } from '../../../runs/transcript';
+import { withSeed } from '../../../runs/transcript/world';
+import { UsageError } from '../options';
+import { showFailover } from './plan';
+import type { Done, Limit, Study } from './plan';
+
+const quantities: readonly string[] = ['lost', 'outage', 'promoted', 'agreement', 'stuck'];
+const comparisons: readonly string[] = ['=', '!=', '<', '>', '<=', '>='];
+const isQuantity = (word: string): word is Limit['quantity'] => quantities.includes(word);
+const isComparison = (word: string): word is Limit['comparison'] => comparisons.includes(word);
+
+export function parseLimit(text: string): Limit {
+  const plain = plainFact(text);
+  const [quantity = '', comparison = '', value = '', ...rest] = plain.split(' ');
+  const number = parseInteger(value) ?? parseTime(value);
+  if (isQuantity(quantity) && isComparison(comparison) && number !== null && rest.length === 0)
+    return { text: plain, quantity, comparison, number };
+  throw new UsageError(
+    `--fail takes ${quantities.join(', ')} with ${comparisons.join(' ')} and a number or a time, such as "lost > 0" or "outage > 20s"; not ${text || 'nothing'}`,
+  );
+}
+
+/** What never ended took longer than any limit. */
+function numberOf({ quantity }: Limit, done: Done): number {
+  switch (quantity) {
+    case 'lost':
+      return done.writesLost;
+    case 'outage':
+      return done.outage ?? Infinity;
+    case 'agreement':
+      return done.agreement ?? Infinity;
+    case 'promoted':
+      return done.elected.length;
+    case 'stuck':
+      return done.outage === null ? 1 : 0;
+  }
+}
+
+const holds = (limit: Limit, done: Done): boolean => compare(numberOf(limit, done), limit);
+
+export interface Failure {
+  readonly limit: string;
+  /** How many runs match it. */
+  readonly runs: number;
+  readonly worst: Done;
+  /** The worst run, ready for `hashslot run`. */
+  readonly transcript: string;
+}
+
+/** The first limit that some run matches, with the worst of these runs. */
+export function failureIn(study: Study, limits: readonly Limit[], done: readonly Done[]): Failure | null {
+  for (const limit of limits) {
+    const matches = done.filter((one) => holds(limit, one));
+    const [first, ...others] = matches;
+    if (!first) continue;
+    const sign = limit.comparison.startsWith('<') ? -1 : 1;
+    const worst = others.reduce((before, one) => (isWorse(limit, sign, one, before) ? one : before), first);
+    return { limit: limit.text, runs: matches.length, worst, transcript: transcriptOf(study, worst) };
+  }
+  return null;
+}
+
+/** Of equal ones, the first seed counts. */
+function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
+  const [a, b] = [sign * numberOf(limit, one), sign * numberOf(limit, before)];
+  return (
+    a > b || (a === b && (one.seed < before.seed || (one.seed === before.seed && one.block < before.block)))
+  );
+}
+
+/** The first line that is no remark sets up the world. Without any show=…, `hashslot run` would print no results. */
+function transcriptOf({ blocks }: Study, { block, seed }: Done): string {
+  const text = blocks[block]?.transcript ?? '';
+  const lines = text.split('\n');
+  const world = lines.findIndex((line) => line.trim() !== '' && !line.trimStart().startsWith('#'));
+  const change = (line: string): string => {
+    const seeded = withSeed(line, seed);
+    const [deployment = ''] = line.trim().split(/\s/);
+    return /\sshow=/.test(text) ? seeded : `${seeded} ${showFailover(deployment)}`;
+  };
+  return lines.map((line, i) => (i === world ? change(line) : line)).join('\n');
+}

@@ -1,0 +1,119 @@
+// `--from redis://…` asks a server of our own. Passwords work as with redis-cli, and stand in no message.
+import { createServer } from 'node:net';
+import type { Server } from 'node:net';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startBridge, worldOf } from '../../bridge';
+import type { Bridge } from '../../bridge';
+import { transcriptFrom } from './from';
+import { readLive } from './live';
+import { readOptions } from './options';
+import { placeIn } from './place';
+
+const PASSWORD = 'p@ss:w%rd';
+const FIRST_PORT = 23_000;
+const PORTS = 1000;
+const EACH = 10;
+
+/** The first ten free ports of a range that no other test uses. */
+async function started(options: Readonly<Record<string, string>>): Promise<Bridge> {
+  for (let port = FIRST_PORT; port < FIRST_PORT + PORTS; port += EACH)
+    try {
+      return await startBridge({
+        ...worldOf({ ...options, port: String(port) }),
+        host: '127.0.0.1',
+        control: 0,
+      });
+    } catch (error) {
+      if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error;
+    }
+  throw new Error('no ports are free');
+}
+
+/** Listens on the first free port of the same range, from its other end. */
+async function listening(server: Server): Promise<number> {
+  for (let port = FIRST_PORT + PORTS - 1; port >= FIRST_PORT; port--) {
+    server.listen(port, '127.0.0.1');
+    const isFree = await new Promise((done) => {
+      server.once('listening', () => done(true)).once('error', () => done(false));
+    });
+    if (isFree) return port;
+  }
+  throw new Error('no ports are free');
+}
+
+const held: { bridge: Bridge | null } = { bridge: null };
+beforeAll(async () => {
+  held.bridge = await started({ masters: '3', replicas: '1', requirepass: PASSWORD, masterauth: PASSWORD });
+});
+afterAll(() => held.bridge?.close());
+
+const address = (): string => held.bridge?.addresses()['n1'] ?? '';
+const ask = (url: string, ...words: readonly string[]): ReturnType<typeof readLive> =>
+  readLive(url, readOptions(['--from', url, ...words]).given);
+
+test('the deployment and its settings, with the password in the address, behind --pass or in REDISCLI_AUTH', async () => {
+  const inAddress = await ask(`redis://:${encodeURIComponent(PASSWORD)}@${address()}`);
+  expect(inAddress.name).toBe(address());
+  const port = address().split(':')[1] ?? '';
+  const { transcript } = transcriptFrom({ ...inAddress, lose: [port], pattern: null });
+  expect(transcript.split('\n').filter((line) => line.startsWith('server '))).toHaveLength(6);
+  expect(transcript).toContain('cluster-node-timeout=5000');
+
+  expect((await ask(`redis://${address()}`, '--user', 'default', '--pass', PASSWORD)).text).toContain(
+    'myself',
+  );
+  process.env['REDISCLI_AUTH'] = PASSWORD;
+  try {
+    expect((await ask(`redis://${address()}`)).text).toContain('myself');
+  } finally {
+    delete process.env['REDISCLI_AUTH'];
+  }
+});
+
+test('a wrong password is refused without being shown', async () => {
+  const refused = ask(`redis://default:secret@${address()}`);
+  await expect(refused).rejects.toThrow(`${address()}: the user or the password is wrong`);
+  await expect(ask(`redis://${address()}`)).rejects.toThrow('NOAUTH');
+});
+
+test.each([
+  [
+    '-DENIED Redis is running in protected mode\r\n',
+    'INFO server: DENIED Redis is running in protected mode',
+  ],
+  ['HTTP/1.1 400 Bad Request\r\n', 'this is no Redis server'],
+  ['', 'the server has closed the connection'],
+])('a server that says %j and hangs up is no riddle', async (words, why) => {
+  const server = createServer((socket) => void socket.on('error', () => undefined).end(words));
+  const port = await listening(server);
+  try {
+    await expect(ask(`redis://127.0.0.1:${port}`)).rejects.toThrow(`127.0.0.1:${port}: ${why}`);
+  } finally {
+    server.close();
+  }
+});
+
+test.each([
+  ['redis://u:secret@10.0.0.1:99999', []],
+  ['redis://u:secret@ten dot one', []],
+  ['redis://u:sec%ret@10.0.0.1', []],
+  ['redis://u:secret@10.0.0.1', ['--cacert', 'ca.pem']],
+  ['redis://u:secret@10.0.0.1', ['--pass=secret', '--pass=secret']],
+  ['redis://u:secret@10.0.0.1', ['redis://u:secret@10.0.0.2']],
+  ['redis://u:secret@10.0.0.1', ['--password=secret']],
+])('no message about %s %j has the password', (url, words) => {
+  const place = (): unknown => placeIn(url, readOptions(['--from', url, ...words]).given);
+  expect(place).toThrow(/^(?!.*(?:secret|sec%ret)).+$/s);
+});
+
+test('a place without a colon in front of @ has the password there, as redis-cli reads it', () => {
+  const url = 'rediss://secret@[::1]/cache';
+  expect(placeIn(url, readOptions(['--from', url, '--insecure']).given)).toEqual({
+    host: '::1',
+    port: 6379,
+    user: null,
+    password: 'secret',
+    tls: { ca: null, insecure: true },
+    master: 'cache',
+  });
+});

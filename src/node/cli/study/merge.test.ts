@@ -1,0 +1,97 @@
+// Shards that are put together: what belongs to one study, what is missing, and what is there twice.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { headLine, runLine } from './file';
+import { merge } from './merge';
+import { tasksOf } from './plan';
+import type { Done, Shard, Study } from './plan';
+
+const folder = mkdtempSync(join(tmpdir(), 'hashslot-study-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const study: Study = {
+  by: 'hashslot 1',
+  blocks: [{ setting: '', transcript: 'cluster\nkill n1' }],
+  firstSeed: 1,
+  runs: 6,
+};
+
+const doneIn = (of: Study, shard: Shard): readonly Done[] =>
+  tasksOf(of, shard).map((task) => ({
+    ...task,
+    outage: task.seed,
+    writesLost: 0,
+    agreement: null,
+    elected: [],
+  }));
+
+/** The file of a shard, without its last runs. */
+function file(name: string, index: number, { of = study, count = 3, without = 0 } = {}): string {
+  const path = join(folder, name);
+  const shard = { index, count };
+  const lines = doneIn(of, shard).map((done) => runLine(of, done));
+  writeFileSync(path, [headLine(of, shard), ...lines.slice(0, lines.length - without)].join(''));
+  return path;
+}
+
+const refusal = (files: readonly string[]): string => {
+  try {
+    merge(files);
+  } catch (error) {
+    return String(error).replaceAll(`${folder}/`, '').replace('Error: ', '');
+  }
+  return 'merged';
+};
+
+test('all shards together are what one machine would have done, in the order of the seeds', () => {
+  const { done } = merge([file('c', 3), file('a', 1), file('b', 2)]);
+  expect(done).toEqual(doneIn(study, { index: 1, count: 1 }));
+});
+
+test('a missing, a doubled and an unfinished shard are named', () => {
+  expect(refusal([file('a', 1)])).toBe('shards 2/3, 3/3 are missing');
+  expect(refusal([file('a', 1), file('b', 2), file('c', 3), file('d', 2)])).toBe(
+    'shard 2/3 is there twice: b and d',
+  );
+  expect(refusal([file('a', 1), file('b', 2, { without: 1 }), file('c', 3)])).toBe(
+    'shard 2/3 (b) lacks 1 of its 2 runs; run it again',
+  );
+});
+
+test.each<[string, Partial<Study>]>([
+  ['it has 9 runs, not 6', { runs: 9 }],
+  ['its first seed is 7, not 1', { firstSeed: 7 }],
+  ['hashslot 2 made it, not hashslot 1', { by: 'hashslot 2' }],
+  [
+    'line 2 of its transcript is “kill n2”, not “kill n1”',
+    { blocks: [{ setting: '', transcript: 'cluster\nkill n2' }] },
+  ],
+  [
+    'it compares other settings (rate=1, not none)',
+    { blocks: [{ setting: 'rate=1', transcript: 'cluster\nkill n1' }] },
+  ],
+])('another study is refused: %s', (why, other) => {
+  const files = [file('a', 1), file('b', 2, { of: { ...study, ...other } })];
+  expect(refusal(files)).toBe(`b is of another study than a: ${why}`);
+});
+
+test('a line that was cut short counts as a run that is missing, and what follows it counts', () => {
+  const path = join(folder, 'torn');
+  const [first, second] = doneIn(study, { index: 1, count: 3 });
+  if (!first || !second) throw new Error('no runs');
+  const head = headLine(study, { index: 1, count: 3 });
+  const [whole, torn] = [runLine(study, first), runLine(study, second).slice(0, 20)];
+  writeFileSync(path, head + whole + torn);
+  expect(refusal([path, file('b', 2), file('c', 3)])).toContain('lacks 1 of its 2 runs');
+  writeFileSync(path, `${head}${whole}${torn}\n${head}${runLine(study, second)}`);
+  expect(refusal([path, file('b', 2), file('c', 3)])).toBe('merged');
+});
+
+test('other files are refused', () => {
+  const path = join(folder, 'other');
+  writeFileSync(path, 'cluster\n');
+  expect(refusal([path])).toBe('other: expected what hashslot study --shard prints, or a file of --keep');
+  expect(refusal([join(folder, 'gone')])).toContain('gone: the file is missing or empty');
+});

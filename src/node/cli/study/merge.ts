@@ -1,0 +1,91 @@
+// `--merge *.jsonl`: the shards of one study put together, to what one machine would have come to.
+// Boundary: refuses what does not belong together, or is not complete, and says which file or shard it is.
+import { UsageError } from '../options';
+import { readSaved } from './file';
+import type { Saved } from './file';
+import { inOrder, keyOf, tasksOf } from './plan';
+import type { Done, Study } from './plan';
+
+export interface Merged {
+  readonly study: Study;
+  readonly done: readonly Done[];
+}
+
+export function merge(files: readonly string[]): Merged {
+  const saved = files.map(savedIn);
+  const [first, ...others] = saved;
+  if (!first) throw new UsageError('--merge needs the files of all shards, such as *.jsonl');
+  for (const other of others) {
+    const difference = differenceOf(first.study, other.study) ?? rangeOf(first.study, other.study);
+    if (difference !== null)
+      throw new UsageError(`${other.file} is of another study than ${first.file}: ${difference}`);
+    if (other.shard.count !== first.shard.count)
+      throw new UsageError(
+        `${other.file} is one of ${other.shard.count} shards, and ${first.file} one of ${first.shard.count}`,
+      );
+  }
+  const problems = [...doubled(saved), ...missing(saved, first.shard.count), ...saved.flatMap(unfinished)];
+  if (problems.length > 0) throw new UsageError(problems.join('\nhashslot: '));
+  return { study: first.study, done: inOrder(saved.flatMap(wantedIn)) };
+}
+
+function savedIn(file: string): Saved {
+  const saved = readSaved(file);
+  if (saved) return saved;
+  throw new UsageError(`${file}: the file is missing or empty; expected what hashslot study --shard prints`);
+}
+
+/** Why the figures of two studies cannot be put together, or null. */
+export function differenceOf(one: Study, other: Study): string | null {
+  if (one.by !== other.by) return `${other.by} made it, not ${one.by}`;
+  const settings = ({ blocks }: Study): string => blocks.map(({ setting }) => setting || 'none').join(', ');
+  if (settings(one) !== settings(other))
+    return `it compares other settings (${settings(other)}, not ${settings(one)})`;
+  for (const [i, { transcript }] of one.blocks.entries()) {
+    const lines = transcript.split('\n');
+    const others = (other.blocks[i]?.transcript ?? '').split('\n');
+    const length = Math.max(lines.length, others.length);
+    const at = Array.from({ length }, (_, line) => line).find((line) => lines[line] !== others[line]);
+    if (at !== undefined)
+      return `line ${at + 1} of its transcript is “${others[at] ?? ''}”, not “${lines[at] ?? ''}”`;
+  }
+  return null;
+}
+
+function rangeOf(one: Study, other: Study): string | null {
+  if (one.runs !== other.runs) return `it has ${other.runs} runs, not ${one.runs}`;
+  return one.firstSeed === other.firstSeed
+    ? null
+    : `its first seed is ${other.firstSeed}, not ${one.firstSeed}`;
+}
+
+const nameOf = ({ shard }: Saved): string => `shard ${shard.index}/${shard.count}`;
+
+function doubled(saved: readonly Saved[]): readonly string[] {
+  return saved.flatMap((one, i) => {
+    const before = saved.slice(0, i).find(({ shard }) => shard.index === one.shard.index);
+    return before ? [`${nameOf(one)} is there twice: ${before.file} and ${one.file}`] : [];
+  });
+}
+
+function missing(saved: readonly Saved[], count: number): readonly string[] {
+  const there = new Set(saved.map(({ shard }) => shard.index));
+  const indexes = Array.from({ length: count }, (_, i) => i + 1).filter((index) => !there.has(index));
+  if (indexes.length === 0) return [];
+  const names = indexes.map((index) => `${index}/${count}`).join(', ');
+  return [indexes.length === 1 ? `shard ${names} is missing` : `shards ${names} are missing`];
+}
+
+function unfinished(saved: Saved): readonly string[] {
+  const wanted = tasksOf(saved.study, saved.shard).length;
+  const lacking = wanted - wantedIn(saved).length;
+  return lacking === 0
+    ? []
+    : [`${nameOf(saved)} (${saved.file}) lacks ${lacking} of its ${wanted} runs; run it again`];
+}
+
+/** A run may be there twice if its shard was ended and started again. Both are the same. */
+export function wantedIn({ study, shard, done }: Omit<Saved, 'file'>): readonly Done[] {
+  const byKey = new Map(done.map((one) => [keyOf(one), one]));
+  return tasksOf(study, shard).flatMap((task) => byKey.get(keyOf(task)) ?? []);
+}

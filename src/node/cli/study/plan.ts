@@ -1,0 +1,67 @@
+// What a study consists of: transcripts, one for each setting that is compared, and the seeds under which each of them is run.
+// Boundary: plain data, the same in every thread, file and shard.
+import type { Comparison } from '../../../engine';
+import { version } from '../../../../package.json';
+import { RULES } from '../../../runs/share/rules';
+import type { Result } from '../../../analysis/study/observe';
+
+export interface Block {
+  /** `cluster-node-timeout=2000`, or '' if nothing is compared. */
+  readonly setting: string;
+  readonly transcript: string;
+}
+
+export interface Study {
+  /** Another version may come to other figures. */
+  readonly by: string;
+  readonly blocks: readonly Block[];
+  readonly firstSeed: number;
+  /** For each block. */
+  readonly runs: number;
+}
+
+/** The share of one machine: number `index` of `count`, from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+export const WHOLE: Shard = { index: 1, count: 1 };
+
+export const maker = `hashslot ${version}, rules ${RULES}`;
+
+/** One run of a study. */
+export interface Task {
+  readonly block: number;
+  readonly seed: number;
+}
+
+export interface Done extends Result {
+  readonly block: number;
+}
+
+/** What --fail asks of each run. */
+export interface Limit {
+  readonly text: string;
+  readonly quantity: 'outage' | 'lost' | 'agreement' | 'promoted' | 'stuck';
+  readonly comparison: Comparison;
+  readonly number: number;
+}
+
+/** Seeds go round the shards, so that any of them is a fair sample. Each seed is run for every block before the next one. */
+export function tasksOf({ blocks, firstSeed, runs }: Study, { index, count }: Shard): readonly Task[] {
+  const tasks: Task[] = [];
+  for (let i = index - 1; i < runs; i += count)
+    for (let block = 0; block < blocks.length; block++) tasks.push({ block, seed: firstSeed + i });
+  return tasks;
+}
+
+export const keyOf = ({ block, seed }: Task): string => `${block} ${seed}`;
+
+/** In the order in which one machine would run them. */
+export const inOrder = (done: readonly Done[]): readonly Done[] =>
+  done.toSorted((a, b) => a.seed - b.seed || a.block - b.block);
+
+/** The notes that tell a failover in a few lines. */
+export const showFailover = (deployment: string): string =>
+  deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';

@@ -1,0 +1,138 @@
+// What a study prints in the end: a table for people, one for a spreadsheet, or a JSON line.
+// Boundary: texts only. study/figures.ts has the figures, studyFile.ts the line of each run.
+import type { Figure, Figures } from '../../../analysis/study/metrics';
+import { figuresOf } from '../../../analysis/study/metrics';
+import type { Failure } from './limit';
+import type { Done, Study } from './plan';
+
+interface Row {
+  readonly setting: string;
+  readonly figures: Figures;
+}
+
+export const rowsOf = ({ blocks }: Study, done: readonly Done[]): readonly Row[] =>
+  blocks.flatMap(({ setting }, block) => {
+    const figures = figuresOf(done.filter((one) => one.block === block));
+    return figures ? [{ setting, figures }] : [];
+  });
+
+const number = new Intl.NumberFormat('en');
+const seconds = (us: number | null): string => (us === null ? 'never' : `${(us / 1_000_000).toFixed(3)} s`);
+const count = (value: number | null): string => (value === null ? 'never' : number.format(value));
+const runs = (value: number): string => `${number.format(value)} run${value === 1 ? '' : 's'}`;
+
+const FIRST = 28;
+const OTHERS = 11;
+
+/** How many runs there are, under which seeds. */
+export function sizeOf(study: Study, done: readonly Done[]): string {
+  const last = study.firstSeed + study.runs - 1;
+  const each = study.blocks.length > 1 ? ' for each setting' : '';
+  const wanted = study.runs * study.blocks.length;
+  const part = done.length < wanted ? `; ${number.format(done.length)} of ${runs(wanted)} are done` : '';
+  return `${runs(study.runs)}${each}, seeds ${study.firstSeed} to ${last}${part}`;
+}
+
+export function printTable(study: Study, done: readonly Done[]): string {
+  const rows = rowsOf(study, done);
+  return [
+    sizeOf(study, done),
+    '',
+    lineOf('', columns.slice(0, -1), 'seed'),
+    ...rows.flatMap(({ setting, figures }) => [...(setting === '' ? [] : [setting]), ...linesOf(figures)]),
+    '',
+  ].join('\n');
+}
+
+function linesOf(figures: Figures): readonly string[] {
+  return [
+    ...cellsOf(figures).map(([name, ...cells]) =>
+      lineOf(`  ${name}`, cells.slice(0, -1), cells.at(-1) ?? ''),
+    ),
+    ...endingsOf(figures).map(([name, text]) => `${`  ${name}`.padEnd(FIRST)}  ${text}`),
+  ];
+}
+
+/** What the cells of a figure are, behind its name. */
+export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
+
+/** Each figure with its name. */
+export function cellsOf({ outage, lost, agreement }: Figures): readonly (readonly [string, ...string[]])[] {
+  const cells = (name: string, figure: Figure, print: (value: number | null) => string) => {
+    const values = [figure.median, figure.low, figure.high, figure.worst].map(print);
+    return [name, ...values, figure.worst === 0 ? '' : String(figure.seed)] as const;
+  };
+  return [
+    cells('time without service', outage, seconds),
+    cells('acknowledged writes lost', lost, count),
+    cells('time to agreement', agreement, seconds),
+  ];
+}
+
+/** How runs ended, by name. */
+export const endingsOf = (figures: Figures): readonly (readonly [name: string, text: string])[] => [
+  ['elected', electedText(figures)],
+  ...(figures.stuck === 0 ? [] : [['without service at the end', runs(figures.stuck)] as const]),
+];
+
+const lineOf = (name: string, cells: readonly string[], seed: string): string =>
+  `${name.padEnd(FIRST)}${cells.map((cell) => cell.padStart(OTHERS)).join('')}  ${seed.padStart(10)}`.trimEnd();
+
+function electedText({ elected, nobody }: Figures): string {
+  const servers = Object.entries(elected).map(([name, times]) => `${name} in ${runs(times)}`);
+  return [...servers, ...(nobody === 0 ? [] : [`nobody in ${runs(nobody)}`])].join(', ');
+}
+
+const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
+
+export function printCsv(study: Study, done: readonly Done[]): string {
+  const lines = rowsOf(study, done).flatMap(({ setting, figures }) => {
+    const { outage, lost, agreement, elected, nobody, stuck } = figures;
+    const line = (name: string, unit: string, { median, low, high, worst, seed }: Figure) => {
+      const values = [median, low, high, worst].map((value) =>
+        value === null ? 'never' : unit === 's' ? value / 1_000_000 : value,
+      );
+      return [setting, name, unit, ...values, seed, figures.runs];
+    };
+    const runsWith = (name: string, times: number) => [setting, name, 'runs', '', '', '', '', '', times];
+    return [
+      line('time without service', 's', outage),
+      line('acknowledged writes lost', 'writes', lost),
+      line('time to agreement', 's', agreement),
+      ...Object.entries(elected).map(([name, times]) => runsWith(`elected ${name}`, times)),
+      runsWith('elected nobody', nobody),
+      runsWith('without service at the end', stuck),
+    ];
+  });
+  const rows = lines.map((cells) => cells.map((cell) => quoted(String(cell))).join(','));
+  return [COLUMNS, ...rows].map((line) => `${line}\r\n`).join('');
+}
+
+const quoted = (text: string): string => (/[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+
+/** The last line of --json. Times are in microseconds; null stands for never. */
+export function printEnd(study: Study, done: readonly Done[], failure: Failure | null): string {
+  const { firstSeed, runs: wanted } = study;
+  const blocks = rowsOf(study, done).map(({ setting, figures }) => ({
+    ...(setting !== '' && { setting }),
+    ...figures,
+  }));
+  const failed = failure && {
+    limit: failure.limit,
+    runs: failure.runs,
+    seed: failure.worst.seed,
+    transcript: failure.transcript,
+  };
+  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, ...(failed && { failed }) })}\n`;
+}
+
+/** The worst run below the table. Its first line is a remark, so that the rest can be run as it stands. */
+export function printFailure({ limit, runs: matching, worst, transcript }: Failure): string {
+  const { outage, writesLost } = worst;
+  return [
+    `# ${limit} in ${runs(matching)}. The worst is seed ${worst.seed}:`,
+    `# ${outage === null ? 'never served again' : `${seconds(outage)} without service`}, ${count(writesLost)} acknowledged writes lost`,
+    transcript.trimEnd(),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,52 @@
+// The report of a study has its figures, what was run, and how to run it again.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { isSafe } from '../../../export/html';
+import { pictureOf } from './picture';
+import { formOf, saveReport } from './report';
+import type { Done, Study } from './plan';
+
+const folder = mkdtempSync(join(tmpdir(), 'hashslot-report-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const study: Study = {
+  by: 'hashslot, rules 3',
+  blocks: [{ setting: '', transcript: 'cluster seed=1\nat 3s kill n1\nrun until=20s\n' }],
+  firstSeed: 5,
+  runs: 2,
+};
+const done: readonly Done[] = [7_000_000, 9_000_000].map((outage, i) => ({
+  block: 0,
+  seed: 5 + i,
+  outage,
+  agreement: outage,
+  writesLost: i,
+  elected: ['n4'],
+}));
+
+test.each(['study.md', 'study.html'])('%s', (name) => {
+  const file = join(folder, name);
+  saveReport(file, study, done);
+  const text = readFileSync(file, 'utf8');
+  for (const part of ['9.000 s', 'n4 in 2 runs', 'kill n1', '--runs 2 --from-seed 5', 'rules 3'])
+    expect(text).toContain(part);
+});
+
+test('the page draws how long the service was missing, also where it never came back', () => {
+  const bars = (runs: readonly Done[]): number => pictureOf(study, runs)?.match(/<rect/g)?.length ?? 0;
+  const lost = done.map((one) => ({ ...one, outage: null }));
+  expect(bars(done)).toBe(2);
+  expect(bars([...done, ...lost])).toBe(3);
+  expect(pictureOf(study, lost)).toBeNull();
+  expect(bars(Array.from({ length: 300_000 }, () => done).flat())).toBe(2); // more than a call takes arguments
+  const blocks = study.blocks.map((block) => ({ ...block, setting: '<b>' }));
+  const svg = pictureOf({ ...study, blocks }, done) ?? '';
+  expect(svg).toContain('&lt;b&gt;');
+  expect(isSafe(svg)).toBe(true);
+});
+
+test('another form is refused by name', () => {
+  expect(() => formOf('study.pdf')).toThrow('.html or .md, not study.pdf');
+});

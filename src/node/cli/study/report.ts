@@ -1,0 +1,62 @@
+// The report of a study: a picture, its figures, the transcript, and the command that repeats it, as a page or as Markdown.
+// Boundary: home/ writes both forms. A transcript has no address or password of a live server.
+import { writeFileSync } from 'node:fs';
+import type { Block, Document } from '../../../export/document';
+import { htmlOf } from '../../../export/html';
+import { markdownOf } from '../../../export/markdown';
+import { UsageError } from '../options';
+import type { Done, Study } from './plan';
+import { pictureOf } from './picture';
+import { cellsOf, columns, endingsOf, rowsOf, sizeOf } from './print';
+
+const forms: Readonly<Record<string, (document: Document) => string>> = {
+  '.html': htmlOf,
+  '.htm': htmlOf,
+  '.md': markdownOf,
+};
+
+/** Refuses a name before the runs begin, since they may take hours. */
+export function formOf(file: string): (document: Document) => string {
+  const [ending = ''] = /\.\w+$/.exec(file.toLowerCase()) ?? [];
+  const form = forms[ending];
+  if (!form) throw new UsageError(`--report takes a file that ends in .html or .md, not ${file}`);
+  return form;
+}
+
+const heading = (level: 2 | 3, words: string): Block => ({ kind: 'heading', level, text: words, mark: null });
+const text = (label: string, words: string): Block => ({ kind: 'text', label, text: words });
+const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+export function saveReport(file: string, study: Study, done: readonly Done[]): void {
+  const { by, blocks, firstSeed, runs } = study;
+  const svg = pictureOf(study, done);
+  const document: Document = {
+    language: 'en',
+    title: 'A study of failovers',
+    date: new Date().toLocaleDateString('en', { dateStyle: 'long' }),
+    picture: svg === null ? null : { svg, description: 'Time without service: how many runs had which' },
+    blocks: [
+      heading(2, 'Figures'),
+      text('', `${sizeOf(study, done)}. The seed is that of the worst run.`),
+      ...rowsOf(study, done).flatMap(({ setting, figures }): readonly Block[] => [
+        ...(setting === '' ? [] : [heading(3, setting)]),
+        { kind: 'table', head: ['', ...columns], rows: cellsOf(figures) },
+        ...endingsOf(figures).map(([name, ending]) => text(capital(name), ending)),
+      ]),
+      ...blocks.flatMap(({ setting, transcript }): readonly Block[] => [
+        heading(2, setting === '' ? 'Transcript' : `Transcript with ${setting}`),
+        { kind: 'code', text: transcript.trimEnd() },
+      ]),
+      heading(2, 'Run it again'),
+      text('', 'Save a transcript from above as transcript.txt.'),
+      { kind: 'code', text: `hashslot study transcript.txt --runs ${runs} --from-seed ${firstSeed}` },
+      text('Version', by),
+    ],
+  };
+  try {
+    writeFileSync(file, formOf(file)(document));
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`cannot write ${file}: ${(error as NodeJS.ErrnoException).code ?? String(error)}`);
+  }
+}

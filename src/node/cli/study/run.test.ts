@@ -1,0 +1,43 @@
+// A run of a study ends when nothing can change its figures any more. Living on would come to the same.
+import { describe, expect, test } from 'vitest';
+import { isMistake } from '../../../runs/transcript';
+import { runnerOf } from './run';
+import type { Runner } from './run';
+
+function runner(transcript: string): Runner {
+  const run = runnerOf(transcript);
+  if (isMistake(run)) throw new Error(run.message);
+  return run;
+}
+
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+
+describe('a run that ends early', () => {
+  test.each([
+    ['a master', 'cluster cluster-node-timeout=500 rate=50 reads=50%', 'kill n1'],
+    [
+      'a machine',
+      'cluster masters=5 cluster-node-timeout=500 rate=50 reads=0%',
+      'unplug n1\nat 2.4s freeze n2',
+    ],
+    ['a replica', 'cluster cluster-node-timeout=500', 'kill n4'],
+    ['a watched master', 'sentinel down-after-milliseconds=500 rate=50', 'kill n1\nkill s1'],
+    ['too many masters', 'cluster cluster-node-timeout=500', 'kill n1\nkill n2'],
+  ])('has the figures of a whole one: %s', (_, world, loss) => {
+    const story = `${world}\nrun until=2s\n${loss}\nrun until=10s`;
+    // Healing what is not cut changes nothing, but after it a run is lived through to its last line.
+    const [early, whole] = [runner(story), runner(`${story}\nheal\nrun until=11s`)];
+    for (const seed of SEEDS) expect(early(seed)).toEqual(whole(seed));
+  });
+});
+
+test('a server that comes back can still change something, so the run goes on', () => {
+  const run = runner('cluster cluster-node-timeout=500\nkill n1\nat 8s restart n1\nrun until=12s');
+  const result = run(1);
+  expect(result).toMatchObject({ elected: ['n4'] });
+  expect('agreement' in result && result.agreement).toBeGreaterThan(8_000_000);
+});
+
+test('an action that makes no sense is a mistake of its line', () => {
+  expect(runner('cluster\nkill n1\nkill n1')(1)).toMatchObject({ line: 3 });
+});

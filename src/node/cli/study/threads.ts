@@ -1,0 +1,84 @@
+// Shares the runs of a study among threads of this program. Boundary: order and number of threads change no result.
+import { Worker, parentPort } from 'node:worker_threads';
+import { describeMistake, isMistake } from '../../../runs/transcript';
+import type { Done, Study, Task } from './plan';
+import { runnerOf } from './run';
+import type { Runner } from './run';
+
+/** Runs that wait at each thread, so that none is idle while this one is busy. */
+const AHEAD = 4;
+
+export interface Work {
+  readonly study: Study;
+  readonly tasks: readonly Task[];
+  readonly threads: number;
+  readonly onDone: (done: Done) => void;
+}
+
+interface Wrong {
+  readonly wrong: string;
+}
+
+/** Ends when all runs are done, or when the signal comes. Rejects with a Refused if a run cannot be carried out. */
+export async function runAll({ study, tasks, threads, onDone }: Work, signal: AbortSignal): Promise<void> {
+  const left = tasks.values();
+  const workers = Array.from({ length: Math.min(threads, tasks.length) }, () => startThread(study));
+  const finish = (worker: Worker): Promise<void> =>
+    new Promise((done, failed) => {
+      let waiting = 0;
+      const give = (): void => {
+        const { value: task } = left.next();
+        if (!task) return;
+        waiting++;
+        worker.postMessage(task);
+      };
+      worker.on('message', (answer: Done | Wrong) => {
+        if (signal.aborted) return;
+        if ('wrong' in answer) return failed(new Refused(answer.wrong));
+        waiting--;
+        onDone(answer);
+        give();
+        if (waiting === 0) done();
+      });
+      worker.on('error', failed);
+      for (let i = 0; i < AHEAD; i++) give();
+      if (waiting === 0) done();
+    });
+  const stopped = new Promise<void>((done) => {
+    signal.addEventListener('abort', () => done(), { once: true });
+  });
+  try {
+    await Promise.race([Promise.all(workers.map(finish)), stopped]);
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()));
+  }
+}
+
+/** An action of the transcript makes no sense under some seed. */
+export class Refused extends Error {}
+
+/** Starts the same program as a thread; main.ts notices that it is one. */
+const startThread = (study: Study): Worker => new Worker(new URL(import.meta.url), { workerData: { study } });
+
+/** The thread's side: gets tasks, answers with what came of them. */
+export function answerTasks(study: Study): void {
+  const runners = new Map<number, Runner>();
+  parentPort?.on('message', (task: Task) => parentPort?.postMessage(carryOut(study, task, runners)));
+}
+
+function carryOut(study: Study, { block, seed }: Task, runners: Map<number, Runner>): Done | Wrong {
+  const run = runners.get(block) ?? runnerOf(study.blocks[block]?.transcript ?? '');
+  if (isMistake(run)) return { wrong: describeMistake(run) };
+  runners.set(block, run);
+  const result = named(seed, run);
+  return isMistake(result) ? { wrong: `${describeMistake(result)} (seed ${seed})` } : { block, ...result };
+}
+
+/** A run that breaks the simulation is named, so that it can be repeated. */
+function named(seed: number, run: Runner): ReturnType<Runner> {
+  try {
+    return run(seed);
+  } catch (cause) {
+    throw new Error(`the simulation broke under seed ${seed}`, { cause });
+  }
+}

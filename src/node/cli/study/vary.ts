@@ -1,0 +1,61 @@
+// `--vary cluster-node-timeout=2000,5000`: the same transcript once for each value, as blocks of a study.
+// Boundary: the first line of a transcript; transcript/ says which settings there are, and their ranges.
+import { describeMistake, isMistake, linesOf, parseTranscript } from '../../../runs/transcript';
+import { UsageError } from '../options';
+import type { Block } from './plan';
+
+interface Varied {
+  readonly name: string;
+  readonly values: readonly string[];
+}
+
+/** `name` is what messages call the transcript. Several --vary are combined, each value with each. */
+export function blocksOf(name: string, text: string, vary: readonly string[]): readonly Block[] {
+  const lines = linesOf(text);
+  const script = parseTranscript(text);
+  if (isMistake(script)) throw new UsageError(`${name}: ${describeMistake(script)}`);
+  const world = script.lines.find(({ statement }) => statement?.type === 'world')?.number ?? 1;
+  const settings = vary.map(parseVaried);
+  const twice = settings.find((one, i) => settings.findIndex((other) => other.name === one.name) < i);
+  if (twice) throw new UsageError(`--vary ${twice.name} is given twice; write all its values behind one =`);
+  const transcript = lines.join('\n');
+  let blocks: readonly Block[] = [{ setting: '', transcript }];
+  for (const { name: field, values } of settings)
+    blocks = blocks.flatMap((block) => values.map((value) => withSetting(block, world, [field, value])));
+  if (vary.length > 0) blocks.forEach(check);
+  return blocks;
+}
+
+function parseVaried(text: string): Varied {
+  const [, name = '', list = ''] = /^([\w-]+)=(.+)$/.exec(text) ?? [];
+  const values = list.split(',').map((value) => value.trim());
+  if (name === '' || values.includes('') || values.some((value) => /\s/.test(value)))
+    throw new UsageError(
+      `--vary takes a setting and its values, such as cluster-node-timeout=2000,5000; not ${text || 'nothing'}`,
+    );
+  if (name === 'seed')
+    throw new UsageError('--vary takes any setting but seed; --runs and --from-seed choose the seeds');
+  const twice = values.find((value, i) => values.indexOf(value) < i);
+  if (twice !== undefined) throw new UsageError(`--vary ${name}: ${twice} is given twice`);
+  return { name, values };
+}
+
+function withSetting(
+  { setting, transcript }: Block,
+  world: number,
+  [name, value]: readonly [string, string],
+): Block {
+  const pair = `${name}=${value}`;
+  const change = (line: string): string => {
+    const others = line.split(/(?=\s)/).filter((word) => !word.trim().startsWith(`${name}=`));
+    return `${others.join('').trimEnd()} ${pair}`;
+  };
+  const lines = transcript.split('\n').map((line, i) => (i === world - 1 ? change(line) : line));
+  return { setting: setting === '' ? pair : `${setting} ${pair}`, transcript: lines.join('\n') };
+}
+
+/** The transcript was right before its setting was changed. */
+function check({ setting, transcript }: Block): void {
+  const script = parseTranscript(transcript);
+  if (isMistake(script)) throw new UsageError(`--vary ${setting}: ${script.message}`);
+}

@@ -1,0 +1,48 @@
+// What one seed of the swarm puts a world through: its configuration, a minute of faults and of people at work, and the quiet
+// after it. Boundary: pure; draws actions that make sense at their instant, and knows nothing of their effects.
+import type { Config } from '../../../engine';
+import type { Action, ChaosAction, Instant, TimedAction } from '../../../engine/record';
+import { calm, drawFault } from './faults';
+import type { Scene } from './faults';
+
+export interface Ordeal {
+  readonly config: Readonly<Partial<Config>>;
+  readonly seed: number;
+  /** Whether people give commands besides the faults. */
+  readonly peopleAtWork: boolean;
+  readonly timeline: readonly TimedAction[];
+  /** The instant at which the last fault has been undone. */
+  readonly quietAt: Instant;
+  /** The instant by which everything must have recovered. */
+  readonly deadline: Instant;
+  /** Without a cluster, a person has to say in the end which master each server copies (null: it is one). By name. */
+  readonly plan: readonly (readonly [id: string, master: string | null])[];
+}
+
+export const QUIET_US = 60_000_000;
+
+/** In one of so many seeds, the engine's own chaos is on as well. */
+const CHAOS_EVERY = 5;
+const may: readonly ChaosAction[] = ['kill', 'restart', 'cut', 'heal', 'freeze', 'thaw', 'link', 'failover'];
+
+/** Chaos lasts until the quiet. Its faults are not known in advance, so endure.ts undoes them. */
+export function withChaos(seed: number, timeline: readonly TimedAction[]): readonly TimedAction[] {
+  if (seed % CHAOS_EVERY !== 0) return timeline;
+  return [
+    { at: 0 as Instant, action: { type: 'chaos', rate: 12, may } },
+    ...timeline.filter(({ at }) => at < QUIET_US),
+    { at: (QUIET_US - 1) as Instant, action: { type: 'chaos', rate: 0 } },
+    ...timeline.filter(({ at }) => at >= QUIET_US),
+  ];
+}
+
+/** A minute of faults. `work` draws what people do, or is null. */
+export function drawTimeline(scene: Scene, work: (() => Action | null) | null): TimedAction[] {
+  const { chance } = scene;
+  const timeline: TimedAction[] = [];
+  for (let at = chance(5_000_000); at < QUIET_US; at += 200_000 + chance(5_000_000)) {
+    const action = work !== null && chance(2) === 0 ? work() : drawFault(scene);
+    if (action) timeline.push({ at: at as Instant, action });
+  }
+  return [...timeline, ...calm(scene).map((action) => ({ at: QUIET_US as Instant, action }))];
+}

@@ -1,0 +1,90 @@
+// What a person does in the quiet after an ordeal, because no server of 7.0 does it by itself: restart servers that crashed late,
+// give a replica of a replica its master back (SPEC S6), and without a cluster tell each server which master to copy.
+// Boundary: reads the run and proposes actions; endure.ts carries them out.
+import { subReplicas, whoCopiesWhom } from '../../../engine';
+import type { Simulation } from '../../../engine';
+import type { Action, TimedAction } from '../../../engine/record';
+import type { Ordeal } from './faultPlan';
+
+/** A command that ends a server. A frozen, paused or cut-off server may have had it in its buffers until now. */
+const isLast = ({ action }: TimedAction, id: string): boolean =>
+  action.type === 'command' &&
+  action.id === id &&
+  (action.argv[1] === 'SEGFAULT' || action.argv[0] === 'SHUTDOWN');
+
+/** Actions that undo the faults of chaos; none if there was no chaos. */
+export function undone({ state, config }: Simulation): Action[] {
+  const names = state.processes.map(({ name }) => name);
+  const { latency, jitter, loss, duplicate } = config;
+  const pairs = [...state.paths.special.keys()].map((key) => [Math.floor(key / 0x1_0000), key % 0x1_0000]);
+  if (state.chance.counter === 0) return [];
+  return [
+    ...(state.paths.cuts.size > 0 ? [{ type: 'heal' } as const] : []),
+    ...pairs.flatMap(([a = 0, b = 0]): Action[] =>
+      a > b
+        ? []
+        : [{ type: 'link', from: names[a] ?? '', to: names[b] ?? '', latency, jitter, loss, duplicate }],
+    ),
+    ...state.processes.flatMap(({ name, status }): Action[] =>
+      status === 'frozen'
+        ? [{ type: 'thaw', id: name }]
+        : status === 'dead'
+          ? [{ type: 'restart', id: name }]
+          : [],
+    ),
+  ];
+}
+
+/** `done` are the actions so far. A server is restarted at most as often as a command has ended it. */
+export function aftercare(simulation: Simulation, ordeal: Ordeal, done: readonly TimedAction[]): Action[] {
+  const { quietAt, deadline, timeline } = ordeal;
+  const { state, now } = simulation;
+  const late = done.filter(({ at }) => at > quietAt);
+  const ended = state.processes.filter(({ name, status }) => {
+    const starts = late.filter(({ action }) => action.type === 'restart' && action.id === name).length;
+    return status === 'dead' && starts < timeline.filter((timed) => isLast(timed, name)).length;
+  });
+  const patience = (quietAt + deadline) / 2;
+  return [
+    ...ended.map(({ name }): Action => ({ type: 'restart', id: name })),
+    ...(now < patience ? [] : subReplicas(state)).map(([id, master]): Action => ({
+      type: 'command',
+      id,
+      argv: ['CLUSTER', 'REPLICATE', master],
+    })),
+    ...followPlan(simulation, ordeal),
+    ...(now < patience ? [] : makeMaster(simulation, ordeal)),
+  ];
+}
+
+const EVERY_US = 5_000_000;
+
+/**
+ * R18. A FAILOVER without a time limit waits for ever for a replica that is gone. Meanwhile it lets no other replica in and
+ * refuses a sentinel's SLAVEOF, so it is aborted. Then every server that copies another master than planned is told the right
+ * one, as often as it takes, since a restart makes it forget (R14).
+ */
+function followPlan({ state, now, processes }: Simulation, { config, plan, quietAt }: Ordeal): Action[] {
+  if ((config.deployment ?? 'cluster') === 'cluster' || (now - quietAt) % EVERY_US !== 0) return [];
+  if (plan.length === 0 && now - quietAt > EVERY_US) return [];
+  const planned = new Map(plan);
+  return whoCopiesWhom(state).flatMap(([id, copied]): Action[] => {
+    const master = planned.get(id);
+    const address = state.processes[processes.indexOf(master ?? id)]?.addresses.client;
+    const whom = master === null ? ['NO', 'ONE'] : [address?.ip ?? '', String(address?.port)];
+    const astray = master !== undefined && master !== copied;
+    const orders = [['FAILOVER', 'ABORT'], ...(astray ? [['REPLICAOF', ...whom]] : [])];
+    return orders.map((argv) => ({ type: 'command', id, argv }));
+  });
+}
+
+/**
+ * Q8. A person may have made a master a replica of itself, or of its own replica. Sentinels replace it only if its replicas have
+ * been without it for less than ten times down-after by then. After that, no replica is ever good enough for them.
+ */
+function makeMaster(simulation: Simulation, { config }: Ordeal): Action[] {
+  if (config.deployment !== 'sentinel') return [];
+  if (whoCopiesWhom(simulation.state).some(([, master]) => master === null)) return [];
+  const follows = simulation.survey().sentinels[0]?.follows;
+  return follows ? [{ type: 'command', id: follows, argv: ['REPLICAOF', 'NO', 'ONE'] }] : [];
+}

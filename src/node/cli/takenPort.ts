@@ -1,0 +1,21 @@
+// What to say when a port of `hashslot serve` is taken: which option moves it. Boundary: words only; bridge/ listens.
+import { SENTINEL_PORT, configFields } from '../../engine/config';
+
+/** `control` is the port of the control. */
+export function takenPort(
+  port: number,
+  control: number,
+  options: Readonly<Record<string, string | undefined>>,
+): string {
+  return `port ${port} is taken; ${wayOut(port, control, options)}`;
+}
+
+function wayOut(port: number, control: number, options: Parameters<typeof takenPort>[2]): string {
+  if (port === control) return 'choose another one for the control with --control';
+  const { deployment, sentinels = configFields.sentinels.preset } = options;
+  const isSentinel =
+    deployment === 'sentinel' && port >= SENTINEL_PORT && port < SENTINEL_PORT + Number(sentinels);
+  return isSentinel
+    ? 'sentinels always listen there, so choose another address, such as --host 127.0.0.2'
+    : 'choose another one for the first server with --port';
+}

@@ -1,0 +1,69 @@
+// The address of a world opens the same world again.
+import { describe, expect, test } from 'vitest';
+import { parseConfig } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { isSameWorld, queryOf, runOf } from './address';
+import { otherWorld } from './compared';
+import type { World } from './compared';
+import { comparables, presetNamed, presetNames, presets } from './presets';
+import type { PresetName } from './presets';
+import { parseQuery, printQuery } from './query';
+
+function worldNamed(name: PresetName, change: Partial<World> = {}): World {
+  const preset = presetNamed(name);
+  if (!preset) throw new Error(name);
+  return { ...preset, preset: name, ...change };
+}
+
+/** As the page opens it. */
+function opened(search: string): readonly [World, World | null] {
+  const { scenario, seed, t, compare } = parseQuery(search);
+  const first = worldNamed(scenario ?? 'three-masters');
+  const world = { ...first, seed: seed ?? first.seed, from: t ?? first.from };
+  const other = compare && otherWorld(compare, world);
+  return [world, other && { ...other, from: world.from }];
+}
+
+describe('the address of a world', () => {
+  test.each(presetNames)('names the preset %s, with seed and instant where they differ', (name) => {
+    const world = worldNamed(name);
+    expect(printQuery(queryOf(world, null) ?? {})).toBe(`scenario=${name}`);
+    const changed = { ...world, seed: 123, from: 12_500_000 };
+    const query = printQuery(queryOf(changed, null) ?? {});
+    expect(query).toBe(`scenario=${name}&seed=123&t=12.5s`);
+    expect(opened(query)).toEqual([changed, null]);
+  });
+
+  test('names the world beside it', () => {
+    for (const choice of comparables) {
+      const world = worldNamed('sentinel');
+      const found = otherWorld(choice, world);
+      const other = found && { ...found, from: world.from };
+      const query = printQuery(queryOf(world, other) ?? {});
+      expect(query, choice).toMatch(/^scenario=sentinel&compare=/);
+      const [first, second] = opened(query);
+      expect(isSameWorld(first, world)).toBe(true);
+      expect(second && other && isSameWorld(second, other), choice).toBe(true);
+    }
+  });
+
+  test('is the same when the engine has filled in every field', () => {
+    const parameters = { 'enable-debug-command': 'local' };
+    for (const { name, config } of presets) {
+      const whole = parseConfig({ ...config, parameters: { ...parameters, ...config.parameters } }) as Config;
+      expect(queryOf(worldNamed(name, { config: whole }), null)).toMatchObject({ scenario: name });
+    }
+  });
+
+  test.each([
+    ['other settings', { config: { masters: 4 } }],
+    ['an action', { timeline: [{ at: 1, action: { type: 'kill', id: 'n1' } }] }],
+    ['no preset', { preset: null }],
+    ['an instant that no query may name', { from: 3_600_000_001 }],
+  ])('is a link for a world with %s', (_, change) => {
+    const world = worldNamed('three-masters', change as Partial<World>);
+    expect(queryOf(world, null)).toBeNull();
+    const view = { playing: true, speed: 1, director: true, selection: null, panels: [] };
+    expect(runOf(world, view)).toMatchObject({ seed: 7, timeline: world.timeline, at: world.from });
+  });
+});

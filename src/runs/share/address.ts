@@ -1,0 +1,61 @@
+// The address that opens a world again: the query for a preset, a link for anything else. Boundary: values in and out; the page
+// writes the address. What a person did since the world was opened is not part of it.
+import { isConfigError, parseConfig } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { otherWorld } from './compared';
+import type { World } from './compared';
+import { comparables, presetNamed } from './presets';
+import { MAX_START_US } from './query';
+import type { Query } from './query';
+import { RULES } from './rules';
+import type { SharedRun } from './run';
+import type { SharedView } from './sharedView';
+
+/** The fields of a query that name a run. */
+export const namingFields = [
+  'scenario',
+  'deployment',
+  'compare',
+  'seed',
+  't',
+  'lesson',
+  'step',
+] as const satisfies readonly (keyof Query)[];
+
+/** Every page allows this directive, so no address says it. */
+const ALLOWED = 'enable-debug-command';
+
+function plainConfig(given: unknown): Config | null {
+  const config = parseConfig(given as Readonly<Record<string, unknown>>);
+  if (isConfigError(config)) return null;
+  const own = Object.entries(config.parameters).filter(([name]) => name !== ALLOWED);
+  return { ...config, parameters: Object.fromEntries(own.toSorted(([a], [b]) => (a < b ? -1 : 1))) };
+}
+
+/** Whether two worlds differ in nothing but seed and first instant. */
+export const isSameWorld = (a: World, b: World): boolean =>
+  JSON.stringify([plainConfig(a.config), a.timeline]) === JSON.stringify([plainConfig(b.config), b.timeline]);
+
+/** Null when only a link can name them. */
+export function queryOf(world: World, other: World | null): Partial<Query> | null {
+  const preset = presetNamed(world.preset ?? '');
+  const isNamed = preset && isSameWorld(world, { ...preset, preset: preset.name });
+  if (!isNamed || world.from > MAX_START_US) return null;
+  const compare = comparables.find((choice) => {
+    const found = other && otherWorld(choice, world);
+    return found && found.seed === other.seed && isSameWorld(found, other);
+  });
+  if (other && !compare) return null;
+  return {
+    scenario: preset.name,
+    ...(compare && { compare }),
+    seed: world.seed === preset.seed ? null : world.seed,
+    t: world.from === preset.from ? null : world.from,
+  };
+}
+
+/** Null when a configuration is not valid: then no run was opened. */
+export function runOf({ config, seed, timeline, from }: World, view: SharedView): SharedRun | null {
+  const plain = plainConfig(config);
+  return plain && { rules: RULES, config: plain, seed, timeline, at: from, hash: null, view };
+}

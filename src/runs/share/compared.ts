@@ -1,0 +1,73 @@
+// The worlds with which a world can be compared: another preset with the same seed, clients, network, disks and timeout, or the
+// same world with one more rule. Also the pairs to compare first. Boundary: figures only, as presets.ts.
+import type { Config } from '../../engine/config';
+import { parseConfig } from '../../engine/config';
+import type { TimedAction } from '../../engine/record';
+import { GUARDED, deploymentOf, kept, picked, presetNamed, workOf } from './presets';
+import type { Comparable, PresetName } from './presets';
+
+export const guard = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' };
+
+/** The pairs that show most, by what each shows. */
+export const pairs = {
+  sentinelCluster: ['sentinel', 'three-masters'],
+  clusterGuarded: ['partition', GUARDED],
+  aloneSentinel: ['alone', 'sentinel'],
+  rdbAof: ['alone-rdb', 'alone-aof'],
+} as const satisfies Readonly<Record<string, readonly [PresetName, Comparable]>>;
+export type PairName = keyof typeof pairs;
+
+export interface World {
+  readonly config: Partial<Config>;
+  readonly seed: number;
+  readonly preset: string | null;
+  readonly timeline: readonly TimedAction[];
+  /** The instant (µs) to show first. */
+  readonly from: number;
+}
+
+/** What every deployment has: both worlds share it. */
+const ground = [
+  'zones',
+  'latency',
+  'jitter',
+  'loss',
+  'duplicate',
+  'command-time',
+  'elements-per-ms',
+  'failover-timeout',
+  'parallel-syncs',
+  'cluster-replica-validity-factor',
+  'cluster-require-full-coverage',
+  'repl-ping-replica-period',
+] as const;
+/** How long a process may be silent before it counts as down, by the name that each deployment has for it. */
+const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' } as const;
+const isPatient = (deployment: Config['deployment']): deployment is keyof typeof patience =>
+  Object.hasOwn(patience, deployment);
+
+/** Null when there is no world of that name. */
+export function otherWorld(choice: Comparable, world: World): World | null {
+  const { config, seed } = world;
+  if (choice === GUARDED)
+    return { ...world, config: { ...config, parameters: { ...config.parameters, ...guard } } };
+  const other = presetNamed(choice);
+  if (!other) return null;
+  const first = parseConfig(config) as Config; // valid, since it is that of a running world or of a preset
+  const deployment = deploymentOf(other);
+  const patient = isPatient(first.deployment) && isPatient(deployment);
+  const parameters = Object.entries(first.parameters).filter(([name]) => kept.includes(name));
+  return {
+    config: {
+      ...picked(first, ground),
+      ...other.config,
+      ...workOf(first),
+      ...(patient && { [patience[deployment]]: first[patience[first.deployment]] }),
+      parameters: { ...Object.fromEntries(parameters), ...other.config.parameters },
+    },
+    seed,
+    preset: other.name,
+    timeline: other.timeline,
+    from: other.from,
+  };
+}

@@ -1,0 +1,121 @@
+// What people bring, in every form in which they save it: it is the same run, or its mistake has a place.
+import { describe, expect, test } from 'vitest';
+import { blanks, spellings } from '../transcript/testdata/spellings';
+import { isMeant, readBrought } from './detectFormat';
+import { printLessonLink, printLink, readLessonLink, readLink } from './codec';
+import { printFile } from './file';
+import { idleAction } from './idle';
+import { limits } from './refusal';
+import type { SharedRun } from './run';
+import { goldenRuns } from './testdata/golden';
+
+const STORY = [
+  '# a story',
+  'cluster masters=3 replicas=1 seed=7',
+  'run until=2s',
+  'kill n1',
+  'run for=8s',
+  '',
+].join('\n');
+const run = goldenRuns(3)['failover'] as SharedRun;
+const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+/** What a script says, without how it was written. */
+async function meaning(written: Uint8Array): Promise<unknown> {
+  const brought = await readBrought(written);
+  if (!('script' in brought)) return brought;
+  const { world, lines } = brought.script;
+  return { world, does: lines.flatMap(({ statement }) => statement ?? []) };
+}
+
+describe('a transcript', () => {
+  test.each(Object.entries({ ...spellings, ...blanks }))('is the same with %s', async (_, write) => {
+    expect(await meaning(write(STORY))).toEqual(await meaning(bytes(STORY)));
+    expect(await meaning(write(STORY))).toHaveProperty('does.length', 4);
+  });
+
+  test('has a place for its mistake, and the line that stands there', async () => {
+    expect(await readBrought(bytes(STORY.replace('kill n1', 'kil n1')))).toMatchObject({
+      why: 'wrongLine',
+      line: 4,
+      column: 1,
+      text: 'kil n1',
+    });
+  });
+});
+
+/** JSON knows no other ends of lines. */
+const { 'ends of lines of a word processor': _, ...inJson } = spellings;
+
+describe('a saved run', () => {
+  test.each(Object.entries(inJson))('is the same with %s', async (_, write) => {
+    expect(await readBrought(write(printFile(run)))).toMatchObject({ run: { timeline: run.timeline } });
+  });
+
+  test('has a place for its mistake', async () => {
+    const edited = printFile(run).replace('"seed": 7,', '"seed": 7,,');
+    expect(await readBrought(bytes(edited))).toMatchObject({ why: 'wrongJson' });
+  });
+});
+
+test('an action of a saved run that names no process is found', () => {
+  const [action] = run.timeline;
+  if (!action) throw new Error('it has actions');
+  const odd = { ...action, action: { type: 'kill', id: 'n99' } as const };
+  expect(idleAction(run)).toBeNull();
+  expect(idleAction({ ...run, timeline: [action, odd] })).toMatchObject({ number: 2, missing: 'n99' });
+});
+
+test('a link in a text is opened', async () => {
+  const link = await printLink(run);
+  const text = `Look at this: https://example.org/hashslot/#${link}\n`;
+  expect(await readBrought(bytes(text))).toMatchObject({ run: { seed: run.seed } });
+});
+
+test('only what is meant for the page is opened when it is pasted beside all fields', () => {
+  expect(isMeant(STORY)).toBe(true);
+  expect(isMeant(printFile(run))).toBe(true);
+  expect(isMeant('Look, a shopping list')).toBe(false);
+});
+
+describe('a lesson', () => {
+  const lesson = '# Mine (2 minutes)\n\n```world\ncluster masters=3 replicas=1 seed=7\n```\n\nLook.\n';
+
+  test.each([
+    ['as it is', lesson],
+    ['with other ends of lines', lesson.replaceAll('\n', '\r\n')],
+    ['without its length, so that the message can name it', lesson.replace(' (2 minutes)', '')],
+  ])('is found %s', async (_, text) => {
+    expect(isMeant(text)).toBe(true);
+    expect(await readBrought(bytes(text))).toEqual({ lesson: text });
+  });
+
+  test('is not a transcript that begins with a remark', async () => {
+    expect(await readBrought(bytes(STORY.replace('a story', 'a story (2 minutes)')))).toHaveProperty(
+      'script',
+    );
+  });
+
+  test('comes whole out of a link, and a damaged link is refused', async () => {
+    const link = (await printLessonLink(lesson)) ?? '';
+    expect(link).toMatch(/^l1:/);
+    expect(await readBrought(bytes(`https://example.org/#${link}`))).toEqual({ lesson });
+    expect(await readLessonLink(link.replace(':', '%3A'))).toEqual({ text: lesson });
+    expect(await readLessonLink(link.slice(0, -5))).toMatchObject({ why: 'cutShort' });
+    expect(await readLink(link)).toEqual({ why: 'unknownCodec', codec: 'l1' });
+  });
+
+  test('is too large for a link where a run would be', async () => {
+    expect(await printLessonLink('x'.repeat(limits.bytes + 1))).toBeNull();
+  });
+});
+
+test('what the servers of a cluster print is a report, also as JSON', async () => {
+  const id = 'a'.repeat(40);
+  const report = `${id} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-16383\n`;
+  const settings = JSON.stringify({ 'cluster-node-timeout': '15000', appendonly: 'no' });
+  for (const text of [report, settings]) {
+    expect(isMeant(text)).toBe(true);
+    expect(await readBrought(bytes(text))).toEqual({ report: text });
+  }
+});

@@ -1,0 +1,81 @@
+// Links that people have shared: each must open, and under its own rules come to its own hash.
+//
+// If a hash differs, the same triple gives another run than before, and the page must know that of old links:
+//   1. raise RULES in rules.ts by one,
+//   2. run npx vitest run src/runs/share/frozen -u, which adds a link of every golden run under the new rules to testdata/links.txt.
+// Lines of that file are added, never changed or removed.
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { create } from '../../engine';
+import { createPlayer, runUntil } from '../timeline';
+import { printLink, readLink } from './codec';
+import { FILE_ENDING, readFile } from './file';
+import { isRefusal } from './refusal';
+import { RULES, isSameRun } from './rules';
+import type { SharedRun } from './run';
+import { goldenRuns } from './testdata/golden';
+
+const file = join(import.meta.dirname, 'testdata/links.txt');
+const frozen = readFileSync(file, 'utf8')
+  .split('\n')
+  .filter((line) => line !== '')
+  .map((line) => line.split(' ') as [rules: string, name: string, link: string]);
+
+/** The notes of the ledger were wrong when these links were made: the same runs, with another number of notes. */
+const corrected: Readonly<Record<string, string>> = {
+  partition: '7ff088a84e88e866', // its writes were noted as lost while their last copy still existed (SPEC W3)
+};
+
+function hashOf({ config, seed, timeline: actions, at }: SharedRun): string {
+  const player = createPlayer(create, { config, seed, actions });
+  runUntil(player, at);
+  return player.simulation.hash();
+}
+
+async function opened(link: string): Promise<SharedRun> {
+  const run = await readLink(link);
+  if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
+  return run;
+}
+
+const released = join(import.meta.dirname, 'testdata/released');
+
+describe('what people saved with the first release', () => {
+  test.each(readdirSync(released))('opens whole, and is the same run: %s', async (name) => {
+    const text = readFileSync(join(released, name), 'utf8').trim();
+    const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace('#', ''));
+    if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
+    expect(run.timeline.length).toBeGreaterThan(0);
+    expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(true);
+  });
+});
+
+describe('a link that is out in the world', () => {
+  test.each(frozen)('opens: rules %s, %s', async (rules, name, link) => {
+    const run = await opened(link);
+    expect(run.rules).toBe(Number(rules));
+    expect(run.timeline).toEqual(goldenRuns(RULES)[name]?.timeline);
+    expect(run.hash).toMatch(/^[0-9a-f]{16}$/);
+  });
+
+  test.each(frozen.filter(([rules]) => rules === String(RULES)))(
+    'gives the same run to the bit under the rules it was made under (else raise RULES: see above): rules %s, %s',
+    async (_, name, link) => {
+      const run = await opened(link);
+      const hash = hashOf(run);
+      expect(hash).toBe(corrected[name] ?? run.hash);
+      expect(isSameRun(hash, run.hash ?? '')).toBe(true);
+    },
+  );
+
+  test('is there for every golden run under the rules of today', async () => {
+    const there = new Set(frozen.map(([rules, name]) => `${rules} ${name}`));
+    const lines = frozen.map((line) => line.join(' '));
+    for (const [name, run] of Object.entries(goldenRuns(RULES))) {
+      if (there.has(`${RULES} ${name}`)) continue;
+      lines.push(`${RULES} ${name} ${await printLink({ ...run, hash: hashOf(run) })}`);
+    }
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(file);
+  });
+});

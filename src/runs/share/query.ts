@@ -1,0 +1,188 @@
+// The query of the page and of the embed: ?scenario=partition&seed=7&speed=1/50&theme=dark&lang=ko&autoplay=yes&t=12.5s
+// Boundary: unknown names are ignored. An invalid value counts as not given and is reported, so that the page can say so.
+import { MAX_SEED } from '../../engine/config';
+import { parseInteger, parseTime, printTime } from '../transcript/quantities';
+import { comparables, firstPresets, presetNames } from './presets';
+import type { Comparable, PresetName } from './presets';
+import { languageCodes } from './languages';
+import type { Language } from './languages';
+
+type Deployment = keyof typeof firstPresets;
+const deployments = Object.keys(firstPresets) as Deployment[];
+
+export const themes = ['auto', 'light', 'dark', 'projector'] as const;
+export const controlSets = ['full', 'play', 'none'] as const;
+export const MIN_SPEED = 1 / 1000;
+export const MAX_SPEED = 100;
+export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
+
+export interface Query {
+  readonly scenario: PresetName | null;
+  /** If no scenario is named, the first one of this deployment opens. */
+  readonly deployment: Deployment | null;
+  /** The world that stands beside it. The embed has no room for a second one. */
+  readonly compare: Comparable | null;
+  readonly seed: number | null;
+  /** Virtual seconds per wall second. */
+  readonly speed: number | null;
+  readonly theme: (typeof themes)[number] | null;
+  readonly lang: Language | null;
+  readonly autoplay: boolean | null;
+  /** The instant (µs) to show first. */
+  readonly t: number | null;
+  /** The page opens as a slide. */
+  readonly present: boolean | null;
+  /** Play until that instant (µs) or until the first note of that type, and pause there. */
+  readonly until: number | string | null;
+  /** What of the time bar a figure shows. */
+  readonly controls: (typeof controlSets)[number] | null;
+  /** The lines of a transcript that readers of a figure may use. */
+  readonly actions: readonly string[] | null;
+  /** A process that is selected from the start. */
+  readonly selected: string | null;
+  /** The lesson to open, by its name, and one of its steps, from 1. */
+  readonly lesson: string | null;
+  readonly step: number | null;
+  readonly problems: readonly QueryProblem[];
+}
+
+export interface QueryProblem {
+  readonly field: string;
+  readonly value: string;
+  /** The allowed values, as they stand in the message. */
+  readonly allowed: string;
+}
+
+const oneOf =
+  <T extends string>(words: readonly T[]) =>
+  (value: string): T | null =>
+    words.find((word) => word === value.replaceAll(/[ _]/g, '-')) ?? null;
+
+/** Also with a region, as in ko-KR. */
+const parseLanguage = (value: string) => oneOf(languageCodes)(value.replace(/[-_].*/, ''));
+
+function parseSeed(value: string): number | null {
+  const seed = parseInteger(value) ?? Infinity;
+  return seed <= MAX_SEED ? seed : null;
+}
+
+/** A number such as 2, 0.5 or 0.5x, or a fraction such as 1/50. */
+function parseSpeed(value: string): number | null {
+  const [, over = '', under = '1'] = /^(\d+(?:\.\d+)?)(?:[/⁄](\d+))?[x×]?$/.exec(value) ?? [];
+  const speed = Number(over) / Number(under);
+  return speed >= MIN_SPEED && speed <= MAX_SPEED ? speed : null;
+}
+
+const flags: Readonly<Record<string, boolean>> = {
+  '': true, // a bare ?autoplay
+  yes: true,
+  true: true,
+  on: true,
+  1: true,
+  no: false,
+  false: false,
+  off: false,
+  0: false,
+};
+const parseFlag = (value: string): boolean | null =>
+  Object.hasOwn(flags, value) ? (flags[value] ?? null) : null;
+
+function parseStart(value: string): number | null {
+  const us = parseTime(value);
+  return us !== null && us <= MAX_START_US ? us : null;
+}
+
+/** An instant, or the type of a note as transcripts write it. */
+const parseUntil = (value: string): number | string | null =>
+  parseStart(value) ?? (/^[+-]?[a-z][a-z-]*$/i.test(value) ? value : null);
+
+const parseLines = (value: string): readonly string[] =>
+  value
+    .split(';')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+
+const MOST_STEPS = 999;
+
+function parseStep(value: string): number | null {
+  const step = parseInteger(value) ?? 0;
+  return step >= 1 && step <= MOST_STEPS ? step : null;
+}
+
+const parseName = (value: string): string | null =>
+  /^(?:[a-z]\d{1,4}|\w+[.-][\w.-]{1,39})$/.test(value) ? value : null;
+
+/** Mail, chats and Markdown leave marks at the end of a link. */
+const MARKS = /[\s)\]}>.,;:!?"'*_。、」』”’…]+$/;
+const parseLoosely = <T>(value: string, parse: (value: string) => T | null): T | null =>
+  parse(value) ?? parse(value.replace(MARKS, ''));
+
+export function parseQuery(search: string): Query {
+  const given = new URLSearchParams(search);
+  const problems: QueryProblem[] = [];
+  /** `asIs`: a value in which capitals count. */
+  const read = <T>(
+    field: string,
+    parse: (value: string) => T | null,
+    allowed: string,
+    asIs = false,
+  ): T | null => {
+    const value = given.get(field);
+    if (value === null) return null;
+    const plain = value.normalize('NFKC').trim();
+    const parsed = asIs ? parse(plain) : parseLoosely(plain.toLowerCase(), parse);
+    if (parsed === null) problems.push({ field, value, allowed });
+    return parsed;
+  };
+  return {
+    scenario: read('scenario', oneOf(presetNames), presetNames.join(', ')),
+    deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
+    compare: read('compare', oneOf(comparables), comparables.join(', ')),
+    seed: read('seed', parseSeed, `0 to ${MAX_SEED}`),
+    speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),
+    theme: read('theme', oneOf(themes), themes.join(', ')),
+    lang: read('lang', parseLanguage, languageCodes.join(', ')),
+    autoplay: read('autoplay', parseFlag, 'yes, no'),
+    t: read('t', parseStart, '0s to 60m'),
+    present: read('present', parseFlag, 'yes, no'),
+    until: read('until', parseUntil, '0s to 60m, or a type of note such as promoted', true),
+    controls: read('controls', oneOf(controlSets), controlSets.join(', ')),
+    actions: read('actions', parseLines, '', true),
+    selected: read('selected', parseName, 'a process such as n1'),
+    lesson: read('lesson', (value) => value, ''),
+    step: read('step', parseStep, `1 to ${MOST_STEPS}`),
+    problems,
+  };
+}
+
+/** Whether the hash of an address, without its #, contains a lesson. */
+export const isLessonLink = (link: string): boolean => /^l\d+(:|%(25)*3a)/i.test(link);
+
+/** Prints the query that parseQuery reads back, without the fields that are null. */
+export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
+  const { scenario, deployment, compare, seed, speed, theme, lang, autoplay, t, present } = query;
+  const { until, controls, actions, selected, lesson, step } = query;
+  const params = new URLSearchParams();
+  if (lesson != null) params.set('lesson', lesson);
+  if (step != null) params.set('step', String(step));
+  if (scenario != null) params.set('scenario', scenario);
+  if (deployment != null) params.set('deployment', deployment);
+  if (compare != null) params.set('compare', compare);
+  if (seed != null) params.set('seed', String(seed));
+  if (speed != null) params.set('speed', printSpeed(speed));
+  if (theme != null) params.set('theme', theme);
+  if (lang != null) params.set('lang', lang);
+  if (autoplay != null) params.set('autoplay', autoplay ? 'yes' : 'no');
+  if (t != null) params.set('t', printTime(t));
+  if (present != null) params.set('present', present ? 'yes' : 'no');
+  if (until != null) params.set('until', typeof until === 'number' ? printTime(until) : until);
+  if (controls != null) params.set('controls', controls);
+  if (actions != null) params.set('actions', actions.join(';'));
+  if (selected != null) params.set('selected', selected);
+  return params.toString().replaceAll('%2F', '/');
+}
+
+function printSpeed(speed: number): string {
+  const under = Math.round(1 / speed);
+  return speed < 1 && 1 / under === speed ? `1/${under}` : String(speed);
+}

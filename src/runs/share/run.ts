@@ -1,0 +1,159 @@
+// A run as it is shared: the triple, the instant and the view, and the run's hash. Written as JSON, read by a schema.
+// Source: the triple of ARCHITECTURE.md; actions are lines of a transcript. Boundary: codec.ts packs, file.ts makes files.
+import { wrongDirective } from '../../engine';
+import { checkSeed, configFields, isConfigError, parseConfig } from '../../engine/config';
+import type { Config, ConfigError } from '../../engine/config';
+import type { TimedAction } from '../../engine/record';
+import { isMistake } from '../transcript/script';
+import type { Mistake } from '../transcript/script';
+import { printServer, readServer } from '../transcript/servers';
+import { parseTimed, printTimed } from '../transcript/timed';
+import { base } from './base';
+import { isRefusal, limits } from './refusal';
+import type { ShareRefusal } from './refusal';
+import { readView } from './sharedView';
+import type { SharedView } from './sharedView';
+
+export interface SharedRun {
+  /** The engine's rules when it was shared: see rules.ts. */
+  readonly rules: number;
+  readonly config: Config;
+  readonly seed: number;
+  /** All actions, also those after `at`. */
+  readonly timeline: readonly TimedAction[];
+  /** The instant (µs) to show. */
+  readonly at: number;
+  /** The run's hash at that instant, or null. */
+  readonly hash: string | null;
+  readonly view: SharedView;
+  /** The world that is compared with it; both share one clock. */
+  readonly beside?: SharedRun;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export function printRun({ rules, config, seed, timeline, at, hash, view, beside }: SharedRun): Fields {
+  const chosen = Object.entries(config).filter(
+    ([field, value]) => field !== 'servers' && value !== base[field],
+  );
+  const { parameters, ...fields } = Object.fromEntries(chosen);
+  const hasParameters = Object.keys(parameters as object).length > 0;
+  const servers = config.servers.map(printServer);
+  return {
+    rules,
+    config: { ...fields, ...(hasParameters && { parameters }), ...(servers.length > 0 && { servers }) },
+    seed,
+    timeline: timeline.map(printTimed),
+    at,
+    hash,
+    view,
+    ...(beside && { beside: printRun(beside) }),
+  };
+}
+
+const isObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Unknown names are ignored. */
+export function readRun(given: unknown): SharedRun | ShareRefusal {
+  if (!isObject(given)) return { why: 'damaged' };
+  const { rules, seed, at, hash } = given;
+  if (!Number.isSafeInteger(rules) || (rules as number) < 1)
+    return wrong({ field: 'rules', value: shown(rules), allowed: 'a whole number from 1' });
+  const wrongSeed = checkSeed(typeof seed === 'number' ? seed : NaN);
+  if (wrongSeed) return wrong({ ...wrongSeed, value: shown(seed) });
+  if (!Number.isInteger(at) || (at as number) < 0 || (at as number) > limits.instantUs)
+    return wrong({ field: 'at', value: shown(at), allowed: `0 to ${limits.instantUs} us` });
+  const config = readConfig(given['config']);
+  if (isRefusal(config)) return config;
+  const timeline = readTimeline(
+    given['timeline'],
+    config.servers.map(({ name }) => name),
+  );
+  if (isRefusal(timeline)) return timeline;
+  const other = given['beside'];
+  const beside =
+    other === undefined ? null : readRun(isObject(other) ? { ...other, beside: undefined } : other);
+  if (beside && isRefusal(beside)) return beside;
+  return {
+    rules: rules as number,
+    config,
+    seed: seed as number,
+    timeline: timeline.actions,
+    at: at as number,
+    hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,
+    view: readView(given['view']),
+    ...(beside && { beside }),
+  };
+}
+
+function readConfig(given: unknown): Config | ShareRefusal {
+  if (!isObject(given)) return { why: 'damaged' };
+  const known = Object.entries(given).filter(([field]) => Object.hasOwn(configFields, field));
+  const servers = readServers(given['servers']);
+  if (isRefusal(servers)) return servers;
+  const fields: Fields = { ...base, ...Object.fromEntries(known), servers };
+  const count = nodesOf(fields);
+  if (count > limits.nodes) return { why: 'tooManyNodes', count, limit: limits.nodes };
+  const config = parseConfig(fields);
+  if (isConfigError(config)) return wrong(config);
+  const directive = wrongDirective(config.parameters);
+  return directive ? wrong(directive) : config;
+}
+
+/** Each is a line as in a transcript, or an object. */
+function readServers(given: unknown): readonly unknown[] | ShareRefusal {
+  if (given === undefined) return [];
+  if (!Array.isArray(given)) return { why: 'damaged' };
+  const servers: unknown[] = [];
+  for (const each of given as readonly unknown[]) {
+    const server = typeof each === 'string' ? readServer(each) : each;
+    if (isMistake(server as object))
+      return wrong({ field: 'servers', value: String(each), allowed: (server as Mistake).message });
+    servers.push(server);
+  }
+  return servers;
+}
+
+/** NaN when they are not numbers; checking the configuration then finds the mistake. */
+const nodesOf = ({ masters, replicas, spares, servers }: Fields): number =>
+  (servers as readonly unknown[]).length || numberOf(masters) * (1 + numberOf(replicas)) + numberOf(spares);
+
+const numberOf = (given: unknown): number => (typeof given === 'object' ? NaN : Number(given)); // Number() may throw
+
+function readTimeline(
+  given: unknown,
+  listed: readonly string[],
+): { readonly actions: readonly TimedAction[] } | ShareRefusal {
+  if (!Array.isArray(given)) return { why: 'damaged' };
+  if (given.length > limits.actions)
+    return { why: 'tooManyActions', count: given.length, limit: limits.actions };
+  const actions: TimedAction[] = [];
+  for (const [index, text] of (given as readonly unknown[]).entries()) {
+    const number = index + 1;
+    if (typeof text !== 'string') return { why: 'damaged' };
+    const timed = parseTimed(text, listed);
+    if (isMistake(timed)) return { why: 'wrongAction', number, text: brief(text), expected: timed.message };
+    if (timed.at < (actions.at(-1)?.at ?? 0))
+      return { why: 'wrongAction', number, text: brief(text), expected: 'not before the one ahead of it' };
+    if (timed.at > limits.instantUs)
+      return { why: 'wrongAction', number, text: brief(text), expected: `at most ${limits.instantUs}us` };
+    actions.push(timed);
+  }
+  return { actions };
+}
+
+const wrong = ({ field, value, allowed }: ConfigError): ShareRefusal => ({
+  why: 'wrongValue',
+  field: brief(field),
+  value: brief(value),
+  allowed,
+});
+
+const LONGEST_SHOWN = 80;
+
+/** Enough of a text to recognise it in a message. */
+const brief = (text: string): string =>
+  text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
+
+const shown = (value: unknown): string => (value === undefined ? '' : JSON.stringify(value));

@@ -1,0 +1,173 @@
+// The tree of what people did. A branch is a list of actions that begins like its parent's. Acting in the past starts one,
+// undoing goes to one that ends before the action, restarting to one that ends where the world was opened.
+// Boundary: values only; nothing here runs anything.
+import type { TimedAction } from '../../engine/record';
+
+export interface Branch {
+  /** From 1, in the order in which they were made. */
+  readonly id: number;
+  readonly parent: number | null;
+  /** A name that a person gave it, or empty. */
+  readonly name: string;
+  /** How many of its first actions it shares with its parent, and the instant where it left the parent. */
+  readonly shared: number;
+  readonly forkedAt: number;
+  readonly actions: readonly TimedAction[];
+  /** Undoing made it, and no action has followed yet. It is dropped when another branch is chosen. */
+  readonly undone: boolean;
+}
+
+/** The branch and the instant before an undo: redo leads back there. */
+interface Before {
+  readonly branch: number;
+  readonly actions: readonly TimedAction[];
+  readonly at: number;
+}
+
+export interface Branches {
+  /** The first is the one with which the run was opened. */
+  readonly all: readonly Branch[];
+  readonly current: number;
+  /** How many of the first branch's actions came with the world, from a preset or a link. */
+  readonly given: number;
+  readonly redo: readonly Before[];
+}
+
+export function rootOf(actions: readonly TimedAction[]): Branches {
+  const root: Branch = { id: 1, parent: null, name: '', shared: 0, forkedAt: 0, actions, undone: false };
+  return { all: [root], current: 1, given: actions.length, redo: [] };
+}
+
+const branchOf = ({ all }: Branches, id: number): Branch | null =>
+  all.find((branch) => branch.id === id) ?? null;
+
+export const currentOf = (branches: Branches): Branch =>
+  branchOf(branches, branches.current) ?? (branches.all[0] as Branch);
+
+const changed = (branches: Branches, change: Partial<Branch>): readonly Branch[] =>
+  branches.all.map((branch) => (branch.id === branches.current ? { ...branch, ...change } : branch));
+
+/** A branch as it is sent and saved: only with the actions that its parent does not have. */
+export type PrintedBranch = Omit<Branch, 'actions' | 'undone'> & { readonly own: readonly TimedAction[] };
+
+export const print = ({ all }: Branches): readonly PrintedBranch[] =>
+  all.map(({ actions, undone: _, ...branch }) => ({ ...branch, own: actions.slice(branch.shared) }));
+
+/** A tree as it is sent and saved. */
+export interface PrintedBranches extends Pick<Branches, 'current' | 'given'> {
+  readonly all: readonly PrintedBranch[];
+}
+
+/** Branches share the action objects that they have in common, so `common` can compare them by identity. Parents come first. */
+export function revive({ all: printed, current, given }: PrintedBranches): Branches {
+  const all: Branch[] = [];
+  for (const { own, ...branch } of printed) {
+    const parent = all.find(({ id }) => id === branch.parent);
+    const actions = [...(parent?.actions.slice(0, branch.shared) ?? []), ...own];
+    all.push({ ...branch, actions, undone: false });
+  }
+  return { all, current, given, redo: [] };
+}
+
+/** How many of the first actions two lists have in common. */
+export function common(a: readonly TimedAction[], b: readonly TimedAction[]): number {
+  let count = 0;
+  while (count < a.length && a[count] === b[count]) count++;
+  return count;
+}
+
+/** The instant at which two runs begin to differ. */
+export function partingOf(a: readonly TimedAction[], b: readonly TimedAction[]): number {
+  const shared = common(a, b);
+  return Math.min(a[shared]?.at ?? Infinity, b[shared]?.at ?? Infinity);
+}
+
+/** Adds an action at the end of the current branch. */
+export const grow = (branches: Branches, actions: readonly TimedAction[]): Branches => ({
+  ...branches,
+  all: changed(branches, { actions, undone: false }),
+  redo: [],
+});
+
+/** The actions that came with the world. */
+const givenOf = ({ all, given }: Branches): readonly TimedAction[] => all[0]?.actions.slice(0, given) ?? [];
+
+const isUntouched = (branches: Branches, { actions }: Pick<Branch, 'actions'>): boolean =>
+  actions.length === branches.given && common(actions, givenOf(branches)) === branches.given;
+
+/**
+ * An action in the past of the current branch starts a new one, and the old future stays. Where only the world's own
+ * actions are, it goes on.
+ */
+export function fork(branches: Branches, actions: readonly TimedAction[], forkedAt: number): Branches {
+  const from = currentOf(branches);
+  const shared = common(from.actions, actions);
+  if (from.undone) return grow({ ...branches, all: changed(branches, { shared, forkedAt }) }, actions);
+  if (isUntouched(branches, from) && shared === branches.given) return grow(branches, actions);
+  return { ...withNew(branches, { shared, forkedAt, actions, undone: false }), redo: [] };
+}
+
+function withNew(
+  branches: Branches,
+  branch: Pick<Branch, 'shared' | 'forkedAt' | 'actions' | 'undone'>,
+): Branches {
+  const id = Math.max(...branches.all.map((each) => each.id)) + 1;
+  const added = { ...branch, id, parent: branches.current, name: '' };
+  return { ...branches, all: [...branches.all, added], current: id };
+}
+
+/** Goes to a branch without the last action that was carried out; null when there is none. */
+export function undo(branches: Branches, applied: number, at: number): Branches | null {
+  const from = currentOf(branches);
+  const last = from.actions[applied - 1];
+  if (!last) return null;
+  const redo = [...branches.redo, { branch: from.id, actions: from.actions, at }];
+  const actions = from.actions.slice(0, applied - 1);
+  const { length: shared } = actions;
+  if (from.undone)
+    return { ...branches, all: changed(branches, { actions, shared, forkedAt: last.at }), redo };
+  return { ...withNew(branches, { shared, forkedAt: last.at, actions, undone: true }), redo };
+}
+
+/** Goes to the world as it was opened. The actions of people stay on their branch. */
+export function restart(branches: Branches, at: number): Branches {
+  const from = currentOf(branches);
+  if (isUntouched(branches, from)) return branches;
+  const redo = from.undone ? [] : [{ branch: from.id, actions: from.actions, at }];
+  const untouched = branches.all.find((branch) => isUntouched(branches, branch));
+  const actions = givenOf(branches);
+  const opened = switchTo(branches, untouched?.id ?? branches.all[0]?.id ?? 1);
+  if (untouched) return { ...opened, redo };
+  const forkedAt = currentOf(opened).actions[branches.given]?.at ?? 0;
+  return { ...withNew(opened, { shared: branches.given, forkedAt, actions, undone: true }), redo };
+}
+
+/** Goes back to before the last undo; null when there was none. */
+export function redo(branches: Branches): Branches | null {
+  const before = branches.redo.at(-1);
+  if (!before) return null;
+  const rest = branches.redo.slice(0, -1);
+  if (before.branch !== branches.current) return { ...switchTo(branches, before.branch), redo: rest };
+  const { actions } = before;
+  const forkedAt = rest.at(-1)?.actions[actions.length]?.at ?? currentOf(branches).forkedAt;
+  return { ...branches, all: changed(branches, { actions, shared: actions.length, forkedAt }), redo: rest };
+}
+
+export function switchTo(branches: Branches, id: number): Branches {
+  if (!branchOf(branches, id) || id === branches.current) return branches;
+  const { id: left, undone } = currentOf(branches);
+  const all = undone ? branches.all.filter((branch) => branch.id !== left) : branches.all;
+  return { ...branches, all, current: id, redo: [] };
+}
+
+const LONGEST_NAME = 60;
+
+/** Names a branch. A name keeps it, even when undoing made it. */
+export const rename = (branches: Branches, id: number, name: string): Branches => ({
+  ...branches,
+  all: branches.all.map((branch) =>
+    branch.id === id
+      ? { ...branch, name: name.trim().slice(0, LONGEST_NAME), undone: branch.undone && name.trim() === '' }
+      : branch,
+  ),
+});

@@ -1,0 +1,130 @@
+// A player on a tree of branches: acting in the past keeps the old future, and every branch can be played again to the bit.
+// Boundary: decides which run is played; the worker decides how fast, and what is drawn.
+import type { Refusal } from '../../engine/actions/refusals';
+import type { Action, TimedAction } from '../../engine/record';
+import { currentOf, fork, grow, redo, rename, restart, rootOf, switchTo, undo } from './branches';
+import type { Branches } from './branches';
+import { logUpTo } from './notes';
+import type { NoteLog } from './notes';
+import { act, goTo, isInPast, placeFor } from './player';
+import type { Player } from './player';
+
+export interface Branching {
+  branches: Branches;
+  /** The notes of branches that are not played at present, and how far each was known. */
+  readonly left: Map<number, { readonly log: NoteLog; readonly end: number }>;
+}
+
+/** The limit for the logs of branches that are not played. If one is dropped, running again makes its notes again. */
+const LEFT_BYTES = 16 * 1024 * 1024;
+
+export const createBranching = (branches: Branches): Branching => ({ branches, left: new Map() });
+
+/** Carries out an action at once. In the past, that starts a branch. */
+export function actOn(player: Player, branching: Branching, action: Action): Refusal {
+  const { log, end, simulation } = player;
+  const inPast = isInPast(player);
+  const before = inPast && { log: { ...log, notes: [...log.notes] }, end };
+  const refusal = act(player, action);
+  if (refusal) return refusal;
+  const { branches } = branching;
+  if (!before) {
+    branching.branches = grow(branches, player.actions);
+    return null;
+  }
+  branching.branches = fork(branches, player.actions, simulation.now);
+  if (branching.branches.current !== branches.current) leave(branching, branches.current, before);
+  return null;
+}
+
+/** Returns the instant to run on to, or null when there is nothing to undo. */
+export function undoOn(player: Player, branching: Branching): number | null {
+  const { applied, actions, simulation } = player;
+  const at = actions[applied - 1]?.at;
+  const branches = undo(branching.branches, applied, simulation.now);
+  if (!branches || at === undefined) return null;
+  settle(player, branching, branches, at);
+  player.end = at;
+  return at;
+}
+
+export function redoOn(player: Player, branching: Branching): number | null {
+  const before = branching.branches.redo.at(-1);
+  const branches = redo(branching.branches);
+  if (!before || !branches) return null;
+  settle(player, branching, branches, before.at);
+  return before.at;
+}
+
+/** Goes to the world as it was opened, to be run to an instant. The branch that was left is kept. */
+export function restartOn(player: Player, branching: Branching, at: number): number {
+  const branches = restart(branching.branches, player.simulation.now);
+  if (branches !== branching.branches) settle(player, branching, branches, at);
+  return at;
+}
+
+/** Goes to another timeline of the same world, to be run to an instant. No branch of before stays. */
+export function retellOn(
+  player: Player,
+  branching: Branching,
+  timeline: readonly TimedAction[],
+  at: number,
+): number {
+  // Checkpoints are known by their action objects, so those that both have in common must stay the same.
+  const isSame = (action: TimedAction, i: number): boolean =>
+    JSON.stringify(action) === JSON.stringify(player.actions[i]);
+  const parting = timeline.findIndex((action, i) => !isSame(action, i));
+  const shared = parting < 0 ? timeline.length : parting;
+  branching.left.clear();
+  settle(player, branching, rootOf([...player.actions.slice(0, shared), ...timeline.slice(shared)]), at);
+  return at;
+}
+
+/** Goes to another branch at the same instant; null when there is no such branch. */
+export function switchOn(player: Player, branching: Branching, id: number): number | null {
+  const branches = switchTo(branching.branches, id);
+  if (branches === branching.branches) return null;
+  const { now } = player.simulation;
+  settle(player, branching, branches, now);
+  return now;
+}
+
+export function renameOn(branching: Branching, id: number, name: string): void {
+  branching.branches = rename(branching.branches, id, name);
+}
+
+/** Plays the tree's current branch from a checkpoint before an instant. */
+function settle(player: Player, branching: Branching, branches: Branches, at: number): void {
+  const { actions, log } = player;
+  const from = branching.branches.current;
+  const target = currentOf(branches);
+  const known = target.id === from ? undefined : branching.left.get(target.id);
+  // Without notes of the new branch, those that it shares with the old one must do: the checkpoint has to lie on both.
+  const ways = known ? [target.actions] : [target.actions, actions];
+  const place = placeFor(player, at, ...ways);
+  if (!place) return;
+  if (target.id !== from) leave(branching, from, { log: { ...log }, end: player.end });
+  branching.left.delete(target.id);
+  Object.assign(log, known ? known.log : logUpTo(log, Math.min(place.notes, log.last)));
+  player.actions = target.actions;
+  player.end = Math.max(known?.end ?? 0, place.at);
+  branching.branches = branches;
+  for (const id of branching.left.keys())
+    if (!branches.all.some((branch) => branch.id === id)) branching.left.delete(id);
+  goTo(player, place);
+}
+
+function leave(
+  { left }: Branching,
+  id: number,
+  known: { readonly log: NoteLog; readonly end: number },
+): void {
+  left.delete(id);
+  left.set(id, known);
+  let bytes = [...left.values()].reduce((sum, { log }) => sum + log.bytes, 0);
+  for (const [oldest, { log }] of left) {
+    if (bytes <= LEFT_BYTES) return;
+    left.delete(oldest);
+    bytes -= log.bytes;
+  }
+}

@@ -1,0 +1,96 @@
+// What a line contains that its writer hardly meant: a remark behind a command, quotes and blanks from a word processor, a
+// setting that changes nothing.
+// Boundary: says so and changes nothing, since a value may be exactly that.
+import { isIdleDirective } from '../../engine/directives';
+import { isIdlePair } from './idle';
+
+export interface Hint {
+  /** From 1, in the text that was given. */
+  readonly column: number;
+  readonly why: 'remark' | 'show' | 'quote' | 'dash' | 'blank' | 'ignored';
+  /** The words or the character that it is about; of an invisible one, its number. */
+  readonly what: string;
+}
+
+/** A word of the line, and its column. */
+type Word = Pick<Hint, 'column'> & { readonly text: string };
+
+type Check = readonly [why: Hint['why'], pattern: RegExp];
+
+/** Quoted words say what they mean. */
+const outsideQuotes: readonly Check[] = [
+  ['remark', /(?<=\s)#(?:\s.*)?$/],
+  ['show', /(?<=\s)show=\S*(?=\s+\S)/],
+  ['quote', /(?<!\S)[“”„‟‘‚«»]|[“”’»](?!\S)/],
+  ['dash', /(?<!\S)[–—](?=[\w–—])/],
+];
+const anywhere: readonly Check[] = [
+  ['blank', /[\u00a0\u00ad\u1680\u2000-\u200b\u2028\u2029\u202f\u205f\u2060\u3000\ufeff]/],
+];
+
+/** `text` is a command as it was written. Each kind is said once. */
+export function hintsOn(text: string): readonly Hint[] {
+  const unquoted = text.replaceAll(/"(?:\\.|[^"\\])*"|'(?:\\'|[^'])*'/g, ({ length }) => '_'.repeat(length));
+  const look = (within: string, checks: readonly Check[]): Hint[] =>
+    checks.flatMap(([why, pattern]) => {
+      const match = pattern.exec(within);
+      if (!match) return [];
+      const found = text.slice(match.index, match.index + match[0].length);
+      return [{ column: match.index + 1, why, what: why === 'blank' ? numberOf(found) : found }];
+    });
+  return [...look(unquoted, outsideQuotes), ...look(text, anywhere), ...idleIn(text)];
+}
+
+const configSet = /^(?:at\s+\S+\s+)?(?:(?:client|node)\s+\S+\s+)?config\s+set(?=\s)/i;
+
+/** What CONFIG SET changes without an effect. */
+function idleIn(text: string): readonly Hint[] {
+  const [head = ''] = configSet.exec(text.trimStart()) ?? [];
+  if (head === '') return [];
+  const start = text.length - text.trimStart().length + head.length;
+  const words = [...text.slice(start).matchAll(/"((?:\\.|[^"\\])*)"|'([^']*)'|(\S+)/g)].map((match) => ({
+    text: match[1] ?? match[2] ?? match[3] ?? '',
+    column: start + match.index + 1,
+  }));
+  return words.flatMap(({ text: name, column }, i) => {
+    const value = words[i + 1]?.text;
+    return i % 2 === 0 && value !== undefined && isIdleDirective(name, value)
+      ? [{ column, why: 'ignored', what: `${name}=${value}` }]
+      : [];
+  });
+}
+
+const forSentinels = /^(?:sentinels|quorum|down-after-milliseconds|failover-timeout|parallel-syncs)=/;
+const forClusters = /^(?:cluster-(?!enabled)[\w-]+|formed|spares|config-epochs|slot-table)=/;
+
+/** Settings of the first line that are for another kind of world, and parameters of redis.conf that change nothing here. */
+export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hint[] =>
+  settings
+    .filter(
+      ({ text }) =>
+        (world?.text !== 'sentinel' && forSentinels.test(text)) ||
+        (world?.text !== 'cluster' && forClusters.test(text)) ||
+        isIdlePair(text),
+    )
+    .map(({ text, column }) => ({ column, why: 'ignored', what: text }));
+
+const numberOf = (character: string): string =>
+  `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
+
+/** For a program's answer. The page has its own words. */
+export function describeHint({ why, what }: Hint): string {
+  switch (why) {
+    case 'remark':
+      return `${what} is sent as a part of the command; a remark needs a line of its own`;
+    case 'show':
+      return `${what} is sent as a part of the command, because it is not the last word`;
+    case 'quote':
+      return `${what} is sent as it is; only " and ' hold words together`;
+    case 'dash':
+      return `${what} is sent as it is; options begin with -`;
+    case 'ignored':
+      return `${what} changes nothing in this world`;
+    case 'blank':
+      return `an invisible character (${what}) is sent as it is`;
+  }
+}

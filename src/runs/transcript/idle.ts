@@ -1,0 +1,17 @@
+// Which parameters of redis.conf in a line are accepted and change nothing. Source: SPEC X3. Boundary: directives.ts reads and
+// refuses them; the terminal needs only this.
+import { isIdleDirective } from '../../engine/directives';
+
+/** Parameters whose value is several words. */
+const lists =
+  /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
+
+/** The text of a value without blanks: `save=3600,1,300,100`, and `save=no` for none. */
+export const textOf = (name: string, value: string): string =>
+  name === 'save' && value === 'no' ? '' : lists.test(name) ? value.replaceAll(',', ' ') : value;
+
+/** Whether `name=value` is such a parameter. */
+export function isIdlePair(pair: string): boolean {
+  const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(pair) ?? [];
+  return isIdleDirective(name, textOf(name, value));
+}

@@ -1,0 +1,224 @@
+// Reads a transcript: the world first, then lines; old results are dropped. A wrong line is a Mistake with its number.
+// Source: the transcript format. Boundary: says what a line means, not whether it makes sense at its instant.
+import type { Duration, Instant } from '../../engine/record';
+import { parseAction } from './actions';
+import { hintsOn, hintsOnWorld } from './hints';
+import { isNoteType } from './notes';
+import type { GivenServer } from '../../engine/servers';
+import { parseTime, TIME_EXAMPLE } from './quantities';
+import { tokensOf, Wrong } from './script';
+import type { Line, LineHint, Mistake, Script, Show, Statement, Token, World } from './script';
+import { parseServer } from './servers';
+import { isWorldWord, parseWorld } from './world';
+
+const RULE = '----';
+
+/** The ends of lines that Unix, Windows and word processors write. Old Macs had a lone CR. */
+const LINE_END = /\r?\n|[\v\f\u2028\u2029]/;
+const endOf = (text: string): RegExp => (text.includes('\n') ? LINE_END : /[\r\v\f\u2028\u2029]/);
+
+/** The lines of a text as people save it, without a mark at its beginning. */
+export const linesOf = (text: string): string[] => text.replace(/^\ufeff/, '').split(endOf(text));
+
+export function parseTranscript(text: string): Script | Mistake {
+  const texts = linesOf(text);
+  if (texts.at(-1) === '') texts.pop();
+  const lines: Line[] = [];
+  const hints: LineHint[] = [];
+  let world: World | null = null;
+  let behind: readonly Listed[] = [];
+  for (let i = 0; i < texts.length; i++) {
+    const line = { number: i + 1, text: texts[i]?.trimEnd() ?? '' };
+    try {
+      if (behind.some(({ number }) => number === line.number)) {
+        lines.push({ ...line, statement: null, show: null });
+        if (isStatement(line.text)) hints.push(...hintsOnServer(line));
+        continue;
+      }
+      if (line.text === RULE) {
+        if (!isCommand(lines.at(-1))) throw new Wrong(1, `expected a command before ${RULE}`);
+        i = endOfResults(texts, i);
+        continue;
+      }
+      if (world === null && isStatement(line.text)) behind = serversBehind(texts, i + 1);
+      const read = parseLine(line, { world, servers: behind.map(({ server }) => server) });
+      if (read.statement?.type === 'world') world = read.statement.world;
+      lines.push(read);
+      hints.push(...hintsAbout(read));
+    } catch (wrong) {
+      if (!(wrong instanceof Wrong)) throw wrong;
+      return { line: wrong.line ?? line.number, column: wrong.column, message: wrong.message };
+    }
+  }
+  if (!world) {
+    return {
+      line: texts.length,
+      column: 1,
+      message: 'expected a world: cluster masters=3 replicas=1 seed=7',
+    };
+  }
+  return { world, lines, hints: onceEach(hints) };
+}
+
+const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
+
+interface Listed {
+  readonly number: number;
+  readonly server: GivenServer;
+}
+
+/** The lines `server …` right behind the world, with remarks between them. */
+function serversBehind(texts: readonly string[], start: number): readonly Listed[] {
+  const found: Listed[] = [];
+  for (let i = start; i < texts.length; i++) {
+    const text = texts[i]?.trimEnd() ?? '';
+    if (!isStatement(text)) continue;
+    const [head, ...rest] = tokensOf(text);
+    if (head?.text !== 'server') break;
+    try {
+      found.push({ number: i + 1, server: parseServer(rest, text.length + 1) });
+    } catch (wrong) {
+      throw wrong instanceof Wrong ? new Wrong(wrong.column, wrong.message, i + 1) : wrong;
+    }
+  }
+  return found;
+}
+
+/** What these lines say is sent word by word. In a terminal the shell reads it first. */
+const sends: ReadonlySet<string> = new Set(['command', 'operate']);
+
+function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
+  const hints =
+    statement?.type === 'world'
+      ? hintsOnWorld(tokensOf(text))
+      : statement !== null && 'action' in statement && sends.has(statement.action.type)
+        ? hintsOn(text)
+        : [];
+  return hints.map((hint) => ({ ...hint, line: number }));
+}
+
+/** Of the words behind `server`, only parameters of redis.conf can be idle. */
+const hintsOnServer = ({ number, text }: Pick<Line, 'number' | 'text'>): readonly LineHint[] =>
+  hintsOnWorld([{ text: 'cluster', column: 1 }, ...tokensOf(text).slice(1)]).map((hint) => ({
+    ...hint,
+    line: number,
+  }));
+
+/** That a setting changes nothing is said once, however many lines and servers have it. */
+function onceEach(hints: readonly LineHint[]): readonly LineHint[] {
+  const nameOf = ({ what }: LineHint): string => what.split('=', 1)[0]?.toLowerCase() ?? '';
+  return hints.filter(
+    (hint, i) =>
+      hint.why !== 'ignored' ||
+      !hints.slice(0, i).some((other) => other.why === 'ignored' && nameOf(other) === nameOf(hint)),
+  );
+}
+
+const isCommand = (line: Line | undefined): boolean =>
+  line !== undefined && (line.statement !== null || line.show !== null);
+
+/** Index of the last line of the results that begin at `start`. They end before a blank line, or with the second doubled rule. */
+function endOfResults(texts: readonly string[], start: number): number {
+  const isRule = (index: number) => texts[index]?.trimEnd() === RULE;
+  const doubled = isRule(start + 1);
+  for (let i = start + (doubled ? 2 : 1); i < texts.length; i++) {
+    if (doubled ? isRule(i) && isRule(i + 1) : texts[i]?.trim() === '') return doubled ? i + 1 : i - 1;
+  }
+  return texts.length - 1;
+}
+
+interface Before {
+  /** Null until its line. */
+  readonly world: World | null;
+  /** Those that the lines behind the world list. */
+  readonly servers: readonly GivenServer[];
+}
+
+function parseLine(line: { number: number; text: string }, before: Before): Line {
+  const first = before.world === null;
+  if (!isStatement(line.text)) {
+    return { ...line, statement: null, show: null };
+  }
+  const all = tokensOf(line.text);
+  const shown = findShow(all, first);
+  const tokens = all.filter((token) => token !== shown);
+  const last = tokens.at(-1);
+  const end = last ? last.column + last.text.length : 1;
+  const statement = tokens.length > 0 || first ? parseStatement(line.text, tokens, { end, ...before }) : null;
+  return { ...line, statement, show: shown ? parseShow(shown) : null };
+}
+
+/** show=… may be any word of a line. On a client's or node's line it must be the last word and have no quotes. */
+function findShow(tokens: readonly Token[], first: boolean): Token | null {
+  const isShow = (token: Token) => token.text.startsWith('show=');
+  const command = !first && tokens.some(({ text }, i) => i < 3 && (text === 'client' || text === 'node'));
+  if (command) {
+    const last = tokens.at(-1);
+    return last && isShow(last) && !/["']/.test(last.text) ? last : null;
+  }
+  const found = tokens.filter(isShow);
+  if (found[1]) throw new Wrong(found[1].column, 'show= is given twice');
+  return found[0] ?? null;
+}
+
+function parseShow({ text, column }: Token): Show {
+  const value = text.slice('show='.length);
+  if (value === 'all') return 'all';
+  if (value === 'none') return new Set();
+  const types = value.split(',');
+  const wrong = types.find((type) => !isNoteType(type));
+  if (wrong !== undefined) {
+    throw new Wrong(
+      column,
+      `show: expected all, none or types of notes such as fail,promoted, not ${wrong || 'nothing'}`,
+    );
+  }
+  return new Set(types);
+}
+
+type Place = Before & { readonly end: number };
+
+function parseStatement(text: string, tokens: readonly Token[], { end, world, servers }: Place): Statement {
+  const [head, ...rest] = tokens;
+  if (world === null || !head) return { type: 'world', world: parseWorld(tokens, servers) };
+  const listed = world.config.servers.map(({ name }) => name);
+  if (head.text === 'server') throw new Wrong(head.column, 'servers are listed right behind the world');
+  if (isWorldWord(head.text)) throw new Wrong(head.column, 'the world must be on the first line');
+  if (head.text === 'run') return parseRun(rest, end);
+  if (head.text !== 'at') return { type: 'act', action: parseAction(text, tokens, end, listed) };
+  const [when, ...action] = rest;
+  const at = when ? parseTime(when.text) : null;
+  if (at === null)
+    throw new Wrong(when?.column ?? end, `expected ${TIME_EXAMPLE}${when ? `, not ${when.text}` : ''}`);
+  return { type: 'actAt', at: at as Instant, action: parseAction(text, action, end, listed) };
+}
+
+/** How long `run until=promoted` waits if its line does not say so. */
+const PATIENCE_US = 60_000_000;
+
+function parseRun(tokens: readonly Token[], end: number): Statement {
+  const [token, limit, surplus] = tokens;
+  const expected = 'expected for=2s, until=6s or until=promoted within=60s';
+  if (!token) throw new Wrong(end, expected);
+  const [, name, value = ''] = /^(for|until)=(.*)$/.exec(token.text) ?? [];
+  if (name === undefined) throw new Wrong(token.column, `${expected}, not ${token.text}`);
+  const isNote = name === 'until' && isNoteType(value);
+  const extra = isNote ? surplus : limit;
+  if (extra) throw new Wrong(extra.column, `expected the end of the line, not ${extra.text}`);
+  if (isNote) return { type: 'runUntilNote', note: value, within: parseWithin(limit) };
+  const us = parseTime(value);
+  if (us === null) {
+    const example = name === 'for' ? TIME_EXAMPLE : `${TIME_EXAMPLE}, or a type of note such as promoted`;
+    throw new Wrong(token.column, `${name}: expected ${example}, not ${value || 'nothing'}`);
+  }
+  return name === 'for'
+    ? { type: 'runFor', wait: us as Duration }
+    : { type: 'runUntil', until: us as Instant };
+}
+
+function parseWithin(token: Token | undefined): Duration {
+  if (!token) return PATIENCE_US as Duration;
+  const us = token.text.startsWith('within=') ? parseTime(token.text.slice('within='.length)) : null;
+  if (us === null) throw new Wrong(token.column, `expected within= and ${TIME_EXAMPLE}, not ${token.text}`);
+  return us as Duration;
+}

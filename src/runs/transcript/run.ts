@@ -1,0 +1,298 @@
+// Carries out a transcript on a simulation, and prints it again with its results.
+// Source: the transcript format. Boundary: time passes only where a line says so, or while a command waits for its reply.
+import { create } from '../../engine';
+import { refusalText } from '../../engine/actions/refusals';
+import type { Simulation } from '../../engine';
+import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
+import { printNote } from './notes';
+import type { Line, Mistake, Script, Show, Statement, Triple, World } from './script';
+import { printTime } from './quantities';
+import { withSeed } from './world';
+
+const createPlain = ({ config, seed }: World, listener: Listener): Simulation =>
+  create(config, seed, { listener });
+
+export interface RunOptions {
+  /** For a simulation with checkers, or one that the caller reads, too. */
+  readonly create?: (world: World, listener: Listener) => Simulation;
+  /** Replaces the seed in the transcript. */
+  readonly seed?: number;
+  /** Hears every note, also those that the transcript does not show. */
+  readonly onNote?: (note: Note) => void;
+  /**
+   * Called before a line is carried out, when the results of the lines before it are complete. Returns the line to carry out,
+   * since it may contain values that are known only then.
+   */
+  readonly onLine?: (line: Line) => Line;
+  /** How much time passes after a line, so that its effects elsewhere count as its results. Without it, none. */
+  readonly settle?: (line: Line) => Duration;
+}
+
+export interface Finished {
+  /** The transcript with its results. */
+  readonly text: string;
+  readonly triple: Triple;
+  readonly hash: string;
+  /** When each line of the transcript had been carried out. */
+  readonly instants: readonly Instant[];
+  /** How many actions of the timeline had been carried out by then. */
+  readonly acted: readonly number[];
+  /** Notes for which a line waited in vain. */
+  readonly missed: readonly Missed[];
+}
+
+export interface Missed {
+  readonly line: number;
+  readonly note: string;
+  readonly within: Duration;
+}
+
+interface Waiting {
+  readonly command: NoteNumber;
+  answered: boolean;
+  /** Why the client gave up without an answer. */
+  gaveUp: string | null;
+}
+
+interface Running {
+  readonly simulation: Simulation;
+  show: Show;
+  /** Actions of `at` lines that are still to come, by instant and then in order. */
+  readonly pending: { readonly at: Instant; readonly action: Action; readonly line: Line }[];
+  readonly timeline: TimedAction[];
+  /** The results of the present line so far. */
+  results: string[];
+  /** The arguments of commands, by the number of their note: how redis-cli prints some replies depends on the command. */
+  readonly commands: Map<NoteNumber, readonly string[]>;
+  lastCommand: NoteNumber | null;
+  /** The latest command of an operator that has finished. */
+  lastDone: NoteNumber | null;
+  waiting: Waiting | null;
+  /** The note until which time passes. */
+  awaited: { readonly type: string; came: boolean } | null;
+  readonly missed: Missed[];
+}
+
+export function runTranscript(script: Script, options: RunOptions = {}): Finished | Mistake {
+  const seed = options.seed ?? script.world.seed;
+  const world = { config: script.world.config, seed };
+  const held: { running: Running | null } = { running: null };
+  const early: Note[] = [];
+  const simulation = (options.create ?? createPlain)(world, {
+    note(note) {
+      options.onNote?.(note);
+      if (held.running) hear(held.running, note);
+      else early.push(note);
+    },
+  });
+  const running: Running = {
+    simulation,
+    show: new Set(),
+    pending: [],
+    timeline: [],
+    results: [],
+    commands: new Map(),
+    lastCommand: null,
+    lastDone: null,
+    waiting: null,
+    awaited: null,
+    missed: [],
+  };
+  held.running = running;
+  for (const note of early) hear(running, note);
+
+  const printed: string[] = [];
+  const instants: Instant[] = [];
+  const acted: number[] = [];
+  for (const [index, written] of script.lines.entries()) {
+    running.results = [];
+    const line = options.onLine?.(written) ?? written;
+    if (line.show) running.show = line.show;
+    const mistake = line.statement ? carryOut(running, line, line.statement) : null;
+    if (mistake) return mistake;
+    const late = options.settle ? advance(running, (simulation.now + options.settle(line)) as Instant) : null;
+    if (late) return late;
+    instants.push(simulation.now);
+    acted.push(running.timeline.length);
+    const isWorld = line.statement?.type === 'world' && options.seed !== undefined;
+    printed.push(isWorld ? withSeed(line.text, seed) : line.text);
+    printed.push(...resultBlock(running.results));
+    const next = script.lines[index + 1];
+    if (running.results.length > 0 && next && next.text.trim() !== '') printed.push('');
+  }
+  const triple = { ...world, timeline: running.timeline, end: simulation.now };
+  const { missed } = running;
+  return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed };
+}
+
+/** A reply may contain blank lines. The rules are then doubled, so that a blank line does not end the block. */
+export function resultBlock(results: readonly string[]): readonly string[] {
+  if (results.length === 0) return [];
+  const blank = results.some((line) => line.trim() === '');
+  return blank ? ['----', '----', ...results, '----', '----'] : ['----', ...results];
+}
+
+const isShown = (show: Show, type: string): boolean => show === 'all' || show.has(type);
+
+function hear(running: Running, note: Note): void {
+  if (running.awaited?.type === note.type) running.awaited.came = true;
+  if (note.type === 'command') {
+    running.commands.set(note.n, note.argv);
+    running.lastCommand = note.n;
+  }
+  const command = note.causes.find((cause) => running.commands.has(cause));
+  if (isShown(running.show, note.type)) {
+    const argv = command === undefined ? null : (running.commands.get(command) ?? null);
+    running.results.push(...printNote(note, argv));
+  }
+  if (note.type === 'operatorDone') running.lastDone = command ?? null;
+  const { waiting } = running;
+  if (waiting && note.type === 'killed' && note.process === 'op') waiting.answered = true;
+  if (!waiting || command !== waiting.command) return;
+  if (note.type === 'reply' || note.type === 'operatorDone') waiting.answered = true;
+  else if (note.type === 'gaveUp') waiting.gaveUp = note.why;
+}
+
+function carryOut(running: Running, line: Line, statement: Statement): Mistake | null {
+  const { simulation } = running;
+  switch (statement.type) {
+    case 'world':
+      return null;
+    case 'runFor':
+      return advance(running, (simulation.now + statement.wait) as Instant);
+    case 'runUntil':
+      return statement.until < simulation.now
+        ? wrong(line, `expected ${printTime(simulation.now)} (now) or later`)
+        : advance(running, statement.until);
+    case 'runUntilNote':
+      return awaitNote(running, line, statement);
+    case 'act':
+      return isWaitedFor(statement.action)
+        ? ask(running, line, statement.action)
+        : perform(running, line, statement.action);
+    case 'actAt':
+      return putOff(running, line, statement.at, statement.action);
+  }
+}
+
+const isWaitedFor = (action: Action): boolean =>
+  action.type === 'operate' || (action.type === 'command' && action.wait !== false);
+
+/** An operator's command takes as long as its work does. */
+const OPERATOR_LIMIT_US = 3_600_000_000;
+
+const wrong = (line: Line, message: string): Mistake => ({
+  line: line.number,
+  column: line.text.search(/\S/) + 1,
+  message,
+});
+
+/** In a CLUSTER command, <n1> stands for the id of n1. */
+function withIds(simulation: Simulation, action: Action): Action {
+  if (action.type !== 'command' || action.argv[0]?.toLowerCase() !== 'cluster') return action;
+  if (!action.argv.some((word) => ID_OF.test(word))) return action;
+  const { nodes } = simulation.survey();
+  const idOf = (word: string): string => nodes.find(({ name }) => `<${name}>` === word)?.id ?? word;
+  return { ...action, argv: action.argv.map(idOf) };
+}
+
+const ID_OF = /^<n\d+>$/;
+
+function perform(running: Running, line: Line, written: Action): Mistake | null {
+  const { simulation, timeline } = running;
+  const action = withIds(simulation, written);
+  simulation.runUntil(simulation.now); // an action comes after every event of its instant, here as in a copy of the run
+  const refusal = simulation.act(action);
+  if (refusal) return wrong(line, refusalText(refusal));
+  timeline.push({ at: simulation.now, action });
+  return null;
+}
+
+function putOff(running: Running, line: Line, at: Instant, action: Action): Mistake | null {
+  const { now } = running.simulation;
+  if (at < now) return wrong(line, `expected ${printTime(now)} (now) or later`);
+  if (at === now) return perform(running, line, action);
+  const later = running.pending.findIndex((other) => other.at > at);
+  running.pending.splice(later === -1 ? running.pending.length : later, 0, { at, action, line });
+  return null;
+}
+
+/** Runs up to and including that instant, with the actions of `at` lines until then. */
+function advance(running: Running, until: Instant): Mistake | null {
+  for (;;) {
+    const [next] = running.pending;
+    if (!next || next.at > until) break;
+    const mistake = performPending(running);
+    if (mistake) return mistake;
+  }
+  running.simulation.runUntil(until);
+  return null;
+}
+
+function performPending(running: Running): Mistake | null {
+  const next = running.pending.shift();
+  if (!next) return null;
+  running.simulation.runUntil(next.at);
+  return perform(running, next.line, next.action);
+}
+
+/** Sends a command and lets time pass until its reply has come, or until the client's timeout. */
+function ask(running: Running, line: Line, action: Action): Mistake | null {
+  const { simulation } = running;
+  const limit = action.type === 'operate' ? OPERATOR_LIMIT_US : simulation.config['client-timeout'];
+  const deadline = (simulation.now + limit) as Instant;
+  const mistake = perform(running, line, action);
+  if (mistake) return mistake;
+  const waiting: Waiting = {
+    command: running.lastCommand ?? (0 as NoteNumber),
+    answered: running.lastDone !== null && running.lastDone === running.lastCommand,
+    gaveUp: null,
+  };
+  running.waiting = waiting;
+  const late = passTime(running, () => waiting.answered || waiting.gaveUp !== null, deadline);
+  running.waiting = null;
+  if (late) return late;
+  // Later lines act after every event of this instant, as they do in a copy of the run.
+  simulation.runUntil(simulation.now);
+  if (!waiting.answered && isShown(running.show, 'reply')) {
+    const early = waiting.gaveUp !== null && simulation.now < deadline;
+    running.results.push(early ? `(gave up: ${waiting.gaveUp})` : '(timeout)');
+  }
+  return null;
+}
+
+/** If the note does not come, the results say so, and the next line is carried out all the same. */
+function awaitNote(
+  running: Running,
+  line: Line,
+  { note, within }: Extract<Statement, { type: 'runUntilNote' }>,
+): Mistake | null {
+  const { simulation } = running;
+  const awaited = { type: note, came: false };
+  running.awaited = awaited;
+  const late = passTime(running, () => awaited.came, (simulation.now + within) as Instant);
+  running.awaited = null;
+  if (late) return late;
+  simulation.runUntil(simulation.now);
+  if (awaited.came) return null;
+  running.results.push(`(no ${note} within ${printTime(within)})`);
+  running.missed.push({ line: line.number, note, within });
+  return null;
+}
+
+function passTime(running: Running, isOver: () => boolean, deadline: Instant): Mistake | null {
+  const { simulation } = running;
+  while (!isOver()) {
+    const event = simulation.nextAt() ?? Infinity;
+    const put = running.pending[0]?.at ?? Infinity;
+    if (event <= Math.min(put, deadline)) simulation.step();
+    else if (put <= deadline) {
+      const mistake = performPending(running);
+      if (mistake) return mistake;
+    } else {
+      simulation.runUntil(deadline);
+      break;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,81 @@
+// A server of a world that lists its servers, as a line behind the world's, both ways:
+// server cache-3 10.0.0.4:6379 master=cache-0 zone=b. Source: the transcript format. Boundary: engine/servers.ts checks the list.
+import type { GivenServer, PlacedServer } from '../../engine/servers';
+import { parseDirective, printDirective } from './directives';
+import { parseInteger } from './quantities';
+import { tokensOf, Wrong } from './script';
+import type { Mistake, Token } from './script';
+
+const BUS_OFFSET = 10_000;
+const own = ['master', 'slots', 'epoch', 'zone', 'bus'];
+
+/** `tokens` are the words behind `server`. */
+export function parseServer([first, ...tokens]: readonly Token[], end: number): GivenServer {
+  const place = tokens[0]?.text.includes('=') === false ? tokens.shift() : undefined;
+  if (!first) throw new Wrong(end, 'expected a name: server cache-0 10.0.0.1:6379 zone=a slots=0-5460');
+  const parameters: Record<string, string> = {};
+  const given: Record<string, unknown> = {
+    name: first.text,
+    ...(place && readPlace(place)),
+    ...(tokens.some(({ text }) => !own.includes(text.split('=', 1)[0] ?? '')) && { parameters }),
+  };
+  for (const { text, column } of tokens) {
+    const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(text) ?? [];
+    if (name === '') throw new Wrong(column, `expected name=value, not ${text}`);
+    if (name in given || name in parameters) throw new Wrong(column, `${name} is given twice`);
+    if (own.includes(name)) given[name] = readValue(name, value, column);
+    else parameters[name] = parseDirective(name, value, column);
+  }
+  return given as unknown as GivenServer;
+}
+
+/** The last colon ends the address, so that it may be IPv6. */
+function readPlace({ text, column }: Token): Pick<PlacedServer, 'ip' | 'port'> {
+  const [, ip = '', port = ''] = /^\[?([^\]]+)\]?:(\d+)$/.exec(text) ?? [];
+  if (ip === '') throw new Wrong(column, `expected an address such as 10.0.0.1:6379, not ${text}`);
+  return { ip, port: Number(port) };
+}
+
+function readValue(name: string, value: string, column: number): unknown {
+  if (name === 'slots') return readSlots(value, column);
+  if (name === 'master' || name === 'zone') return value;
+  const number = parseInteger(value);
+  if (number === null) throw new Wrong(column, `${name}: expected a whole number, not ${value}`);
+  return number;
+}
+
+function readSlots(value: string, column: number): PlacedServer['slots'] {
+  return value.split(',').map((range) => {
+    const [, first = '', last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+    if (first === '') throw new Wrong(column, `slots: expected ranges such as 0-5460,5462, not ${value}`);
+    return [Number(first), Number(last)] as const;
+  });
+}
+
+/** A line by itself. */
+export function readServer(text: string): GivenServer | Mistake {
+  try {
+    const [head, ...rest] = tokensOf(text);
+    if (head?.text !== 'server') throw new Wrong(1, 'expected a line such as server cache-0 10.0.0.1:6379');
+    return parseServer(rest, text.length + 1);
+  } catch (wrong) {
+    if (!(wrong instanceof Wrong)) throw wrong;
+    return { line: 1, column: wrong.column, message: wrong.message };
+  }
+}
+
+export function printServer(server: PlacedServer): string {
+  const { name, ip, port, bus, master, slots, epoch, zone, parameters } = server;
+  const ranges = slots.map(([first, last]) => (first === last ? first : `${first}-${last}`));
+  return [
+    'server',
+    name,
+    ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`,
+    ...(bus === port + BUS_OFFSET ? [] : [`bus=${bus}`]),
+    ...(zone === null ? [] : [`zone=${zone}`]),
+    ...(master === null ? [] : [`master=${master}`]),
+    `epoch=${epoch}`,
+    ...(ranges.length > 0 ? [`slots=${ranges.join(',')}`] : []),
+    ...Object.entries(parameters).map(printDirective),
+  ].join(' ');
+}

@@ -1,0 +1,78 @@
+// How each kind of value in the table of actions is written in a line, both ways: latency=5ms · may=kill,cut · disk=no …
+// Source: the transcript format. Boundary: one value at a time; actions.ts reads lines, the engine checks ranges.
+import type { Field } from '../../engine/actions/fields';
+import { toBytes, toText } from './bytes';
+import { pack, unpack } from './packed';
+import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EXAMPLE } from './quantities';
+import { quoteText, splitText } from './words';
+
+export interface Writing {
+  /** null when the text is no such value. */
+  readonly read: (text: string) => unknown;
+  readonly print: (value: never) => string;
+  readonly expected: string;
+}
+
+const time: Writing = { read: parseTime, print: printTime, expected: TIME_EXAMPLE };
+const integer: Writing = { read: parseInteger, print: String, expected: 'a whole number' };
+const decimal: Writing = {
+  read: (text) => (/^\d+(?:\.\d+)?$/.test(text) ? Number(text) : null),
+  print: String,
+  expected: 'a number',
+};
+const share: Writing = { read: parsePercent, print: printPercent, expected: 'a percentage from 0% to 100%' };
+const no: Writing = { read: (text) => (text === 'no' ? false : null), print: () => 'no', expected: 'no' };
+const address: Writing = { read: (text) => text || null, print: String, expected: 'an IP address' };
+const answers: Writing = {
+  read: (text) => text.split(','),
+  print: String,
+  expected: 'answers such as yes,3',
+};
+
+const argv: Writing = {
+  read: splitText,
+  print: (words: readonly string[]) => words.map(quoteText).join(' '),
+  expected: 'balanced quotes, with a space after each closing quote',
+};
+const quoted: Writing = {
+  read: (text) => splitText(text)?.[0] ?? null,
+  print: quoteText,
+  expected: 'a text in double quotes',
+};
+const packet: Writing = { read: unpack, print: pack, expected: 'a packet in base64' };
+
+/** The text as it is. In quotes, as one word, if blanks or its beginning or end would be lost otherwise. */
+const line: Writing = {
+  read(text) {
+    const words = text.startsWith('"') ? splitText(text) : null;
+    return words?.length === 1 ? words[0] : toBytes(text);
+  },
+  print(bytes: string) {
+    const text = toText(bytes);
+    const isPlain =
+      text !== null && /^[^\s"#](?:[^\p{C}]*\S)?$/u.test(text) && !/(?:^|\s)(?:show=|wait=no$)/.test(text);
+    return isPlain ? text : `"${quoteText(`${bytes} `).slice(1, -2)}"`;
+  },
+  expected: 'a line',
+};
+
+function oneOf(words: readonly string[], isList: boolean): Writing {
+  const read = (text: string): unknown => {
+    const given = isList ? text.split(',') : [text];
+    if (!given.every((word) => words.includes(word))) return null;
+    return isList ? given : text;
+  };
+  return { read, print: String, expected: words.join(', ') }; // a list joins its words with commas
+}
+
+const plain = { number: decimal, fraction: share, no, address, answers, argv, quoted, packet, line } as const;
+
+/** For every value but processes, sides and flags, which are read by their place in the line. */
+export function writingOf(field: Field): Writing | null {
+  if (field.kind === 'integer') return field.unit ? time : integer;
+  if (field.kind === 'word' || field.kind === 'words') return oneOf(field.words, field.kind === 'words');
+  return field.kind in plain ? plain[field.kind as keyof typeof plain] : null;
+}
+
+/** Whether the value is the rest of the line. */
+export const takesTheRest = ({ kind }: Field): boolean => ['argv', 'line', 'quoted'].includes(kind);

@@ -1,0 +1,185 @@
+// A node as it is drawn: one look for its state, the ring of suspicion, its votes, and a label of at most two lines.
+// Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
+import { figuresOf } from './metrics';
+import { bandHue } from './hues';
+import { gapOf } from './labels';
+import type { Label } from './labels';
+import { dotsFrom } from './layout';
+import type { Layout } from './layout';
+import { isLong, markOf, shownName } from './marks';
+import type { Seat } from './seating';
+import type { Line, NodeLabel, NodeShape } from './shapes';
+import { isServer, shardOf } from './servers';
+import type { NodeView, Range, SentinelView, ServerView, StageInput, StateKind, WatchKind } from './stage';
+import {
+  doubtOf,
+  isStanding,
+  lookOf,
+  standingOf,
+  stateOf,
+  toneOf,
+  votesOf,
+  watchOf,
+  worldOf,
+} from './status';
+import type { World } from './status';
+import type { Measure, TypeScale } from './type';
+
+export const rangesText = (ranges: readonly Range[]) =>
+  ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
+
+interface NodesRequest {
+  readonly input: StageInput;
+  readonly layout: Layout;
+  readonly type: TypeScale;
+  readonly measure: Measure;
+  /** The nodes behind a cut. */
+  readonly walled: ReadonlySet<string>;
+}
+
+/** The words of a label. */
+interface Said {
+  readonly kind: StateKind | WatchKind;
+  readonly role: string;
+  /** The longest wording first. */
+  readonly state: readonly string[];
+}
+
+/** The longest wording that has room. With room for one line only, the state comes first, or the role while all is well. */
+function labelOf(
+  name: string,
+  seat: Seat,
+  { anchor, beside, x, y, room, lines }: Label,
+  { kind, role: standing, state: said }: Said,
+  { input, type, measure }: NodesRequest,
+): NodeLabel | null {
+  const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= room;
+  const own = isLong(name) ? shownName(name) : null;
+  const role = own ?? (isNamed(seat, input.nodes.length) ? standing : `${name} · ${standing}`);
+  const state = (own && kind === 'up' ? [standing] : said).find((text) => fits(text, 'plain', type.facts));
+  const first: Line[] = fits(role, 'strong', type.title) ? [{ text: role, tone: 'ink' }] : [];
+  const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf[kind] }];
+  const shown = lines > 1 ? [...first, ...second] : kind === 'up' || second.length === 0 ? first : second;
+  const side = anchor === 'start' ? 1 : -1;
+  return shown.length === 0
+    ? null
+    : { anchor, y, lines: shown, x: beside ? seat.x + side * (seat.r + gapOf(seat.r)) : x };
+}
+
+/** Size of the letters inside a node, in radii: larger in small nodes, smaller for long names. */
+export const captionSize = (name: string, r: number) =>
+  Math.min(
+    r < 11 ? 0.88 : r < 14 ? 0.82 : r < 20 ? 0.72 : r < 26 ? 0.68 : 0.56,
+    name.length > 3 ? 0.56 : 1,
+    name.length > 4 ? 0.45 : 1,
+  );
+
+/** The smallest radius of an important node, so that it is seen in any crowd, px. */
+const leastNotable = 8;
+
+/** Smaller letters cannot be read, px. */
+const leastCaption = 7.5;
+
+/** Whether a node has its name inside. Dots in a crowd have it in their label. */
+const isNamed = ({ name, r }: Seat, count: number): boolean =>
+  count < dotsFrom && r * captionSize(markOf(name), r) >= leastCaption;
+
+/** The fields in which a server and a sentinel differ. */
+type Own = Pick<NodeShape, 'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'>;
+
+function ofServer(node: ServerView, world: World, { input, layout }: NodesRequest): [Own, () => Said] {
+  const { texts, deployment } = input;
+  const slotted = deployment === 'cluster';
+  const doubt = doubtOf(node, world);
+  const told = { ...figuresOf(node, input.figures), doubt };
+  const standing = standingOf(node, world);
+  const look = lookOf(node, standing === 'master' || standing === 'dead' ? 'master' : 'replica');
+  const own: Own = {
+    look,
+    slots: slotted ? rangesText(node.slots) : '',
+    claims: slotted && node.claims ? rangesText(node.claims) : null,
+    watch: null,
+    doubt: node.state === 'failed' ? null : doubt,
+    spoken: texts.serverName(node, told),
+    crowned: look === 'master' && node.slots.length > 0 && layout.detail === 'labels',
+  };
+  const say = (): Said => {
+    const kind = stateOf(node, told, doubt, world);
+    return { kind, role: texts.role(node, standing), state: texts.state(kind, node, told) };
+  };
+  return [own, say];
+}
+
+function ofSentinel(node: SentinelView, { input: { texts } }: NodesRequest): [Own, () => Said] {
+  const { verdicts, failover, tilt, follows } = node;
+  const own: Own = {
+    look: lookOf(node, failover ? 'leader' : 'watcher'),
+    slots: '',
+    claims: null,
+    watch: {
+      verdicts: verdicts.map(({ about, odown }) => `${about}:${odown ? 'odown' : 'sdown'}`).join(' '),
+      failover: failover?.state ?? null,
+      tilt,
+      follows,
+    },
+    doubt: null,
+    spoken: texts.sentinel?.name(node) ?? '',
+    crowned: false,
+  };
+  const say = (): Said => {
+    const kind = watchOf(node);
+    return { kind, role: texts.sentinel?.role(node) ?? '', state: texts.sentinel?.state(kind, node) ?? [] };
+  };
+  return [own, say];
+}
+
+function shapeOf(node: NodeView, seat: Seat, world: World, request: NodesRequest): NodeShape {
+  const { input, layout } = request;
+  const { name, role, process, state, needed, suspectedBy } = node;
+  const place = layout.labels.get(name);
+  const cutOff = world.walled.has(name);
+  const [own, say] = isServer(node)
+    ? ofServer({ ...node, cutOff }, world, request)
+    : ofSentinel({ ...node, cutOff }, request);
+  const shard = shardOf(node);
+  return {
+    ...own,
+    name,
+    role,
+    process,
+    state,
+    needed,
+    x: seat.x,
+    y: seat.y,
+    r: place || layout.detail === 'bands' ? Math.max(seat.r, leastNotable) : seat.r,
+    shard: layout.detail === 'bands' ? bandHue(shard) : shard,
+    suspectedBy: suspectedBy.length,
+    votes: votesOf(node),
+    ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
+    cutOff,
+    selected: input.selection === name,
+    highlighted: input.highlight.includes(name),
+    disputed: input.disputed.includes(name),
+    caption: isNamed(seat, input.nodes.length) ? markOf(name) : '',
+    label: place ? labelOf(name, seat, place, say(), request) : null,
+  };
+}
+
+/** In bands, only important nodes are elements, and the first one, so that the keyboard has a place to begin. */
+const isNotable = (node: NodeView, { selection, highlight }: StageInput): boolean =>
+  node.index === 0 ||
+  node.state !== 'up' ||
+  node.process !== 'up' ||
+  isStanding(node) ||
+  selection === node.name ||
+  highlight.includes(node.name);
+
+export function nodeShapes(request: NodesRequest): NodeShape[] {
+  const { input, layout, walled } = request;
+  const world = worldOf(input.nodes, walled);
+  return input.nodes.flatMap((node) => {
+    const seat = layout.seats.get(node.name);
+    const isShown = layout.detail !== 'bands' || isNotable(node, input);
+    return seat && isShown ? [shapeOf(node, seat, world, request)] : [];
+  });
+}

@@ -1,0 +1,69 @@
+// The input of the picture: close to a Frame, merged by the panel that owns the stage, with all its words.
+// Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
+import type { StageTexts } from '../../i18n/stage';
+import type { Exchange, NodeView, Note, Segment, Settings, State } from '../../web/store';
+
+export type {
+  Doubt,
+  NodeFigures,
+  SaidKind,
+  StageTexts,
+  Standing,
+  StateKind,
+  WatchKind,
+} from '../../i18n/stage';
+export type {
+  Exchange,
+  FlightKind,
+  Hop,
+  NodeView,
+  Note,
+  Range,
+  Segment,
+  SentinelView,
+  ServerView,
+} from '../../web/store';
+
+export interface StageInput {
+  /** µs of virtual time. */
+  readonly at: number;
+  readonly playing: boolean;
+  /** Virtual seconds per wall second. */
+  readonly speed: number;
+  /** The director holds the picture at this note's number, or 0. */
+  readonly holding: number;
+  /** Grows with every jump to another run or another instant, so that messages of before are dropped. */
+  readonly generation: number;
+  readonly deployment: Deployment;
+  /** Names of all processes; flights and figures use their indexes. */
+  readonly processes: readonly string[];
+  /** All servers and sentinels, by index. The same array while nothing in it changed: only a new one is read again. */
+  readonly nodes: readonly NodeView[];
+  readonly ring: readonly Segment[];
+  /** Offset and lag by process index (see Latest.figures). */
+  readonly figures: Float64Array;
+  /** Messages on the wire (see Latest.flights). A message that comes again is recognised. */
+  readonly flights: Float64Array;
+  readonly exchanges: readonly Exchange[];
+  /** Notes, from which cuts and their healing are read; others are ignored. */
+  readonly notes: readonly Note[];
+  readonly selection: string | null;
+  /** The processes of the note that a person is reading. */
+  readonly highlight: readonly string[];
+  /** The nodes on which processes disagree; empty unless a panel shows it. */
+  readonly disputed: readonly string[];
+  readonly settings: StageSettings;
+  readonly texts: StageTexts;
+}
+
+/** Only a cluster has slots and a bus. Besides it, only sentinels talk over the track. */
+export type Deployment = NonNullable<State['run']>['config']['deployment'];
+
+export type StageTheme = Settings['theme'];
+
+interface StageSettings {
+  readonly heartbeats: boolean;
+  readonly reducedMotion: boolean;
+  /** Colours follow the page's [data-theme]. The projector also needs more room for its letters. */
+  readonly theme: StageTheme;
+}

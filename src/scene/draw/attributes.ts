@@ -1,0 +1,32 @@
+// A node as assistive technology and tests read it: role, name and data-* attributes. Boundary: pure.
+import { hueClass } from '../diagram/hues';
+import type { NodeShape } from '../diagram/shapes';
+
+/** null: the attribute is absent. */
+export function attributesOf(shape: NodeShape): Readonly<Record<string, string | null>> {
+  const { watch } = shape;
+  return {
+    class: `hs-node ${hueClass(shape.shard)}`,
+    role: 'button',
+    'aria-label': shape.spoken,
+    'aria-pressed': `${shape.selected}`,
+    'data-node': shape.name,
+    'data-role': shape.role,
+    'data-slots': shape.slots,
+    'data-claims': shape.claims,
+    'data-process': shape.process,
+    'data-state': shape.state,
+    'data-suspected-by': `${shape.suspectedBy}`,
+    'data-needed': `${shape.needed}`,
+    'data-votes': shape.votes && `${shape.votes.have}`,
+    'data-cut-off': shape.cutOff ? 'true' : null,
+    'data-verdicts': watch && watch.verdicts,
+    'data-failover': watch && watch.failover,
+    'data-tilt': watch?.tilt ? 'true' : null,
+    'data-follows': watch && watch.follows,
+    'data-look': shape.look,
+    'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
+    'data-disputed': shape.disputed ? 'true' : null,
+    'data-highlighted': `${shape.highlighted}`,
+  };
+}

@@ -1,0 +1,117 @@
+// Draws the client, its rays and the pill as SVG.
+// Boundary: draws shapes as they come; a new ray grows from its sender.
+import { arriving, fade, stopTween, tween } from './tween';
+import { mend, setAttribute, setLine, write } from './brush';
+import type { Brush, Layer } from './brush';
+import { toneOf } from '../diagram/exchange';
+import { between } from '../diagram/geometry';
+import { arrowHead } from '../diagram/paths';
+import type { CentreLine, PillShape, RayShape, Scene } from '../diagram/shapes';
+import { rayMs } from '../diagram/showcase';
+
+/** Draws part of a ray, with the head at its end. */
+function reach(group: SVGGElement, { from, to }: RayShape, share: number, size: number): void {
+  const tip = between(from, to, share);
+  const length = Math.hypot(tip.x - from.x, tip.y - from.y);
+  const shaft = length > size ? between(from, tip, (length - size * 0.8) / length) : from;
+  setLine(group.querySelector('line'), from, shaft);
+  if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(tip, from, size));
+}
+
+const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
+
+export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, RayShape>('g')
+    .data(rays, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g');
+      group.append('line');
+      group.append('path').attr('class', 'hs-head');
+      return group;
+    });
+  mend(
+    groups,
+    (ray) => JSON.stringify(ray),
+    (group, ray) => {
+      const element = group.node();
+      if (!element) return;
+      const drawn = isDrawn(element);
+      element.dataset['drawn'] = 'yes';
+      group
+        .attr('class', `hs-ray hs-ray-${ray.kind} hs-tone-${toneOf[ray.kind]}`)
+        .attr('data-past', `${ray.past}`)
+        .attr('data-server', ray.server);
+      stopTween(element, 'reach');
+      if (brush.still || drawn) return reach(element, ray, 1, brush.head);
+      reach(element, ray, 0, brush.head);
+      const tempo = { duration: rayMs, ease: arriving };
+      tween(element, 'reach', tempo, (share) => reach(element, ray, share, brush.head));
+    },
+  );
+}
+
+export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, PillShape>('g')
+    .data(pills, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g');
+      group.append('rect');
+      group.append('text').attr('class', 'hs-mono');
+      group.append('text').attr('class', 'hs-mono');
+      return group;
+    });
+  mend(
+    groups,
+    (pill) => `${brush.type.mono} ${JSON.stringify(pill)}`,
+    (group, pill) => {
+      const element = group.node();
+      if (!element) return;
+      const drawn = isDrawn(element);
+      element.dataset['drawn'] = 'yes';
+      writePill(element, pill, brush);
+      stopTween(element, 'appear');
+      group.attr('opacity', brush.still || drawn ? 1 : 0);
+      if (!brush.still && !drawn) fade(element, 'appear', { delay: rayMs * 0.5, duration: 200 }, 1);
+    },
+  );
+}
+
+function writePill(
+  element: SVGGElement,
+  { tone, lines, x, y, width, height }: PillShape,
+  { type }: Brush,
+): void {
+  setAttribute(element, 'class', `hs-pill hs-tone-${tone}`);
+  setAttribute(element, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
+  const [rect, ...texts] = element.children;
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(height / 2, type.mono * 1.05) };
+  for (const [name, value] of Object.entries(box)) setAttribute(rect ?? null, name, value.toFixed(1));
+  texts.forEach((text, index) => {
+    write(text, lines[index] ?? '');
+    setAttribute(text, 'font-size', `${type.mono}`);
+    setAttribute(text, 'y', ((index - (lines.length - 1) / 2) * type.mono * 1.3).toFixed(1));
+  });
+}
+
+export function drawClient(layer: Layer, { centre, layout }: Pick<Scene, 'centre' | 'layout'>): void {
+  const { x, y, client } = layout.geometry;
+  const element = layer.node();
+  if (!element) return;
+  setAttribute(element, 'class', `hs-client hs-tone-${centre.tone}`);
+  setAttribute(element, 'data-idle', `${centre.idle}`);
+  setAttribute(element, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
+  if (!element.firstChild) layer.append('circle');
+  setAttribute(element.querySelector('circle'), 'r', client.toFixed(1));
+  layer
+    .selectAll<SVGTextElement, CentreLine>('text')
+    .data(centre.lines)
+    .join('text')
+    .each(function place({ kind, text, size, y }) {
+      setAttribute(this, 'class', kind === 'command' ? 'hs-client-command hs-mono' : 'hs-client-detail');
+      setAttribute(this, 'font-size', size.toFixed(1));
+      setAttribute(this, 'y', y.toFixed(1));
+      write(this, text);
+    });
+}

@@ -1,0 +1,88 @@
+// Draws the labels beside nodes and the replication arrows as SVG.
+// Boundary: draws shapes as they come.
+import { mend, setAttribute, write } from './brush';
+import type { Brush, Layer } from './brush';
+import { pathThrough } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import type { LinkShape, NodeShape, Scene } from '../diagram/shapes';
+
+const mostLines = 2;
+
+export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, NodeShape>('g.hs-label')
+    .data(
+      nodes.filter(({ label }) => label !== null),
+      ({ name }) => name,
+    )
+    .join((enter) => {
+      const group = enter.append('g').attr('class', 'hs-label');
+      for (let line = 0; line < mostLines; line++) group.append('text');
+      return group;
+    });
+  mend(
+    groups,
+    ({ label }) => `${type.title} ${JSON.stringify(label)}`,
+    (group, { label }) => {
+      if (!label) return;
+      const { x, y, anchor, lines } = label;
+      [...(group.node()?.children ?? [])].forEach((text, index) => {
+        const line = lines[index];
+        const isFirst = index === 0;
+        write(text, line?.text ?? '');
+        if (!line) return;
+        setAttribute(text, 'class', `hs-tone-${line.tone}${isFirst ? ' hs-strong' : ''}`);
+        setAttribute(text, 'text-anchor', anchor);
+        setAttribute(text, 'font-size', `${isFirst ? type.title : type.facts}`);
+        setAttribute(text, 'x', x.toFixed(1));
+        setAttribute(text, 'y', (y + (index - (lines.length - 1) / 2) * type.line).toFixed(1));
+      });
+    },
+  );
+}
+
+export function drawLinks(layer: Layer, { links, thread }: Scene): void {
+  layer
+    .selectAll<SVGPathElement, string>('path.hs-thread')
+    .data(thread ? [pathThrough(thread)] : [])
+    .join((enter) => enter.insert('path', ':first-child').attr('class', 'hs-thread'))
+    .attr('d', (d) => d);
+  const groups = layer
+    .selectAll<SVGGElement, LinkShape>('g.hs-link')
+    .data(links, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
+      for (const part of ['near', 'shaft', 'copied', 'head', 'sign'])
+        group.append('path').attr('class', `hs-${part}`);
+      return group;
+    });
+  mend(
+    groups,
+    (link) => JSON.stringify(link),
+    (group, { name, shard, state, spoken, selected, way, shaft, copied, head, middle }) => {
+      group
+        .attr('class', `hs-link ${hueClass(shard)}`)
+        .attr('data-link', name)
+        .attr('data-state', state)
+        .attr('aria-label', spoken)
+        .attr('aria-pressed', `${selected}`);
+      group.select('.hs-near').attr('d', way);
+      group.select('.hs-shaft').attr('d', shaft);
+      group.select('.hs-copied').attr('d', copied);
+      group.select('.hs-head').attr('d', head);
+      group
+        .select('.hs-sign')
+        .attr('d', signs[state] ?? null)
+        .attr(
+          'transform',
+          `translate(${middle.x.toFixed(1)},${middle.y.toFixed(1)}) rotate(${middle.turn.toFixed(0)})`,
+        );
+    },
+  );
+}
+
+/** The sign in the gap of an arrow: a clock's hands for a replica that is behind, a bar for a broken link. */
+const signs: Partial<Record<LinkShape['state'], string>> = {
+  behind: 'M-6.5,0A6.5,6.5 0 1 1 6.5,0A6.5,6.5 0 1 1 -6.5,0M0,-3.6V0H2.8',
+  parted: 'M2.5,-7L-2.5,7',
+};

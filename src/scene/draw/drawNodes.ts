@@ -1,0 +1,154 @@
+// Draws nodes as buttons: body, name, crown, the ring of suspicion and ballots, as SVG.
+// Boundary: draws shapes as they come. A body is drawn at a radius of 30 and scaled, so a promotion is one movement.
+import type { Selection } from 'd3';
+import { attributesOf } from './attributes';
+import { mend, setAttribute, settle, write } from './brush';
+import type { Brush, Layer } from './brush';
+import { polar, TURN } from '../diagram/geometry';
+import { captionSize } from '../diagram/nodes';
+import type { NodeShape, Scene } from '../diagram/shapes';
+
+const nominal = 30;
+const centre = { x: 0, y: 0 };
+
+const circlePath = `M0,${-nominal}A${nominal},${nominal} 0 1 1 0,${nominal}A${nominal},${nominal} 0 1 1 0,${-nominal}Z`;
+/** A polygon with a corner at the top, or an edge if `turned`. */
+const polygon = (corners: number, radius: number, turned: number): string =>
+  `M${Array.from({ length: corners }, (_, corner) => {
+    const { x, y } = polar(centre, ((corner + turned) / corners) * TURN, radius);
+    return `${x.toFixed(2)},${y.toFixed(2)}`;
+  }).join('L')}Z`;
+const octagonPath = polygon(8, nominal * 1.06, 0.5);
+const hexagonPath = polygon(6, nominal * 1.1, 0);
+const crownPath = 'M-11,-36.5L-12,-46.5L-6,-42.5L0,-49L6,-42.5L12,-46.5L11,-36.5Z';
+const checkPath = 'M-4.4,0.2L-1.3,3.5L4.6,-3.2';
+
+// ── Who counts ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** With more than this, arcs and ballots become one arc that fills. */
+const mostMarks = 4;
+
+function arcPath(from: number, to: number, radius: number): string {
+  const a = polar(centre, from, radius);
+  const b = polar(centre, Math.min(to, from + TURN - 0.001), radius);
+  const large = to - from > Math.PI ? 1 : 0;
+  return `M${a.x.toFixed(2)},${a.y.toFixed(2)}A${radius},${radius} 0 ${large} 1 ${b.x.toFixed(2)},${b.y.toFixed(2)}`;
+}
+
+interface Arc {
+  readonly filled: boolean;
+  readonly d: string;
+}
+
+/** One arc for each vote that is needed; filled are those that have been given. */
+function arcsOf({ doubt, votes }: NodeShape): Arc[] {
+  const { have, need } = doubt ?? (votes && votes.need > mostMarks ? votes : { have: 0, need: 0 });
+  const radius = 35.6;
+  if (need === 0) return [];
+  if (need > mostMarks) {
+    const share = Math.min(1, have / need) * TURN;
+    return [
+      { filled: false, d: arcPath(share, TURN, radius) },
+      { filled: true, d: arcPath(0, Math.max(share, 0.02), radius) },
+    ];
+  }
+  const gap = need === 1 ? 0 : 0.2;
+  return Array.from({ length: need }, (_, index) => ({
+    filled: index < have,
+    d: arcPath((index / need) * TURN + gap / 2, ((index + 1) / need) * TURN - gap / 2, radius),
+  }));
+}
+
+interface Ballot {
+  readonly filled: boolean;
+  readonly x: number;
+}
+
+function ballotsOf({ votes }: NodeShape): Ballot[] {
+  if (!votes || votes.need > mostMarks) return [];
+  return Array.from({ length: votes.need }, (_, index) => ({
+    filled: index < votes.have,
+    x: (index - (votes.need - 1) / 2) * 27,
+  }));
+}
+
+// ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+type Group = Selection<SVGGElement, NodeShape, null, undefined>;
+
+function build(group: Selection<SVGGElement, NodeShape, SVGGElement, unknown>): void {
+  const body = group.append('g').attr('class', 'hs-scaled');
+  body.append('circle').attr('class', 'hs-hit');
+  body.append('circle').attr('class', 'hs-halo').attr('r', 40);
+  body.append('path').attr('class', 'hs-body');
+  body.append('circle').attr('class', 'hs-selected').attr('r', 36);
+  body.append('circle').attr('class', 'hs-focus').attr('r', 41);
+  body.append('g').attr('class', 'hs-arcs');
+  body.append('path').attr('class', 'hs-crown').attr('d', crownPath);
+  body.append('text').attr('class', 'hs-caption');
+  body.append('g').attr('class', 'hs-ballots');
+}
+
+const outlines: Partial<Record<NodeShape['look'], string>> = {
+  frozen: octagonPath,
+  watcher: hexagonPath,
+  leader: hexagonPath,
+};
+
+function fillBody(group: Group, shape: NodeShape): void {
+  const { caption, watch, look, crowned, ballots, r } = shape;
+  group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
+  group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
+  group.select('.hs-crown').attr('data-worn', `${crowned}`);
+  write(group.select<SVGTextElement>('.hs-caption').node(), caption);
+  group.select('.hs-caption').attr('font-size', nominal * captionSize(caption, r));
+  group
+    .select('.hs-arcs')
+    .attr('class', `hs-arcs hs-tone-${shape.doubt ? 'suspected' : 'agreed'}`)
+    .selectAll<SVGPathElement, Arc>('path')
+    .data(arcsOf(shape))
+    .join('path')
+    .attr('d', ({ d }) => d)
+    .attr('data-filled', ({ filled }) => `${filled}`);
+  group
+    .select('.hs-ballots')
+    .selectAll<SVGGElement, Ballot>('g')
+    .data(ballotsOf(shape))
+    .join((enter) => {
+      const ballot = enter.append('g');
+      ballot.append('circle').attr('r', 10);
+      ballot.append('path').attr('d', checkPath);
+      return ballot;
+    })
+    .attr('transform', ({ x }) => `translate(${x},${ballots * 50})`)
+    .attr('data-filled', ({ filled }) => `${filled}`);
+}
+
+/** What the body itself shows, without its place and its label. */
+const bodyOf = (shape: NodeShape) => JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', label: null });
+
+type Drawn = SVGGElement & { hsBody?: string };
+
+function fill(group: Group, shape: NodeShape): void {
+  const element: Drawn | null = group.node();
+  for (const [name, value] of Object.entries(attributesOf(shape))) setAttribute(element, name, value);
+  const body = bodyOf(shape);
+  if (!element || element.hsBody === body) return;
+  element.hsBody = body;
+  fillBody(group, shape);
+}
+
+export function drawNodes(layer: Layer, { nodes }: Scene, brush: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, NodeShape>('g.hs-node')
+    .data(nodes, ({ name }) => name)
+    .join((enter) => enter.append('g').attr('tabindex', -1).call(build));
+  mend(groups, (shape) => JSON.stringify(shape), fill);
+  groups.call(settle, brush, ({ x, y }: NodeShape) => ({
+    transform: `translate(${x.toFixed(2)},${y.toFixed(2)})`,
+  }));
+  layer
+    .selectAll<SVGGElement, NodeShape>('g.hs-node > g.hs-scaled')
+    .data(nodes)
+    .call(settle, brush, ({ r }: NodeShape) => ({ transform: `scale(${(r / nominal).toFixed(4)})` }));
+}

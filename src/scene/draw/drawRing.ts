@@ -1,0 +1,190 @@
+// Draws the slot ring, its numbers, the track, spokes, walls and the mark of a key's slot as SVG.
+// Boundary: draws shapes as they come; decides nothing.
+import { mostSegments } from '../../web/view/bands';
+import { mend, setAttribute, setLine, settle, write } from './brush';
+import type { Brush, Layer } from './brush';
+import { pathThrough, polar, ringNumbers, ringSlice } from '../diagram/geometry';
+import type { Geometry, Point } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import { arrowHead } from '../diagram/paths';
+import type { FenceShape, Scene, SegmentShape, SpokeShape, WallShape } from '../diagram/shapes';
+import { fade } from './tween';
+import type { TypeScale } from '../diagram/type';
+import { wordsOfWall } from '../diagram/walls';
+
+const centre: Point = { x: 0, y: 0 };
+
+/** Track and numbers change only with the size of the stage. */
+export function drawGround(layer: Layer, geometry: Geometry, type: TypeScale): void {
+  layer
+    .selectAll('circle.hs-road')
+    .data([geometry])
+    .join('circle')
+    .attr('class', 'hs-road')
+    .attr('cx', ({ x }) => x)
+    .attr('cy', ({ y }) => y)
+    .attr('r', ({ road }) => road)
+    .attr('stroke-width', ({ lane }) => lane * 2);
+  layer
+    .selectAll('text.hs-number')
+    .data(ringNumbers(geometry, type.mono))
+    .join('text')
+    .attr('class', 'hs-number')
+    .attr('font-size', type.mono)
+    .attr('x', ({ x }) => x)
+    .attr('y', ({ y }) => y)
+    .text(({ slot }) => slot);
+}
+
+// ── Segments ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The gap between two pieces of the ring, px at the outer edge. */
+const gap = 5;
+/** The distance between two strokes, px. */
+const strokeEvery = 9;
+
+/** Short radial strokes inside the edges, for slots that are not served. */
+function strokes(from: number, to: number, { ring, ringInner }: Geometry): string {
+  const count = Math.floor(((to - from) * ring) / strokeEvery);
+  const inset = (ring - ringInner) * 0.12;
+  return Array.from({ length: count }, (_, index) => {
+    const angle = from + ((to - from) * (index + 0.5)) / count;
+    return pathThrough([polar(centre, angle, ringInner + inset), polar(centre, angle, ring - inset)]);
+  }).join('');
+}
+
+export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
+  const { geometry } = layout;
+  const { ring, ringInner, x, y } = geometry;
+  layer.attr('transform', `translate(${x},${y})`);
+  const groups = layer
+    .selectAll<SVGGElement, SegmentShape>('g.hs-segment')
+    .data(segments.length > mostSegments ? [] : segments, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
+      group.append('path').attr('class', 'hs-fill');
+      group.append('path').attr('class', 'hs-strokes');
+      return group;
+    });
+  mend(
+    groups,
+    (segment) => `${ring} ${segments.length} ${JSON.stringify(segment)}`,
+    (group, { from, to, shard, service, spoken, selected }) => {
+      const inset = segments.length === 1 ? 0 : Math.min(gap / 2 / ring, (to - from) * 0.12);
+      const span = { from: from + inset, to: to - inset };
+      group
+        .attr('class', `hs-segment ${hueClass(shard)}`)
+        .attr('data-service', service)
+        .attr('aria-label', spoken)
+        .attr('aria-pressed', `${selected}`);
+      group.select('.hs-fill').attr('d', ringSlice(span, ringInner, ring));
+      group
+        .select('.hs-strokes')
+        .attr('d', service === 'unserved' ? strokes(span.from, span.to, geometry) : null);
+    },
+  );
+}
+
+// ── Spokes ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export function drawSpokes(layer: Layer, { spokes, layout }: Scene, brush: Brush): void {
+  const { masterRadius } = layout.geometry;
+  layer
+    .selectAll<SVGLineElement, SpokeShape>('line')
+    .data(spokes, ({ key, kind }) => `${kind} ${key}`)
+    .join((enter) =>
+      enter
+        .append('line')
+        .attr('x1', ({ from }) => from.x)
+        .attr('y1', ({ from }) => from.y)
+        .attr('x2', ({ from }) => from.x)
+        .attr('y2', ({ from }) => from.y),
+    )
+    .attr('class', ({ kind, shard }) => `hs-${kind} ${hueClass(shard)}`)
+    .attr('stroke-width', ({ kind }) => (kind === 'spoke' ? masterRadius * 0.42 : null))
+    .call(settle, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
+}
+
+// ── The middle ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The invisible button on the client; motion draws the client itself. */
+export function drawClientButton(layer: Layer, { client, layout }: Scene): void {
+  const { x, y, client: r } = layout.geometry;
+  layer
+    .selectAll<SVGCircleElement, NonNullable<Scene['client']>>('circle')
+    .data(client ? [client] : [])
+    .join('circle')
+    .attr('class', 'hs-client-button')
+    .attr('role', 'button')
+    .attr('tabindex', function stop() {
+      return this.getAttribute('tabindex') ?? -1;
+    })
+    .attr('aria-label', ({ spoken }) => spoken)
+    .attr('aria-pressed', ({ selected }) => `${selected}`)
+    .attr('cx', x)
+    .attr('cy', y)
+    .attr('r', r + 4);
+}
+
+// ── The key's slot, and cuts ───────────────────────────────────────────────────────────────────────────────────
+
+export function drawMark(layer: Layer, { mark, layout }: Scene, brush: Brush): void {
+  const { geometry } = layout;
+  const { ring, ringInner } = geometry;
+  const marks = layer
+    .selectAll<SVGLineElement, NonNullable<Scene['mark']>>('line')
+    .data(mark ? [mark] : [], ({ key, angle }) => `${key} ${angle}`)
+    .join((enter) => {
+      const line = enter.append('line').attr('class', 'hs-mark');
+      if (brush.still) return line;
+      line.attr('opacity', 0);
+      return line.each(function appear() {
+        fade(this, 'appear', { duration: 260 }, 1);
+      });
+    });
+  marks.each(function put({ angle }) {
+    setLine(this, polar(geometry, angle, ringInner - 4), polar(geometry, angle, ring + 4));
+  });
+}
+
+export function drawFences(layer: Layer, { fences }: Scene): void {
+  layer
+    .selectAll<SVGPathElement, FenceShape>('path.hs-fence')
+    .data(fences, ({ key }) => key)
+    .join((enter) => enter.append('path').attr('class', 'hs-fence'))
+    .attr('d', ({ path }) => path);
+}
+
+export function drawWalls(layer: Layer, { walls, layout }: Scene, { type }: Brush): void {
+  const { geometry } = layout;
+  const { road, lane } = geometry;
+  const groups = layer
+    .selectAll<SVGGElement, WallShape>('g.hs-wall')
+    .data(walls, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('class', 'hs-wall');
+      group.append('line').attr('class', 'hs-wall-gap').attr('stroke-width', 16);
+      group.append('line').attr('class', 'hs-wall-line');
+      group.append('path');
+      group.append('text');
+      return group;
+    });
+  groups.each(function put({ angle, from, to, passes, text }) {
+    setAttribute(this, 'data-one-way', `${passes !== 0}`);
+    const [open, wall, pass, words] = this.children;
+    setLine(open ?? null, polar(geometry, angle, road - lane - 1), polar(geometry, angle, road + lane + 1));
+    setLine(wall ?? null, from, to);
+    const tip = polar(geometry, angle + (passes * 13) / road, road);
+    const tail = polar(geometry, angle - (passes * 13) / road, road);
+    setAttribute(
+      pass ?? null,
+      'd',
+      passes === 0 ? null : `${pathThrough([tail, tip])}${arrowHead(tip, tail, 10)}`,
+    );
+    const at = wordsOfWall({ angle }, geometry);
+    setAttribute(words ?? null, 'x', at.x.toFixed(1));
+    setAttribute(words ?? null, 'y', at.y.toFixed(1));
+    setAttribute(words ?? null, 'font-size', `${type.facts}`);
+    write(words ?? null, text);
+  });
+}

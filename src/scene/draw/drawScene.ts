@@ -1,0 +1,29 @@
+// Draws a whole scene into its layers, on a page (diagram.ts) or as a picture that stands alone (still.ts).
+// Boundary: the ground is drawn by its own function, since it changes only with the size of the stage.
+import type { Brush } from './brush';
+import { drawClient, drawPills, drawRays } from './drawExchange';
+import { drawLabels, drawLinks } from './drawLabels';
+import { drawNodes } from './drawNodes';
+import { drawClientButton, drawFences, drawMark, drawSegments, drawSpokes, drawWalls } from './drawRing';
+import type { Scene } from '../diagram/shapes';
+import type { Layers } from '../../web/view/surface';
+
+export function drawScene(layers: Layers, picture: Scene, brush: Brush): void {
+  drawSpokes(layers.spokes, picture, brush);
+  drawSegments(layers.segments, picture);
+  drawWalls(layers.walls, picture, brush);
+  drawFences(layers.walls, picture);
+  drawLinks(layers.links, picture);
+  drawMark(layers.mark, picture, brush);
+  drawClientButton(layers['client-button'], picture);
+  drawNodes(layers.nodes, picture, brush);
+  drawLabels(layers.labels, picture, brush);
+  drawExchange(layers, picture, brush);
+}
+
+/** The client's part, which changes far more often than the rest. */
+export function drawExchange(layers: Layers, picture: Scene, brush: Brush): void {
+  drawRays(layers.rays, picture, brush);
+  drawClient(layers.client, picture);
+  drawPills(layers.pills, picture, brush);
+}

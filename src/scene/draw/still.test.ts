@@ -1,0 +1,53 @@
+// A picture that stands alone: the page's own shapes and colours, in a small file that asks for nothing else.
+import { expect, test } from 'vitest';
+import { createStill } from './still';
+import { election, moments, partition } from '../diagram/testdata/moments';
+
+const draw = createStill({ width: 640, height: 430 });
+
+test('shows what the scene shows', () => {
+  const { svg, scene } = draw(election, 'n4 asks for votes');
+  expect(svg).toContain('<title>n4 asks for votes</title>');
+  const texts = [...svg.matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
+  for (const { name, label } of scene.nodes)
+    expect(texts).toEqual(expect.arrayContaining([name, ...(label?.lines ?? []).map(({ text }) => text)]));
+  expect(svg.match(/data-look="candidate"/g)).toHaveLength(1);
+  expect(svg.match(/class="hs-crown"/g)).toHaveLength(2); // n1 is dead, n4 is not master yet
+});
+
+test('has a colour for everything that it names, light and dark', () => {
+  const { svg } = draw(election, '');
+  const [, style = ''] = /<style>(.*?)<\/style>/.exec(svg) ?? [];
+  const asked = [...style.matchAll(/var\((--[\w-]+)/g)].map(([, name]) => name);
+  const given = new Set([...style.matchAll(/(--[\w-]+):/g)].map(([, name]) => name));
+  expect(asked.filter((name) => !given.has(name))).toEqual([]);
+  expect(style).toContain('--hs-paper:light-dark(#fbfaf7,#0f1318)');
+  expect(style).toContain(':root:target{color-scheme:dark}');
+});
+
+test('keeps text as text', () => {
+  const [asked] = election.exchanges;
+  const exchanges = asked ? [{ ...asked, text: 'GET <b>&' }] : [];
+  const { svg } = draw({ ...election, exchanges }, '"<script>"');
+  expect(svg).toContain('<title>&quot;&lt;script&gt;&quot;</title>');
+  expect(svg).toContain('>GET &lt;b&gt;&amp;</text>');
+});
+
+test('leaves out the words of a cut where they would be cut off themselves', () => {
+  const texts = { ...partition.texts, cut: () => 'nothing passes' };
+  const { svg, scene } = createStill({ width: 350, height: 430 })({ ...partition, texts }, '');
+  expect(scene.walls.map(({ text }) => text).toSorted()).toEqual(['', 'nothing passes']); // at the right, and at the top
+  expect(svg.match(/>nothing passes</g)).toHaveLength(1);
+});
+
+test.for(Object.entries(moments).filter(([, { nodes }]) => nodes.length <= 40))(
+  'is small, whole and needs no other file: %s',
+  ([, input]) => {
+    const { svg } = draw(input, '');
+    expect(svg.length).toBeLessThan(30_000);
+    expect(svg).not.toMatch(/NaN|undefined|null|url\(|href/);
+    const open = [...svg.matchAll(/<(\w+)[^>]*(?<!\/)>/g)].map(([, name = '']) => name);
+    const closed = [...svg.matchAll(/<\/(\w+)>/g)].map(([, name = '']) => name);
+    expect(closed.toSorted()).toEqual(open.toSorted());
+  },
+);

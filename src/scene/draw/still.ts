@@ -1,0 +1,110 @@
+// One instant as an SVG that stands alone, drawn without a browser by the same functions as on the page.
+// Boundary: no messages on their way and no bands, which the page paints on canvases. figure.ts saves what a browser shows.
+import { select } from 'd3';
+import colors from './colors.css?raw';
+import { drawGround } from './drawRing';
+import { drawScene } from './drawScene';
+import nodes from './nodes.css?raw';
+import type { Layout } from '../diagram/layout';
+import { createPlacing, place } from '../diagram/placing';
+import { scene } from '../diagram/scene';
+import type { Scene, WallShape } from '../diagram/shapes';
+import { escaped, SheetElement } from './sheet';
+import type { StageInput } from '../diagram/stage';
+import stage from './stage.css?raw';
+import { addLayers } from '../../web/view/surface';
+import { roughly, typeScale } from '../diagram/type';
+import type { TypeScale } from '../diagram/type';
+import { wordsOfWall } from '../diagram/walls';
+
+interface StillSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Still {
+  readonly svg: string;
+  readonly scene: Scene;
+}
+
+const HEAD = 10; // px, an arrow's
+
+export type Draw = (input: StageInput, title: string) => Still;
+
+/** Draws moments of one run, in which nodes keep their places. A picture is light; with `#dark` behind its address it is dark. */
+export function createStill({ width, height }: StillSize): Draw {
+  const placing = createPlacing();
+  const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
+  return (input, title) => {
+    const layout = place(placing, input, { width, height }, roughly);
+    const type = typeScale(width, input.settings.theme);
+    const whole = scene({ input, layout, type, head: HEAD, exchange: input.exchanges[0] ?? null });
+    const picture = { ...whole, walls: whole.walls.map((wall) => fitted(wall, layout, type)) };
+    const drawn = drawnOf(picture, input, type);
+    return {
+      scene: picture,
+      svg: `<svg xmlns="http://www.w3.org/2000/svg" id="dark" ${size}><title>${escaped(title)}</title><style>${stylesFor(drawn)}</style>${drawn}</svg>`,
+    };
+  };
+}
+
+function drawnOf(picture: Scene, { deployment }: StageInput, type: TypeScale): string {
+  const sheet = new SheetElement('g');
+  sheet.setAttribute('class', 'hs-stage');
+  sheet.setAttribute('data-deployment', deployment);
+  const svg = select(sheet as unknown as SVGSVGElement);
+  const layers = addLayers(svg, svg);
+  drawGround(layers.ground, picture.layout.geometry, type);
+  drawScene(layers, picture, { type, head: HEAD, still: true });
+  return sheet.print();
+}
+
+/** Without its words, if they would be cut off at the edge. */
+function fitted(wall: WallShape, { geometry, width, height }: Layout, { facts }: TypeScale): WallShape {
+  const { x, y } = wordsOfWall(wall, geometry);
+  const half = roughly(wall.text, 'plain', facts) / 2;
+  const fits = Math.min(x, width - x) > half && Math.min(y, height - y) > facts / 2;
+  return fits ? wall : { ...wall, text: '' };
+}
+
+const own = `:root{color-scheme:light;background:var(--hs-paper)}:root:target{color-scheme:dark}`;
+
+/** What nobody can do in a picture: point, press, choose a theme. */
+const besides = /:focus|aria-pressed|data-looks|data-theme|> svg|> canvas/;
+const idle = /^(?:transition|cursor|pointer-events|user-select):/;
+
+interface Rule {
+  readonly text: string;
+  /** One of each has to be in the picture: classes, and attributes with their value. */
+  readonly classes: readonly string[];
+  readonly states: readonly string[];
+}
+
+/** The page's own rules, as far as a picture can use them. */
+const rules: readonly Rule[] = [colors, stage, nodes]
+  .join('')
+  .replaceAll(/\/\*.*?\*\/|@import[^;]*;|@media[^{]*\{(?:[^{}]*\{[^}]*\})*\s*\}/gs, '')
+  .replaceAll(/\s+/g, ' ')
+  .replaceAll(/ ?([{};,]) ?/g, '$1')
+  .replaceAll(': ', ':')
+  .trim()
+  .split('}')
+  .flatMap((rule) => {
+    const [selector = '', body = ''] = rule.split('{');
+    const lines = body.split(';').filter((line) => line !== '' && !idle.test(line));
+    if (lines.length === 0 || besides.test(selector)) return [];
+    const classes = [...selector.matchAll(/\.(hs-[\w-]+)/g)].map(([, name = '']) => name);
+    const wanted = selector.includes(':not(') ? [] : [...selector.matchAll(/\[([\w-]+)='([\w-]+)'\]/g)];
+    const states = wanted.map(([, name, value]) => `${name}="${value}"`);
+    return { text: `${selector}{${lines.join(';')}}`, classes, states };
+  });
+
+function stylesFor(drawn: string): string {
+  const isIn = (names: readonly string[]): boolean =>
+    names.length === 0 || names.some((name) => drawn.includes(name));
+  const used = rules.filter(({ classes, states }) => isIn(classes) && isIn(states));
+  const text = used.map((rule) => rule.text).join('') + own;
+  return text.replaceAll(/(--hs-[\w-]+):[^;}]*;?/g, (line, name) =>
+    text.includes(`var(${name})`) ? line : '',
+  );
+}

@@ -1,0 +1,64 @@
+// The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
+import type { Action } from '../../engine/record';
+import type { QueryProblem } from '../../runs/share/query';
+import type { NodeView } from '../../web/store';
+import { isMistake } from '../../runs/transcript/script';
+import { parseTimed } from '../../runs/transcript/timed';
+import type { Offer, World } from './offer';
+import { offersFor, offersForAll } from './offers';
+import { hasSeat } from '../../engine/names';
+
+export interface Allowed {
+  readonly action: Action;
+  /** The node at which its button stands, or null. */
+  readonly node: string | null;
+}
+
+/** Lines are read as in a transcript. `listed` are the names of servers that the world lists. */
+export function readAllowed(
+  lines: readonly string[],
+  listed: readonly string[] = [],
+): {
+  readonly allowed: readonly Allowed[];
+  readonly wrong: readonly QueryProblem[];
+} {
+  const allowed: Allowed[] = [];
+  const wrong: QueryProblem[] = [];
+  for (const line of lines) {
+    const timed = parseTimed(`0s ${line}`, listed);
+    if (isMistake(timed))
+      wrong.push({ field: 'actions', value: line, allowed: timed.message.replace('expected ', '') });
+    else allowed.push({ action: timed.action, node: placeOf(timed.action) });
+  }
+  return { allowed, wrong };
+}
+
+function placeOf(action: Action): string | null {
+  if ('id' in action && hasSeat(action.id)) return action.id.replace(/#.*/, '');
+  return action.type === 'cut' && action.from.length === 1 ? (action.from[0] ?? null) : null;
+}
+
+/** What a process can undergo only in some states: then the page's own offers tell whether it makes sense now. */
+const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw', 'heal']);
+
+/** Those that make sense now, in the author's order. */
+export function possible(allowed: readonly Allowed[], world: World): readonly Allowed[] {
+  const offers: readonly Offer[] = [
+    ...world.nodes.flatMap((node: NodeView) => offersFor(node, world)),
+    ...offersForAll(world),
+  ];
+  const isOffered = (action: Action): boolean =>
+    offers.some(
+      ({ actions: [first, ...more] }) => more.length === 0 && first && isSame(first, withoutAddress(action)),
+    );
+  return allowed.filter(({ action }) => !ofState.has(action.type) || isOffered(action));
+}
+
+/** No offer of the page's own names an address. */
+function withoutAddress(action: Action): Action {
+  if (action.type !== 'restart') return action;
+  const { ip: _ip, port: _port, bus: _bus, ...rest } = action;
+  return rest;
+}
+
+const isSame = (one: Action, other: Action): boolean => JSON.stringify(one) === JSON.stringify(other);

@@ -1,0 +1,23 @@
+// Makes the world of offers from what the page knows. Pure.
+import { isServer } from '../diagram/servers';
+import { sidesOf } from '../diagram/walls';
+import type { RunInfo, State } from '../../web/store';
+import type { World } from './offer';
+
+/** The nodes on the smaller side of a cut. Given the nodes, a line within a shard cuts nobody off, as on the stage. */
+export const apartIn = (notes: State['notes'], nodes?: State['nodes']): readonly string[] =>
+  sidesOf(notes, () => true, nodes).flatMap(({ names }) => [...names]);
+
+export const worldOf = (
+  { nodes, run }: Pick<State, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },
+  apart: readonly string[],
+): World => ({
+  deployment: run?.config.deployment ?? 'cluster',
+  nodes,
+  servers: nodes.filter(isServer),
+  apart: new Set(apart),
+  announced: {
+    ip: run?.config.parameters['replica-announce-ip'] ?? '',
+    port: run?.config.parameters['replica-announce-port'] ?? '',
+  },
+});

@@ -1,0 +1,40 @@
+// Follows each world's own suggestions as a visitor would: waits until the story rests, presses the first button, and so
+// on to its lesson.
+import { describe, expect, test } from 'vitest';
+import { presetNamed, presetNames } from '../../runs/share/presets';
+import { begin } from '../story/testdata/played';
+import { chaptersOf } from '../story/chapters';
+import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
+import { guides } from './guide';
+import { nextOffers } from './next';
+import { promptIn } from './prompt';
+import { apartIn, worldOf } from './context';
+
+const longest = 90; // virtual seconds for the whole
+
+describe.each(presetNames)('%s', (name) => {
+  const { steps, shows } = guides[name];
+
+  test(`leads to its lesson: ${shows}`, () => {
+    const played = begin(name);
+    let taken = 0;
+    const opened = (presetNamed(name)?.from ?? 0) / 1_000_000;
+    for (let second = opened; second < longest; second++) {
+      played.run(second);
+      const now = played.look();
+      const chapters = chaptersOf(now.notes, now.run);
+      const coming = comingOf(chapters, now);
+      const hasShown = chapters.some(({ telling }) => telling.type === shows) || coming.never?.why === shows;
+      if (hasShown) return;
+      const world = worldOf(now, apartIn(now.notes));
+      const prompted = promptIn(world, { notes: now.notes, preset: name });
+      const isResting = hasBegun(chapters) && isAtRest(coming);
+      const offer = prompted ?? (isResting ? nextOffers(world, name, taken)[0] : undefined);
+      if (!offer || second < opened + 2) continue;
+      expect(offer).toMatchObject(steps[taken] ?? {});
+      for (const action of offer.actions) played.act(action);
+      taken++;
+    }
+    throw new Error(`after ${longest} s and ${taken} acts nothing of it has been seen`);
+  });
+});

@@ -1,0 +1,52 @@
+// The steps that each world suggests, one after the other, and the chapter in which its lesson shows. Pure.
+import type { Never, TellingType } from '../../i18n/chapters';
+import type { OfferKind } from '../../i18n/offers';
+import { presetNamed } from '../../runs/share/presets';
+import type { PresetName } from '../../runs/share/presets';
+
+export interface Suggestion {
+  readonly kind: OfferKind;
+  readonly who: string;
+}
+
+interface Guide {
+  readonly steps: readonly Suggestion[];
+  /** The lesson of the world: a chapter, or the reason why something does not happen. */
+  readonly shows: TellingType | Never['why'];
+}
+
+const kill = (who: string): Suggestion => ({ kind: 'kill', who });
+const restart = (who: string): Suggestion => ({ kind: 'restart', who });
+const promote = (who: string): Suggestion => ({ kind: 'promote', who });
+const follow = (who: string): Suggestion => ({ kind: 'follow', who });
+const heal: Suggestion = { kind: 'healAll', who: '' };
+
+export const guides: Readonly<Record<PresetName, Guide>> = {
+  alone: { steps: [kill('n1'), restart('n1')], shows: 'lost' },
+  'alone-rdb': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
+  'alone-aof': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
+  replicas: { steps: [kill('n1'), promote('n2'), follow('n3')], shows: 'master' },
+  'stale-reads': { steps: [kill('n1'), promote('n3'), follow('n2')], shows: 'stale' },
+  chain: { steps: [kill('n2'), follow('n3')], shows: 'follows' },
+  'min-replicas': { steps: [kill('n2'), restart('n2')], shows: 'refused' },
+  sentinel: { steps: [kill('n1'), restart('n1')], shows: 'told' },
+  'split-brain': { steps: [heal], shows: 'lost' },
+  'split-brain-limited': { steps: [heal], shows: 'refused' },
+  'too-few-sentinels': { steps: [kill('n1'), restart('s2')], shows: 'told' },
+  'sentinel-zones': { steps: [kill('z1'), restart('z1')], shows: 'told' },
+  'three-masters': { steps: [kill('n1'), restart('n1')], shows: 'followed' },
+  'six-masters-two-replicas': { steps: [kill('n1'), restart('n1')], shows: 'promoted' },
+  smallest: { steps: [kill('n1'), restart('n1')], shows: 'noReplica' },
+  'lagging-replica': { steps: [kill('n1'), restart('n1')], shows: 'lost' },
+  partition: { steps: [heal], shows: 'lost' },
+  zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
+};
+
+export const guideOf = (preset: string | null): Guide | null => {
+  const found = presetNamed(preset ?? '');
+  return found && guides[found.name];
+};
+
+/** Instants (µs) of the actions that come with a preset: no person did them. */
+export const scriptOf = (preset: string | null): ReadonlySet<number> =>
+  new Set(presetNamed(preset ?? '')?.timeline.map(({ at }) => at));

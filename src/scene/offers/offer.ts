@@ -1,0 +1,89 @@
+// What an offer is, and the questions about nodes that decide whether it is made. Pure.
+import type { Action, Duration } from '../../engine/record';
+import type { Deployment } from '../../i18n';
+import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
+import type { NodeView, ServerView } from '../../web/store';
+
+/** One action that makes sense now, or several in order. */
+export interface Offer extends Offered {
+  /** Chooses its text. */
+  readonly kind: OfferKind;
+  readonly actions: readonly Action[];
+}
+
+/** Everything from which offers are made. */
+export interface World {
+  readonly deployment: Deployment;
+  readonly nodes: readonly NodeView[];
+  /** The nodes that are no sentinels. */
+  readonly servers: readonly ServerView[];
+  /** The nodes on the smaller side of a cut. */
+  readonly apart: ReadonlySet<string>;
+  /** Host and port by which masters know their replicas, if redis.conf announces others than their own. */
+  readonly announced: { readonly ip: string; readonly port: string };
+}
+
+/** Offers after which data in memory, or all data, is gone. They are red. */
+const grave: ReadonlySet<OfferKind> = new Set(['kill', 'unplug', 'restartEmpty']);
+export const isGrave = ({ kind }: Offer): boolean => grave.has(kind);
+
+const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
+  process: ['kill', 'restart', 'freeze', 'thaw', 'cutOff', 'heal', 'healAll'],
+  role: ['promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach'],
+  members: ['add', 'join', 'joinAsReplica', 'meet', 'empty', 'remove', 'forget', 'rebalance', 'repair'],
+  promises: ['wait', 'guard', 'keepNothing', 'keepRdb', 'keepAof', 'memory'],
+  machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk'],
+};
+export const isIn = (group: OfferGroup, { kind }: Offer): boolean => groups[group].includes(kind);
+
+export interface Details {
+  readonly who?: NodeView | string;
+  readonly whom?: NodeView | string | null;
+  readonly amount?: number;
+}
+
+const nameOf = (node: NodeView | string | null | undefined): string =>
+  typeof node === 'string' ? node : (node?.name ?? '');
+
+export const offer = (
+  kind: OfferKind,
+  { who, whom, amount = 0 }: Details,
+  ...actions: readonly Action[]
+): Offer => ({ kind, who: nameOf(who), whom: nameOf(whom), amount, actions });
+
+// ── Commands ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** A command for one server or sentinel. */
+export const say = ({ name: id }: NodeView, ...argv: readonly string[]): Action => ({
+  type: 'command',
+  id,
+  argv,
+});
+/** `redis-cli --cluster` with these arguments, which may name nodes (n1). Its questions are answered with yes. */
+export const operate = (...argv: readonly string[]): Action => ({ type: 'operate', argv, answers: ['yes'] });
+export const micros = (us: number): Duration => us as Duration;
+
+/** Host and port as two arguments: an IPv6 address has colons of its own. */
+export function placeOf({ address }: NodeView): readonly [host: string, port: string] {
+  const colon = address.lastIndexOf(':');
+  return [address.slice(0, colon), address.slice(colon + 1)];
+}
+
+// ── Questions about nodes ──────────────────────────────────────────────────────────────────────────────────────
+
+export const isUp = ({ process }: NodeView): boolean => process === 'up';
+export const isMaster = ({ role }: NodeView): boolean => role === 'master';
+export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
+/** A cluster node that knows no other one. */
+export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
+/** It runs and can be reached. */
+export const isReached = (node: NodeView, { apart }: World): boolean => isUp(node) && !apart.has(node.name);
+export const serverNamed = ({ servers }: World, name: string | null): ServerView | undefined =>
+  servers.find((server) => server.name === name);
+/** It follows a master that can be reached. */
+export function hasMaster(node: NodeView, world: World): boolean {
+  const master = node.role === 'replica' ? serverNamed(world, node.master) : undefined;
+  return master !== undefined && isReached(master, world);
+}
+export const replicasOf = ({ name }: NodeView, { servers }: World): readonly ServerView[] =>
+  servers.filter(({ master }) => master === name);

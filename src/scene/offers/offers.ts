@@ -1,0 +1,138 @@
+// All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
+// Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
+import type { OfferKind } from '../../i18n/offers';
+import type { NodeView, ServerView } from '../../web/store';
+import { isServer } from '../diagram/servers';
+import { cluster, clusterRoles } from './clusterOffers';
+import { slotlessRoles, sentinelRoles } from './slotlessOffers';
+import { hasMaster, isReplica, isUp, micros, offer } from './offer';
+import type { Offer, World } from './offer';
+import { promises } from './promiseOffers';
+
+/** The most wanted first: repairs, then actions that start a story, then the rest. */
+const order: readonly OfferKind[] = [
+  'restart',
+  'thaw',
+  'heal',
+  'healAll',
+  'join',
+  'joinAsReplica',
+  'kill',
+  'replace',
+  'promote',
+  'freeze',
+  'cutOff',
+  'follow',
+  'empty',
+  'remove',
+  'promoteUnasked',
+  'promoteUnvoted',
+  'detach',
+  'add',
+  'rebalance',
+  'repair',
+];
+
+/** If its master is gone, what a replica can do about that comes first. */
+function rankIn(world: World, node: NodeView): (offer: Offer) => number {
+  const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, world);
+  return ({ kind }) => {
+    if (isAlone && (kind === 'promote' || kind === 'follow')) return -1;
+    const place = order.indexOf(kind);
+    return place < 0 ? order.length : place;
+  };
+}
+
+/** Offers to end, start, cut off and reconnect a process. They are made without looking at any other node. */
+export function lifeOffers(node: NodeView, isApart: boolean): readonly Offer[] {
+  const { name: id, process } = node;
+  const who = { who: node };
+  const healed = isApart ? [offer('heal', who, { type: 'heal', from: [id], to: ['*'] })] : [];
+  if (process === 'dead')
+    return [
+      offer('restart', who, { type: 'restart', id }),
+      ...healed,
+      ...(isServer(node) ? [offer('restartEmpty', who, { type: 'restart', id, disk: false })] : []),
+    ];
+  return [
+    ...(process === 'frozen' ? [offer('thaw', who, { type: 'thaw', id })] : []),
+    ...healed,
+    offer('kill', who, { type: 'kill', id }),
+    ...(process === 'up' ? [offer('freeze', who, { type: 'freeze', id })] : []),
+    ...(isApart ? [] : [offer('cutOff', who, { type: 'cut', from: [id], to: ['*'], oneWay: false })]),
+    offer('unplug', who, { type: 'unplug', id }),
+  ];
+}
+
+const speeds = [10_000, 1000, 100, 10, 1]; // µs for each command
+const stalls = [1_000_000, 10_000_000]; // µs
+
+function machineOffers(node: ServerView): readonly Offer[] {
+  const { name: id, commandTime, process } = node;
+  if (process === 'dead') return [];
+  return [
+    ...speeds
+      .filter((amount) => amount !== commandTime)
+      .map((amount) =>
+        offer('processor', { who: node, amount }, { type: 'cpu', id, commandTime: micros(amount) }),
+      ),
+    ...stalls.map((amount) =>
+      offer('stallDisk', { who: node, amount }, { type: 'disk', id, stall: micros(amount) }),
+    ),
+  ];
+}
+
+const serverOffers = (server: ServerView, world: World): readonly Offer[] => [
+  ...(world.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, world),
+  ...promises(server, world),
+  ...machineOffers(server),
+];
+
+/** The offers for one node, the most wanted first. */
+export function offersFor(node: NodeView, world: World): readonly Offer[] {
+  const rank = rankIn(world, node);
+  return [
+    ...lifeOffers(node, world.apart.has(node.name)),
+    ...(isServer(node) ? serverOffers(node, world) : sentinelRoles(node, world)),
+  ].toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The offers for a menu: one of each kind, without the rare ones. */
+export function mostWanted(offers: readonly Offer[], count: number): readonly Offer[] {
+  const common = offers.filter(
+    ({ kind }) => order.indexOf(kind) >= 0 && order.indexOf(kind) <= order.indexOf('follow'),
+  );
+  return common
+    .filter(({ kind }, at) => common.findIndex((other) => other.kind === kind) === at)
+    .slice(0, count);
+}
+
+/** The offers for the whole world. */
+export function offersForAll(world: World): readonly Offer[] {
+  return [
+    ...(world.apart.size > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
+    ...zoneOffers(world),
+    offer('add', {}, { type: 'add' }),
+    ...(world.deployment === 'cluster' ? cluster(world) : []),
+  ];
+}
+
+/** Only offers that change something in the zone. */
+function zoneOffers({ nodes, apart }: World): readonly Offer[] {
+  const zones = [...new Set(nodes.flatMap(({ zone }) => zone ?? []))].sort();
+  return zones.flatMap((zone) => {
+    const members = nodes.filter((node) => node.zone === zone);
+    const who = { who: zone };
+    return [
+      ...(members.some(({ process }) => process === 'dead')
+        ? [offer('restart', who, { type: 'restart', id: zone })]
+        : []),
+      ...(members.some(({ process }) => process !== 'dead')
+        ? [offer('kill', who, { type: 'kill', id: zone })]
+        : []),
+      members.every(({ name }) => apart.has(name))
+        ? offer('heal', who, { type: 'heal', from: [zone], to: ['*'] })
+        : offer('cutOff', who, { type: 'cut', from: [zone], to: ['*'], oneWay: false }),
+    ];
+  });
+}

@@ -1,0 +1,37 @@
+// The page's suggestion at a node of the scene, as an offer: the first step of the world's guide, until a person has
+// done something. Pure.
+import { isAction } from '../../engine/actions/notes';
+import type { State } from '../../web/store';
+import { guideOf, scriptOf } from './guide';
+import { fits } from './next';
+import type { Offer, World } from './offer';
+import { offersFor, offersForAll } from './offers';
+
+type Seen = Pick<State, 'notes'> & { readonly preset: string | null };
+
+/** A master, if possible one with a replica. */
+function victimIn({ servers }: World): string | null {
+  const masters = servers.filter(
+    ({ role, process, slots }) => role === 'master' && process === 'up' && slots.length > 0,
+  );
+  const followed = masters.find(({ name }) => servers.some(({ master }) => master === name));
+  return (followed ?? masters[0])?.name ?? null;
+}
+
+export function promptIn(world: World, { notes, preset }: Seen): Offer | null {
+  const script = scriptOf(preset);
+  if (notes.some((note) => isDone(note) && !script.has(note.at))) return null;
+  const [step = { kind: 'kill' as const, who: victimIn(world) ?? '' }] = guideOf(preset)?.steps ?? [];
+  const node = world.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
+  if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken
+  const offers = node.name === step.who ? offersFor(node, world) : offersForAll(world);
+  return offers.find(fits(step)) ?? null;
+}
+
+/** The node at which the button stands; for a zone, the first one in it. */
+export const placeOf = ({ who }: Offer, { nodes }: World): string =>
+  nodes.find(({ name, zone }) => name === who || zone === who)?.name ?? who;
+
+/** A changed link or an opened terminal does not count. */
+const isDone = (note: State['notes'][number]): boolean =>
+  isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';

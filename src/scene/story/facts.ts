@@ -1,0 +1,87 @@
+// Questions about the run that several situations ask, with slots or without. Pure.
+import { isFault } from '../../engine/actions/notes';
+import type { Away, Cost, CutLine } from '../../i18n';
+import type { NodeView, Note, SentinelView, ServerView, State } from '../../web/store';
+import { hasSeat } from '../../engine/names';
+
+export type Known = Pick<State, 'ring' | 'outlook' | 'notes' | 'strip'> & {
+  readonly nodes: readonly ServerView[];
+  readonly sentinels: readonly SentinelView[];
+  readonly run: NonNullable<State['run']>;
+  /** Number of the first note that is still new. What passes quickly is shown for a moment only. */
+  readonly justFrom: number;
+} & Pick<Cost, 'lost' | 'atRisk'>;
+
+type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
+
+export const latest = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
+  notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
+
+/** The notes since the last fault or repair. */
+export function sinceFault(notes: readonly Note[]): readonly Note[] {
+  const fault = notes.findLastIndex(isFault);
+  return notes.slice(fault + 1);
+}
+
+/** Whether something was taken away. After an added server or a changed message there is nothing to recover from. */
+export const isLoss = ({ type }: Note): boolean =>
+  type === 'killed' || type === 'unplugged' || type === 'exited' || type === 'frozen' || type === 'cut';
+
+/** The side that a cut has shut off. */
+export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): readonly string[] =>
+  from.length <= to.length ? from : to;
+
+/** A cut between servers or sentinels that is still there. Clients notice theirs at once. */
+export function cutLine(notes: readonly Note[]): CutLine | null {
+  const line = latest(notes, 'cut', 'healed');
+  return line?.type === 'cut' && [...line.from, ...line.to].every(hasSeat)
+    ? { type: 'cutLine', from: line.from, to: line.to }
+    : null;
+}
+
+/** Why a process is away, according to the notes. */
+export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Away {
+  if (process === 'up') return 'cutOff';
+  if (process === 'frozen') return 'frozen';
+  const end = notes.findLast(
+    ({ type, process: who }) =>
+      who === name && (type === 'killed' || type === 'unplugged' || type === 'exited'),
+  );
+  return end ? (end.type as Away) : 'killed';
+}
+
+/** Adds up all interruptions that ended after the last fault or still go on, each from its own beginning. */
+export function costOf({ notes, strip, lost, atRisk }: Known): Cost {
+  const from = notes.findLast(isFault)?.at ?? 0;
+  const unserved = strip.unserved
+    .filter(([, to]) => to > from)
+    .reduce((sum, [start, to]) => sum + to - start, 0);
+  return { unserved, lost, atRisk };
+}
+
+/** With this delay or more, or with any loss, a replica falls behind visibly, µs. */
+const slowUs = 50_000;
+
+/** Whether a person has made a link of this node slow; with `master`, its link to that one. */
+export function isSlow(name: string, notes: readonly Note[], master?: string | null): boolean {
+  const set = notes.findLast(
+    (note): note is NoteOf<'linkChanged'> =>
+      note.type === 'linkChanged' &&
+      [note.from, note.to].includes(name) &&
+      (master === undefined || [note.from, note.to].includes(master ?? '')),
+  );
+  return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
+}
+
+/** A timeout from redis.conf or sentinel.conf, in µs; null once a person has changed it by a command. */
+export function waitOf(
+  { run, notes }: Known,
+  setting: 'cluster-node-timeout' | 'down-after-milliseconds',
+): number | null {
+  const isChanged = notes.some((note) => wordsOf(note).toLowerCase().includes(setting));
+  return isChanged ? null : run.config[setting] * 1000;
+}
+
+/** The command of a note that a person has typed or sent. */
+export const wordsOf = (note: Note): string =>
+  note.type === 'command' ? note.argv.join(' ') : note.type === 'typed' ? note.line : '';

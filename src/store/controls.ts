@@ -1,7 +1,0 @@
-// Everything that a person can do on the page, as messages to the run. Boundary: computes no state; frames bring it.
-export * from './acting';
-export * from './comparing';
-export * from './opening';
-export * from './page';
-export * from './retelling';
-export * from './time';

@@ -1,0 +1,43 @@
+// Tells screen readers the new chapters of the story, politely and at most every few seconds.
+import { useEffect, useRef } from 'react';
+import type { Chapter } from '../../scene/story/chapters';
+import { toldOf } from '../../scene/story/chapters/text';
+import { useChapters, useComing } from '../panels/story/useChapters';
+import { useWords } from '../ui/words';
+
+const EVERY_MS = 2500;
+const MOST_AT_ONCE = 3;
+
+export function Announcer() {
+  const texts = useWords().chapters;
+  const chapters = useChapters();
+  const never = useComing(chapters)?.never;
+  const region = useRef<HTMLDivElement>(null);
+  const told = useRef<{ before: readonly Chapter[]; said: number; timer: number }>({
+    before: [],
+    said: 0,
+    timer: 0,
+  });
+  const hindered = texts && never ? texts.never[never.why](never).title : '';
+  useEffect(() => {
+    if (!texts) return;
+    const state = told.current;
+    const say = (): void => {
+      const known = new Set(state.before.map(({ key }) => key));
+      const fresh = chapters.filter(({ key, telling }) => !known.has(key) && telling.type !== 'did');
+      state.before = chapters;
+      const sentences = [
+        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => toldOf(chapter, texts).title),
+        hindered,
+      ];
+      const text = sentences.filter((sentence) => sentence !== '').join('. ');
+      if (!region.current || text === '') return;
+      state.said = performance.now();
+      region.current.textContent = `${text}.`;
+    };
+    clearTimeout(state.timer);
+    state.timer = window.setTimeout(say, Math.max(0, state.said + EVERY_MS - performance.now()));
+    return () => clearTimeout(state.timer);
+  }, [chapters, texts, hindered]);
+  return <div ref={region} className="unseen" role="status" aria-live="polite" />;
+}

@@ -1,0 +1,62 @@
+// The edge between scene and panel. Dragging it or pressing arrow keys changes the panel's width.
+import { useRef } from 'react';
+import type { KeyboardEvent, PointerEvent } from 'react';
+import { controls, useStore } from '../store';
+import { useWords } from '../ui/words';
+
+/** Width of the panel, px. page.css makes sure that the scene keeps the room that it needs. */
+const USUAL = 380;
+const LEAST = 320;
+const MOST = 900;
+const STEP = 20;
+
+const within = (width: number): number => Math.min(MOST, Math.max(LEAST, Math.round(width)));
+
+const resize = (edge: HTMLElement | null, width: number): void =>
+  edge?.closest<HTMLElement>('.page')?.style.setProperty('--chosen', `${width}px`);
+
+export function Edge() {
+  const { labels } = useWords();
+  const width = useStore(({ settings }) => settings.panelWidth ?? USUAL);
+  const edge = useRef<HTMLDivElement>(null);
+  const pulled = useRef<number | null>(null);
+  const choose = (chosen: number) => controls.set({ panelWidth: within(chosen) });
+  const onKeyDown = (event: KeyboardEvent) => {
+    const steps = { ArrowLeft: STEP, ArrowRight: -STEP, Home: LEAST - width, End: MOST - width }[event.key];
+    if (steps === undefined) return;
+    event.preventDefault(); // the same keys move time
+    choose(width + steps);
+  };
+  const pull = ({ clientX }: PointerEvent) => {
+    if (pulled.current === null) return;
+    pulled.current = within(innerWidth - clientX);
+    resize(edge.current, pulled.current);
+  };
+  const letGo = () => {
+    if (pulled.current !== null) choose(pulled.current);
+    pulled.current = null;
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- a separator that can be moved is a widget
+    <div
+      ref={edge}
+      className="edge"
+      role="separator"
+      tabIndex={0}
+      aria-orientation="vertical"
+      aria-label={labels.page.panelWidth}
+      aria-valuemin={LEAST}
+      aria-valuemax={MOST}
+      aria-valuenow={width}
+      onKeyDown={onKeyDown}
+      onDoubleClick={() => choose(USUAL)}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId);
+        pulled.current = width;
+      }}
+      onPointerMove={pull}
+      onPointerUp={letGo}
+      onPointerCancel={letGo}
+    />
+  );
+}

@@ -1,0 +1,37 @@
+// The head of the page: the present world, the tools, sharing, and a menu for everything else.
+import { controls, panelOf, useStore } from '../store';
+import { PopoverButton } from '../ui/PopoverButton';
+import { Share, World, Yours } from './headButtons';
+import { PageMenu, ToolsMenu } from './menus';
+import { useWords } from '../ui/words';
+
+export function Header() {
+  const { labels } = useWords();
+  const panel = useStore(({ settings }) => panelOf(settings));
+  return (
+    <header className="header">
+      <h1 className="logo">
+        hash<span>slot</span>
+      </h1>
+      <World />
+      <div className="header-end">
+        <button
+          type="button"
+          className="plain"
+          aria-current={panel === 'learn' || panel === 'lesson'}
+          onClick={() => controls.show('learn')}
+        >
+          {labels.page.learn}
+        </button>
+        <Yours />
+        <PopoverButton label={labels.page.tools} className="tools-door">
+          <ToolsMenu />
+        </PopoverButton>
+        <Share />
+        <PopoverButton name={labels.page.menu} label="•••">
+          <PageMenu />
+        </PopoverButton>
+      </div>
+    </header>
+  );
+}

@@ -1,0 +1,76 @@
+// The page: head, scene, one panel beside it, time, and the open dialog.
+import { useMemo } from 'react';
+import type { CSSProperties, MouseEvent } from 'react';
+import type { QueryProblem } from '../../runs/share/query';
+import { controls, useStore } from '../store';
+import { DialogRoom, useDialogs } from '../ui/dialogs';
+import { toggleFullScreen } from '../ui/fullScreen';
+import { Header } from './Header';
+import { useKeys } from '../ui/keys';
+import { part } from '../ui/part';
+import type { Opened } from './open';
+import { Panel } from './Panel';
+import { Scene } from '../panels/scene/Scene';
+import { Transport } from '../panels/time/Transport';
+import { AddressSync } from '../panels/share/AddressSync';
+import { Announcer } from './Announcer';
+import { DropTarget } from '../panels/share/DropTarget';
+import { OpenDialog } from './OpenDialog';
+import { Present } from '../panels/present/Present';
+import { RefusedPage } from '../panels/share/RefusedPage';
+import { Speaking, useWords } from '../ui/words';
+
+const comparison = () => import('../panels/compare/Comparison');
+const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
+const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
+
+/** The address names the run, so it does not name the panel. */
+function toPanel(event: MouseEvent): void {
+  event.preventDefault();
+  document.getElementById('panel')?.focus();
+}
+
+function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
+  const { labels } = useWords();
+  const { current, open } = useDialogs();
+  const comparing = useStore((state) => state.comparing);
+  const presenting = useStore((state) => state.presenting);
+  const width = useStore(({ settings }) => settings.panelWidth);
+  useKeys(
+    useMemo(
+      () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
+      [open],
+    ),
+  );
+  return (
+    <div
+      className="page"
+      data-presenting={presenting}
+      style={width === null ? {} : ({ '--chosen': `${width}px` } as CSSProperties)}
+    >
+      <a className="skip" href="#panel" onClick={toPanel}>
+        {labels.page.skipToStory}
+      </a>
+      <Header />
+      <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
+        <Scene fallen={fallen} name={comparing && <FrontName />} />
+        {comparing && <OtherScene />}
+      </main>
+      <Panel />
+      <Transport />
+      <AddressSync />
+      <Announcer />
+      <DropTarget />
+      <Present />
+      {current && <OpenDialog />}
+    </div>
+  );
+}
+
+export function Page({ first, fallen, refusal }: Opened) {
+  return (
+    <Speaking first={first}>
+      <DialogRoom>{refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} />}</DialogRoom>
+    </Speaking>
+  );
+}

@@ -1,0 +1,119 @@
+// The one panel beside the scene: the story, the details of the selection, or a tool.
+import { useEffect, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { controls, front, homeOf, panelOf, useStore } from '../store';
+import type { Panel as PanelName, Tool } from '../store';
+import { readPicked } from '../../scene/diagram/picked';
+import { Counters } from '../panels/story/Counters';
+import { Grip } from './Grip';
+import { ErrorBoundary, part } from '../ui/part';
+import { InRoom } from '../ui/runStores';
+import { Edge } from './Edge';
+import { KeptRun } from '../panels/time/KeptRun';
+import { OpenTool, Task } from './OpenTool';
+import { Story } from '../panels/story/Story';
+import { useWords } from '../ui/words';
+
+const Details = part(() => import('../panels/details').then((parts) => parts.Details));
+const comparison = () => import('../panels/compare/Comparison');
+const FiguresOfBoth = part(() => comparison().then((parts) => parts.FiguresOfBoth), null);
+const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), null);
+
+interface TabsProps {
+  readonly shown: PanelName;
+  /** The story, or the step of a lesson in its place. */
+  readonly home: 'story' | 'lesson';
+}
+
+function Tabs({ shown, home }: TabsProps) {
+  const { labels } = useWords();
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
+    const next = shown === 'details' ? home : 'details';
+    controls.show(next);
+    document.getElementById(`tab-${next}`)?.focus();
+  };
+  return (
+    <div className="tabs" role="tablist" aria-label={labels.tabs.name}>
+      {([home, 'details'] as const).map((name) => (
+        <button
+          key={name}
+          type="button"
+          role="tab"
+          id={`tab-${name}`}
+          aria-selected={shown === name}
+          aria-controls="panel"
+          tabIndex={shown === name ? 0 : -1}
+          onClick={() => controls.show(name)}
+          onKeyDown={onKeyDown}
+        >
+          {labels.tabs[name]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function ToolHead({ tool }: { readonly tool: Tool | 'learn' | 'yours' }) {
+  const { labels } = useWords();
+  return (
+    <header className="tool-head">
+      <h2 id="tool-name">{tool === 'learn' || tool === 'yours' ? labels.page[tool] : labels.tools[tool]}</h2>
+      <button type="button" className="quiet" aria-label={labels.page.close} onClick={controls.goHome}>
+        ✕
+      </button>
+    </header>
+  );
+}
+
+export function Panel() {
+  const home = useStore(({ opened }) => homeOf(opened?.world));
+  const chosenPanel = useStore(({ settings }) => panelOf(settings));
+  const isOpen = useStore(({ opened }) => opened !== null); // until then the address knows better
+  const shown = chosenPanel === 'lesson' && isOpen ? home : chosenPanel;
+  const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const comparing = useStore((state) => state.comparing);
+  const [chosen, setChosen] = useState(front);
+  const [open, setOpen] = useState(false);
+  const room = comparing ? chosen : front;
+  const picked = useStore(({ selection }) => readPicked(selection) && selection);
+  useEffect(() => {
+    if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
+  }, [picked]);
+  const isTool = shown !== 'story' && shown !== 'details';
+  return (
+    <aside className="panels" data-panel={shown} data-open={open}>
+      <Edge />
+      <Grip open={open} onMove={setOpen} />
+      {!isTool && <Tabs shown={shown} home={home} />}
+      {isTool && shown !== 'lesson' && <ToolHead tool={shown} />}
+      <div
+        className="panel"
+        id="panel"
+        tabIndex={-1}
+        role={isTool ? 'region' : 'tabpanel'}
+        aria-labelledby={isTool ? 'tool-name' : `tab-${shown}`}
+      >
+        {isTool ? (
+          <OpenTool tool={shown} />
+        ) : (
+          <>
+            {comparing && <WhoseStory room={room} choose={setChosen} />}
+            <InRoom value={room}>
+              {shown === 'story' ? (
+                <ErrorBoundary>
+                  <Story />
+                </ErrorBoundary>
+              ) : (
+                <Details />
+              )}
+            </InRoom>
+          </>
+        )}
+      </div>
+      {inLesson && shown !== 'lesson' && shown !== 'learn' && <Task />}
+      <KeptRun />
+      {comparing ? shown !== 'compare' && <FiguresOfBoth /> : <Counters />}
+    </aside>
+  );
+}

@@ -1,0 +1,55 @@
+// Buttons in the head of the page that are in the menu on a phone.
+import { presetNamed } from '../../runs/share/presets';
+import { controls, panelOf, useStore } from '../store';
+import { useDialogs } from '../ui/dialogs';
+import { closePopover } from '../ui/PopoverButton';
+import { useWords } from '../ui/words';
+
+/** The button for all worlds, with the name of the present one. */
+export function World() {
+  const { labels, slotless } = useWords();
+  const { open } = useDialogs();
+  const preset = useStore((state) => state.run?.preset ?? null);
+  const name = presetNamed(preset ?? '')?.name;
+  const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const title = name ? labels.presets[name] : inLesson ? labels.page.scenario : labels.own;
+  return (
+    <button
+      type="button"
+      className="plain world-door"
+      aria-haspopup="dialog"
+      aria-label={slotless.labels.choose(title)}
+      onClick={() => open('worlds')}
+    >
+      {title} <span aria-hidden="true">▾</span>
+    </button>
+  );
+}
+
+export function Yours() {
+  const { labels } = useWords();
+  const isOpen = useStore(({ settings }) => panelOf(settings) === 'yours');
+  return (
+    <button
+      type="button"
+      className="plain yours-door"
+      aria-current={isOpen}
+      onClick={({ currentTarget }) => {
+        closePopover(currentTarget);
+        controls.show('yours');
+      }}
+    >
+      {labels.page.yours}
+    </button>
+  );
+}
+
+export function Share() {
+  const { labels } = useWords();
+  const { open } = useDialogs();
+  return (
+    <button type="button" className="primary share-door" aria-haspopup="dialog" onClick={() => open('share')}>
+      {labels.page.share}
+    </button>
+  );
+}

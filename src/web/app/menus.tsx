@@ -1,0 +1,204 @@
+// The menus below the head of the page: the tools; and appearance, language, seed and explanations.
+import { useState } from 'react';
+import type { FormEvent, ReactNode } from 'react';
+import { MAX_SEED } from '../../engine/config';
+import { languageCodes, languages } from '../../runs/share/languages';
+import { presetNamed } from '../../runs/share/presets';
+import { parseQuery } from '../../runs/share/query';
+import { controls, later, sayMissing, tools, useStore } from '../store';
+import type { Settings } from '../store';
+import { useDialogs } from '../ui/dialogs';
+import { closePopover } from '../ui/PopoverButton';
+import { toggleFullScreen } from '../ui/fullScreen';
+import { Share, World, Yours } from './headButtons';
+import { lessons } from '../ui/lessons';
+import { isReduced } from '../panels/scene/Stage';
+import { useWords } from '../ui/words';
+import { typedNumber } from '../ui/typedNumber';
+import type { Language } from '../../i18n';
+
+interface ItemProps {
+  readonly onChoose: () => void;
+  readonly children: ReactNode;
+}
+
+function Item({ onChoose, children }: ItemProps) {
+  return (
+    <li>
+      <button
+        type="button"
+        onClick={(event) => {
+          closePopover(event.currentTarget);
+          onChoose();
+        }}
+      >
+        {children}
+      </button>
+    </li>
+  );
+}
+
+export function ToolsMenu() {
+  const { labels, slotless } = useWords();
+  const slotted = useStore(({ run }) => run?.config.deployment === 'cluster');
+  return (
+    <ul className="menu">
+      {tools
+        .filter((tool) => tool !== 'slots' || slotted)
+        .map((tool) => (
+          <Item key={tool} onChoose={() => controls.show(tool)}>
+            {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
+          </Item>
+        ))}
+    </ul>
+  );
+}
+
+interface ChoiceProps<Value extends string> {
+  readonly label: string;
+  readonly value: Value;
+  readonly choices: Readonly<Record<Value, string>>;
+  readonly onChoose: (value: Value) => void;
+}
+
+function Choice<Value extends string>({ label, value, choices, onChoose }: ChoiceProps<Value>) {
+  return (
+    <label>
+      {label}
+      <select value={value} onChange={(event) => onChoose(event.target.value as Value)}>
+        {(Object.entries(choices) as [Value, string][]).map(([each, name]) => (
+          <option key={each} value={each}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+interface SwitchProps {
+  readonly label: string;
+  readonly on: boolean;
+  readonly onChange: (on: boolean) => void;
+}
+
+function Switch({ label, on, onChange }: SwitchProps) {
+  return (
+    <label>
+      {label}
+      <input type="checkbox" checked={on} onChange={(event) => onChange(event.target.checked)} />
+    </label>
+  );
+}
+
+function View() {
+  const { labels, language } = useWords();
+  const { theme, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
+  const { settings } = labels;
+  const set = (some: Partial<Settings>) => controls.set(some);
+  return (
+    <>
+      <Choice
+        label={settings.theme}
+        value={theme}
+        choices={settings.themes}
+        onChoose={(chosen) => set({ theme: chosen })}
+      />
+      <Choice
+        label={labels.page.language}
+        value={language}
+        choices={
+          Object.fromEntries(languageCodes.map((code) => [code, languages[code].name])) as Record<
+            Language,
+            string
+          >
+        }
+        onChoose={(lang) => set({ lang })}
+      />
+      <Switch label={settings.heartbeats} on={heartbeats} onChange={(shown) => set({ heartbeats: shown })} />
+      <Switch
+        label={settings.reducedMotion}
+        on={isReduced(motion)}
+        onChange={(reduced) => set({ motion: reduced ? 'reduced' : 'full' })}
+      />
+      <Switch label={settings.shortcuts} on={shortcuts} onChange={(on) => set({ shortcuts: on })} />
+    </>
+  );
+}
+
+/** Opens the present world with another seed, or the present step of a lesson. */
+function openSeed(seed: number): void {
+  const { run, opened } = useStore.getState();
+  if (opened?.world.lesson && lessons.load) {
+    const query = { ...parseQuery(location.search), seed };
+    void later(lessons.load, sayMissing).then(({ follow }) => follow(query, location.hash.slice(1)));
+    return;
+  }
+  const preset = presetNamed(run?.preset ?? '');
+  if (preset) controls.open({ ...preset, seed, preset: preset.name });
+  else if (run) controls.openConfig(run.config, seed);
+}
+
+function Seed() {
+  const { labels } = useWords();
+  const seed = useStore((state) => state.run?.seed ?? 0);
+  const [typed, setTyped] = useState<string | null>(null);
+  const seedTyped = typed === null ? seed : typedNumber(typed);
+  const good = Number.isInteger(seedTyped) && seedTyped >= 0 && seedTyped <= MAX_SEED;
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (!good || typed === null) return;
+    closePopover(event.currentTarget);
+    setTyped(null);
+    openSeed(seedTyped);
+  };
+  return (
+    <form onSubmit={submit} title={labels.page.seedHelp}>
+      <label>
+        {labels.page.seed}
+        <input
+          inputMode="numeric"
+          autoComplete="off"
+          value={typed ?? seed}
+          aria-invalid={!good}
+          onChange={(event) => setTyped(event.target.value.trim())}
+        />
+      </label>
+      {!good && <p className="refused">0 – {MAX_SEED}</p>}
+      {typed !== null && (
+        <button type="submit" disabled={!good}>
+          {labels.page.setSeed}
+        </button>
+      )}
+    </form>
+  );
+}
+
+const explanations = ['glossary', 'about', 'keys'] as const;
+
+export function PageMenu() {
+  const { labels } = useWords();
+  const { open } = useDialogs();
+  return (
+    <>
+      {/* For phones, whose head has no room for these buttons. */}
+      <div className="narrow-head">
+        <World />
+        <Yours />
+        <ToolsMenu />
+        <Share />
+      </div>
+      <View />
+      <Seed />
+      <ul className="menu">
+        <Item onChoose={() => controls.present(true)}>{labels.page.present}</Item>
+        {document.fullscreenEnabled && <Item onChoose={toggleFullScreen}>{labels.page.fullScreen}</Item>}
+        {explanations.map((name) => (
+          <Item key={name} onChoose={() => open(name)}>
+            {labels.page[name]}
+          </Item>
+        ))}
+      </ul>
+    </>
+  );
+}

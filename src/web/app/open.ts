@@ -1,0 +1,85 @@
+// The first steps of both pages: read the address, choose language and colours, connect the engine, open the first run.
+// Boundary: mounts nothing.
+import { english, languageFor, loadCatalogue } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { parseQuery } from '../../runs/share/query';
+import type { Query, QueryProblem } from '../../runs/share/query';
+import { atNextTry, controls, sayMissing, useStore } from '../store';
+import { reviveWhenLost } from '../store/reviving';
+import { startEngine } from '../../worker/start';
+import { follow as followAddress } from '../panels/share/address';
+import { arrive } from '../panels/share/opening';
+import { dress, isLink, isOtherAddress, startOf } from '../ui/address';
+import type { FirstRun } from '../ui/address';
+import { lessons } from '../ui/lessons';
+
+export interface Opened {
+  readonly first: Catalogue;
+  /** Invalid values in the address, which count as not given. */
+  readonly fallen: readonly QueryProblem[];
+  /** Why the run in the address was refused. Then no run is opened. */
+  readonly refusal: ShareRefusal | null;
+  readonly query: Query;
+}
+
+/** Starts with the page. An error is reported where a run waits for it. */
+export const engine = startEngine();
+engine.then(
+  (remote) => reviveWhenLost(remote, startEngine),
+  () => undefined,
+);
+
+/** Resolves as soon as there are texts to show; the engine follows. */
+export async function openFrom(
+  { search, hash }: Pick<Location, 'search' | 'hash'>,
+  room: 'one' | 'two' = 'two',
+): Promise<Opened> {
+  const query = parseQuery(search);
+  isOtherAddress(); // it is known from now on
+  addEventListener('popstate', () => {
+    if (isOtherAddress()) void followAddress(room);
+  });
+  const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
+  if (!arrival) void begin(startOf(query, room)).then(() => showLessons(query));
+  dress(query);
+  followTheme();
+  const { lang } = useStore.getState().settings;
+  const first = await loadCatalogue(languageFor(lang, navigator.languages)).catch(() => english);
+  document.documentElement.lang = first.language;
+  const arrived = await arrival;
+  if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+  if (arrived) {
+    const { start, follow } = arrived;
+    void begin(room === 'one' ? { ...start, beside: null } : start).then(follow);
+  }
+  return { first, fallen: query.problems, refusal: null, query };
+}
+
+/** The list of lessons says that the address names none of them. */
+function showLessons({ lesson }: Query): void {
+  if (lesson !== null && lessons.load && !useStore.getState().opened?.world.lesson) controls.show('learn');
+}
+
+/** A page without a run has nothing to lose: its next try is a reload. */
+function beginAgain(): void {
+  sayMissing();
+  atNextTry(() => location.reload());
+}
+
+/** Sets [data-theme] on the root for the stylesheets. It must be set before the stage reads its colours. */
+function followTheme(): void {
+  const show = () => (document.documentElement.dataset['theme'] = useStore.getState().settings.theme);
+  show();
+  useStore.subscribe(show);
+}
+
+const begin = (start: FirstRun | Promise<FirstRun>): Promise<void> =>
+  Promise.all([engine, start]).then(([remote, first]) => controls.start({ remote, ...first }), noEngine);
+
+function noEngine(reason: unknown): void {
+  const isMissing = reason instanceof TypeError; // what browsers say of a script that did not arrive
+  const text = reason instanceof Error ? reason.message : String(reason);
+  if (isMissing) beginAgain();
+  else useStore.setState({ problem: { kind: 'engine', text } });
+}

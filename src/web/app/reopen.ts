@@ -1,0 +1,48 @@
+// Shows another address in the same document, for a page that drives the scene in its frame.
+// Boundary: open.ts opens the first address.
+import { presetNamed } from '../../runs/share/presets';
+import { parseQuery } from '../../runs/share/query';
+import type { Query } from '../../runs/share/query';
+import { controls, useStore } from '../store';
+import { arrive } from '../panels/share/opening';
+import { dress, isLink, startOf } from '../ui/address';
+import type { FirstRun } from '../ui/address';
+import { engine } from './open';
+import type { Opened } from './open';
+
+type Address = Pick<Location, 'search' | 'hash'>;
+
+/** A change of time, speed or colours keeps the run. */
+export async function reopen({ search, hash }: Address, { first }: Opened): Promise<Opened> {
+  const [before, query] = [parseQuery(location.search), parseQuery(search)];
+  const isSame = hash.slice(1) === location.hash.slice(1) && isSameWorld(before, query);
+  history.replaceState(null, '', location.pathname + search + hash);
+  dress(query);
+  if (isSame) keep(before, query);
+  else {
+    const arrived = isLink(hash) ? await arrive(hash.slice(1), query) : null;
+    if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+    await begin(arrived?.start ?? (await startOf(query, 'one')));
+    arrived?.follow();
+  }
+  return { first, fallen: query.problems, refusal: null, query };
+}
+
+const isSameWorld = (a: Query, b: Query): boolean =>
+  a.scenario === b.scenario && a.deployment === b.deployment && a.seed === b.seed;
+
+function keep(before: Query, { t, speed }: Query): void {
+  if (speed !== before.speed) {
+    if (speed === null) controls.director(true);
+    else controls.speed(speed);
+  }
+  if (t !== before.t) controls.seek(t ?? presetNamed(useStore.getState().run?.preset ?? '')?.from ?? 0);
+}
+
+/** The engine has no run yet if the first address was refused. */
+async function begin({ opening, ...pace }: FirstRun): Promise<void> {
+  const remote = await engine;
+  const { opened, speed, director } = useStore.getState();
+  if (opened === null) controls.start({ remote, opening, ...pace, beside: null });
+  else controls.openAt({ playing: true, speed, director, ...pace }, opening);
+}

@@ -1,0 +1,154 @@
+// A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
+// Pure: values in, HTML out. Everything can be read without JavaScript.
+import type { ArticleTexts, Language } from '../../i18n';
+import type { Answer, Block, Challenge, Doing, Lesson, Question, Step } from '../../lessons/lesson';
+import { escaped } from '../../scene/draw/sheet';
+import { folderOf, framed, pathTo } from './frame';
+import type { Site } from './frame';
+import { wideSize } from './picture';
+import type { Picture } from './picture';
+
+/** The picture at the end of a step, and what the live figure plays in its place. */
+export interface Figure extends Picture {
+  /** The number of the step in the whole lesson, from 1. Its files are named after it. */
+  readonly step: number;
+  /** The run as it stands behind # in a link, and the instant at which the figure pauses, if it does. */
+  readonly run: string;
+  readonly until: string | null;
+}
+
+interface Named {
+  readonly name: string;
+  readonly title: string;
+}
+
+export interface Article {
+  readonly language: Language;
+  readonly texts: ArticleTexts;
+  readonly name: string;
+  readonly lesson: Lesson;
+  /** Of the steps that change something. */
+  readonly figures: readonly Figure[];
+  /** Its place among the lessons, from 1, and its neighbours. */
+  readonly place: number;
+  readonly count: number;
+  readonly before: Named | null;
+  readonly next: Named | null;
+}
+
+/** Text of a lesson, which may contain `code` and **bold** words. */
+export const inline = (text: string): string =>
+  escaped(text)
+    .split(/(`[^`]+`)/)
+    .map((part, i) =>
+      i % 2 === 1
+        ? `<code>${part.slice(1, -1)}</code>`
+        : part.replaceAll(/\*\*([^*]+)\*\*/g, '<strong>$1</strong>'),
+    )
+    .join('');
+
+/** The same where no markup can stand, such as in a title. */
+const plain = (text: string): string => text.replaceAll(/`|\*\*/g, '');
+
+const paragraphs = (texts: readonly string[]): string =>
+  texts.map((text) => `<p>${inline(text)}</p>`).join('\n');
+const transcript = ({ lines }: Block): string =>
+  `<pre><code>${escaped(lines.join('\n').trim())}</code></pre>`;
+const folded = (summary: string, content: string): string =>
+  `<details><summary>${summary}</summary>${content}</details>`;
+
+/** The address of a lesson on the page of the simulation. */
+export function lessonAddress({ language, name }: Pick<Article, 'language' | 'name'>, step?: number): string {
+  const query = new URLSearchParams({
+    lesson: name,
+    ...(step !== undefined && { step: String(step) }),
+    ...(language !== 'en' && { lang: language }),
+  });
+  return escaped(`${pathTo(folderOf(language, name), '')}?${query.toString()}`);
+}
+
+export function articlePage(article: Article, site: Site): string {
+  const { language, name, lesson, place, count } = article;
+  const words = article.texts;
+  let step = 0;
+  const parts = lesson.parts.map(({ title, steps }) => {
+    const heading = title === null ? '' : `<h2>${inline(title)}</h2>\n`;
+    return `<section>\n${heading}${steps.map((each) => stepOf(each, (step += 1), article)).join('\n')}\n</section>`;
+  });
+  const main = [
+    `<p class="quiet">${words.place(place, count)} · ${words.minutes(lesson.minutes)}</p>`,
+    `<h1>${inline(lesson.title)}</h1>`,
+    `<p class="lead">${inline(lesson.summary)}</p>`,
+    `<p><a class="button" href="${lessonAddress(article)}">${words.start}</a></p>`,
+    ...parts,
+    neighbours(article, words),
+  ];
+  const description = plain(lesson.summary);
+  return framed(
+    { language, texts: words, name, title: plain(lesson.title), description, main: main.join('\n') },
+    site,
+  );
+}
+
+function stepOf({ text, question, does, because, challenge }: Step, step: number, article: Article): string {
+  const words = article.texts;
+  const figure = article.figures.find((each) => each.step === step);
+  return [
+    '<div class="step">',
+    paragraphs(text),
+    question ? asked(question, words) : '',
+    does ? done(does, words) : '',
+    figure ? figureOf(figure, article) : '',
+    paragraphs(because),
+    challenge ? challenged(challenge, lessonAddress(article, step), words) : '',
+    '</div>',
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+function asked({ text, answers }: Question, words: ArticleTexts): string {
+  const items = answers.map((answer: Answer) => `<li>${inline(answer.text)}</li>`).join('');
+  const right = answers.find(({ isRight }) => isRight)?.text ?? '';
+  return `<p class="question">${inline(text)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${inline(right)}</p>`)}`;
+}
+
+const done = (does: Doing, words: ArticleTexts): string =>
+  `<div class="done"><p>${inline(does.label ?? words.goOn)}</p>${transcript(does)}</div>`;
+
+function challenged({ goal, hints, solution }: Challenge, address: string, words: ArticleTexts): string {
+  const facts = goal.map(({ text }) => `<li><code>${escaped(text)}</code></li>`).join('');
+  return [
+    `<p class="question">${words.goal}</p>`,
+    `<ul>${facts}</ul>`,
+    ...hints.map((hint, i) => folded(words.hint(i + 1), `<p>${inline(hint)}</p>`)),
+    folded(words.solution, transcript(solution)),
+    `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
+  ].join('\n');
+}
+
+/** Everything stands where the live figure has it, so that nothing moves when that comes. */
+function figureOf({ step, run, until, headline, line, seen }: Figure, article: Article): string {
+  const { language } = article;
+  const { width, height } = wideSize;
+  const end = until === null ? '' : ` until="${until}"`;
+  return `<hashslot-player run="${run}"${end} lang="${language}" loading="click" title="${escaped(headline)}"><figure>
+<figcaption><b>${escaped(headline)}</b> ${escaped(line)}</figcaption>
+<picture>
+<source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />
+<source media="screen and (max-width: 559px)" srcset="${step}-narrow.svg" />
+<source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
+<img src="${step}.svg" width="${width}" height="${height}" alt="${escaped(seen)}" />
+</picture>
+<a href="${lessonAddress(article, step)}">${article.texts.step}</a>
+</figure></hashslot-player>`;
+}
+
+function neighbours({ language, before, next }: Article, words: ArticleTexts): string {
+  const link = (to: Named | null, rel: string, word: string): string =>
+    to
+      ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${inline(to.title)}</a>`
+      : '';
+  const links = `${link(before, 'prev', words.before)}${link(next, 'next', words.next)}`;
+  return links && `<nav class="neighbours" lang="${language}">${links}</nav>`;
+}

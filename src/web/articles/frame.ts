@@ -1,0 +1,92 @@
+// What every written page has: the head with its addresses, and the line at the top. Boundary: relative addresses, since the site may
+// lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
+import { languageCodes, languages } from '../../runs/share/languages';
+import type { ArticleTexts, Language } from '../../i18n';
+import { escaped } from '../../scene/draw/sheet';
+
+export interface Site {
+  /** The address of the built site, with a slash at its end; null if the build does not know it. */
+  readonly address: string | null;
+  /** The element for the pages' icon. */
+  readonly icon: string;
+}
+
+export interface Framed {
+  readonly language: Language;
+  readonly texts: ArticleTexts;
+  /** The lesson, or null for the table of contents. */
+  readonly name: string | null;
+  readonly title: string;
+  readonly description: string;
+  readonly main: string;
+}
+
+/** The folder of a page in the site, with a slash at its end. */
+export const folderOf = (language: Language, name: string | null): string =>
+  `learn/${language === 'en' ? '' : `${language}/`}${name === null ? '' : `${name}/`}`;
+
+/** From one folder of the site to another. */
+export const pathTo = (from: string, to: string): string => '../'.repeat(from.split('/').length - 1) + to;
+
+function headOf({ language, name, title, description }: Framed, { address, icon }: Site): string {
+  const here = folderOf(language, name);
+  const meta = (property: string, content: string): string =>
+    `<meta property="${property}" content="${escaped(content)}" />`;
+  const others = languageCodes.map((other) => {
+    const folder = folderOf(other, name);
+    const href = address === null ? pathTo(here, folder) : address + folder;
+    return `<link rel="alternate" hreflang="${other}" href="${escaped(href)}" />`;
+  });
+  const absolute =
+    address === null
+      ? []
+      : [
+          `<link rel="canonical" href="${escaped(address + here)}" />`,
+          meta('og:url', address + here),
+          meta('og:image', `${address}failover.png`),
+          '<meta name="twitter:card" content="summary_large_image" />',
+        ];
+  return [
+    '<meta charset="utf-8" />',
+    '<meta name="viewport" content="width=device-width, initial-scale=1" />',
+    '<meta name="color-scheme" content="light dark" />',
+    `<title>${escaped(title)} · Hashslot</title>`,
+    `<meta name="description" content="${escaped(description)}" />`,
+    meta('og:type', name === null ? 'website' : 'article'),
+    meta('og:site_name', 'Hashslot'),
+    meta('og:title', title),
+    meta('og:description', description),
+    meta('og:locale', languages[language].locale),
+    ...absolute,
+    ...others,
+    icon,
+    `<link rel="stylesheet" href="${pathTo(here, 'learn/learn.css')}" />`,
+    ...(name === null ? [] : [`<script async src="${pathTo(here, 'hashslot.js')}"></script>`]),
+  ].join('\n    ');
+}
+
+export function framed(page: Framed, site: Site): string {
+  const { language, name, main } = page;
+  const here = folderOf(language, name);
+  const others = languageCodes
+    .filter((other) => other !== language)
+    .map(
+      (other) =>
+        `<a href="${pathTo(here, folderOf(other, name))}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
+    );
+  const all =
+    name === null ? [] : [`<a href="${pathTo(here, folderOf(language, null))}">${page.texts.lessons}</a>`];
+  return `<!doctype html>
+<html lang="${language}">
+  <head>
+    ${headOf(page, site)}
+  </head>
+  <body>
+    <header><a class="home" href="${pathTo(here, '')}">hash<b>slot</b></a><nav>${[...all, ...others].join(' ')}</nav></header>
+    <main>
+${main}
+    </main>
+  </body>
+</html>
+`;
+}

@@ -1,0 +1,130 @@
+// Lives through a part of a lesson, and looks at it when each of its steps is over. Boundary: no language; picture.ts draws a moment.
+import { create } from '../../engine';
+import type { Action, Instant, Listener, Note, Simulation } from '../../engine';
+import type { Part } from '../../lessons/lesson';
+import { beginnings, scriptOf } from '../../lessons/script';
+import { eyes } from '../../scene/story/eyes';
+import type { Look } from '../../scene/story/eyes';
+import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
+import type { Mistake, Triple, World } from '../../runs/transcript';
+import { createExchanges, followFlight, followNote, showLatest, tellExchanges } from '../../worker/exchanges';
+import { isTold } from '../../worker/story';
+import { createStrip, markNote } from '../../worker/strip';
+import { createPlaces, learnPlaces } from '../../worker/watching';
+import { inWords } from '../../worker/wording';
+import type { Exchange } from '../../worker/wording';
+
+export interface Moment {
+  /** What the page would hold of the run. */
+  readonly look: Look;
+  readonly processes: readonly string[];
+  /** The latest request, if there has just been one. */
+  readonly exchange: Exchange | null;
+  /** The run up to here, and the instant at which the step began. */
+  readonly triple: Triple;
+  readonly from: Instant;
+}
+
+/** One look at least so often, µs, besides those after each note that people are told. */
+const EVERY = 1_000_000;
+
+/** One for each step. */
+export function momentsOf(part: Part): readonly Moment[] {
+  const script = sound(scriptOf(part, { steps: part.steps.length }));
+  const [begin = 0, ...ends] = beginnings(part);
+  const held: { watched: Watched | null } = { watched: null };
+  const seen = new Map<number, Seen>();
+  const lookAfter = (lines: number): void => {
+    if (held.watched && (lines === begin || ends.includes(lines))) seen.set(lines, held.watched.look());
+  };
+  const { triple } = sound(
+    runTranscript(script, {
+      create: (world, listener) => (held.watched = watch(world, listener)).simulation,
+      onLine(line) {
+        lookAfter(line.number - 1);
+        return line;
+      },
+    }),
+  );
+  lookAfter(script.lines.length);
+  return ends.map((lines, i) => {
+    const [before, after] = [seen.get(ends[i - 1] ?? begin), seen.get(lines)];
+    if (!before || !after) throw new Error(`line ${lines} of the part was not carried out`);
+    const { actions, ...moment } = after;
+    const end = moment.look.at as Instant;
+    const timeline = triple.timeline.slice(0, actions);
+    return { ...moment, triple: { ...triple, timeline, end }, from: before.look.at as Instant };
+  });
+}
+
+function sound<T extends object>(result: T | Mistake): T {
+  if (isMistake(result)) throw new Error(describeMistake(result));
+  return result;
+}
+
+type Seen = Pick<Moment, 'look' | 'processes' | 'exchange'> & { readonly actions: number };
+
+interface Watched {
+  readonly simulation: Simulation;
+  look(): Seen;
+}
+
+/** A simulation at which somebody looks while time passes, as the page does: some of what it says depends on that. */
+function watch({ config, seed }: World, { note: tell }: Listener): Watched {
+  const strip = createStrip();
+  const told = new Map<string, number>();
+  const notes: Note[] = [];
+  const places = createPlaces(0);
+  const exchanges = createExchanges(places);
+  const names: string[] = [];
+  const listener: Listener = {
+    note(note) {
+      tell?.(note);
+      markNote(strip, note);
+      followNote(exchanges, note, (name) => names.indexOf(name));
+      if (isTold(note, told)) notes.push(note);
+    },
+    flight: (flight) => followFlight(exchanges, flight, (index) => names[index] ?? ''),
+  };
+  const simulation = create(config, seed, { listener });
+  const see = eyes(simulation, strip, notes);
+  let [acted, seenNotes, seenAt] = [0, 0, 0];
+  const lookNow = (): Look => {
+    names.splice(0, names.length, ...simulation.processes);
+    learnPlaces(places, names);
+    [seenNotes, seenAt] = [notes.length, simulation.now];
+    return see();
+  };
+  const step = (until?: Instant): boolean => {
+    const hasMoved = simulation.step(until);
+    if (notes.length > seenNotes || simulation.now - seenAt >= EVERY) lookNow();
+    return hasMoved;
+  };
+  lookNow();
+  const watched = {
+    step,
+    runUntil(until: Instant): void {
+      while (step(until));
+      simulation.runUntil(until);
+    },
+    act(action: Action) {
+      acted += 1;
+      const refusal = simulation.act(action);
+      lookNow();
+      return refusal;
+    },
+  };
+  return {
+    simulation: Object.setPrototypeOf(watched, simulation) as Simulation,
+    look() {
+      showLatest(exchanges, simulation.now);
+      const [followed] = tellExchanges(
+        exchanges,
+        (index) => names[index] ?? '',
+        config.deployment === 'cluster',
+      );
+      const exchange = followed ? inWords(followed) : null;
+      return { look: lookNow(), processes: [...names], exchange, actions: acted };
+    },
+  };
+}

@@ -1,0 +1,59 @@
+// All written pages: every link and picture leads to a file that exists, and every figure has a run that opens.
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { basename, join, posix } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readLink } from '../../runs/share/codec';
+import { writeArticles } from './write';
+
+const root = join(import.meta.dirname, '../../..');
+
+const lessonsIn = (language: string): ReadonlyMap<string, string> => {
+  const folder = join(root, 'src/lessons', language);
+  return new Map(
+    readdirSync(folder).map((file) => [basename(file, '.md'), readFileSync(join(folder, file), 'utf8')]),
+  );
+};
+
+const sources = { en: lessonsIn('en'), ko: lessonsIn('ko') };
+const files = await writeArticles({ address: null, icon: '' });
+const pages = [...files].filter(([path]) => path.endsWith('.html'));
+/** The build makes them from other sources. */
+const built = ['index.html', 'hashslot.js'];
+
+const exists = (path: string): boolean =>
+  files.has(path) || built.includes(path) || existsSync(join(root, 'public', path));
+
+test('each lesson is a page in each language, and named in the table of contents', () => {
+  for (const [language, folder] of [
+    ['en', 'learn/'],
+    ['ko', 'learn/ko/'],
+  ] as const)
+    for (const name of sources[language].keys()) {
+      expect(files.has(`${folder}${name}/index.html`)).toBe(true);
+      expect(files.get(`${folder}index.html`)).toContain(`href="${name}/"`);
+    }
+});
+
+describe.for(pages)('%s', ([path, html]) => {
+  test('has no link to what is not there', () => {
+    const addresses = [...html.matchAll(/\b(?:href|src|srcset)="([^"]+)"/g)].map(
+      ([, address = '']) => address,
+    );
+    expect(addresses.length).toBeGreaterThan(4);
+    const missing = addresses.filter((address) => {
+      const target = posix.join(posix.dirname(path), address.replace(/[?#].*$/, ''));
+      return !exists(/(?:^|\/)\.?$/.test(target) ? posix.join(target, 'index.html') : target);
+    });
+    expect(missing).toEqual([]);
+  });
+  test('has figures that open', async () => {
+    for (const [, run = ''] of html.matchAll(/ run="([^"]+)"/g))
+      expect(await readLink(run)).not.toHaveProperty('why');
+  });
+});
+
+test('pictures are small', () => {
+  const pictures = [...files].filter(([path]) => path.endsWith('.svg'));
+  expect(pictures.length).toBeGreaterThan(0);
+  expect(pictures.filter(([, svg]) => Buffer.byteLength(svg) >= 30_000).map(([path]) => path)).toEqual([]);
+});

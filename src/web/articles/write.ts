@@ -1,0 +1,83 @@
+// Writes all lessons as ordinary pages: paths in the site, and what the files contain. The build calls it in Node.
+// Boundary: reads and writes no files; scripts/articles.mjs does.
+import { loadCatalogue } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import type { Lesson } from '../../lessons/lesson';
+import { builtInLessons } from '../../lessons/known';
+import { languageCodes } from '../../runs/share/languages';
+import { printLink } from '../../runs/share/codec';
+import { RULES } from '../../runs/share/rules';
+import { printTime } from '../../runs/transcript';
+import { articlePage } from './article';
+import type { Article, Figure } from './article';
+import { contentsPage } from './contents';
+import { folderOf } from './frame';
+import type { Site } from './frame';
+import style from './learn.css?raw';
+import { momentsOf } from './moments';
+import type { Moment } from './moments';
+import { createPainter } from './picture';
+
+export async function writeArticles(site: Site): Promise<ReadonlyMap<string, string>> {
+  const files = new Map([['learn/learn.css', style]]);
+  const moments = new Map<string, readonly Moment[]>();
+  for (const language of languageCodes) {
+    const words = await loadCatalogue(language);
+    const entries = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
+    files.set(`${folderOf(language, null)}index.html`, contentsPage(words, entries, site));
+    for (const [i, { name, lesson }] of entries.entries()) {
+      // What happens is the same in every language.
+      const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
+      moments.set(name, lived);
+      const figures = await figuresOf(lesson, lived, words);
+      const neighbour = (place: number) => {
+        const other = entries[place];
+        return other ? { name: other.name, title: other.lesson.title } : null;
+      };
+      const place = { place: i + 1, count: entries.length, before: neighbour(i - 1), next: neighbour(i + 1) };
+      addArticle(files, { language, texts: words.articles, name, lesson, figures, ...place }, site);
+    }
+  }
+  return files;
+}
+
+function addArticle(files: Map<string, string>, article: Article, site: Site): void {
+  const folder = folderOf(article.language, article.name);
+  files.set(`${folder}index.html`, articlePage(article, site));
+  for (const { step, wide, narrow } of article.figures) {
+    files.set(`${folder}${step}.svg`, wide);
+    files.set(`${folder}${step}-narrow.svg`, narrow);
+  }
+}
+
+/** A figure begins so long before the first action, so that a reader sees it happen, µs. */
+const BEFORE = 500_000;
+
+/** One for each step in which something is done, and one for the world with which the lesson begins. */
+async function figuresOf(
+  { parts }: Lesson,
+  moments: readonly Moment[],
+  words: Catalogue,
+): Promise<readonly Figure[]> {
+  const steps = parts.flatMap((part) => {
+    const paint = createPainter(words);
+    return part.steps.map(({ does }) => ({ does, paint }));
+  });
+  const shown = steps.flatMap(({ does, paint }, i) => (does || i === 0 ? [{ i, paint }] : []));
+  return Promise.all(
+    shown.map(async ({ i, paint }) => {
+      const moment = moments[i];
+      if (!moment) throw new Error(`step ${i + 1} was not lived through`);
+      return { step: i + 1, ...paint(moment), ...(await liveOf(moment)) };
+    }),
+  );
+}
+
+async function liveOf({ triple, from }: Moment): Promise<Pick<Figure, 'run' | 'until'>> {
+  const { config, seed, timeline, end } = triple;
+  const at = Math.max(0, from - BEFORE);
+  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
+  const run = await printLink({ rules: RULES, config, seed, timeline, at, hash: null, view });
+  if (run === null) throw new Error('a lesson is too large for a link');
+  return { run, until: end > from ? printTime(end) : null };
+}

@@ -1,0 +1,53 @@
+// What readers of a figure may do, where its author says so: the next action stands beside its node, and a click on another node
+// shows the actions on that one.
+import { useMemo } from 'react';
+import type { Layout } from '../../../scene/diagram/layout';
+import { Notices } from '../../ui/Trouble';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { actionText } from '../time/actionText';
+import { possible, readAllowed } from '../../../scene/offers/allowed';
+import { Beside } from './Beside';
+import { carryOut } from './carryOut';
+import { useWorld } from './useOfferContext';
+
+interface Props {
+  readonly layout: Layout;
+  /** As in a transcript. */
+  readonly lines: readonly string[];
+  readonly pressed: string | null;
+}
+
+export function AllowedActions({ layout, lines, pressed }: Props) {
+  const servers = useHere((state) => state.run?.config.servers);
+  const { allowed, wrong } = useMemo(
+    () =>
+      readAllowed(
+        lines,
+        servers?.map(({ name }) => name),
+      ),
+    [lines, servers],
+  );
+  const words = useWords();
+  const world = useWorld();
+  const now = possible(allowed, world);
+  const atPressed = now.filter(({ node }) => node === pressed);
+  const shown = atPressed.length > 0 ? atPressed : now.slice(0, 1);
+  const place = shown[0]?.node ?? world.nodes[0]?.name;
+  if (wrong.length > 0) return <Notices fallen={wrong} />;
+  if (shown.length === 0 || place === undefined) return null;
+  return (
+    <Beside layout={layout} node={place} className="prompt">
+      {shown.map(({ action }) => (
+        <button
+          key={JSON.stringify(action)}
+          type="button"
+          className={`primary${action.type === 'kill' || action.type === 'unplug' ? ' danger' : ''}`}
+          onClick={() => carryOut({ actions: [action] })}
+        >
+          {actionText(words, action)}
+        </button>
+      ))}
+    </Beside>
+  );
+}

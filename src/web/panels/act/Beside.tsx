@@ -1,0 +1,21 @@
+// A box beside a node of the scene. view/spot.ts finds its place.
+import { useLayoutEffect, useRef } from 'react';
+import type { HTMLAttributes } from 'react';
+import type { Layout } from '../../../scene/diagram/layout';
+import { spot } from '../../../scene/diagram/spot';
+
+interface Props extends HTMLAttributes<HTMLDivElement> {
+  readonly layout: Layout;
+  readonly node: string;
+}
+
+export function Beside({ layout, node, ...rest }: Props) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (!element) return;
+    const { left, top } = spot(layout, node, { width: element.offsetWidth, height: element.offsetHeight });
+    element.style.translate = `${Math.round(left)}px ${Math.round(top)}px`;
+  }); // its size may change with every text
+  return <div ref={box} {...rest} />;
+}

@@ -1,0 +1,42 @@
+// Actions right at their node: its menu after a click on it, else the page's suggestion.
+import { homeOf, nodeByName, useStore } from '../../store';
+import type { Layout } from '../../../scene/diagram/layout';
+import { useWords } from '../../ui/words';
+import { Beside } from './Beside';
+import { carryOut } from './carryOut';
+import { NodeMenu } from './NodeMenu';
+import { placeOf, promptIn } from '../../../scene/offers/prompt';
+import { useWorld } from './useOfferContext';
+
+function Prompt({ layout }: { readonly layout: Layout }) {
+  const { offers: texts } = useWords();
+  const world = useWorld();
+  const notes = useStore((state) => state.notes);
+  const preset = useStore(({ run }) => run?.preset ?? null);
+  const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
+  const offer = promptIn(world, { notes, preset });
+  if (!offer || isAsked) return null;
+  return (
+    <Beside layout={layout} node={placeOf(offer, world)} className="prompt">
+      <button type="button" className="primary danger" onClick={() => carryOut(offer)}>
+        {texts.names[offer.kind](offer)}
+      </button>
+    </Beside>
+  );
+}
+
+interface Props {
+  readonly layout: Layout;
+  /** The node whose menu is open. */
+  readonly pressed: string | null;
+  readonly close: () => void;
+}
+
+export function NodeActions({ layout, pressed, close }: Props) {
+  const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
+  return node ? (
+    <NodeMenu key={node.name} layout={layout} node={node} close={close} />
+  ) : (
+    <Prompt layout={layout} />
+  );
+}

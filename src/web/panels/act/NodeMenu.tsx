@@ -1,0 +1,85 @@
+// The menu beside a node: its name, its state in one line, and the most wanted actions. The details have the rest.
+import type { StageTexts } from '../../../i18n';
+import { controls, panelOf, useStore } from '../../store';
+import type { NodeView, State } from '../../store';
+import type { Layout } from '../../../scene/diagram/layout';
+import { isSentinel } from '../../../scene/diagram/servers';
+import { doubtOf, standingOf, stateOf, watchOf, worldOf as standingsIn } from '../../../scene/diagram/status';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { Beside } from './Beside';
+import { carryOut } from './carryOut';
+import { MenuKeys } from './MenuKeys';
+import { isGrave } from '../../../scene/offers/offer';
+import type { Offer } from '../../../scene/offers/offer';
+import { mostWanted, offersFor } from '../../../scene/offers/offers';
+import { useWorld } from './useOfferContext';
+import { apartIn } from '../../../scene/offers/context';
+
+/** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
+const narrow = 560;
+const rowFor = (width: number): number => (width < 350 ? 2 : 3);
+
+interface About extends Pick<State, 'notes' | 'nodes'> {
+  readonly node: NodeView;
+}
+
+/** The scene's text about it: "master", "dead", "copies everything: 40 %". */
+function lineAbout({ node, notes, nodes }: About, texts: StageTexts): string {
+  if (isSentinel(node)) {
+    const kind = watchOf(node);
+    const [state] = kind === 'up' ? [] : (texts.sentinel?.state(kind, node) ?? []);
+    return state ?? texts.sentinel?.role(node) ?? '';
+  }
+  const standings = standingsIn(nodes, new Set(apartIn(notes, nodes)));
+  const doubt = doubtOf(node, standings);
+  const kind = stateOf(node, node, doubt, standings);
+  const [state] = kind === 'up' ? [] : texts.state(kind, node, { ...node, doubt });
+  return state ?? texts.role(node, standingOf(node, standings));
+}
+
+/** Afterwards the menu closes, unless the details show the node. */
+function act(offer: Offer): void {
+  carryOut(offer);
+  if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
+}
+
+interface Props {
+  readonly layout: Layout;
+  readonly node: NodeView;
+  readonly close: () => void;
+}
+
+export function NodeMenu({ layout, node, close }: Props) {
+  const { offers: texts, stage, slotless } = useWords();
+  const world = useWorld();
+  const told = world.deployment === 'cluster' ? stage : slotless.stage;
+  const line = useHere(({ notes, nodes }) => lineAbout({ node, notes, nodes }, told));
+  const isBroad = layout.width < narrow;
+  const showAll = () => {
+    controls.show('details');
+    close();
+  };
+  return (
+    <Beside layout={layout} node={node.name} className="node-menu" data-broad={isBroad}>
+      <p>
+        <strong>{node.name}</strong> {line}
+      </p>
+      <MenuKeys name={texts.menu(node.name)} node={node.name} close={close}>
+        {mostWanted(offersFor(node, world), isBroad ? rowFor(layout.width) : 4).map((offer) => (
+          <button
+            key={offer.kind}
+            type="button"
+            className={isGrave(offer) ? 'danger' : undefined}
+            onClick={() => act(offer)}
+          >
+            {texts.names[offer.kind](offer)}
+          </button>
+        ))}
+        <button type="button" className="quiet" onClick={showAll}>
+          {texts.more}
+        </button>
+      </MenuKeys>
+    </Beside>
+  );
+}

@@ -1,0 +1,88 @@
+// All offers for one node, or for the whole world: in groups, each with the commands that it sends.
+import { useState } from 'react';
+import { offerGroups } from '../../../i18n';
+import type { OfferGroup } from '../../../i18n';
+import type { NodeView } from '../../store';
+import { isServer } from '../../../scene/diagram/servers';
+import { useWords } from '../../ui/words';
+import { carryOut } from './carryOut';
+import { Lines } from './Lines';
+import { isGrave, isIn } from '../../../scene/offers/offer';
+import type { Offer } from '../../../scene/offers/offer';
+import { offersFor, offersForAll } from '../../../scene/offers/offers';
+import { WaitForm } from './WaitForm';
+import { useWorld } from './useOfferContext';
+import { isZoneName } from '../../../engine/names';
+
+const keyOf = ({ who, whom, amount }: Offer): string => `${who} ${whom} ${amount}`;
+
+/** Offers of one kind: one button, with a choice if there are several. */
+function Row({ offers }: { readonly offers: readonly Offer[] }) {
+  const { offers: texts } = useWords();
+  const [wanted, choose] = useState('');
+  const offer = offers.find((each) => keyOf(each) === wanted) ?? offers[0];
+  if (!offer) return null;
+  const name = texts.names[offer.kind](offer);
+  return (
+    <li data-offer={offer.kind}>
+      <button type="button" className={isGrave(offer) ? 'danger' : undefined} onClick={() => carryOut(offer)}>
+        {name}
+      </button>
+      {offers.length > 1 && (
+        <select
+          aria-label={texts.others(name)}
+          value={keyOf(offer)}
+          onChange={(event) => choose(event.target.value)}
+        >
+          {offers.map((each) => (
+            <option key={keyOf(each)} value={keyOf(each)}>
+              {texts.choice(each.kind, each)}
+            </option>
+          ))}
+        </select>
+      )}
+      <Lines of={offer} />
+    </li>
+  );
+}
+
+/** Groups offers by kind, in the order in which the kinds first appear. */
+function kindsOf(offers: readonly Offer[]): readonly (readonly Offer[])[] {
+  const kinds = new Map<string, Offer[]>();
+  for (const offer of offers) {
+    // Each zone has offers of its own, since zones fail one by one.
+    const key = isZoneName(offer.who) ? `${offer.kind} ${offer.who}` : offer.kind;
+    kinds.set(key, [...(kinds.get(key) ?? []), offer]);
+  }
+  return [...kinds.values()];
+}
+
+/** The groups that most people need are open. */
+const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 'role';
+
+/** The offers for a node, or for the whole world if none is given. */
+export function Offers({ node = null }: { readonly node?: NodeView | null }) {
+  const { offers: texts } = useWords();
+  const world = useWorld();
+  const offers = node ? offersFor(node, world) : offersForAll(world);
+  return offerGroups.map((group) => {
+    const kinds = kindsOf(offers.filter((offer) => isIn(group, offer)));
+    if (kinds.length === 0) return null;
+    return (
+      <details key={group} className="offers" open={!node || isOpen(group)}>
+        <summary>{texts.groups[group]}</summary>
+        <ul>
+          {kinds.map((some) =>
+            some[0]?.kind === 'wait' && node && isServer(node) ? (
+              <li key="wait" data-offer="wait">
+                <WaitForm node={node} />
+              </li>
+            ) : (
+              <Row key={`${some[0]?.kind} ${some[0]?.who}`} offers={some} />
+            ),
+          )}
+        </ul>
+      </details>
+    );
+  });
+}

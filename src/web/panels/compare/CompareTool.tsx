@@ -1,0 +1,120 @@
+// Two worlds side by side: suggested pairs, the present world with one setting changed, or any other preset; and while two run,
+// what clients have met with in both.
+import { useState } from 'react';
+import type { FormEvent } from 'react';
+import type { CompareTexts } from '../../../i18n';
+import { otherWorld, pairs } from '../../../runs/share/compared';
+import type { PairName } from '../../../runs/share/compared';
+import { presetNamed, presetNames } from '../../../runs/share/presets';
+import type { PresetName } from '../../../runs/share/presets';
+import { varied, variantsOf } from '../../../runs/share/variants';
+import type { Variant } from '../../../runs/share/variants';
+import { controls, useStore } from '../../store';
+import type { Opening, RunInfo } from '../../store';
+import { Fold } from '../../ui/Fold';
+import { useWords } from '../../ui/words';
+import { AllFigures } from './AllMetrics';
+
+const pairNames = Object.keys(pairs) as PairName[];
+
+/** Opens both presets of a pair with the present seed. */
+function openPair(pair: PairName, seed: number): void {
+  const [name, choice] = pairs[pair];
+  const preset = presetNamed(name);
+  const first = preset && { ...preset, seed, preset: name };
+  const other = first && otherWorld(choice, first);
+  if (first && other) controls.compare(first, { ...other, from: first.from });
+}
+
+/** Opens a second world with the same actions as the first. */
+function openBeside(other: Opening): void {
+  const { strip, branches } = useStore.getState();
+  const done = strip.actions.slice(branches.given);
+  const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
+  controls.compareWith({ ...other, timeline });
+}
+
+function openVariant({ config, seed }: RunInfo, variant: Variant): void {
+  const opened = controls.opened();
+  if (opened) openBeside({ ...opened, config: varied(config, variant), seed, preset: null });
+}
+
+function openPreset(run: RunInfo, name: PresetName): void {
+  const opened = controls.opened();
+  const other = opened && otherWorld(name, { ...opened, ...run });
+  if (other) openBeside(other);
+}
+
+interface Props {
+  readonly texts: CompareTexts;
+  readonly run: RunInfo;
+}
+
+function AnyOther({ texts, run }: Props) {
+  const { presets } = useWords().labels;
+  const names = presetNames.filter((name) => name !== run.preset);
+  const [choice, setChoice] = useState(names[0]);
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (choice) openPreset(run, choice);
+  };
+  return (
+    <form className="compare-other" onSubmit={submit}>
+      <label className="field">
+        {texts.world}
+        <select value={choice} onChange={(event) => setChoice(event.target.value as PresetName)}>
+          {names.map((name) => (
+            <option key={name} value={name}>
+              {presets[name]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <button type="submit">{texts.start}</button>
+    </form>
+  );
+}
+
+function Choice({ texts, run }: Props) {
+  return (
+    <>
+      <p className="muted">{texts.lead}</p>
+      <ul className="compare-pairs">
+        {pairNames.map((pair) => (
+          <li key={pair}>
+            <button type="button" onClick={() => openPair(pair, run.seed)}>
+              <strong>{texts.pairs[pair].title}</strong>
+              <span>{texts.pairs[pair].text}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <section>
+        <h3>{texts.setting}</h3>
+        <p className="muted">{texts.settingHelp}</p>
+        <div className="compare-variants">
+          {variantsOf(run.config).map((variant) => (
+            <button key={variant} type="button" onClick={() => openVariant(run, variant)}>
+              {texts.variants[variant]}
+            </button>
+          ))}
+        </div>
+      </section>
+      <Fold id="compare others" name={texts.others}>
+        {() => <AnyOther texts={texts} run={run} />}
+      </Fold>
+    </>
+  );
+}
+
+export function CompareTool() {
+  const texts = useWords().compare;
+  const run = useStore((state) => state.run);
+  const comparing = useStore((state) => state.comparing);
+  if (!run) return null;
+  return (
+    <div className="column">
+      {comparing ? <AllFigures texts={texts} /> : <Choice texts={texts} run={run} />}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+// Shown when nothing is selected: all nodes and clients, each as a button, and the actions for the whole world.
+import { controls } from '../../store';
+import { Offers } from '../act/OfferList';
+import { Said } from '../act/Said';
+import { useHere, useLiveHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { BeliefsPart } from './Beliefs';
+import { NodeTable } from './NodeTable';
+import { Section } from './Section';
+import { WirePart } from './WireSection';
+
+function Clients() {
+  const { details: texts, number, labels } = useWords();
+  const clients = useLiveHere((live) => live.clients);
+  if (clients.length === 0) return null;
+  return (
+    <table aria-label={texts.clients}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.client.client}</th>
+          <th scope="col" className="figure">
+            {labels.counters.requests}
+          </th>
+          <th scope="col" className="figure">
+            {labels.counters.errors}
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {clients.map(({ name, requests, errors }) => (
+          <tr key={name} className="details-row">
+            <th scope="row">
+              <button type="button" onClick={() => controls.select(name)}>
+                {name}
+              </button>
+            </th>
+            <td className="figure">{number(requests)}</td>
+            <td className="figure">{number(errors)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function All() {
+  const deployment = useHere((state) => state.run?.config.deployment);
+  const believe = deployment === 'cluster' || deployment === 'sentinel';
+  return (
+    <>
+      <NodeTable />
+      <Clients />
+      <Said />
+      <div>
+        <Section name="offers" open>
+          {() => <Offers />}
+        </Section>
+        {believe && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
+        <Section name="wire">{() => <WirePart of={[]} />}</Section>
+      </div>
+    </>
+  );
+}

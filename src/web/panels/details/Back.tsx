@@ -1,0 +1,55 @@
+// The way back through the details, and in the end to all nodes.
+import { useCallback, useState } from 'react';
+import { controls } from '../../store';
+import { readPicked } from '../../../scene/diagram/picked';
+import { useHere } from '../../ui/runStores';
+import { useEscape } from '../../ui/useEscape';
+import { useWords } from '../../ui/words';
+
+/** A button of the details adds a step to the way back; a click on the stage starts a new one. */
+const isFromHere = (): boolean => document.activeElement?.closest('.details') != null;
+
+/** A message that a person has delayed has another name, but it is the same message. */
+function isSame(before: string, now: string): boolean {
+  const [one, other] = [readPicked(before), readPicked(now)];
+  const isMessage = one?.arrivesAt != null && other?.arrivesAt != null;
+  return isMessage && one.from === other.from && one.to === other.to;
+}
+
+/** The name as people read it: n1, n1 ↔ n4, n1 → n4. */
+function shown(name: string): string {
+  const picked = readPicked(name);
+  return picked ? [picked.from, picked.to].join(picked.arrivesAt === null ? ' ↔ ' : ' → ') : name;
+}
+
+function stepped(before: readonly string[], from: string, to: string): readonly string[] {
+  if (before.at(-1) === to) return before.slice(0, -1);
+  if (isSame(from, to)) return before;
+  return from !== '' && isFromHere() ? [...before, from] : [];
+}
+
+function useTrail(selection: string): readonly string[] {
+  const [trail, setTrail] = useState<{ readonly now: string; readonly before: readonly string[] }>({
+    now: selection,
+    before: [],
+  });
+  const { now, before } = trail;
+  if (now !== selection) {
+    setTrail({ now: selection, before: stepped(before, now, selection) });
+  }
+  return before;
+}
+
+export function Back({ selection }: { readonly selection: string }) {
+  const { all } = useWords().details;
+  const to = useTrail(selection).at(-1) ?? null;
+  const isSeen = useHere((state) => state.as !== null); // that view ends first
+  const step = useCallback(() => controls.select(to), [to]);
+  useEscape(to !== null && !isSeen ? step : null);
+  if (selection === '') return null;
+  return (
+    <button type="button" className="quiet details-back" onClick={step}>
+      ‹ {to === null ? all : shown(to)}
+    </button>
+  );
+}

@@ -1,0 +1,36 @@
+// The details of the selection: a node, a message, a link, a client or a piece of the ring; without a selection, all nodes.
+import type { ReactNode } from 'react';
+import { nodeByName } from '../../store';
+import { readPicked, readSlots } from '../../../scene/diagram/picked';
+import { useHere } from '../../ui/runStores';
+import { All } from './All';
+import { Back } from './Back';
+import { OneClient } from './OneClient';
+import { OneLink } from './OneLink';
+import { OneMessage } from './OneMessage';
+import { OneNode } from './OneNode';
+import { OneStretch } from './OneStretch';
+
+export function Details() {
+  const node = useHere((state) => nodeByName(state, state.selection));
+  const run = useHere((state) => state.run?.number);
+  const selection = useHere((state) => state.selection) ?? '';
+  const isClient = useHere((state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection));
+  const picked = readPicked(selection);
+  const slots = readSlots(selection);
+  const key = `${run} ${selection}`;
+  const shown = (): ReactNode => {
+    if (node) return <OneNode key={key} node={node} />;
+    if (slots) return <OneStretch key={key} slots={slots} />;
+    if (picked && picked.arrivesAt !== null)
+      return <OneMessage key={key} {...picked} arrivesAt={picked.arrivesAt} />;
+    if (picked) return <OneLink key={key} ends={[picked.from, picked.to]} />;
+    return isClient ? <OneClient key={key} name={selection} /> : <All />;
+  };
+  return (
+    <div className="column details">
+      <Back selection={selection} />
+      {shown()}
+    </div>
+  );
+}

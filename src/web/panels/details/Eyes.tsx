@@ -1,0 +1,51 @@
+// The label on the stage while it shows what one process believes: its name, the number of disputes, and the way out.
+// Boundary: asks for the beliefs while it is shown; the stage draws what the store has.
+import { useEffect, useRef } from 'react';
+import { controls } from '../../store';
+import type { Room } from '../../store';
+import { useLook } from '../../ui/look';
+import { useHere, useRoom } from '../../ui/runStores';
+import { asBelieved } from './believed';
+import { useDisputes } from './disputes';
+import { useWords } from '../../ui/words';
+
+const LOOK_EVERY_MS = 200;
+
+/** Puts the beliefs into the store, if they have changed. */
+function useBelief(as: string, room: Room): void {
+  const beliefs = useLook({ kind: 'beliefs', as }, LOOK_EVERY_MS);
+  const run = useHere((state) => state.run);
+  const shown = useRef('');
+  useEffect(() => {
+    if (!beliefs || !run) return;
+    const { at: _, ...held } = beliefs;
+    const text = JSON.stringify(held);
+    if (text === shown.current && room.state.getState().belief) return;
+    shown.current = text;
+    controls.believe({ belief: asBelieved(beliefs, run.processes.length) }, room);
+  }, [beliefs, room, run]);
+  useEffect(() => () => controls.believe({ belief: null }, room), [room]);
+}
+
+function Chip({ as }: { readonly as: string }) {
+  const room = useRoom();
+  const texts = useWords().details.beliefs;
+  useBelief(as, room);
+  const disputes = useDisputes();
+  return (
+    <div className="eyes" data-as={as}>
+      <p role="status">
+        <strong>{texts.asSeen(as)}</strong>
+        {disputes && disputes.disputes.length > 0 && <span> · {texts.differ(disputes.disputes.length)}</span>}
+      </p>
+      <button type="button" onClick={() => controls.seeAs(null, room)}>
+        {texts.leave} <kbd>Esc</kbd>
+      </button>
+    </div>
+  );
+}
+
+export function Eyes() {
+  const as = useHere((state) => state.as);
+  return as === null ? null : <Chip key={as} as={as} />;
+}

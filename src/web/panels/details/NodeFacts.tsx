@@ -1,0 +1,227 @@
+// A node's facts, as an observer sees them. Changes since the note before are marked. Offsets change all the time and go
+// past React.
+import { useCallback } from 'react';
+import type { ReactNode } from 'react';
+import { percentOf, slotsText, stamp } from '../../../i18n';
+import type { TermId } from '../../../i18n';
+import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
+import { isServer } from '../../../scene/diagram/servers';
+import { keysIn, lagText, memoryIn, offsetIn } from './metrics';
+import { LatestText } from '../../ui/live';
+import { useHere } from '../../ui/runStores';
+import { TermButton } from '../../ui/Term';
+import { useWords } from '../../ui/words';
+import { Changing } from './changed';
+
+interface FactProps {
+  readonly name: string;
+  readonly term?: TermId;
+  readonly children: ReactNode;
+}
+
+/** The text of a fact, so that it can be compared; null if it is more than text. */
+function textOf(children: ReactNode): string | null {
+  if (typeof children === 'string' || typeof children === 'number') return String(children);
+  if (!Array.isArray(children)) return null;
+  const parts = children.map((part: ReactNode) => (part === null || part === false ? '' : textOf(part)));
+  return parts.includes(null) ? null : parts.join('');
+}
+
+function Fact({ name, term, children }: FactProps) {
+  return (
+    <div>
+      <dt>{term ? <TermButton id={term}>{name}</TermButton> : name}</dt>
+      <dd>
+        {textOf(children) === null ? (
+          children
+        ) : (
+          <Changing value={textOf(children) ?? ''}>{children}</Changing>
+        )}
+      </dd>
+    </div>
+  );
+}
+
+function WatchFacts({ watch }: { readonly watch: SentinelView }) {
+  const { slotless } = useWords();
+  const { labels } = slotless;
+  const { verdicts, vote, failover, follows, currentEpoch, tilt, quorum } = watch;
+  const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
+  return (
+    <>
+      <Fact name={labels.watches} term="sentinel">
+        {follows ?? labels.none} · quorum {quorum}
+      </Fact>
+      <Fact name={labels.knows}>{labels.known(watch.knownReplicas, watch.knownSentinels)}</Fact>
+      <Fact name={labels.verdicts} term="sdown">
+        {held || labels.none}
+        {tilt && ' · TILT'}
+      </Fact>
+      <Fact name={labels.epoch} term="epoch">
+        {currentEpoch}
+      </Fact>
+      <Fact name={labels.vote} term="leader">
+        {vote ? labels.votedFor(vote.for, vote.epoch) : labels.none}
+      </Fact>
+      {failover && (
+        <Fact name={labels.failover} term="failover">
+          {failover.state} · {failover.votes}/{failover.needed}
+          {failover.promoted && ` · ${failover.promoted}`}
+        </Fact>
+      )}
+    </>
+  );
+}
+
+const MB = 1024 * 1024;
+
+function useFigures(node: ServerView) {
+  const words = useWords();
+  const { facts } = words.details;
+  return {
+    offset: useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [node, words]),
+    keys: useCallback((latest: Latest) => words.number(keysIn(latest, node)), [node, words]),
+    lag: useCallback((latest: Latest) => lagText(words, facts, latest, node), [facts, node, words]),
+    memory: useCallback((latest: Latest) => `${words.number(memoryIn(latest, node) / MB)} MB`, [node, words]),
+  };
+}
+
+function ServerFacts({ node }: { readonly node: ServerView }) {
+  const { facts: labels, slots } = useWords().details;
+  const { keys, lag } = useFigures(node);
+  const nodes = useHere((state) => state.nodes);
+  const replicas = nodes.flatMap((other) =>
+    other.role === 'replica' && other.master === node.name ? other.name : [],
+  );
+  return (
+    <>
+      {node.master !== null && (
+        <Fact name={labels.lag} term="lag">
+          <LatestText read={lag} />
+        </Fact>
+      )}
+      {node.role === 'master' && replicas.length > 0 && (
+        <Fact name={slots.replicas} term="replica">
+          {replicas.join(', ')}
+        </Fact>
+      )}
+      <Fact name={labels.keys}>
+        <LatestText read={keys} />
+      </Fact>
+    </>
+  );
+}
+
+/** The few facts that matter to everyone, without those in the first sentence. */
+export function NodeFacts({ node }: { readonly node: NodeView }) {
+  const words = useWords();
+  const { facts: labels } = words.details;
+  const { suspectedBy, state } = node;
+  return (
+    <dl className="facts">
+      {state !== 'up' && state !== 'dead' && (
+        <Fact name={labels.state}>
+          <Changing value={words.stateOf(node)} />
+        </Fact>
+      )}
+      {suspectedBy.length > 0 && (
+        <Fact name={labels.suspectedBy} term="pfail">
+          {suspectedBy.join(', ')}
+        </Fact>
+      )}
+      {isServer(node) && <ServerFacts node={node} />}
+      <Fact name={labels.address}>{node.address}</Fact>
+    </dl>
+  );
+}
+
+function ClusterFacts({ node }: { readonly node: ServerView }) {
+  const words = useWords();
+  const { facts: labels } = words.details;
+  const { election } = node;
+  return (
+    <>
+      <Fact name={labels.slots} term="slot">
+        {words.slotsOf(node)}
+      </Fact>
+      {node.claims && (
+        <Fact name={labels.claims} term="configEpoch">
+          {slotsText(node.claims.map((range) => range.join('-')).join(','))}
+        </Fact>
+      )}
+      <Fact name={labels.configEpoch} term="configEpoch">
+        {node.configEpoch}
+      </Fact>
+      <Fact name={labels.currentEpoch} term="epoch">
+        {node.currentEpoch}
+      </Fact>
+      <Fact name={labels.clusterState} term="clusterdown">
+        {node.clusterState}
+      </Fact>
+      {election && (
+        <Fact name={labels.election} term="election">
+          {election.phase === 'waitingDelay'
+            ? labels.waitsUntil(stamp(election.startsAt), election.rank)
+            : labels.votes(election.votes, election.needed, election.epoch)}
+        </Fact>
+      )}
+    </>
+  );
+}
+
+function ReplicationFacts({ node }: { readonly node: ServerView }) {
+  const words = useWords();
+  const { facts: labels } = words.details;
+  const { offset, memory } = useFigures(node);
+  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
+  const link = node.linkUp ? labels.linkUp : labels.linkDown;
+  return (
+    <>
+      <Fact name={labels.offset} term="offset">
+        <LatestText read={offset} />
+      </Fact>
+      {node.master !== null && (
+        <>
+          <Fact name={labels.follows} term="replica">
+            {node.master}
+          </Fact>
+          <Fact name={labels.link}>
+            {node.copying === null ? link : labels.copying(percentOf(node.copying))}
+          </Fact>
+        </>
+      )}
+      {slotted ? (
+        <ClusterFacts node={node} />
+      ) : (
+        <Fact name={words.slotless.labels.memory}>
+          <LatestText read={memory} />
+        </Fact>
+      )}
+    </>
+  );
+}
+
+/** All other facts that an observer can read. */
+export function MoreFacts({ node }: { readonly node: NodeView }) {
+  const words = useWords();
+  const { facts: labels } = words.details;
+  return (
+    <dl className="facts">
+      <Fact name={labels.process}>{words.process[node.process]}</Fact>
+      <Fact name={labels.role}>{words.role[node.role]}</Fact>
+      {node.zone && (
+        <Fact name={words.slotless.labels.zone} term="zone">
+          {node.zone}
+        </Fact>
+      )}
+      {isServer(node) ? (
+        <ReplicationFacts node={node} />
+      ) : (
+        node.process !== 'dead' && <WatchFacts watch={node} />
+      )}
+      <Fact name={labels.id}>
+        <code className="node-id">{node.id}</code>
+      </Fact>
+    </dl>
+  );
+}

@@ -1,0 +1,107 @@
+// The stage as a table: the same facts about every node. In a wider panel it has more columns.
+import { memo, useCallback } from 'react';
+import { controls } from '../../store';
+import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
+import { hasSlots, isSentinel, isServer } from '../../../scene/diagram/servers';
+import { LatestText } from '../../ui/live';
+import { useHere } from '../../ui/runStores';
+import { TermButton } from '../../ui/Term';
+import { useWords } from '../../ui/words';
+import { lagText, offsetIn } from './metrics';
+
+const useSlotted = (): boolean => useHere((state) => state.run?.config.deployment === 'cluster');
+
+const heldBy = ({ verdicts, tilt }: SentinelView): string =>
+  [
+    ...verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`),
+    ...(tilt ? ['TILT'] : []),
+  ].join(', ') || '–';
+
+function Figures({ node }: { readonly node: ServerView }) {
+  const words = useWords();
+  const { facts } = words.details;
+  const offset = useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [words, node]);
+  const lag = useCallback((latest: Latest) => lagText(words, facts, latest, node), [words, facts, node]);
+  return (
+    <>
+      <td className="details-wide figure">
+        <LatestText read={offset} />
+      </td>
+      <td className="details-wide figure">
+        <LatestText read={lag} />
+      </td>
+    </>
+  );
+}
+
+const Row = memo(function Row({ node }: { readonly node: NodeView }) {
+  const words = useWords();
+  const slotted = useSlotted();
+  return (
+    <tr className="details-row" data-table-node={node.name} data-role={node.role} data-state={node.state}>
+      <th scope="row">
+        <button type="button" onClick={() => controls.select(node.name)}>
+          {node.name}
+        </button>
+      </th>
+      <td>
+        {words.role[node.role]}
+        {node.role === 'replica' && node.master !== null && <span className="muted"> ({node.master})</span>}
+      </td>
+      <td data-state={node.state}>{words.state[node.state]}</td>
+      <td>{isSentinel(node) ? heldBy(node) : hasSlots(node) && slotted ? words.slotsOf(node) : '–'}</td>
+      <td className="details-widest">{node.address}</td>
+      {isServer(node) && slotted && <td className="details-wide figure">{node.configEpoch}</td>}
+      {isServer(node) ? (
+        <Figures node={node} />
+      ) : (
+        <>
+          <td className="details-wide figure">–</td>
+          <td className="details-wide figure">–</td>
+        </>
+      )}
+    </tr>
+  );
+});
+
+export function NodeTable() {
+  const { slotless } = useWords();
+  const { facts: names, table } = useWords().details;
+  const slotted = useSlotted();
+  const nodes = useHere((state) => state.nodes);
+  return (
+    <table aria-label={table.caption}>
+      <thead>
+        <tr>
+          <th scope="col">{table.name}</th>
+          <th scope="col">{names.role}</th>
+          <th scope="col">{names.state}</th>
+          <th scope="col">
+            <TermButton id={slotted ? 'slot' : 'sdown'}>
+              {slotted ? names.slots : slotless.labels.verdicts}
+            </TermButton>
+          </th>
+          <th scope="col" className="details-widest">
+            {names.address}
+          </th>
+          {slotted && (
+            <th scope="col" className="details-wide figure">
+              <TermButton id="configEpoch">{names.configEpoch}</TermButton>
+            </th>
+          )}
+          <th scope="col" className="details-wide figure">
+            <TermButton id="offset">{names.offset}</TermButton>
+          </th>
+          <th scope="col" className="details-wide figure">
+            <TermButton id="lag">{names.lag}</TermButton>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {nodes.map((node) => (
+          <Row key={node.name} node={node} />
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,66 @@
+// The details of a client: what it has met with, and its own slot table.
+import { slotsText } from '../../../i18n';
+import { useLook } from '../../ui/look';
+import { useHere, useLiveHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { LinksPart } from './OneLink';
+import { Section } from './Section';
+import { SeeAs } from './SeeAs';
+import { WirePart } from './WireSection';
+
+function SlotTable({ name }: { readonly name: string }) {
+  const { client: texts } = useWords().details;
+  const ring = useLook({ kind: 'beliefs', as: name })?.ring ?? [];
+  const owned = new Map<string, string[]>();
+  for (const { first, last, owner } of ring) {
+    const known = owner ?? texts.unknown;
+    owned.set(known, [...(owned.get(known) ?? []), first === last ? `${first}` : `${first}-${last}`]);
+  }
+  return (
+    <section>
+      <h3>{texts.slotTable}</h3>
+      <dl className="facts">
+        {[...owned].map(([owner, ranges]) => (
+          <div key={owner}>
+            <dt>{owner}</dt>
+            <dd>{slotsText(ranges.join(','))}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+export function OneClient({ name }: { readonly name: string }) {
+  const words = useWords();
+  const { says, client: texts } = words.details;
+  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
+  const client = useLiveHere(({ clients }) => clients.find((each) => each.name === name));
+  if (!client) return null;
+  const { requests, redirects, errors, errorsBy, master } = client;
+  const facts: readonly (readonly [string, string])[] = [
+    slotted
+      ? [words.labels.counters.redirects, words.number(redirects)]
+      : [texts.writesTo, master ?? texts.unknown],
+    ...Object.entries(errorsBy).map(([error, count]) => [error, words.number(count)] as const),
+  ];
+  return (
+    <>
+      <h2>{says.client(name, requests, errors)}</h2>
+      <dl className="facts">
+        {facts.map(([term, value]) => (
+          <div key={term}>
+            <dt>{term}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {slotted && <SlotTable name={name} />}
+      {slotted && <SeeAs name={name} />}
+      <div>
+        <Section name="links">{() => <LinksPart name={name} />}</Section>
+        <Section name="wire">{() => <WirePart of={[name]} />}</Section>
+      </div>
+    </>
+  );
+}

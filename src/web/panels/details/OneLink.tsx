@@ -1,0 +1,200 @@
+// The link between two processes: its connections, latency and losses, what each end knows of the other, messages on the way.
+import { controls } from '../../store';
+import type { SeenEnd, SeenLink } from '../../store';
+import { linkName } from '../../../scene/diagram/picked';
+import { Fold } from '../../ui/Fold';
+import { useLook } from '../../ui/look';
+import { useWords } from '../../ui/words';
+import { Changing } from './changed';
+import { WirePart } from './WireSection';
+
+type Ends = readonly [string, string];
+const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
+
+/** A column for each direction. */
+function Ways({ link: { ways } }: { readonly link: SeenLink }) {
+  const words = useWords();
+  const { link: texts } = words.details;
+  const percent = (share: number) => `${words.number(share * 100)} %`;
+  const rows: readonly (readonly [string, (way: SeenLink['ways'][number]) => string])[] = [
+    [texts.cut, ({ cut }) => (cut ? texts.isCut : texts.isOpen)],
+    [texts.latency, ({ latency }) => words.length(latency)],
+    [texts.jitter, ({ jitter }) => (jitter === 0 ? '0' : words.length(jitter))],
+    [texts.loss, ({ loss }) => percent(loss)],
+    [texts.duplicate, ({ duplicate }) => percent(duplicate)],
+    [texts.underWay, ({ underWay }) => words.number(underWay)],
+    [texts.held, ({ held }) => words.number(held)],
+  ];
+  return (
+    <table className="details-ways" aria-label={texts.ways}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.ways}</th>
+          {ways.map(({ from, to }) => (
+            <th key={from} scope="col" className="figure">
+              {from} → {to}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([name, read]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {ways.map((way) => (
+              <td key={way.from} className="figure" data-cut={name === texts.cut && way.cut}>
+                {read(way)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** What one end knows of the other, as pairs of name and value. */
+function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
+  const words = useWords();
+  const { link: texts } = words.details;
+  const ago = (ms: number | null, never: string) =>
+    ms === null ? never : texts.ago(words.length(ms * 1000));
+  return (end) => {
+    switch (end.as) {
+      case 'peer':
+        return [
+          [texts.flags, end.flags],
+          [texts.own, end.linked ? texts.connected : texts.disconnected],
+          [texts.pingSent, ago(end.pingSent, texts.answered)],
+          [texts.pongReceived, ago(end.pongReceived, texts.never)],
+        ];
+      case 'replica':
+        return [
+          [texts.replica, end.state],
+          [texts.acknowledged, `${words.number(end.offset)} · ${ago(end.heard, texts.never)}`],
+        ];
+      case 'master':
+        return [
+          [texts.master, end.state],
+          [texts.heard, ago(end.heard, texts.never)],
+        ];
+      case 'watched':
+        return [
+          [texts.verdict, end.sdown ? 'sdown' : texts.up],
+          [texts.pingSent, ago(end.pingSent, texts.answered)],
+          [texts.pongReceived, ago(end.pongReceived, texts.never)],
+        ];
+    }
+  };
+}
+
+function Known({ link }: { readonly link: SeenLink }) {
+  const { link: texts } = useWords().details;
+  const factsOf = useFacts();
+  return link.ends.map((name) => {
+    const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
+    const [of = ''] = link.ends.filter((other) => other !== name);
+    return (
+      facts.length > 0 && (
+        <section key={name}>
+          <h4>{texts.knows(name, of)}</h4>
+          <dl className="facts">
+            {facts.map(([term, value]) => (
+              <div key={term}>
+                <dt>{term}</dt>
+                <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      )
+    );
+  });
+}
+
+function Actions({ ends: [a, b], link }: { readonly ends: Ends; readonly link: SeenLink }) {
+  const { link: texts } = useWords().details;
+  return (
+    <div className="details-actions">
+      {isCutNow(link) ? (
+        <button type="button" onClick={() => controls.perform({ type: 'heal', from: [a], to: [b] })}>
+          {texts.heal}
+        </button>
+      ) : (
+        <button type="button" className="danger" onClick={() => controls.cut([a], [b])}>
+          {texts.doCut}
+        </button>
+      )}
+      {[a, b].map((name) => (
+        <button key={name} type="button" onClick={() => controls.select(name)}>
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Connections({ link: { connections } }: { readonly link: SeenLink }) {
+  const { link: texts } = useWords().details;
+  if (connections.length === 0) return <p className="muted">{texts.nothing}</p>;
+  return (
+    <ul className="details-list">
+      {connections.map(({ from, to, what, state }, at) => (
+        <li key={`${at} ${what} ${from}`}>
+          <Changing value={`${texts.what[what]} · ${from} → ${to} · ${texts.state[state]}`} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function OneLink({ ends }: { readonly ends: Ends }) {
+  const { says, link: texts, sections } = useWords().details;
+  const link = useLook({ kind: 'links', of: ends })?.links[0];
+  if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
+  const cuts = link.ways.filter(({ cut }) => cut).length;
+  return (
+    <>
+      <h2>{says.link(...ends, cuts === 0 ? 'none' : cuts === 1 ? 'oneWay' : 'both')}</h2>
+      <Actions ends={ends} link={link} />
+      <Connections link={link} />
+      <div>
+        <Fold id="link ways" name={texts.ways}>
+          {() => <Ways link={link} />}
+        </Fold>
+        {link.known.length > 0 && (
+          <Fold id="link known" name={texts.known}>
+            {() => <Known link={link} />}
+          </Fold>
+        )}
+        <Fold id="inspect wire" name={sections.wire}>
+          {() => <WirePart of={ends} />}
+        </Fold>
+      </div>
+    </>
+  );
+}
+
+/** All links of a process, each as a button. */
+export function LinksPart({ name }: { readonly name: string }) {
+  const { link: texts } = useWords().details;
+  const seen = useLook({ kind: 'links', of: [name] });
+  if (!seen) return null;
+  if (seen.links.length === 0) return <p className="muted">{texts.nobody}</p>;
+  return (
+    <ul className="details-wire">
+      {seen.links.map((link) => {
+        const [, other] = link.ends;
+        const kinds = [...new Set(link.connections.map(({ what }) => texts.what[what]))];
+        return (
+          <li key={other} data-link={linkName(name, other)}>
+            <button type="button" onClick={() => controls.select(linkName(name, other))}>
+              <strong>{other}</strong> <span className="muted">{kinds.join(', ')}</span>
+              {isCutNow(link) && <span data-cut="true"> · {texts.isCut}</span>}
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,96 @@
+// A message that was selected on the stage: a sentence and where it is. Its fields and what can be done to it are folded.
+import { useState } from 'react';
+import { stamp } from '../../../i18n';
+import { controls } from '../../store';
+import type { SeenMessage } from '../../store';
+import { linkName, messageName } from '../../../scene/diagram/picked';
+import { readable } from '../../../i18n/wire';
+import { Fold } from '../../ui/Fold';
+import { useLook } from '../../ui/look';
+import { useLiveHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { Fields, Tampering } from './Packet';
+
+const MOST = 200;
+
+interface Props {
+  readonly from: string;
+  readonly to: string;
+  readonly arrivesAt: number;
+}
+
+interface Kept {
+  readonly message: SeenMessage;
+  readonly at: number;
+}
+
+/** The message as it last was under way, and the instant of that. */
+function useMessage({ from, to, arrivesAt }: Props) {
+  const seen = useLook({ kind: 'wire', of: [from, to], count: MOST });
+  const [kept, setKept] = useState<Kept | null>(null);
+  const found = seen?.messages.find((each) => each.from === from && each.arrivesAt === arrivesAt);
+  if (seen && found && seen.at !== kept?.at) setKept({ message: found, at: seen.at });
+  return {
+    message: found ?? kept?.message ?? null,
+    isThere: found !== undefined,
+    at: seen?.at,
+    lastAt: kept?.at,
+  };
+}
+
+/** The node that it is about, if its sentence names one. */
+const aboutOf = ({ says }: SeenMessage): string =>
+  readable(says.find(([name]) => ['about', 'owner', 'command'].includes(name))?.[1] ?? '');
+
+export function OneMessage(props: Props) {
+  const { from, to, arrivesAt } = props;
+  const words = useWords();
+  const { says, raw, change, wire: texts, link: linkTexts } = words.details;
+  const { message, isThere, at, lastAt } = useMessage(props);
+  const now = useLiveHere((live) => live.at);
+  const isAhead = now < (lastAt ?? arrivesAt); // later it has arrived, or was removed
+  const where = isThere
+    ? texts.arrives(words.length(Math.max(0, arrivesAt - (at ?? now))))
+    : isAhead
+      ? texts.notYet(stamp(arrivesAt))
+      : texts.there(stamp(arrivesAt));
+  const goBack = () => {
+    controls.pause();
+    controls.seek(arrivesAt - 1);
+  };
+  return (
+    <>
+      <h2>{message ? says.message({ ...message, about: aboutOf(message) }) : `${from} → ${to}`}</h2>
+      <p className="muted" role="status">
+        {where}
+      </p>
+      <div className="details-actions">
+        <button type="button" onClick={() => controls.select(linkName(from, to))}>
+          {linkTexts.open(from, to)}
+        </button>
+        {!isThere && now >= arrivesAt && (
+          <button type="button" onClick={goBack}>
+            {texts.back}
+          </button>
+        )}
+      </div>
+      {message && (
+        <div>
+          <Fold id="message fields" name={raw}>
+            {() => <Fields message={message} />}
+          </Fold>
+          {isThere && (
+            <Fold id="message change" name={change}>
+              {() => (
+                <Tampering
+                  message={message}
+                  onDelay={(later) => controls.select(messageName({ from, to, arrivesAt: later }))}
+                />
+              )}
+            </Fold>
+          )}
+        </div>
+      )}
+    </>
+  );
+}

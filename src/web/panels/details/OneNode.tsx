@@ -1,0 +1,72 @@
+// One node: a sentence, its actions, the few facts that matter; everything else is folded.
+import type { NodeView } from '../../store';
+import { Offers } from '../act/OfferList';
+import { Said } from '../act/Said';
+import { part } from '../../ui/part';
+import { useHere } from '../../ui/runStores';
+import { BeliefsPart } from './Beliefs';
+import { Disk } from './DiskSection';
+import { Keys } from './KeysSection';
+import { MoreFacts, NodeFacts } from './NodeFacts';
+import { LinksPart } from './OneLink';
+import { ReportLines } from './ReportSection';
+import { Section } from './Section';
+import { SeeAs } from './SeeAs';
+import { Settings } from './SettingsSection';
+import { Stream } from './StreamSection';
+import { toldOf } from './summary';
+import { Watched } from './WatchedSection';
+import { WirePart } from './WireSection';
+import { useWords } from '../../ui/words';
+
+const ReplicaWhyNot = part(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
+
+function SentinelSections({ name }: { readonly name: string }) {
+  return (
+    <>
+      <Section name="watched">{() => <Watched name={name} />}</Section>
+      <Section name="conf">{() => <ReportLines name={name} which="sentinel.conf" />}</Section>
+    </>
+  );
+}
+
+function ServerSections({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
+  return (
+    <>
+      <Section name="keys">{() => <Keys name={name} slotted={slotted} />}</Section>
+      <Section name="disk">{() => <Disk name={name} slotted={slotted} />}</Section>
+      <Section name="stream">{() => <Stream name={name} />}</Section>
+      <Section name="settings">{() => <Settings name={name} />}</Section>
+      {slotted && <Section name="nodes">{() => <ReportLines name={name} which="nodes" />}</Section>}
+      <Section name="info">{() => <ReportLines name={name} which="info" />}</Section>
+    </>
+  );
+}
+
+export function OneNode({ node }: { readonly node: NodeView }) {
+  const { says } = useWords().details;
+  const nodes = useHere((state) => state.nodes);
+  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
+  const { name, role } = node;
+  const isSentinel = role === 'sentinel';
+  const believes = slotted || isSentinel;
+  return (
+    <>
+      <h2>{says.node(toldOf(node, nodes, slotted))}</h2>
+      <NodeFacts node={node} />
+      <Said />
+      {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
+      {believes && <SeeAs name={name} />}
+      <div>
+        <Section name="offers" open>
+          {() => <Offers node={node} />}
+        </Section>
+        <Section name="facts">{() => <MoreFacts node={node} />}</Section>
+        {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
+        <Section name="links">{() => <LinksPart name={name} />}</Section>
+        {believes && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
+        <Section name="wire">{() => <WirePart of={[name]} />}</Section>
+      </div>
+    </>
+  );
+}

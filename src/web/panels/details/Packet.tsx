@@ -1,0 +1,121 @@
+// One message under way: its content, and what a person can do to it.
+import { useId, useState } from 'react';
+import type { FormEvent } from 'react';
+import { readable } from '../../../i18n/wire';
+import { controls } from '../../store';
+import type { SeenMessage } from '../../store';
+import { typedNumber } from '../../ui/typedNumber';
+import { useWords } from '../../ui/words';
+
+const US = 1000;
+/** The range that the engine allows, ms. */
+const SHORTEST = 0.001;
+const LONGEST = 600_000;
+
+interface Props {
+  readonly message: SeenMessage;
+  /** Called with its new arrival when it was delayed. */
+  readonly onDelay?: (arrivesAt: number) => void;
+}
+
+function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
+  const { wire: texts } = useWords().details;
+  const [typed, setTyped] = useState('1000');
+  const [wrong, setWrong] = useState(false);
+  const id = useId();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const ms = typedNumber(typed);
+    const isRight = ms >= SHORTEST && ms <= LONGEST;
+    setWrong(!isRight);
+    if (!isRight) return;
+    const by = Math.round(ms * US);
+    controls.tamper(number, 'delay', by);
+    onDelay?.(arrivesAt + by);
+  };
+  return (
+    <form className="details-delay" onSubmit={submit}>
+      <label htmlFor={id}>{texts.by}</label>
+      <input
+        id={id}
+        inputMode="decimal"
+        size={7}
+        value={typed}
+        aria-invalid={wrong}
+        aria-describedby={wrong ? `${id}-says` : undefined}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+      <button type="submit">{texts.delay}</button>
+      {wrong && (
+        <p id={`${id}-says`} className="refused" role="alert">
+          {texts.wrongDelay(String(SHORTEST), String(LONGEST))}
+        </p>
+      )}
+    </form>
+  );
+}
+
+/**
+ * On a real network, TCP hides losses from both ends. Here a packet of the bus can still be dropped or doubled, to see
+ * the effect.
+ */
+export function Tampering({ message, onDelay }: Props) {
+  const { wire: texts } = useWords().details;
+  const { number, bus } = message;
+  return (
+    <div className="details-tamper">
+      <Delay message={message} {...(onDelay && { onDelay })} />
+      {bus && (
+        <div className="details-actions">
+          {(['drop', 'duplicate'] as const).map((how) => (
+            <button
+              key={how}
+              type="button"
+              className={how === 'drop' ? 'danger' : undefined}
+              onClick={() => controls.tamper(number, how, 0)}
+            >
+              {texts.ways[how]}
+            </button>
+          ))}
+        </div>
+      )}
+      <p className="muted">{bus ? texts.byHand : texts.tcp}</p>
+    </div>
+  );
+}
+
+export function Fields({ message: { says, gossip } }: Props) {
+  const { wire: texts } = useWords().details;
+  return (
+    <>
+      <dl className="facts">
+        {says.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>
+              <code>{readable(value)}</code>
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {gossip.length > 0 && (
+        <table aria-label={texts.gossip}>
+          <thead>
+            <tr>
+              <th scope="col">{texts.gossip}</th>
+              <th scope="col">{texts.flags}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {gossip.map(({ about, flags }) => (
+              <tr key={about}>
+                <th scope="row">{about}</th>
+                <td>{flags}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}

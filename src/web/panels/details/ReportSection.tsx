@@ -1,0 +1,53 @@
+// A server's report, line by line in its own words. A line of CLUSTER NODES also has the name of the node.
+import { useMemo } from 'react';
+import type { Question } from '../../store';
+import { useLook } from '../../ui/look';
+import { useHere } from '../../ui/runStores';
+import { useBefore } from './changed';
+import { Scrolling } from './Scrolling';
+import { useWords } from '../../ui/words';
+
+type Which = Extract<Question, { readonly kind: 'report' }>['which'];
+
+const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter((line) => line !== '');
+
+/** Splits a line into its name and the rest, without values that change all the time, so that lines can be compared. */
+function parted(line: string, which: Which): readonly [name: string, rest: string] {
+  if (which === 'info') {
+    const colon = line.indexOf(':');
+    return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1)];
+  }
+  const [id = '', ...fields] = line.split(' ');
+  return [
+    id,
+    which === 'nodes' ? fields.filter((_, at) => at !== 3 && at !== 4).join(' ') : fields.join(' '),
+  ];
+}
+
+export function ReportLines({ name, which }: { readonly name: string; readonly which: Which }) {
+  const texts = useWords().details;
+  const text = useLook({ kind: 'report', name, which })?.text;
+  const before = useBefore(text);
+  const nodes = useHere((state) => state.nodes);
+  const names = useMemo(() => new Map(nodes.map((node) => [node.id, node.name])), [nodes]);
+  const old = useMemo(
+    () => new Map(linesOf(before ?? '').map((line) => parted(line, which))),
+    [before, which],
+  );
+  if (text === undefined) return null;
+  if (text === null) return <p className="muted">{texts.notRunning(name)}</p>;
+  return (
+    <Scrolling className="details-report" label={`${name} ${which}`}>
+      {linesOf(text).map((line, at) => {
+        const [about, rest] = parted(line, which);
+        const isOther = old.size > 0 && old.get(about) !== rest;
+        return (
+          <span key={`${at} ${about}`} data-changed={isOther} title={isOther ? texts.changed : undefined}>
+            {names.has(about) && <b>{names.get(about)} </b>}
+            {line}
+          </span>
+        );
+      })}
+    </Scrolling>
+  );
+}

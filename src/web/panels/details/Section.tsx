@@ -1,0 +1,18 @@
+// A folded part of the details, with its title.
+import type { ReactNode } from 'react';
+import type { DetailsSection } from '../../../i18n';
+import { Fold } from '../../ui/Fold';
+import { useWords } from '../../ui/words';
+
+interface Props {
+  readonly name: DetailsSection;
+  readonly open?: boolean;
+  readonly children: () => ReactNode;
+}
+
+/** Shared runs remember open parts by this name, so it must not change. */
+export const Section = ({ name, open = false, children }: Props) => (
+  <Fold id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
+    {children}
+  </Fold>
+);

@@ -1,0 +1,148 @@
+// A server's settings under Redis's names, editable while it runs: a change is a CONFIG SET, an action like any other. A value
+// that the server would refuse is not sent; the server's own error stands beside the field.
+import { useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { readable } from '../../../i18n/wire';
+import { controls } from '../../store';
+import type { SeenSetting } from '../../store';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { quoteText } from '../../../runs/transcript/words';
+import { useLook } from '../../ui/look';
+import { useRoom } from '../../ui/runStores';
+import { useBefore } from './changed';
+import { useWords } from '../../ui/words';
+
+interface FieldProps {
+  readonly id: string;
+  readonly value: string;
+  readonly words: readonly string[] | null;
+  readonly commit: (value: string) => void;
+  readonly invalid: boolean;
+}
+
+/**
+ * If only a few values are valid, they can be chosen. Other values are typed, and count after Enter or when the field is left.
+ */
+function Field({ id, value, words, commit, invalid }: FieldProps) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const common = { id, 'aria-invalid': invalid, 'aria-describedby': `${id}-says` };
+  if (words)
+    return (
+      <select {...common} value={value} onChange={(event) => commit(event.target.value)}>
+        {words.map((word) => (
+          <option key={word}>{word}</option>
+        ))}
+      </select>
+    );
+  const finish = () => {
+    if (typed !== null && typed !== value) commit(typed);
+    else setTyped(null);
+  };
+  const onKeyDown = ({ key }: KeyboardEvent) => {
+    if (key === 'Enter') finish();
+    if (key === 'Escape') setTyped(null);
+  };
+  return (
+    <input
+      {...common}
+      value={typed ?? value}
+      size={12}
+      onChange={(event) => setTyped(event.target.value)}
+      onKeyDown={onKeyDown}
+      onBlur={() => (invalid ? undefined : setTyped(null))}
+    />
+  );
+}
+
+interface RowProps {
+  readonly node: string;
+  readonly row: SeenSetting;
+  readonly runs: boolean;
+}
+
+function Row({ node, row, runs }: RowProps) {
+  const room = useRoom();
+  const { settings: texts, was } = useWords().details;
+  const { parameter, usual, inFile, fixed, words } = row;
+  const value = readable(row.value);
+  const before = useBefore(value);
+  const [error, setError] = useState<string | null>(null);
+  const [sent, setSent] = useState<string | null>(null);
+  const id = `setting-${parameter}`;
+  const commit = async (typed: string) => {
+    const given = toBytes(typed);
+    const objection = await controls.look(room, { kind: 'objection', name: node, parameter, value: given });
+    setError(objection?.error ?? null);
+    if (!objection || objection.error !== null) return;
+    controls.command(node, ['CONFIG', 'SET', parameter, given]);
+    setSent(typed);
+  };
+  const waits = sent !== null && sent !== value && before === value;
+  return (
+    <div className="details-setting" data-setting={parameter} data-changed={before !== value}>
+      <label htmlFor={id}>{parameter}</label>
+      {fixed || !runs ? (
+        <output id={id}>{value || texts.empty}</output>
+      ) : (
+        <Field
+          id={id}
+          value={value}
+          words={words}
+          commit={(typed) => void commit(typed)}
+          invalid={error !== null}
+        />
+      )}
+      <p id={`${id}-says`}>
+        {error !== null && (
+          <span className="refused" role="alert">
+            (error) {readable(error)}
+          </span>
+        )}
+        {error === null && waits && (
+          <span>{texts.sent(`CONFIG SET ${parameter} ${quoteText(toBytes(sent))}`)}</span>
+        )}
+        {error === null && !waits && before !== value && <span>{was(before || texts.empty)}</span>}
+        {fixed && <span className="muted">{texts.fixed}</span>}
+        {value !== usual && <span className="muted">{texts.usual(usual || texts.empty)}</span>}
+        {inFile !== null && <span className="muted">{texts.inFile(readable(inFile) || texts.empty)}</span>}
+      </p>
+    </div>
+  );
+}
+
+export function Settings({ name }: { readonly name: string }) {
+  const { settings: texts, notRunning } = useWords().details;
+  const seen = useLook({ kind: 'settings', name });
+  const [wanted, setWanted] = useState('');
+  const [onlyChanged, setOnlyChanged] = useState(false);
+  if (!seen) return null;
+  const rows = seen.rows.filter(
+    ({ parameter, value, usual }) =>
+      parameter.includes(wanted.trim().toLowerCase()) && (!onlyChanged || value !== usual),
+  );
+  return (
+    <>
+      <div className="details-tools">
+        <label>
+          {texts.find}{' '}
+          <input type="search" value={wanted} size={12} onChange={(event) => setWanted(event.target.value)} />
+        </label>
+        <label>
+          <input
+            type="checkbox"
+            checked={onlyChanged}
+            onChange={(event) => setOnlyChanged(event.target.checked)}
+          />{' '}
+          {texts.onlyChanged}
+        </label>
+      </div>
+      {!seen.runs && <p className="muted">{notRunning(name)}</p>}
+      {rows.length === 0 && <p className="muted">{texts.none}</p>}
+      <div className="details-settings">
+        {rows.map((row) => (
+          <Row key={row.parameter} node={name} row={row} runs={seen.runs} />
+        ))}
+      </div>
+    </>
+  );
+}

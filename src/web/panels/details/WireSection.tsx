@@ -1,0 +1,64 @@
+// The messages on the wire as a list; each can be opened.
+import { useState } from 'react';
+import type { SeenMessage } from '../../store';
+import { useLook } from '../../ui/look';
+import { useWords } from '../../ui/words';
+import { Fields, Tampering } from './Packet';
+
+const SHOWN = 30;
+
+interface RowProps {
+  readonly message: SeenMessage;
+  readonly now: number;
+  readonly isOpen: boolean;
+  readonly toggle: () => void;
+}
+
+function Row({ message, now, isOpen, toggle }: RowProps) {
+  const words = useWords();
+  const { wire: texts } = words.details;
+  const { from, to, what, arrivesAt, number } = message;
+  return (
+    <li data-message={number}>
+      <button type="button" aria-expanded={isOpen} onClick={toggle}>
+        <strong>{what}</strong> {from} → {to}{' '}
+        <span className="muted">{texts.arrives(words.length(Math.max(0, arrivesAt - now)))}</span>
+      </button>
+      {isOpen && (
+        <>
+          <Tampering message={message} />
+          <Fields message={message} />
+        </>
+      )}
+    </li>
+  );
+}
+
+/** The messages of all processes, of one, or of a link. */
+export function WirePart({ of }: { readonly of: readonly string[] }) {
+  const words = useWords();
+  const { wire: texts } = words.details;
+  const [chosen, setChosen] = useState<number | null>(null);
+  const seen = useLook({ kind: 'wire', of, count: SHOWN });
+  if (!seen) return null;
+  const { messages, all, at } = seen;
+  const gone = chosen !== null && !messages.some(({ number }) => number === chosen);
+  return (
+    <>
+      <p className="muted" role="status">
+        {gone ? texts.arrived : all === 0 ? texts.none : texts.hint(words.number(all))}
+      </p>
+      <ul className="details-wire">
+        {messages.map((message) => (
+          <Row
+            key={message.number}
+            message={message}
+            now={at}
+            isOpen={message.number === chosen}
+            toggle={() => setChosen(message.number === chosen ? null : message.number)}
+          />
+        ))}
+      </ul>
+    </>
+  );
+}

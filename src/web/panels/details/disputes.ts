@@ -1,0 +1,24 @@
+// The facts on which running processes disagree. They are read only while a panel shows them; meanwhile the stage marks
+// the nodes.
+import { useEffect } from 'react';
+import { controls } from '../../store';
+import type { AnswerTo } from '../../store';
+import { useLook } from '../../ui/look';
+import { useRoom } from '../../ui/runStores';
+import { hasSeat } from '../../../engine/names';
+
+type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
+
+const LOOK_EVERY_MS = 300;
+
+export function useDisputes(): Disputes | null {
+  const room = useRoom();
+  const seen = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);
+  const names = [...new Set(seen?.disputes.map(({ about }) => about))].filter(hasSeat);
+  const disputed = names.join(' ');
+  useEffect(() => {
+    controls.believe({ disputed: disputed === '' ? [] : disputed.split(' ') }, room);
+    return () => controls.believe({ disputed: [] }, room);
+  }, [disputed, room]);
+  return seen;
+}

@@ -1,0 +1,42 @@
+// Figures of a node that change with every frame, read from the frame's packed numbers.
+import { tenths } from '../../../i18n';
+import type { Catalogue, DetailsTexts } from '../../../i18n';
+import type { NodeView, Latest, ServerView } from '../../store';
+import { FIGURE_STRIDE } from '../../../worker/protocol';
+
+export const offsetIn = ({ figures }: Latest, { index, offset }: ServerView): number =>
+  figures[index * FIGURE_STRIDE] ?? offset;
+
+/** Bytes behind its master; NaN if unknown. */
+const lagIn = ({ figures }: Latest, { index }: NodeView): number =>
+  figures[index * FIGURE_STRIDE + 1] ?? Number.NaN;
+
+/** Age of the oldest acknowledged write that it lacks, µs; NaN if unknown. */
+const behindIn = ({ figures }: Latest, { index }: NodeView): number =>
+  figures[index * FIGURE_STRIDE + 4] ?? Number.NaN;
+
+/** How far it is behind, in bytes and in time. */
+export function lagText(
+  { number }: Catalogue,
+  facts: DetailsTexts['facts'],
+  latest: Latest,
+  node: NodeView,
+): string {
+  const bytes = lagIn(latest, node);
+  const behind = behindIn(latest, node);
+  const parts = [
+    ...(Number.isNaN(bytes) ? [] : [facts.bytes(number(bytes))]),
+    ...(Number.isNaN(behind) ? [] : [facts.behind(tenths(behind))]),
+  ];
+  return parts.join(' · ') || '–';
+}
+
+export const keysIn = ({ figures }: Latest, { index }: NodeView): number =>
+  figures[index * FIGURE_STRIDE + 2] ?? Number.NaN;
+
+/** The memory of a server in bytes, or the sum of all. */
+export const memoryIn = ({ figures, nodes }: Latest, only?: NodeView): number =>
+  (only ? [only] : nodes).reduce((sum, { index }) => {
+    const bytes = figures[index * FIGURE_STRIDE + 3] ?? Number.NaN;
+    return Number.isNaN(bytes) ? sum : sum + bytes;
+  }, 0);

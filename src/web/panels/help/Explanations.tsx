@@ -1,0 +1,116 @@
+// The dialogs that explain: the glossary, the list of keys, what is simulated.
+import { termIds } from '../../../i18n';
+import type { Reading } from '../../../i18n';
+import { DialogFrame } from '../../ui/DialogFrame';
+import { useWords } from '../../ui/words';
+
+export function GlossaryDialog() {
+  const { labels } = useWords();
+  const glossary = useWords().reading.glossary;
+  return (
+    <DialogFrame title={labels.page.glossary}>
+      <dl className="glossary">
+        {termIds.map((id) => (
+          <div key={id}>
+            <dt>{glossary[id].word}</dt>
+            <dd>{glossary[id].meaning}</dd>
+          </div>
+        ))}
+      </dl>
+    </DialogFrame>
+  );
+}
+
+export function KeysDialog() {
+  const { labels } = useWords();
+  return (
+    <DialogFrame title={labels.page.keys}>
+      <dl className="keys">
+        {useWords().reading.keys.map(([keys, what]) => (
+          <div key={keys}>
+            <dt>
+              <kbd>{keys}</kbd>
+            </dt>
+            <dd>{what}</dd>
+          </div>
+        ))}
+      </dl>
+    </DialogFrame>
+  );
+}
+
+function Times({ title, text, head, groups }: Reading['fidelity']['times']) {
+  const [what, ...whose] = head;
+  return (
+    <section>
+      <h3>{title}</h3>
+      <p>{text}</p>
+      {groups.map(({ caption, rows }) => (
+        <table key={caption} className="times">
+          <caption>{caption}</caption>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="unseen">{what}</span>
+              </th>
+              {whose.map((each) => (
+                <th key={each} scope="col" className="figure">
+                  {each}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([name, ...figures]) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {figures.map((figure, index) => (
+                  <td key={whose[index]} className="figure">
+                    {figure}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </section>
+  );
+}
+
+function Differences({ title, each }: Reading['fidelity']['differ']) {
+  return (
+    <section>
+      <h3>{title}</h3>
+      <dl className="differences">
+        {each.map(({ why, requests }) => (
+          <div key={why}>
+            <dt>{why}</dt>
+            {requests.map((request) => (
+              <dd key={request}>
+                <code>{request}</code>
+              </dd>
+            ))}
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+export function AboutDialog() {
+  const { labels } = useWords();
+  const fidelity = useWords().reading.fidelity;
+  return (
+    <DialogFrame title={labels.page.about}>
+      {fidelity.sections.map(([title, text]) => (
+        <section key={title}>
+          <h3>{title}</h3>
+          <p>{text}</p>
+        </section>
+      ))}
+      <Times {...fidelity.times} />
+      <Differences {...fidelity.differ} />
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,44 @@
+// A task: its goal, hints when they are asked for, and one way to get there.
+import type { Challenge as Wanted } from '../../../lessons/lesson';
+import type { LessonPlace } from '../../store';
+import { Goal } from './Goal';
+import { showOneWay } from './moves';
+import { Prose } from './Prose';
+import { note } from './stepState';
+import type { Sitting } from './stepState';
+import { useWords } from '../../ui/words';
+
+interface Props {
+  readonly challenge: Wanted;
+  readonly place: LessonPlace;
+  readonly sitting: Sitting;
+}
+
+export function Challenge({ challenge: { goal, hints, solution }, place, sitting }: Props) {
+  const texts = useWords().learn;
+  const { isShown, isReached } = sitting;
+  const isMore = sitting.hints < hints.length;
+  return (
+    <>
+      <Goal goal={goal} place={place} sitting={sitting} />
+      <div className="hints" aria-live="polite">
+        <Prose text={hints.slice(0, sitting.hints)} />
+        {isShown && (
+          <>
+            <h3>{texts.oneWay}</h3>
+            <pre>{solution.lines.join('\n').trim()}</pre>
+          </>
+        )}
+      </div>
+      {!isReached && !isShown && (
+        <button
+          type="button"
+          className="soft"
+          onClick={() => (isMore ? note(place, { hints: sitting.hints + 1 }) : void showOneWay(place))}
+        >
+          {isMore ? texts.hint : texts.showOneWay}
+        </button>
+      )}
+    </>
+  );
+}

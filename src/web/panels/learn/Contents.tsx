@@ -1,0 +1,70 @@
+// The table of contents: what each lesson is about, how long it takes, and how far one has got.
+import type { MouseEvent } from 'react';
+import type { Lesson } from '../../../lessons/lesson';
+import { parseQuery } from '../../../runs/share/query';
+import { useDialogs } from '../../ui/dialogs';
+import { stopsOf } from './lessons';
+import { goTo, placeNow } from './moves';
+import { firstOf } from './Next';
+import { Line } from './Prose';
+import { useProgress } from './progress';
+import { useWords } from '../../ui/words';
+import { builtInLessons } from '../../../lessons/known';
+
+interface EntryProps {
+  readonly id: string;
+  readonly lesson: Lesson;
+  /** How many steps have been done. */
+  readonly done: number;
+}
+
+function Entry({ id, lesson, done }: EntryProps) {
+  const texts = useWords().learn;
+  const all = stopsOf(lesson).length;
+  const step = done < all ? done + 1 : 1;
+  const open = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
+    event.preventDefault();
+    void goTo({ ...firstOf(id, placeNow()?.seed ?? null), step });
+  };
+  return (
+    <li data-done={done >= all}>
+      <a href={`?lesson=${id}${step > 1 ? `&step=${step}` : ''}`} onClick={open}>
+        {lesson.title}
+      </a>
+      <span className="muted">{done >= all ? `✓ ${texts.finished}` : texts.minutes(lesson.minutes)}</span>
+      <p>
+        <Line text={lesson.summary} />
+      </p>
+      {done > 0 && done < all && <p className="muted">{texts.halfway(done, all)}</p>}
+    </li>
+  );
+}
+
+export function Contents() {
+  const texts = useWords().learn;
+  const lessons = builtInLessons(useWords().language);
+  const progress = useProgress();
+  const dialogs = useDialogs();
+  const { lesson: asked } = parseQuery(location.search);
+  const isUnknown = asked !== null && asked !== '' && !lessons.has(asked);
+  return (
+    <>
+      {isUnknown ? (
+        <p className="refused" role="alert">
+          {texts.noLesson(asked)}
+        </p>
+      ) : (
+        <p className="muted">{texts.lead}</p>
+      )}
+      <ol className="lessons">
+        {[...lessons].map(([id, lesson]) => (
+          <Entry key={id} id={id} lesson={lesson} done={progress[id] ?? 0} />
+        ))}
+      </ol>
+      <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
+        {texts.forTeachers}
+      </button>
+    </>
+  );
+}

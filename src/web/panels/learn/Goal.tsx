@@ -1,0 +1,57 @@
+// What a task wants: facts about the run, each with a mark as soon as it holds.
+import { useEffect, useRef } from 'react';
+import type { Challenge } from '../../../lessons/lesson';
+import { controls, useStore } from '../../store';
+import type { LessonPlace } from '../../store';
+import { useLook } from '../../ui/look';
+import { hasActed } from '../time/acted';
+import { done } from './moves';
+import { note } from './stepState';
+import type { Sitting } from './stepState';
+import { useWords } from '../../ui/words';
+
+interface Props {
+  readonly goal: Challenge['goal'];
+  readonly place: LessonPlace;
+  readonly sitting: Sitting;
+}
+
+/** Time stands still until the student does something. */
+function useFirstAct(): boolean {
+  const acted = useStore(hasActed);
+  const before = useRef(acted);
+  useEffect(() => {
+    if (acted && !before.current) controls.play();
+    before.current = acted;
+  }, [acted]);
+  return acted;
+}
+
+export function Goal({ goal, place, sitting: { isReached, isShown } }: Props) {
+  const texts = useWords().learn;
+  const acted = useFirstAct();
+  const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });
+  const holds = goal.map((_, i) => seen?.facts[i]?.holds ?? false);
+  const isAll = seen !== null && holds.every(Boolean);
+  useEffect(() => {
+    if (isShown) return; // the student did not do it
+    if (acted && isAll && !isReached) {
+      note(place, { isReached: true });
+      done(place);
+    }
+    if (!acted && isReached) note(place, { isReached: false }); // the task has begun again
+  }, [acted, isAll, isReached, isShown, place]);
+  return (
+    <section className="goal" aria-label={texts.goal}>
+      <h3>{texts.goal}</h3>
+      <ul>
+        {goal.map(({ text, fact }, i) => (
+          <li key={text} data-holds={holds[i]}>
+            {texts.fact(fact)} <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>
+          </li>
+        ))}
+      </ul>
+      {!acted && !isReached && !isShown && <p className="muted">{texts.still}</p>}
+    </section>
+  );
+}

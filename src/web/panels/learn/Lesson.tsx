@@ -1,0 +1,125 @@
+// A lesson in the place of the story: one step at a time, beside the scene that answers.
+import { useEffect, useMemo, useRef } from 'react';
+import type { Lesson as Read } from '../../../lessons/lesson';
+import { parseQuery } from '../../../runs/share/query';
+import { isRefusal } from '../../../runs/share/refusal';
+import { controls, useStore } from '../../store';
+import type { LessonPlace } from '../../store';
+import { useWords } from '../../ui/words';
+import { useCell } from '../time/cell';
+import { Contents } from './Contents';
+import { stopsOf } from './lessons';
+import type { Stop } from './lessons';
+import { goTo, isWanted, trouble, tryFreely } from './moves';
+import type { After } from './Next';
+import { useSitting } from './stepState';
+import { Step } from './Step';
+import { useLesson } from './useLesson';
+import { useClicker } from './useClicker';
+import { builtInLessons } from '../../../lessons/known';
+
+function afterOf(
+  { id, step }: LessonPlace,
+  stops: readonly Stop[],
+  lessons: ReadonlyMap<string, Read>,
+): After {
+  if (step < stops.length) return { type: 'step' };
+  const all = [...lessons];
+  const [next, lesson] = all[all.findIndex(([name]) => name === id) + 1] ?? [];
+  return next !== undefined && lesson && lessons.has(id)
+    ? { type: 'lesson', id: next, title: lesson.title }
+    : null;
+}
+
+const Bars = ({ step, of }: { readonly step: number; readonly of: number }) => (
+  <div className="bars" aria-hidden="true">
+    {Array.from({ length: of }, (_, i) => (
+      <i key={i} data-done={i < step} />
+    ))}
+  </div>
+);
+
+/** The step has changed, and the button that was pressed is gone: reading goes on at the title. */
+function useReadingOn(place: LessonPlace) {
+  const title = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    const { activeElement } = document;
+    const isFree = activeElement === document.body || activeElement?.closest('#panel');
+    if (isWanted(place) && isFree) title.current?.focus();
+  }, [place]);
+  return title;
+}
+
+function Foot({
+  place,
+  of,
+  isTask,
+}: {
+  readonly place: LessonPlace;
+  readonly of: number;
+  readonly isTask: boolean;
+}) {
+  const texts = useWords().learn;
+  const back = () =>
+    place.step > 1 ? void goTo({ ...place, step: place.step - 1 }) : controls.show('learn');
+  return (
+    <footer className="lesson-foot">
+      <button type="button" className="quiet" onClick={back}>
+        <span aria-hidden="true">‹</span> {place.step > 1 ? texts.back : texts.allLessons}
+      </button>
+      <span>{texts.step(place.step, of)}</span>
+      <button type="button" className="quiet" onClick={() => (isTask ? void goTo(place) : tryFreely(place))}>
+        {isTask ? texts.startAgain : texts.tryFreely}
+      </button>
+    </footer>
+  );
+}
+
+/** So that the browser's history names the lesson. */
+function useTitle(title: string): void {
+  const { labels } = useWords();
+  useEffect(() => {
+    document.title = `${title} · Hashslot`;
+    return () => {
+      document.title = labels.page.title;
+    };
+  }, [title, labels]);
+}
+
+function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
+  const { learn: texts, language } = useWords();
+  const lessons = builtInLessons(language);
+  const wrong = useCell(trouble);
+  const stops = useMemo(() => stopsOf(lesson), [lesson]);
+  const stop = stops[place.step - 1];
+  const title = useReadingOn(place);
+  const after = afterOf(place, stops, lessons);
+  const { phase } = useSitting(place);
+  useClicker(place, stop ?? null, after);
+  useTitle(lesson.title);
+  if (!stop) return null;
+  const asked = parseQuery(location.search).step ?? 1;
+  return (
+    <article className="lesson">
+      <Bars step={place.step} of={stops.length} />
+      <h2 id="tool-name" ref={title} tabIndex={-1}>
+        {stop.part.title ?? lesson.title}
+      </h2>
+      <p className="unseen" role="status">
+        {phase === 'playing' ? texts.watch : texts.step(place.step, stops.length)}
+      </p>
+      {asked > stops.length && <p className="refused">{texts.noStep(asked, stops.length)}</p>}
+      {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
+      <Step key={place.step} stop={stop} place={place} after={after} />
+      <Foot place={place} of={stops.length} isTask={stop.step.challenge !== null} />
+    </article>
+  );
+}
+
+export function Lesson() {
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const found = useLesson(place?.id ?? '');
+  if (!place || !found) return null;
+  const { lesson } = found;
+  return lesson && !isRefusal(lesson) ? <Shown lesson={lesson} place={place} /> : <Contents />;
+}

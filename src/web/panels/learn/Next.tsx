@@ -1,0 +1,62 @@
+// The way on: to the next step, or from the last one to the next lesson.
+import { controls } from '../../store';
+import type { LessonPlace } from '../../store';
+import { done, goTo, run } from './moves';
+import type { Sitting } from './stepState';
+import { useWords } from '../../ui/words';
+
+/** Null after the last lesson. */
+export type After =
+  { readonly type: 'step' } | { readonly type: 'lesson'; readonly id: string; readonly title: string } | null;
+
+/** The first step of a lesson. The seed is that of the student. */
+export const firstOf = (id: string, seed: number | null): LessonPlace => ({
+  id,
+  step: 1,
+  seed,
+  isFree: false,
+});
+
+export function goOn(place: LessonPlace, after: After): void {
+  done(place);
+  if (after?.type === 'step') void goTo({ ...place, step: place.step + 1 });
+  else if (after) void goTo(firstOf(after.id, place.seed));
+}
+
+interface Props {
+  readonly place: LessonPlace;
+  readonly after: After;
+  readonly sitting: Sitting;
+}
+
+export function Next({ place, after, sitting: { phase, isReached, isShown } }: Props) {
+  const texts = useWords().learn;
+  const isLast = after?.type !== 'step';
+  const isOwn = isReached && !isShown;
+  return (
+    <>
+      {(isOwn || isLast) && (
+        <p className="over" role="status">
+          {[isOwn && texts.reached, isLast && texts.over].filter(Boolean).join(' ')}
+        </p>
+      )}
+      <div className="lesson-acts">
+        {after && (
+          <button type="button" className="primary" onClick={() => goOn(place, after)}>
+            {after.type === 'step' ? texts.next : texts.nextLesson(after.title)}
+          </button>
+        )}
+        {phase === 'answered' && (
+          <button type="button" className="soft" onClick={() => void run(place)}>
+            {texts.again}
+          </button>
+        )}
+        {isLast && (
+          <button type="button" className="soft" onClick={() => controls.show('learn')}>
+            {texts.allLessons}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}

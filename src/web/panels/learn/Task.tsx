@@ -1,0 +1,42 @@
+// The way back to a task, below a tool or the story: with its goal, while a student works on it.
+import { isRefusal } from '../../../runs/share/refusal';
+import { controls, useStore } from '../../store';
+import type { LessonPlace } from '../../store';
+import { Goal } from './Goal';
+import { stopsOf } from './lessons';
+import { backToTask } from './moves';
+import { useSitting } from './stepState';
+import { useLesson } from './useLesson';
+import { useWords } from '../../ui/words';
+
+function Shown({ place }: { readonly place: LessonPlace }) {
+  const texts = useWords().learn;
+  const sitting = useSitting(place);
+  const lesson = useLesson(place.id)?.lesson;
+  const stop = lesson && !isRefusal(lesson) ? stopsOf(lesson)[place.step - 1] : undefined;
+  const { isFree } = place;
+  return (
+    <aside className="task">
+      {!isFree && stop?.step.challenge && (
+        <Goal goal={stop.step.challenge.goal} place={place} sitting={sitting} />
+      )}
+      {!isFree && sitting.isReached && (
+        <p className="over" role="status">
+          {texts.reached}
+        </p>
+      )}
+      <button
+        type="button"
+        className="soft"
+        onClick={() => (isFree ? void backToTask(place) : controls.goHome())}
+      >
+        {texts.backToTask}
+      </button>
+    </aside>
+  );
+}
+
+export function Task() {
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  return place && <Shown place={place} />;
+}

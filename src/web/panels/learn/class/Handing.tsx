@@ -1,0 +1,27 @@
+// Hands in the task of a step, with the predictions of the whole lesson. Boundary: the lesson's panel says when it is shown.
+import { isRefusal } from '../../../../runs/share/refusal';
+import type { LessonPlace } from '../../../store';
+import { stopsOf } from '../lessons';
+import { goTo } from '../moves';
+import { sittingAt } from '../stepState';
+import { useLesson } from '../useLesson';
+import { HandIn } from './HandIn';
+
+export function Handing({ place }: { readonly place: LessonPlace }) {
+  const lesson = useLesson(place.id)?.lesson;
+  if (!lesson || isRefusal(lesson)) return null;
+  const stops = stopsOf(lesson);
+  const part = stops[place.step - 1]?.part;
+  const said = stops.flatMap(({ step }, i) =>
+    step.question ? [sittingAt({ ...place, step: i + 1 }).chosen] : [],
+  );
+  return (
+    <HandIn
+      lesson={place.id}
+      part={lesson.parts.findIndex((one) => one === part) + 1}
+      said={said}
+      number={place.seed}
+      begin={(seed) => void goTo({ ...place, seed })}
+    />
+  );
+}

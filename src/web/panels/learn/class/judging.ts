@@ -1,0 +1,42 @@
+// Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
+import { useEffect, useState } from 'react';
+import { builtInLessons } from '../../../../lessons/known';
+import type { Pasted } from '../../../../lessons/pasted';
+import { engineOver } from '../../../../lessons/replay';
+import type { Engine } from '../../../../lessons/replay';
+import { judge } from '../../../../lessons/verdict';
+import type { Course, Row } from '../../../../lessons/verdict';
+import { startEngine } from '../../../../worker/start';
+
+export interface Judging {
+  readonly rows: readonly Row[];
+  readonly hasFailed: boolean;
+}
+
+const lessonNamed: Course['lessonNamed'] = (name) => builtInLessons('en').get(name) ?? null;
+
+/** The rows come one after the other. Other links begin anew. */
+export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']): Judging {
+  const [judging, setJudging] = useState<Judging>({ rows: [], hasFailed: false });
+  useEffect(() => {
+    const held: { engine: Engine | null; isOver: boolean } = { engine: null, isOver: false };
+    const work = async () => {
+      setJudging({ rows: [], hasFailed: false });
+      if (links.length === 0) return;
+      const engine = engineOver(await startEngine());
+      held.engine = engine;
+      if (!held.isOver)
+        for await (const row of judge(links, { engine, lessonNamed, numbers })) {
+          if (held.isOver) return;
+          setJudging(({ rows }) => ({ rows: [...rows, row], hasFailed: false }));
+        }
+      engine.close();
+    };
+    work().catch(() => held.isOver || setJudging(({ rows }) => ({ rows, hasFailed: true })));
+    return () => {
+      held.isOver = true;
+      held.engine?.close();
+    };
+  }, [links, numbers]);
+  return judging;
+}

@@ -1,0 +1,48 @@
+// The lessons that the page has, and the one that somebody brought in a link or a file. Boundary: reads them; opens no run.
+import type { Language } from '../../../i18n';
+import { builtInLessons } from '../../../lessons/known';
+import type { Lesson, Part, Step } from '../../../lessons/lesson';
+import { parseLesson } from '../../../lessons/parse';
+import { readLessonLink } from '../../../runs/share/codec';
+import { isLessonLink } from '../../../runs/share/query';
+import { wrongLine } from '../../../runs/share/detectFormat';
+import { isRefusal } from '../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../runs/share/refusal';
+import { isMistake } from '../../../runs/transcript';
+import type { Mistake } from '../../../runs/transcript';
+
+/** Lessons that came with a link, by that link. */
+const brought = new Map<string, Lesson>();
+export const remember = (link: string, lesson: Lesson): void => void brought.set(link, lesson);
+
+/** Null when there is none of that name. */
+export async function findLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
+  if (!isLessonLink(id)) return builtInLessons(language).get(id) ?? null;
+  const known = brought.get(id);
+  if (known) return known;
+  const text = await readLessonLink(id);
+  if (isRefusal(text)) return text;
+  const lesson = readLesson(text.text);
+  if (!isRefusal(lesson)) remember(id, lesson);
+  return lesson;
+}
+
+/** A lesson that somebody brought. */
+export function readLesson(text: string): Lesson | ShareRefusal {
+  const lesson = parseLesson(text);
+  return isMistake(lesson) ? wrongLineOf(text, lesson) : lesson;
+}
+
+export const wrongLineOf = (text: string, mistake: Mistake): ShareRefusal =>
+  wrongLine(text.split(/\r?\n/)[mistake.line - 1] ?? '', mistake);
+
+/** A step with its part, and its place in it. */
+export interface Stop {
+  readonly part: Part;
+  readonly index: number;
+  readonly step: Step;
+}
+
+/** All steps of a lesson, one after the other. */
+export const stopsOf = ({ parts }: Lesson): readonly Stop[] =>
+  parts.flatMap((part) => part.steps.map((step, index) => ({ part, index, step })));

@@ -1,0 +1,65 @@
+// Opens the lesson that an address names, or that a text contains. Boundary: a refusal is a value, and changes nothing on the page.
+import { wrongLine } from '../../../runs/share/detectFormat';
+import { printLessonLink } from '../../../runs/share/codec';
+import { isLessonLink } from '../../../runs/share/query';
+import type { Query } from '../../../runs/share/query';
+import { isRefusal, limits } from '../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../runs/share/refusal';
+import { isMistake } from '../../../runs/transcript';
+import { languageFor } from '../../../i18n';
+import { useStore } from '../../store';
+import type { LessonPlace, Opening } from '../../store';
+import { findLesson, readLesson, remember, stopsOf, wrongLineOf } from './lessons';
+import type { Lesson } from '../../../lessons/lesson';
+import { beginningOf, goTo, trouble } from './moves';
+import { firstOf } from './Next';
+import { stretchOf } from './playing';
+
+/** A step that the lesson does not have counts as the first. */
+async function placeOf(
+  { lesson: name, step, seed }: Query,
+  link: string,
+): Promise<LessonPlace | ShareRefusal | null> {
+  const id = isLessonLink(link) ? link : (name ?? '');
+  const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
+  if (!lesson || isRefusal(lesson)) return lesson;
+  const isThere = step !== null && step <= stopsOf(lesson).length;
+  return { ...firstOf(id, seed), step: isThere ? step : 1 };
+}
+
+export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {
+  const place = await placeOf(query, link);
+  if (!place || isRefusal(place)) return place;
+  const opening = await beginningOf(place);
+  const wrong = trouble.read();
+  return opening ?? (wrong && wrongLine('', wrong));
+}
+
+export async function follow(query: Query, link: string): Promise<boolean> {
+  const place = await placeOf(query, link);
+  if (!place || isRefusal(place)) return false;
+  await goTo(place);
+  return true;
+}
+
+/** Every part is carried out once, so a line that the engine refuses is found before the present run is left. */
+async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
+  for (const stop of stopsOf(lesson).filter(({ index }) => index === 0)) {
+    const stretch = await stretchOf(stop, { seed: null });
+    if (isMistake(stretch)) return wrongLineOf(text, stretch);
+  }
+  return null;
+}
+
+/** Opens a text that somebody brought. Its address contains it. */
+export async function open(text: string): Promise<ShareRefusal | null> {
+  const lesson = readLesson(text);
+  if (isRefusal(lesson)) return lesson;
+  const refusal = await refusalOf(lesson, text);
+  if (refusal) return refusal;
+  const link = await printLessonLink(text);
+  if (link === null) return { why: 'tooLarge', limit: limits.bytes };
+  remember(link, lesson);
+  await goTo(firstOf(link, null));
+  return null;
+}

@@ -1,0 +1,98 @@
+// Carries out the transcript of a part once, in a worker of its own, and says at which instants its steps begin and end.
+import type { Config } from '../../../engine/config';
+import { beginnings, lineOf, scriptOf } from '../../../lessons/script';
+import type { Upto } from '../../../lessons/script';
+import type { Part } from '../../../lessons/lesson';
+import { isMistake } from '../../../runs/transcript';
+import type { Mistake, Script } from '../../../runs/transcript';
+import { later, sayMissing } from '../../store';
+import type { LessonPlace, Opening } from '../../store';
+import { onPage, sceneOf } from '../share/config';
+import type { CarriedOut } from '../../../worker/protocol';
+import type { Stop } from './lessons';
+import { carryOutScript } from '../../../worker/background';
+
+type Played = Exclude<CarriedOut, { readonly mistake: Mistake }>;
+
+const carried = new Map<string, Promise<CarriedOut>>();
+
+/** Parts with the same world share its configuration, so that going from one to the other is a jump in time. */
+const worlds = new Map<string, Config>();
+
+function worldOf(given: Config): Config {
+  const config = onPage(given);
+  const key = JSON.stringify(config);
+  const known = worlds.get(key) ?? config;
+  worlds.set(key, known);
+  return known;
+}
+
+/** A lesson and its translation are the same run, so the lines are the key. */
+function carryOut(script: Script): Promise<CarriedOut> {
+  const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
+  const known = carried.get(key);
+  if (known) return known;
+  const carrying = later(async () => {
+    const done = await carryOutScript(script);
+    return 'mistake' in done
+      ? done
+      : { ...done, triple: { ...done.triple, config: worldOf(done.triple.config) } };
+  }, sayMissing);
+  carried.set(key, carrying);
+  return carrying;
+}
+
+async function play(part: Part, upto: Upto): Promise<Played | Mistake> {
+  const script = scriptOf(part, upto);
+  if (isMistake(script)) return script;
+  const done = await carryOut(script);
+  if (!('mistake' in done)) return done;
+  return { ...done.mistake, line: lineOf(part, upto, done.mistake.line) };
+}
+
+/** A run up to an instant: without anything that is still to come. */
+export type Moment = Pick<Opening, 'config' | 'seed' | 'timeline' | 'from' | 'preset'>;
+
+function momentAfter({ triple, instants, acted }: Played, lines: number): Moment {
+  const last = Math.min(lines, instants.length) - 1;
+  const { config, seed, timeline } = triple;
+  return {
+    config,
+    seed,
+    timeline: timeline.slice(0, acted[last] ?? 0),
+    from: instants[last] ?? 0,
+    preset: sceneOf(config),
+  };
+}
+
+export interface Stretch {
+  readonly begin: Moment;
+  readonly end: Moment;
+  /** Notes for which it waited in vain. */
+  readonly missed: Played['missed'];
+}
+
+const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<Upto, 'seed'> => (seed === null ? {} : { seed });
+
+/** What the button of a step does. */
+export async function stretchOf(
+  { part, index }: Stop,
+  place: Pick<LessonPlace, 'seed'>,
+): Promise<Stretch | Mistake> {
+  const played = await play(part, { steps: part.steps.length, ...seedOf(place) });
+  if (isMistake(played)) return played;
+  const [from = 0, to = from] = beginnings(part).slice(index);
+  const missed = played.missed.filter(({ line }) => line > from && line <= to);
+  return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
+}
+
+/** One way to reach the goal of a step. */
+export async function solutionOf(
+  { part, index }: Stop,
+  place: Pick<LessonPlace, 'seed'>,
+): Promise<Stretch | Mistake> {
+  const played = await play(part, { steps: index + 1, solved: true, ...seedOf(place) });
+  if (isMistake(played)) return played;
+  const begin = momentAfter(played, beginnings(part)[index + 1] ?? 0);
+  return { begin, end: momentAfter(played, Infinity), missed: played.missed };
+}

@@ -1,0 +1,38 @@
+// Chaos: how many random faults a minute, and of which kinds.
+import { useState } from 'react';
+import { actionTable, chaosActions } from '../../../engine/actions/fields';
+import type { ChaosAction } from '../../../engine/record';
+import type { NetworkTexts } from '../../../i18n';
+import { Check, NumberField, Send, valueIn, toggled } from './parts';
+
+const { rate: RATE } = actionTable.chaos.takes;
+
+export function Chaos({ texts }: { readonly texts: NetworkTexts }) {
+  const { chaos } = texts;
+  const [rate, setRate] = useState('6');
+  const [may, setMay] = useState<readonly ChaosAction[]>(chaosActions);
+  const faults = valueIn(RATE, rate);
+  const isRight = faults !== null && may.length > 0;
+  const inOrder = chaosActions.filter((action) => may.includes(action));
+  return (
+    <>
+      <div className="fields">
+        <NumberField name={chaos.rate} value={rate} rule={RATE} texts={texts} choose={setRate} />
+      </div>
+      <fieldset className="network-names">
+        <legend>{chaos.may}</legend>
+        {chaosActions.map((action) => (
+          <Check
+            key={action}
+            name={chaos.actions[action]}
+            checked={may.includes(action)}
+            toggle={() => setMay(toggled(may, action))}
+          />
+        ))}
+      </fieldset>
+      {may.length === 0 && <p className="refused">{chaos.cannot}</p>}
+      <Send name={chaos.start} actions={isRight ? [{ type: 'chaos', rate: faults, may: inOrder }] : []} />
+      <Send name={chaos.stop} actions={[{ type: 'chaos', rate: 0 }]} />
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+// One link in both directions: latency, jitter, loss and duplicates.
+import { useState } from 'react';
+import { configFields } from '../../../engine/config';
+import type { Action, Duration } from '../../../engine/record';
+import type { NetworkTexts } from '../../../i18n';
+import { NumberField, Pick, Send, valueIn } from './parts';
+
+interface Props {
+  readonly texts: NetworkTexts;
+  readonly names: readonly string[];
+  /** The values of the whole network. */
+  readonly usual: {
+    readonly latency: number;
+    readonly jitter: number;
+    readonly loss: number;
+    readonly duplicate: number;
+  };
+}
+
+const fields = ['latency', 'jitter', 'loss', 'duplicate'] as const;
+type Field = (typeof fields)[number];
+
+const link = (from: string, to: string, values: Readonly<Record<Field, number>>): Action => ({
+  type: 'link',
+  from,
+  to,
+  latency: values.latency as Duration,
+  jitter: values.jitter as Duration,
+  loss: values.loss,
+  duplicate: values.duplicate,
+});
+
+export function Link({ texts, names, usual }: Props) {
+  const [ends, setEnds] = useState({ from: '', to: '' });
+  const [given, setGiven] = useState<Readonly<Record<Field, string>>>({
+    latency: '100',
+    jitter: '20',
+    loss: '10',
+    duplicate: '0',
+  });
+  const from = names.includes(ends.from) ? ends.from : (names[0] ?? '');
+  const to = names.includes(ends.to) ? ends.to : (names[1] ?? '');
+  const read = fields.map((field) => [field, valueIn(configFields[field], given[field])] as const);
+  const isRight = from !== to && read.every(([, value]) => value !== null);
+  const values = Object.fromEntries(read) as Record<Field, number>;
+  const options = names.map((name) => [name, name] as const);
+  return (
+    <>
+      <div className="fields">
+        <Pick
+          name={texts.link.from}
+          value={from}
+          options={options}
+          choose={(value) => setEnds({ from: value, to })}
+        />
+        <Pick
+          name={texts.link.to}
+          value={to}
+          options={options}
+          choose={(value) => setEnds({ from, to: value })}
+        />
+        {fields.map((field) => (
+          <NumberField
+            key={field}
+            name={texts.link[field]}
+            value={given[field]}
+            rule={configFields[field]}
+            texts={texts}
+            choose={(value) => setGiven({ ...given, [field]: value })}
+          />
+        ))}
+      </div>
+      {from === to && <p className="refused">{texts.link.same}</p>}
+      <Send name={texts.link.set} actions={isRight ? [link(from, to, values)] : []} />
+      <Send name={texts.link.usual} actions={from === to ? [] : [link(from, to, usual)]} />
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+// The scene with the sentence above it, error messages, and offers beside their node.
+import { useCallback, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { QueryProblem } from '../../../runs/share/query';
+import type { Layout } from '../../../scene/diagram/layout';
+import { Sentence } from '../story/Sentence';
+import { useHere } from '../../ui/runStores';
+import { Missing } from '../../ui/Missing';
+import { AllowedActions } from '../act/AllowedActions';
+import { ShareNotices } from '../share/ShareNotices';
+import { NodeActions } from '../act/NodeActions';
+import { Notices, Problem } from '../../ui/Trouble';
+import { Stage } from './Stage';
+import { ErrorBoundary, part } from '../../ui/part';
+
+const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
+
+interface Props {
+  /** Invalid values in the address, which count as not given. */
+  readonly fallen: readonly QueryProblem[];
+  /** The name of this world, if there are two. */
+  readonly name?: ReactNode;
+  /** What people may do in it: anything, nothing (the world beside the page's own), or some lines of a transcript. */
+  readonly acts?: boolean | readonly string[];
+  /** Messages and links can be selected, since the page has details to show. */
+  readonly looks?: boolean;
+}
+
+export function Scene({ fallen, name, acts = true, looks = true }: Props) {
+  const [layout, setLayout] = useState<Layout | null>(null);
+  const [pressed, press] = useState<string | null>(null);
+  const close = useCallback(() => press(null), []);
+  const onPress = useCallback((name: string | null) => press((old) => (old === name ? null : name)), []);
+  const isMissing = useHere(({ problem }) => problem?.kind === 'missing');
+  const isSeen = useHere(({ as }) => as !== null);
+  return (
+    <div className="scene">
+      {name}
+      <ErrorBoundary>
+        <Sentence />
+      </ErrorBoundary>
+      {/* There from the start, so that a screen reader announces what is added. */}
+      <div className="trouble" role="status">
+        {isMissing && <Missing role="none" />}
+        <Notices fallen={fallen} />
+        <Problem />
+        <ShareNotices />
+      </div>
+      <div className="stage-frame">
+        {isSeen && <Eyes />}
+        <Stage looks={looks} onLayout={setLayout} onPress={onPress} />
+        {acts === true && !isSeen && layout && (
+          <NodeActions layout={layout} pressed={pressed} close={close} />
+        )}
+        {typeof acts === 'object' && layout && (
+          <AllowedActions layout={layout} lines={acts} pressed={pressed} />
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+// The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
+import { useEffect, useRef } from 'react';
+import type { StageTexts } from '../../../i18n';
+import { controls } from '../../store';
+import type { Latest, Room, State } from '../../store';
+import { createDiagram } from '../../view/diagram';
+import type { Layout } from '../../../scene/diagram/layout';
+import type { StageInput } from '../../../scene/diagram/stage';
+import { useHere, useRoom } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { lookAt } from '../details/lookAt';
+
+const calmer = matchMedia('(prefers-reduced-motion: reduce)');
+
+export const isReduced = (motion: State['settings']['motion']): boolean =>
+  motion === 'reduced' || (motion === 'auto' && calmer.matches);
+
+function inputFrom({ state }: Room, latest: Latest, texts: StageTexts, generation: number): StageInput {
+  const { run, notes, nodes, ring, selection, highlight, settings, belief, disputed } = state.getState();
+  const { heartbeats, theme, motion } = settings;
+  return {
+    ...latest,
+    generation,
+    deployment: run?.config.deployment ?? 'cluster',
+    notes,
+    nodes,
+    ring,
+    selection,
+    texts,
+    highlight: highlight?.processes ?? [],
+    disputed,
+    settings: { heartbeats, theme, reducedMotion: isReduced(motion) },
+    ...belief?.(latest),
+  };
+}
+
+interface Props {
+  readonly looks: boolean;
+  /** Boxes beside nodes need the layout, and the node that was pressed. */
+  readonly onLayout: (layout: Layout) => void;
+  readonly onPress: (name: string | null) => void;
+}
+
+export function Stage({ looks, onLayout, onPress }: Props) {
+  const words = useWords();
+  const room = useRoom();
+  const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const texts = slotted ? words.stage : words.slotless.stage;
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!place.current) return;
+    const diagram = createDiagram(place.current, {
+      onSelect: (name) => {
+        controls.select(name);
+        onPress(name);
+      },
+      onLayout,
+      ...(looks && { onMessage: lookAt }),
+    });
+    const { frames, state } = room;
+    let generation = 0;
+    const stop = frames.subscribe((latest) => {
+      if (latest.reset) generation++;
+      diagram.update(inputFrom(room, latest, texts, generation));
+    });
+    const stopChoices = state.subscribe((now, before) => {
+      const latest = frames.current();
+      const same =
+        now.selection === before.selection &&
+        now.highlight === before.highlight &&
+        now.belief === before.belief &&
+        now.disputed === before.disputed &&
+        now.settings === before.settings;
+      if (now.as !== before.as) generation++; // moving messages belong to another process's view
+      if (latest && !same) diagram.update(inputFrom(room, latest, texts, generation));
+    });
+    return () => {
+      stop();
+      stopChoices();
+      diagram.destroy();
+    };
+  }, [texts, room, looks, onLayout, onPress]);
+  return <div ref={place} className="stage" />;
+}

@@ -1,0 +1,11 @@
+// Covers the page while a file is held over it.
+import { useWords } from '../../ui/words';
+
+export function DropPlace() {
+  const texts = useWords().share;
+  return (
+    <div className="drop-place" role="status">
+      <p>{texts.file.drop}</p>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+// Shown instead of the page when its link was refused: what is wrong, and what to open instead.
+import { presetNames } from '../../../runs/share/presets';
+import type { ShareRefusal } from '../../../runs/share/refusal';
+import { useWords } from '../../ui/words';
+
+export function RefusedPage({ refusal }: { readonly refusal: ShareRefusal }) {
+  const { labels, share: texts } = useWords();
+  const { title, nothingRan, instead, usual } = texts.refused;
+  return (
+    <main className="refused-page">
+      <p className="logo">
+        hash<span>slot</span>
+      </p>
+      <h1>{title}</h1>
+      <p role="alert">
+        {texts.why(refusal)} {nothingRan}
+      </p>
+      <h2>{instead}</h2>
+      <ul>
+        <li>
+          <a href="?">{usual}</a>
+        </li>
+        {presetNames
+          .filter((name) => name !== 'three-masters')
+          .map((name) => (
+            <li key={name}>
+              <a href={`?scenario=${name}`}>{labels.presets[name]}</a>
+            </li>
+          ))}
+      </ul>
+    </main>
+  );
+}

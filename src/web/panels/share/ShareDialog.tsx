@@ -1,0 +1,218 @@
+// All ways to share the run as it was when the dialog opened: link, file, text, picture, embed code.
+import { Fragment, useEffect, useMemo, useState } from 'react';
+import type { ReactNode } from 'react';
+import { clock } from '../../../i18n';
+import type { ShareTexts } from '../../../i18n';
+import { composeOf } from '../../../export/compose';
+import { nameless } from '../../../runs/share/nameless';
+import type { SharedRun } from '../../../runs/share/run';
+import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
+import type { SnippetOptions } from '../../../runs/share/snippet';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { DialogFrame } from '../../ui/DialogFrame';
+import { saveFile } from '../../ui/saveFile';
+import { useWords } from '../../ui/words';
+import { Outcome, useCopying } from './copying';
+import type { Copying } from './copying';
+import { LinkPart } from './LinkPart';
+import { openFile } from './opening';
+import { currentRun, figureFor, saveLedger, saveNotes, savePicture, saveRun, transcriptOf } from './sharing';
+
+interface PartProps {
+  readonly run: SharedRun;
+  readonly texts: ShareTexts;
+  readonly copying: Copying;
+}
+
+interface FoldProps {
+  readonly heading: string;
+  readonly children: ReactNode;
+  readonly onOpen?: (isOpen: boolean) => void;
+}
+
+function Part({ heading, children, onOpen }: FoldProps) {
+  return (
+    <details
+      className="share-part"
+      name="share-part"
+      onToggle={({ currentTarget }) => onOpen?.(currentTarget.open)}
+    >
+      <summary>{heading}</summary>
+      {children}
+    </details>
+  );
+}
+
+/** The field itself is hidden; its label is the button. */
+function OpenFile({ label }: { readonly label: string }) {
+  return (
+    <label className="file-button">
+      <input
+        type="file"
+        accept=".json,.txt,.md,application/json,text/plain,text/markdown"
+        className="unseen"
+        onChange={(event) => {
+          const [file] = event.target.files ?? [];
+          event.target.closest('dialog')?.close();
+          if (file) void openFile(file);
+        }}
+      />
+      <span>{label}</span>
+    </label>
+  );
+}
+
+function FilePart({ run, texts: { file } }: PartProps) {
+  return (
+    <Part heading={file.heading}>
+      <div className="actions">
+        <button type="button" onClick={() => saveRun(run)}>
+          {file.save}
+        </button>
+        <OpenFile label={file.open} />
+      </div>
+      <p className="muted">{file.hint}</p>
+    </Part>
+  );
+}
+
+function TextPart({ run, texts: { text }, copying }: PartProps) {
+  return (
+    <Part heading={text.heading}>
+      <div className="actions">
+        <button type="button" onClick={() => void copying.copyText(transcriptOf(run), text.transcriptCopied)}>
+          {text.transcript}
+        </button>
+        <button
+          type="button"
+          onClick={() => saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(run.config).compose))}
+        >
+          {text.compose}
+        </button>
+        <button type="button" onClick={() => void saveNotes(run, 'text')}>
+          {text.notes}
+        </button>
+        <button type="button" onClick={() => void saveNotes(run, 'json')}>
+          {text.notesJson}
+        </button>
+        <button type="button" onClick={() => void saveLedger(run)}>
+          {text.ledger}
+        </button>
+      </div>
+      <p className="muted">{text.transcriptHint}</p>
+    </Part>
+  );
+}
+
+type Scheme = 'light' | 'dark';
+
+function PicturePart({ run, texts: { picture }, copying }: PartProps) {
+  const words = useWords();
+  const [scheme, setScheme] = useState<Scheme>('light');
+  const save = (format: 'svg' | 'png') => () =>
+    void savePicture(run, { words, scheme, format }).then((done) =>
+      copying.say(done ? null : picture.failed),
+    );
+  return (
+    <Part heading={picture.heading}>
+      <div className="actions">
+        <button type="button" onClick={save('svg')}>
+          {picture.svg}
+        </button>
+        <button type="button" onClick={save('png')}>
+          {picture.png}
+        </button>
+        <fieldset className="share-background">
+          <legend>{picture.background}</legend>
+          {(['light', 'dark'] as const).map((each) => (
+            <label key={each}>
+              <input
+                type="radio"
+                name="share-background"
+                checked={scheme === each}
+                onChange={() => setScheme(each)}
+              />
+              {picture[each]}
+            </label>
+          ))}
+        </fieldset>
+      </div>
+    </Part>
+  );
+}
+
+const isSingleFile = location.protocol === 'file:';
+
+/** What a reader will see, and the two ways to write it. */
+function FigurePart({ run, texts: { embed }, copying }: PartProps) {
+  const words = useWords();
+  const [figure, setFigure] = useState<SnippetOptions | null>(null);
+  const [isOpen, open] = useState(false);
+  useEffect(() => {
+    void figureFor(run, words).then(setFigure);
+  }, [run, words]);
+  const codes = figure && [
+    { name: embed.code, text: frameCode(figure), copied: embed.copied, label: embed.copy },
+    { name: embed.element, text: playerCode(figure), copied: embed.copied, label: embed.copyElement },
+  ];
+  return (
+    <Part heading={embed.heading} onOpen={open}>
+      {codes?.map(({ name, text, copied, label }) => (
+        <Fragment key={name}>
+          <textarea
+            className="code"
+            readOnly
+            rows={3}
+            aria-label={name}
+            value={text}
+            onFocus={(event) => event.target.select()}
+          />
+          <div className="actions">
+            <button type="button" onClick={() => void copying.copyText(text, copied)}>
+              {label}
+            </button>
+          </div>
+        </Fragment>
+      ))}
+      <p className="muted">{embed.hint}</p>
+      {figure && isOpen && !isSingleFile && (
+        // oxlint-disable-next-line react/iframe-missing-sandbox -- it is this very site
+        <iframe className="share-preview" src={frameAddress(figure)} title={embed.preview} />
+      )}
+    </Part>
+  );
+}
+
+export function ShareDialog() {
+  const texts = useWords().share;
+  const copying = useCopying();
+  const [whole, setWhole] = useState<SharedRun | null>(null);
+  const [isNamed, setNamed] = useState(false);
+  useEffect(() => {
+    void currentRun().then(setWhole);
+  }, []);
+  const run = useMemo(() => whole && (isNamed ? whole : nameless(whole)), [whole, isNamed]);
+  const parts = run && { run, texts, copying };
+  return (
+    <DialogFrame title={texts.title}>
+      <p>{run ? texts.what(clock(run.at), run.timeline.length, run.seed) : texts.computing}</p>
+      {run?.hash && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
+      {whole && whole.config.servers.length > 0 && (
+        <label className="check">
+          <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
+          {texts.names}
+        </label>
+      )}
+      {parts && (
+        <>
+          <LinkPart {...parts} />
+          <Outcome copying={copying} texts={texts} />
+          <FilePart {...parts} />
+          <TextPart {...parts} />
+          <PicturePart {...parts} />
+          <FigurePart {...parts} />
+        </>
+      )}
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,43 @@
+// Messages about a run that was opened: other rules, another hash, an odd line of a transcript, a file that was refused.
+import { RULES } from '../../../runs/share/rules';
+import { controls, useStore } from '../../store';
+import type { ShareTexts } from '../../../i18n';
+import type { Shared } from '../../store';
+import { Notice } from '../../ui/Notice';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+
+/** Null when there is nothing to say. */
+function bannerOf(
+  { from, rules, verdict, hints, idle }: Shared,
+  { banner, transcript }: ShareTexts,
+): string | null {
+  if (from === 'transcript') {
+    const [first, ...rest] = hints ?? [];
+    if (!first) return verdict === 'pending' ? transcript.computing : null;
+    return [transcript.hint(first), ...(rest.length > 0 ? [transcript.more(rest.length)] : [])].join(' ');
+  }
+  if (verdict === 'pending') return null;
+  if (idle) return banner.idle(idle);
+  if (rules === RULES) return verdict === 'other' ? banner.changed : null;
+  const whether = { same: banner.agrees, other: banner.differs, unknown: banner.unknown }[verdict];
+  return `${banner.rules(rules, RULES)} ${whether}`;
+}
+
+export function ShareNotices() {
+  const texts = useWords().share;
+  const shared = useHere((state) => state.shared);
+  const problem = useHere((state) => state.problem);
+  const banner = shared && bannerOf(shared, texts);
+  return (
+    <>
+      {banner && <Notice text={banner} onClose={() => useStore.setState({ shared: null })} />}
+      {problem?.kind === 'file' && (
+        <Notice
+          text={`${texts.file.refused(problem.name)} ${texts.why(problem.refusal)}`}
+          onClose={controls.dismissProblem}
+        />
+      )}
+    </>
+  );
+}

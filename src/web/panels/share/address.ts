@@ -1,0 +1,106 @@
+// The address of the page and the run that it shows, in step: another world is a new entry of the browser's history; another seed,
+// a comparison and the like change the present one; and Back and Forward open what the address says.
+import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
+import { printLink } from '../../../runs/share/codec';
+import type { World } from '../../../runs/share/compared';
+import { nameless } from '../../../runs/share/nameless';
+import { presetNamed } from '../../../runs/share/presets';
+import { isLessonLink, parseQuery, printQuery } from '../../../runs/share/query';
+import { controls, later, sayMissing, useStore } from '../../store';
+import type { LessonPlace, Opening, State } from '../../store';
+import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
+import { lessons } from '../../ui/lessons';
+import { arrive } from './opening';
+
+type Opened = State['opened'];
+
+/** What was opened because the address says so. */
+const followed: { opened: Opened } = { opened: null };
+
+/** Opens what the address says. `room` is how many runs the page has room for. */
+export async function follow(room: 'one' | 'two'): Promise<void> {
+  const { href, search, hash } = location;
+  const query = parseQuery(search);
+  const link = hash.slice(1);
+  if (lessons.load && (query.lesson !== null || isLessonLink(link)))
+    if (await (await later(lessons.load, sayMissing)).follow(query, link)) return;
+  const arrival = isLink(hash) ? await arrive(hash.slice(1), query) : null;
+  const isRefused = arrival && 'why' in arrival;
+  if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
+  const { opening, beside, ...pace } = arrival?.start ?? (await startOf(query, room));
+  if (location.href !== href) return; // the person has gone on meanwhile
+  dress(query);
+  const { playing = true, speed = 1, director = true } = pace;
+  controls.openAt({ playing, speed, director }, opening, room === 'two' ? beside : null);
+  followed.opened = useStore.getState().opened;
+  arrival?.follow();
+}
+
+/** A saved run goes on where it was left; its address names the world in which it began. */
+function worldOf({ branches, ...opening }: Opening): World {
+  const world = opening as World;
+  if (!branches) return world;
+  const timeline = (branches.all[0]?.own ?? []).slice(0, branches.given);
+  return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
+}
+
+function stepNames({ id, step, seed }: LessonPlace): readonly [string, string] {
+  const isOurs = !isLessonLink(id);
+  const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : step, seed });
+  return [query, isOurs ? '' : `#${id}`];
+}
+
+/** Whether Back should lead from one to the other. */
+function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
+  if (before.lesson || world.lesson)
+    return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
+  return !isSameWorld(worldOf(before), worldOf(world));
+}
+
+/** The query that names what was opened, and the link. */
+async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly [string, string]> {
+  if (world.lesson) return stepNames(world.lesson);
+  const { strip, branches, playing, speed, director, settings } = useStore.getState();
+  const first = worldOf(world);
+  const second = other && worldOf(other);
+  const done = second ? strip.actions.slice(branches.given) : []; // both worlds of a comparison begin with them
+  const front = { ...first, timeline: [...first.timeline, ...done] };
+  const query = queryOf(front, second);
+  if (query) return [printQuery(query), ''];
+  const panels = Object.keys(settings.panels).filter((name) => settings.panels[name]);
+  const view = { playing, speed, director, selection: null, panels };
+  const run = runOf(front, view);
+  const beside = second && runOf(second, view);
+  const link = run && (await printLink(nameless({ ...run, ...(beside && { beside }) })));
+  return ['', link ? `#${link}` : ''];
+}
+
+async function write(before: State): Promise<void> {
+  const { opened, presenting, settings } = useStore.getState();
+  const given = parseQuery(location.search);
+  const params = new URLSearchParams(location.search);
+  if (presenting !== (given.present ?? false)) params.delete('present');
+  if (presenting && !given.present) params.set('present', 'yes');
+  if (given.lang !== settings.lang) params.delete('lang');
+  if (given.theme !== settings.theme) params.delete('theme');
+  let { hash } = location;
+  let names = '';
+  const isNew = opened && opened !== before.opened && opened !== followed.opened;
+  if (isNew) {
+    for (const field of namingFields) params.delete(field);
+    [names, hash] = await namesOf(opened);
+  }
+  const search = [names, params.toString().replaceAll('%2F', '/')].filter((part) => part !== '').join('&');
+  const address = `${location.pathname}${search && `?${search}`}${hash}`;
+  if (address === location.pathname + location.search + location.hash) return;
+  const isAnother = isNew && before.opened && isAnotherThan(before.opened, opened);
+  history[isAnother ? 'pushState' : 'replaceState'](null, '', address);
+  isOtherAddress(); // it is known from now on
+}
+
+const writing: { last: Promise<void> } = { last: Promise.resolve() };
+
+/** Writes the address of what the page shows. `before` is the state that the address names so far. */
+export function writeAddress(before: State): void {
+  writing.last = writing.last.then(() => write(before)).catch(() => undefined); // a sandbox may forbid it
+}

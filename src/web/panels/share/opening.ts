@@ -1,0 +1,157 @@
+// Opens what people bring: a link, a file, a transcript. A shared run goes to its instant, its hash is compared there, and then it
+// plays, if it was shared so. A transcript plays from its beginning. Boundary: a refusal is a value, and changes nothing on the page.
+import { readLink } from '../../../runs/share/codec';
+import { isMeant, readBrought, wrongLine } from '../../../runs/share/detectFormat';
+import { idleAction } from '../../../runs/share/idle';
+import { isLessonLink } from '../../../runs/share/query';
+import type { Query } from '../../../runs/share/query';
+import { isRefusal, limits } from '../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../runs/share/refusal';
+import { RULES, isSameRun } from '../../../runs/share/rules';
+import type { SharedRun } from '../../../runs/share/run';
+import { beside, controls, frames, later, sayMissing, useStore } from '../../store';
+import type { Script } from '../../../runs/transcript';
+import type { Opening, RunRecord, Shared, Start } from '../../store';
+import { lessons } from '../../ui/lessons';
+import { onPage, presetOf } from './config';
+import { carryOutScript } from '../../../worker/background';
+
+export interface Arrival {
+  readonly start: Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
+  /** To be called once the run has been opened. */
+  readonly follow: () => void;
+}
+
+/** `text` is the hash of the address without its #. What the query says in front of it counts more than what was shared. */
+export async function arrive(text: string, query: Query): Promise<Arrival | ShareRefusal> {
+  if (isLessonLink(text) && lessons.load) return arriveAtLesson(text, query, lessons.load);
+  const shared = await readLink(text);
+  if (isRefusal(shared)) return shared;
+  const run = asWanted(shared, query);
+  return { start: startOf(run), follow: () => follow(run, 'link') };
+}
+
+async function arriveAtLesson(
+  text: string,
+  query: Query,
+  load: NonNullable<typeof lessons.load>,
+): Promise<Arrival | ShareRefusal> {
+  const opening = await (await later(load, sayMissing)).begin(query, text);
+  if (!opening || isRefusal(opening)) return opening ?? { why: 'damaged' };
+  const { speed } = query;
+  const start = { opening, playing: false, speed: speed ?? 1, director: speed === null };
+  return { start, follow: () => undefined };
+}
+
+function asWanted(run: SharedRun, { t, autoplay, speed }: Query): SharedRun {
+  const at = t ?? run.at;
+  const view = {
+    ...run.view,
+    playing: autoplay ?? run.view.playing,
+    ...(speed !== null && { speed, director: false }),
+  };
+  return { ...run, at, view, hash: at === run.at ? run.hash : null };
+}
+
+/** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. */
+export async function openFile(file: File): Promise<void> {
+  if (file.size > limits.fileBytes) return refuse(file.name, { why: 'tooLarge', limit: limits.fileBytes });
+  const bytes = await file.arrayBuffer().catch(() => null);
+  if (bytes === null) return refuse(file.name, { why: 'unreadable' });
+  return openBrought(file.name, new Uint8Array(bytes));
+}
+
+/** Opens a text that was pasted beside all fields, if it is meant for the page. */
+export async function openPasted(text: string): Promise<void> {
+  if (isMeant(text)) await openBrought('', new TextEncoder().encode(text));
+}
+
+/** `name` is that of the file, or empty. */
+async function openBrought(name: string, bytes: Uint8Array): Promise<void> {
+  const brought = await readBrought(bytes);
+  if (isRefusal(brought)) return refuse(name, brought);
+  if ('script' in brought) return openScript(name, brought.script);
+  if ('report' in brought) return openReport(brought.report);
+  if ('lesson' in brought) {
+    if (!lessons.load) return;
+    const refusal = await (await later(lessons.load, sayMissing)).open(brought.lesson);
+    return refusal ? refuse(name, refusal) : undefined;
+  }
+  const { opening, beside: other, ...pace } = startOf(brought.run);
+  controls.openAt(pace, opening, other);
+  follow(brought.run, 'file');
+}
+
+/** What cannot be read stands in the panel with the reason. */
+async function openReport(text: string): Promise<void> {
+  const { read } = await later(() => import('../../store/yours'), sayMissing);
+  read(text);
+  controls.show('yours');
+}
+
+const refuse = (name: string, refusal: ShareRefusal): void =>
+  useStore.setState({ problem: { kind: 'file', name, refusal } });
+
+/** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
+async function openScript(name: string, script: Script): Promise<void> {
+  const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
+  useStore.setState({ shared: computing, problem: null });
+  const done = await carryOutScript(script);
+  if (useStore.getState().shared !== computing) return; // something else has been opened meanwhile
+  useStore.setState({ shared: null });
+  if ('mistake' in done) {
+    const line = script.lines.find(({ number }) => number === done.mistake.line);
+    return refuse(name, wrongLine(line?.text ?? '', done.mistake));
+  }
+  const { config, seed, timeline } = done.triple;
+  const opening = { config: onPage(config), seed, timeline, from: 0, preset: presetOf(config) };
+  controls.openAt({ playing: true, speed: 1, director: true }, opening);
+  if (script.hints.length > 0)
+    useStore.setState({ shared: { ...computing, verdict: 'same', hints: script.hints } });
+}
+
+function startOf(run: SharedRun) {
+  const { speed, director } = run.view;
+  const other = run.beside && openingOf(run.beside);
+  return { opening: openingOf(run), beside: other, playing: false, speed, director };
+}
+
+const openingOf = ({ config, seed, timeline, at }: SharedRun): Opening => ({
+  config,
+  seed,
+  timeline,
+  from: at,
+  preset: presetOf(config),
+});
+
+/** Waits until the run is at its instant, and then compares its hash. */
+function follow(run: SharedRun, from: Shared['from']): void {
+  const idle = from === 'file' ? idleAction(run) : null;
+  const shared: Shared = { from, rules: run.rules, verdict: 'pending', idle };
+  const { settings } = useStore.getState();
+  const panels = Object.fromEntries(run.view.panels.map((name) => [name, true]));
+  useStore.setState({ shared, settings: { ...settings, panels } }); // for this visit only
+  let isOver = false;
+  const stop = frames.subscribe((picture) => {
+    const { shared: current, run: opened } = useStore.getState();
+    if (isOver || (current === shared && (opened?.number !== picture.run || picture.at < run.at))) return;
+    isOver = true;
+    queueMicrotask(() => stop());
+    if (current === shared) void settle(run, shared);
+  });
+}
+
+/** Whether the run has the hash with which it was shared. */
+const verdictOn = ({ at, hash }: SharedRun, record: RunRecord | null): Shared['verdict'] =>
+  record?.triple.end !== at || hash === null ? 'unknown' : isSameRun(record.hash, hash) ? 'same' : 'other';
+
+async function settle(run: SharedRun, shared: Shared): Promise<void> {
+  const { view } = run;
+  controls.select(view.selection);
+  const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
+  if (useStore.getState().shared !== shared) return; // another run has been opened meanwhile
+  const isChanged = run.beside && verdictOn(run.beside, other) === 'other';
+  const verdict = isChanged ? 'other' : verdictOn(run, record);
+  useStore.setState({ shared: { ...shared, verdict } });
+  if (view.playing) controls.play();
+}

@@ -1,0 +1,132 @@
+// The run on the page in all forms in which it can be shared: link, file, transcript, picture, notes, ledger.
+// Boundary: makes them from the run's answers; the dialog shows and copies them.
+import { clock } from '../../../i18n';
+import type { Catalogue } from '../../../i18n';
+import { printLink } from '../../../runs/share/codec';
+import { FILE_ENDING, printFile } from '../../../runs/share/file';
+import { ledgerCsv } from '../../../runs/share/ledgerCsv';
+import { presetNamed } from '../../../runs/share/presets';
+import { RULES } from '../../../runs/share/rules';
+import type { SharedRun } from '../../../runs/share/run';
+import type { SnippetOptions } from '../../../runs/share/snippet';
+import { beside, controls, front, useStore } from '../../store';
+import type { RunRecord } from '../../store';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { copyRun } from '../../../runs/transcript/copy';
+import { noteToJson, printNote } from '../../../runs/transcript/notes';
+import { printTime } from '../../../runs/transcript/quantities';
+import { figureOf, pixelsOf, stageOnPage } from '../../view/figure';
+import { isPlaying } from '../../ui/pausing';
+import { saveBlob, saveFile } from '../../ui/saveFile';
+
+/** The present run, the one that is compared with it, and how they are shown; null when there is none. */
+export async function currentRun(): Promise<SharedRun | null> {
+  const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
+  if (!record) return null;
+  const { speed, director, selection, settings } = useStore.getState();
+  const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
+  const view = { playing: isPlaying(), speed, director, selection, panels };
+  const shared = ({ hash, triple: { config, seed, timeline, end: at } }: RunRecord): SharedRun => ({
+    rules: RULES,
+    config,
+    seed,
+    timeline,
+    at,
+    hash,
+    view,
+  });
+  return { ...shared(record), ...(other && { beside: shared(other) }) };
+}
+
+/** Null when the run is too large for a link. */
+export async function addressOf(run: SharedRun): Promise<string | null> {
+  const link = await printLink(run);
+  return link && `${location.href.split(/[?#]/)[0]}#${link}`;
+}
+
+/** Only up to its instant, since the command line would run through the actions that lie ahead. */
+export const transcriptOf = ({ config, seed, timeline, at, hash, rules }: SharedRun): string =>
+  copyRun(
+    { config, seed, timeline: timeline.filter((action) => action.at <= at), end: at as never },
+    `Hashslot, rules ${rules}: hash ${hash} at ${printTime(at)}`,
+  );
+
+const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
+  `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
+
+export const saveRun = (run: SharedRun): void =>
+  saveFile(nameOf(run, FILE_ENDING), 'application/json', toBytes(printFile(run)));
+
+export async function saveNotes(run: SharedRun, format: 'text' | 'json'): Promise<void> {
+  const answer = await controls.look(front, { kind: 'notes' });
+  if (!answer) return;
+  const lines = answer.notes.flatMap((note) =>
+    format === 'text' ? printNote(note) : [noteToJson(note, run.seed)],
+  );
+  const text = lines.map((line) => `${line}\n`).join('');
+  if (format === 'text') saveFile(nameOf(run, '-notes.txt'), 'text/plain', toBytes(text));
+  else saveFile(nameOf(run, '-notes.jsonl'), 'application/jsonl', toBytes(text));
+}
+
+const ALL = 1_000_000;
+
+export async function saveLedger(run: SharedRun): Promise<void> {
+  const page = await controls.look(front, { kind: 'ledger', count: ALL, lostOnly: false });
+  if (page) saveFile(nameOf(run, '-ledger.csv'), 'text/csv', ledgerCsv(page.rows));
+}
+
+/** False when the browser cannot make the picture. */
+export async function savePicture(
+  run: SharedRun,
+  { words, scheme, format }: { words: Catalogue; scheme: 'light' | 'dark'; format: 'svg' | 'png' },
+): Promise<boolean> {
+  const stage = stageOnPage();
+  if (!stage) return false;
+  const title = `${words.labels.frameTitle(worldName(words))}, ${words.labels.page.seed.toLowerCase()} ${run.seed}, ${clock(run.at)}`;
+  const description = stage.querySelector('.hs-picture')?.getAttribute('aria-label') ?? '';
+  const svg = figureOf(stage, { scheme, title, description });
+  if (format === 'svg') {
+    saveFile(nameOf(run, '.svg'), 'image/svg+xml', toBytes(svg));
+    return true;
+  }
+  const pixels = await pixelsOf(svg);
+  if (pixels) saveBlob(nameOf(run, '.png'), pixels);
+  return pixels !== null;
+}
+
+function worldName(words: Catalogue): string {
+  const preset = presetNamed(useStore.getState().run?.preset ?? '');
+  return preset ? words.labels.presets[preset.name] : words.labels.own;
+}
+
+const TENTH_US = 100_000;
+
+/**
+ * If no person has done anything, the scenario by its name, else the whole run; either stands, plays and is as fast as on the page.
+ * A figure has room for one world only.
+ */
+export async function figureFor({ beside: _, ...run }: SharedRun, words: Catalogue): Promise<SnippetOptions> {
+  const { run: info, settings } = useStore.getState();
+  const preset = presetNamed(info?.preset ?? '');
+  const isUntouched = preset !== null && run.timeline.length === preset.timeline.length;
+  const { playing, speed, director, selection } = run.view;
+  const moment = {
+    // A moment that goes by need not be exact.
+    t: playing ? Math.floor(run.at / TENTH_US) * TENTH_US || null : run.at,
+    autoplay: playing ? null : false,
+    speed: director ? null : speed,
+    selected: selection !== null && /^[a-z]\d+$/.test(selection) ? selection : null,
+  };
+  const title = words.labels.frameTitle(worldName(words));
+  return {
+    page: location.href,
+    query: {
+      ...(isUntouched && { scenario: preset.name, seed: run.seed, ...moment }),
+      theme: settings.theme === 'auto' ? null : settings.theme,
+      lang: words.language,
+    },
+    link: isUntouched ? null : await printLink(run),
+    title,
+    picture: { file: nameOf(run, '.svg'), alt: title },
+  };
+}

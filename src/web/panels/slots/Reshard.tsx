@@ -1,0 +1,151 @@
+// Moves slots without the mouse: from which master, to which, how many or which ones. It sends the same command as a drag.
+import { useId, useState } from 'react';
+import type { FormEvent } from 'react';
+import { slotsText } from '../../../i18n';
+import type { SlotTexts } from '../../../i18n';
+import { between } from './cells';
+import type { Drag, Mapped, Owner } from './cells';
+import { typedNumber } from '../../ui/typedNumber';
+
+interface Props {
+  readonly texts: SlotTexts;
+  readonly map: Mapped;
+  /** Masters that may take slots, with those that have none. */
+  readonly masters: readonly string[];
+  /** The slots that were dragged over, while their new owner is not chosen. */
+  readonly chosen: Drag | null;
+  readonly choose: (drag: Drag) => void;
+  readonly move: (drag: Drag) => void;
+}
+
+/** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
+function readRange(text: string): Drag['range'] {
+  const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(typedNumber);
+  return more.length === 0 && Number.isInteger(first) && Number.isInteger(last) && first <= last
+    ? [first, last]
+    : null;
+}
+
+interface EndsProps extends Pick<Props, 'texts' | 'choose'> {
+  readonly drag: Drag;
+  readonly owners: Mapped['owners'];
+  readonly targets: readonly string[];
+}
+
+function Ends({ texts, drag, owners, targets, choose }: EndsProps) {
+  const options = (names: readonly string[]) => names.map((name) => <option key={name}>{name}</option>);
+  return (
+    <>
+      <label className="field">
+        {texts.from}
+        <select
+          value={drag.from}
+          onChange={({ target }) => choose({ ...drag, from: target.value, range: null })}
+        >
+          {options(owners.map(({ name }) => name))}
+        </select>
+      </label>
+      <label className="field">
+        {texts.to}
+        <select value={drag.to ?? ''} onChange={({ target }) => choose({ ...drag, to: target.value })}>
+          {options(targets)}
+        </select>
+      </label>
+    </>
+  );
+}
+
+interface WhichProps extends Pick<Props, 'texts' | 'map' | 'choose'> {
+  readonly drag: Drag;
+  readonly wrong: boolean;
+  /** Id of the element with the error message. */
+  readonly says: string;
+}
+
+/** A range of slots, typed or dragged over. */
+function Which({ texts, map, drag, choose, wrong, says }: WhichProps) {
+  const [typed, setTyped] = useState('');
+  const isTyped = String(readRange(typed)) === String(drag.range);
+  const name = (text: string) => {
+    const range = readRange(text);
+    setTyped(text);
+    choose({ ...drag, range, count: range ? between(map, drag.from, range).size : drag.count });
+  };
+  return (
+    <label className="field">
+      {texts.which}
+      <input
+        name="which"
+        value={isTyped ? typed : (drag.range?.join('-') ?? '')}
+        placeholder={texts.whichHelp}
+        aria-invalid={wrong}
+        aria-describedby={says}
+        onChange={({ target }) => name(target.value)}
+      />
+    </label>
+  );
+}
+
+/** The line below the form: an error, or what will move. */
+function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, isNamed: boolean): string {
+  if (wrong === 'range') return texts.wrongRange(slotsText(from.ranges));
+  if (wrong === 'count') return texts.wrongCount(String(from.count));
+  return isNamed ? texts.named : texts.lowest;
+}
+
+export function Reshard({ texts, map, masters, chosen, choose, move }: Props) {
+  const { owners } = map;
+  const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
+  const id = useId();
+  const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
+  if (!from) return null;
+  const targets = masters.filter((name) => name !== from.name);
+  const to = chosen?.to && chosen.to !== from.name ? chosen.to : (targets[0] ?? '');
+  const range = chosen?.range ?? null;
+  const drag: Drag = { from: from.name, to, count: chosen?.count ?? 100, range };
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const isRight = Number.isInteger(drag.count) && drag.count >= 1 && drag.count <= from.count;
+    const isNamed = new FormData(event.currentTarget).get('which') !== '';
+    setWrong(isNamed && !(range && isRight) ? 'range' : isRight ? null : 'count');
+    if (isRight && (range || !isNamed) && to !== '') move(drag);
+  };
+  return (
+    <form className="slots-reshard" aria-label={texts.reshard} onSubmit={submit}>
+      <h3>{texts.reshard}</h3>
+      <div className="fields">
+        <Ends texts={texts} drag={drag} owners={owners} targets={targets} choose={choose} />
+        <label className="field">
+          {texts.count}
+          <input
+            inputMode="numeric"
+            value={Number.isNaN(drag.count) ? '' : drag.count}
+            aria-invalid={wrong === 'count'}
+            aria-describedby={`${id}-says`}
+            onChange={({ target }) =>
+              choose({
+                ...drag,
+                range: null,
+                count: typedNumber(target.value),
+              })
+            }
+          />
+        </label>
+        <Which
+          texts={texts}
+          map={map}
+          drag={drag}
+          choose={choose}
+          wrong={wrong === 'range'}
+          says={`${id}-says`}
+        />
+      </div>
+      <p id={`${id}-says`} className={wrong ? 'refused' : 'muted'} role={wrong ? 'alert' : undefined}>
+        {saidOf(texts, wrong, from, range !== null)}
+      </p>
+      <button type="submit" className="primary">
+        {texts.move}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,170 @@
+// All slots: the map, the same as a table, the slot of a key, and moving slots.
+import { useMemo, useState } from 'react';
+import { slotsText } from '../../../i18n';
+import type { SlotTexts } from '../../../i18n';
+import { controls } from '../../store';
+import type { SlotMap } from '../../store';
+import { isServer } from '../../../scene/diagram/servers';
+import { useLook } from '../../ui/look';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { mapped, meant, moveArgv } from './cells';
+import type { Drag, Mapped } from './cells';
+import { KeyFinder } from './KeyFinder';
+import { SLOTS } from './paint';
+import { Reshard } from './Reshard';
+import { SlotCanvas } from './SlotCanvas';
+
+const LOOK_EVERY_MS = 250;
+const NONE: ReadonlySet<number> = new Set();
+
+interface TableProps {
+  readonly map: Mapped;
+  readonly open: SlotMap['open'];
+  readonly texts: SlotTexts;
+}
+
+function Table({ map: { owners }, open, texts }: TableProps) {
+  const { number } = useWords();
+  const moving = open.filter(({ how }) => how === 'migrating');
+  return (
+    <>
+      <table className="slots-table" aria-label={texts.table}>
+        <thead>
+          <tr>
+            {(['owner', 'slots', 'count', 'keys'] as const).map((column) => (
+              <th
+                key={column}
+                scope="col"
+                className={column === 'count' || column === 'keys' ? 'figure' : undefined}
+              >
+                {texts.columns[column]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {owners.map(({ name, shard, ranges, count, keys }) => (
+            <tr key={name} data-owner={name}>
+              <th scope="row">
+                <span className={`slots-hue hs-hue-${shard % 8}`} /> {name}
+              </th>
+              <td>{slotsText(ranges)}</td>
+              <td className="figure">{number(count)}</td>
+              <td className="figure">{number(keys)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {moving.map(({ slot, at, peer }) => (
+        <p key={slot}>{texts.open(slot, at, peer)}</p>
+      ))}
+    </>
+  );
+}
+
+interface BodyProps {
+  readonly seen: SlotMap;
+  readonly texts: SlotTexts;
+}
+
+/** The slots that are being moved, and the command that was sent. */
+function useMoving() {
+  const [chosen, setChosen] = useState<Drag | null>(null);
+  const [sent, setSent] = useState<Drag | null>(null);
+  const move = (drag: Drag) => {
+    controls.operate(moveArgv(drag));
+    setSent(drag);
+    setChosen(null);
+  };
+  const onDrag = (drag: Drag | null, done: boolean) => {
+    if (done && drag?.to) return move(drag);
+    setChosen(done && drag?.count === 1 ? null : drag); // a click selects nothing
+  };
+  return { chosen, setChosen, sent, move, onDrag };
+}
+
+interface HintProps {
+  readonly map: Mapped;
+  readonly chosen: Drag | null;
+  readonly pointed: number | null;
+  readonly texts: SlotTexts;
+}
+
+/** The line below the map: what the drag would do, or what is under the pointer. */
+function Hint({ map: { owners, cells }, chosen, pointed, texts }: HintProps) {
+  const words = useWords();
+  const said = (): string => {
+    if (chosen && chosen.count > 1)
+      return chosen.to
+        ? texts.moving(chosen.count, chosen.from, chosen.to)
+        : texts.chosen(chosen.count, chosen.from);
+    if (pointed === null) return texts.hint;
+    const owner = owners[cells.owner[pointed] ?? -1]?.name ?? texts.nobody;
+    return texts.slot(pointed, owner, words.number(cells.keys[pointed] ?? 0));
+  };
+  return <p className="muted">{said()}</p>;
+}
+
+/** The commands that are sent: redis-cli's line, or those for each slot. */
+function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts }) {
+  const { from, to, range } = drag;
+  const lines = range
+    ? [
+        `${to}> CLUSTER SETSLOT <slot> IMPORTING <id of ${from}>`,
+        `${from}> CLUSTER SETSLOT <slot> MIGRATING <id of ${to}>`,
+        `${from}> CLUSTER GETKEYSINSLOT <slot> 1`,
+        `${from}> MIGRATE <address of ${to}> "" 0 60000 KEYS <key>`,
+        `${to}, ${from}, …> CLUSTER SETSLOT <slot> NODE <id of ${to}>`,
+      ]
+    : [`redis-cli --cluster ${moveArgv(drag).join(' ')}`];
+  return (
+    <div className="slots-sent" role="status">
+      {range ? texts.sentEach(slotsText(range.join('-'))) : texts.sent}
+      {lines.map((line) => (
+        <code key={line}>{line}</code>
+      ))}
+    </div>
+  );
+}
+
+function Body({ seen, texts }: BodyProps) {
+  const words = useWords();
+  const nodes = useHere((state) => state.nodes);
+  const map = useMemo(() => mapped(seen, nodes.filter(isServer)), [seen, nodes]);
+  const { chosen, setChosen, sent, move, onDrag } = useMoving();
+  const [pointed, setPointed] = useState<number | null>(null);
+  const [found, setFound] = useState<number | null>(null);
+  const marked = useMemo(() => ({ chosen: chosen ? meant(map, chosen) : NONE, found }), [map, chosen, found]);
+  const masters = nodes.filter(({ role, process }) => role === 'master' && process === 'up');
+  const summary = texts.summary(words.number(SLOTS), map.owners.length, map.cells.open.size);
+  const onMap = { map, marked, chosen, label: `${texts.map}: ${summary}`, onPoint: setPointed, onDrag };
+  const onForm = { texts, map, chosen, choose: setChosen, move };
+  return (
+    <>
+      <KeyFinder texts={texts} onFound={setFound} />
+      <section aria-label={texts.map}>
+        <SlotCanvas {...onMap} />
+        <Hint map={map} chosen={chosen} pointed={pointed} texts={texts} />
+      </section>
+      <section>
+        <Table map={map} open={seen.open} texts={texts} />
+        <p className="muted">{texts.legend}</p>
+      </section>
+      <Reshard {...onForm} masters={masters.map(({ name }) => name)} />
+      {sent && <Sent drag={sent} texts={texts} />}
+    </>
+  );
+}
+
+export function SlotsTool() {
+  const texts = useWords().slots;
+  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  const seen = useLook(slotted ? { kind: 'slots' } : null, LOOK_EVERY_MS);
+  if (!seen) return null;
+  return (
+    <div className="column slots">
+      <Body seen={seen} texts={texts} />
+    </div>
+  );
+}

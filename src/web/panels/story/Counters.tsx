@@ -1,0 +1,77 @@
+// Three figures that sum up a run for its clients. They change all the time and go past React.
+import { useCallback } from 'react';
+import type { ReactNode } from 'react';
+import type { Catalogue } from '../../../i18n';
+import { controls } from '../../store';
+import type { Live, Totals } from '../../store';
+import { LiveText } from '../../ui/live';
+import { useHere, useLiveHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+
+/** All counters, in the order in which two runs are compared. */
+export const figures = ['requests', 'redirects', 'errors', 'unserved', 'acknowledged', 'lost'] as const;
+type Figure = (typeof figures)[number] | 'atRisk';
+
+const totalOf: Readonly<Record<Figure, keyof Totals>> = {
+  requests: 'requests',
+  redirects: 'redirects',
+  errors: 'errors',
+  unserved: 'unserved',
+  acknowledged: 'writesAcknowledged',
+  lost: 'writesLost',
+  atRisk: 'writesAtRisk',
+};
+
+/** The third figure: lost writes, or until a loss is certain, writes at risk. */
+const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
+  writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
+
+export const figureText = (words: Catalogue, totals: Totals, of: Figure): string =>
+  of === 'unserved'
+    ? words.length(Math.round(totals.unserved / 1000) * 1000) // no figure of a run is read in µs
+    : words.number(totals[totalOf[of]]);
+
+interface CounterProps {
+  readonly of: Figure;
+  readonly children: ReactNode;
+}
+
+function Counter({ of, children }: CounterProps) {
+  const words = useWords();
+  const read = useCallback(({ totals }: Live) => figureText(words, totals, of), [of, words]);
+  return (
+    <div className="counter" data-figure={of}>
+      <dt>{children}</dt>
+      <dd>
+        <LiveText read={read} />
+      </dd>
+    </div>
+  );
+}
+
+/** Opens the list of all acknowledged writes, with what became of each. */
+function Writes() {
+  const { labels } = useWords();
+  const fate = useLiveHere(({ totals }) => fateIn(totals));
+  const isBad = useLiveHere(({ totals }) => totals.writesLost > 0);
+  return (
+    <Counter of={fate}>
+      <button type="button" data-bad={isBad} onClick={() => controls.show('writes')}>
+        {labels.counters[fate]}
+      </button>
+    </Counter>
+  );
+}
+
+export function Counters() {
+  const { labels, slotless } = useWords();
+  const { counters } = labels;
+  const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  return (
+    <dl className="counters" aria-label={counters.name}>
+      <Counter of="unserved">{slotted ? counters.unserved : slotless.labels.withoutMaster}</Counter>
+      <Counter of="errors">{counters.errors}</Counter>
+      <Writes />
+    </dl>
+  );
+}

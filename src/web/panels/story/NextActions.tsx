@@ -1,0 +1,48 @@
+// The next suggestions, below the story, as soon as it has come to rest.
+import { carryOut } from '../act/carryOut';
+import { nextOffers } from '../../../scene/offers/next';
+import { useWorld } from '../act/useOfferContext';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { replay } from '../time/runs';
+import type { Chapter } from '../../../scene/story/chapters';
+import { hasBegun, isAtRest } from '../../../scene/story/chapters/ahead';
+import type { Coming } from '../../../scene/story/chapters/ahead';
+
+const isAct = ({ telling }: Chapter): boolean =>
+  'by' in telling && telling.by === 'you' && ['action', 'cut', 'healed'].includes(telling.type);
+
+export function NextActions({
+  chapters,
+  coming,
+}: {
+  readonly chapters: readonly Chapter[];
+  readonly coming: Coming;
+}) {
+  const { offers, chapters: texts } = useWords();
+  const world = useWorld();
+  const preset = useHere(({ run }) => run?.preset ?? null);
+  const taken = chapters.filter(isAct).length;
+  const isResting = hasBegun(chapters) && isAtRest(coming);
+  if (!isResting) return null;
+  const next = nextOffers(world, preset, taken);
+  return (
+    <div className="next-acts">
+      {next.map((offer, index) => (
+        <button
+          key={`${offer.kind} ${offer.who}`}
+          type="button"
+          className={index === 0 ? 'primary' : 'soft'}
+          onClick={() => carryOut(offer)}
+        >
+          {offers.names[offer.kind](offer)}
+        </button>
+      ))}
+      {taken > 0 && (
+        <button type="button" className="soft" onClick={replay}>
+          {texts.replay}
+        </button>
+      )}
+    </div>
+  );
+}

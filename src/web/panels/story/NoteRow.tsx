@@ -1,0 +1,64 @@
+// One note of an opened chapter, in words. "Why?" opens the chain of causes. A click marks the processes that took part.
+import { memo, useId, useState } from 'react';
+import { noteText, plain, stamp } from '../../../i18n';
+import { whoOf } from '../../../i18n/who';
+import { noteByNumber } from '../../store';
+import { part } from '../../ui/part';
+import { useRoom } from '../../ui/runStores';
+import { Words } from '../../ui/Term';
+import { useWords } from '../../ui/words';
+import { endsHere, isHindered, showParticipants } from '../../../scene/story/rows';
+import type { Row } from '../../../scene/story/rows';
+
+const Why = part(() => import('./why').then((parts) => parts.Why));
+
+export const NoteRow = memo(function NoteRow({
+  row: { note, times, others },
+  chosen,
+}: {
+  row: Row;
+  chosen: boolean;
+}) {
+  const words = useWords();
+  const room = useRoom();
+  const [asked, setAsked] = useState(false);
+  const answer = useId();
+  const who = whoOf(words, note);
+  const text = noteText(words, note);
+  const whole = words.whole(who, plain(text));
+  const why = words.labels.story[isHindered(note) ? 'whyNot' : 'why'];
+  return (
+    <li className="note" data-chosen={chosen}>
+      <button
+        type="button"
+        className="note-button"
+        aria-pressed={chosen}
+        aria-label={`${stamp(note.at)} ${whole}`}
+        title={words.labels.story.whoTookPart}
+        onClick={() => showParticipants(room, note, (n) => noteByNumber(room.state.getState(), n))}
+      >
+        {stamp(note.at)}
+      </button>
+      <span>
+        <strong>{words.subject(who)}</strong> <Words text={text} />
+        {times > 1 && <span className="muted"> ×{words.number(times)}</span>}
+        {others.length > 0 && <span className="muted"> · {words.also(others)}</span>}{' '}
+        {(note.causes.length > 0 || isHindered(note) || endsHere(note)) && (
+          <button
+            type="button"
+            className="why-door"
+            aria-label={`${why} ${whole}`}
+            aria-expanded={asked}
+            aria-controls={answer}
+            onClick={() => setAsked(!asked)}
+          >
+            {why}
+          </button>
+        )}
+      </span>
+      <div id={answer} hidden={!asked} className="why-place">
+        {asked && <Why note={note} />}
+      </div>
+    </li>
+  );
+});

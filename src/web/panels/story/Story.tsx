@@ -1,0 +1,140 @@
+// The story of the run in chapters, in reading order; steps that are still to come are grey.
+import { useState } from 'react';
+import type { ChapterTexts } from '../../../i18n/chapters';
+import { noteText, plain } from '../../../i18n';
+import { whoOf } from '../../../i18n/who';
+import { useHere } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { presetNamed } from '../../../runs/share/presets';
+import { standAt } from '../time/moves';
+import type { Chapter } from '../../../scene/story/chapters';
+import { hasBegun } from '../../../scene/story/chapters/ahead';
+import { NextActions } from './NextActions';
+import { NoteRow } from './NoteRow';
+import { rowsOf } from '../../../scene/story/rows';
+import { toneOfTelling } from '../../../scene/story/tone';
+import { toldOf } from '../../../scene/story/chapters/text';
+import { useChapters, useComing } from './useChapters';
+import { useFollowing } from './useFollowing';
+
+/** If there are more voters, they are counted instead of named. */
+const mostNamed = 5;
+
+/** The nodes that have voted and those that have not, while votes are coming in. */
+function Votes({ telling }: Pick<Chapter, 'telling'>) {
+  const texts = useWords().chapters;
+  if (telling.type !== 'election' || telling.step !== 'asks') return null;
+  const { yes, unanswered, need } = telling;
+  if (yes.length + unanswered.length > mostNamed) return <p>{texts.votes(yes.length, need)}</p>;
+  return (
+    <ul className="votes">
+      {yes.map((name) => (
+        <li key={name}>{texts.saidYes(name)}</li>
+      ))}
+      {unanswered.map((name) => (
+        <li key={name} className="muted">
+          {texts.notAnswered(name)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
+  const highlight = useHere((state) => state.highlight);
+  return (
+    <ol className="notes">
+      {rowsOf(notes).map((row) => (
+        <NoteRow key={row.note.n} row={row} chosen={row.note.n === highlight?.note} />
+      ))}
+    </ol>
+  );
+}
+
+interface ChapterProps {
+  readonly chapter: Chapter;
+  readonly texts: ChapterTexts;
+  readonly isLast: boolean;
+}
+
+function ChapterItem({ chapter, texts, isLast }: ChapterProps) {
+  const words = useWords();
+  const [open, setOpen] = useState(false);
+  const { telling, notes, at } = chapter;
+  const told = toldOf(chapter, texts);
+  const [note] = notes;
+  const isOwn = telling.type !== 'did' || !note;
+  const title = isOwn ? told.title : words.whole(whoOf(words, note), plain(noteText(words, note)));
+  return (
+    <li
+      className={`chapter hs-tone-${toneOfTelling(telling)}`}
+      data-chapter={telling.type}
+      data-last={isLast}
+    >
+      <button type="button" className="chapter-title" aria-expanded={open} onClick={() => setOpen(!open)}>
+        {title}
+      </button>
+      <button type="button" className="chapter-time" onClick={() => standAt(at)}>
+        {texts.at(at)}
+      </button>
+      {told.line !== '' && <p>{told.line}</p>}
+      <Votes telling={telling} />
+      {open && <Notes chapter={chapter} />}
+    </li>
+  );
+}
+
+/** The first MOVED of a new client shows how a cluster works. Once there is more to tell, it is no part of the story. */
+function withoutGreeting(chapters: readonly Chapter[]): readonly Chapter[] {
+  const [first] = chapters;
+  const isGreeting = first?.telling.type === 'redirected' && first.notes[0]?.causes.length === 0; // no person asked
+  return isGreeting && hasBegun(chapters) ? chapters.slice(1) : chapters;
+}
+
+export function Story() {
+  const { labels, chapters: texts } = useWords();
+  const chapters = useChapters();
+  const coming = useComing(chapters);
+  const deployment = useHere(({ run }) => run?.config.deployment ?? 'cluster');
+  const preset = useHere(({ run }) => run?.preset ?? null);
+  const story = useFollowing();
+  if (!coming) return <div ref={story} />;
+  const { ahead, never } = coming;
+  const named = presetNamed(preset ?? '')?.name;
+  const start = (named && texts.openings[named]) ?? texts.start[deployment];
+  const isOpening = !hasBegun(chapters);
+  const told = never && texts.never[never.why](never);
+  return (
+    <div ref={story}>
+      <h2 className="unseen">{labels.tabs.story}</h2>
+      <ol className="chapters" id="story">
+        {isOpening && (
+          <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
+            <strong className="chapter-title">{start.title}</strong>
+            <p>{start.line}</p>
+          </li>
+        )}
+        {withoutGreeting(chapters).map((chapter) => (
+          <ChapterItem
+            key={chapter.key}
+            chapter={chapter}
+            texts={texts}
+            isLast={chapter === chapters.at(-1)}
+          />
+        ))}
+        {ahead.map((step) => (
+          <li key={step} className="chapter" data-ahead={step}>
+            <span className="chapter-title">{texts.ahead[step]}</span>
+          </li>
+        ))}
+        {told && (
+          <li className="chapter hs-tone-failed" data-never={never.why}>
+            <strong className="chapter-title">{told.title}</strong>
+            <p>{told.line}</p>
+          </li>
+        )}
+      </ol>
+      <NextActions chapters={chapters} coming={coming} />
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+// In the details of a replica: why it does not take over. Folded at first.
+import { useId, useState } from 'react';
+import { Conditions } from './Conditions';
+import { useWords } from '../../../ui/words';
+
+export function ReplicaWhyNot({ name }: { readonly name: string }) {
+  const texts = useWords().why;
+  const [isOpen, setOpen] = useState(false);
+  const id = useId();
+  return (
+    <div className="why-replica">
+      <button
+        type="button"
+        className="why-door"
+        aria-expanded={isOpen}
+        aria-controls={id}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {texts.replica(name)}
+      </button>
+      <div id={id} hidden={!isOpen}>
+        {isOpen && <Conditions about={name} texts={texts} />}
+      </div>
+    </div>
+  );
+}

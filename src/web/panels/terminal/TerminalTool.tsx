@@ -1,0 +1,241 @@
+// redis-cli in a window. The prompt is there at once, but the run hears of the terminal only when the first line opens
+// the connection.
+import { useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import type { TerminalTexts } from '../../../i18n';
+import type { Screen } from '../../../runs/rediscli';
+import { controls } from '../../store';
+import { isOpenedByHand } from '../../ui/focus';
+import { useHere } from '../../ui/runStores';
+import { TerminalScreen } from './TerminalScreen';
+
+import { useWindows } from './useWindows';
+import { isClientName, isSentinelName } from '../../../engine/names';
+import { useWords } from '../../ui/words';
+
+type Windows = ReturnType<typeof useWindows>;
+
+interface Props {
+  readonly of: Windows;
+  readonly texts: TerminalTexts;
+}
+
+/** The button for another window; hidden while one still waits for its first line. */
+function More({ of: { isWaiting, more }, texts }: Props) {
+  if (isWaiting) return null;
+  return (
+    <button type="button" className="quiet terminal-more" onClick={more}>
+      {texts.more}
+    </button>
+  );
+}
+
+function Tabs({ of, texts }: Props) {
+  const { windows, names, current, choose, close } = of;
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0;
+    const at = windows.findIndex((screen) => screen === current);
+    const next = windows[(at + step + windows.length) % windows.length];
+    if (step === 0 || !next) return;
+    event.preventDefault();
+    choose(next.name);
+    document.getElementById(`terminal-tab-${next.name}`)?.focus();
+  };
+  return (
+    <div className="terminal-tabs">
+      <div role="tablist" aria-label={texts.windows}>
+        {windows.map((screen) => (
+          <button
+            key={screen.name}
+            type="button"
+            role="tab"
+            id={`terminal-tab-${screen.name}`}
+            aria-selected={screen === current}
+            aria-controls="terminal-panel"
+            tabIndex={screen === current ? 0 : -1}
+            onClick={() => choose(screen.name)}
+            onKeyDown={onKeyDown}
+          >
+            {names.get(screen.name)}
+          </button>
+        ))}
+      </div>
+      {current && (
+        <button
+          type="button"
+          className="quiet"
+          aria-label={texts.close(names.get(current.name) ?? '')}
+          onClick={() => close(current.name)}
+        >
+          ×
+        </button>
+      )}
+      <More of={of} texts={texts} />
+    </div>
+  );
+}
+
+/** The process to which the first line will connect. */
+function Connection({ of: { targets, target, wish, setWish }, texts }: Props) {
+  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  return (
+    <>
+      <label>
+        <span className="unseen">{texts.to}</span>
+        <select value={target.name} onChange={(event) => setWish({ ...wish, target: event.target.value })}>
+          {targets.map(({ name, address }) => (
+            <option key={name} value={name}>
+              {address === '' ? texts.client(name) : name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {slotted && target.address !== '' && (
+        <label className="terminal-follow">
+          <input
+            type="checkbox"
+            checked={wish.follows}
+            onChange={(event) => setWish({ ...wish, follows: event.target.checked })}
+          />
+          {texts.follow}
+        </label>
+      )}
+    </>
+  );
+}
+
+function Head({ of, texts }: Props) {
+  const { windows, current, names, isWaiting } = of;
+  if (!isWaiting && windows.length > 1) return null;
+  return (
+    <div className="terminal-head">
+      {isWaiting ? <Connection of={of} texts={texts} /> : <span>{current && names.get(current.name)}</span>}
+      {windows.length === 1 && <More of={of} texts={texts} />}
+    </div>
+  );
+}
+
+const touchKeys = [
+  ['Tab', 'Tab'],
+  ['ArrowUp', '↑'],
+  ['ArrowDown', '↓'],
+] as const;
+
+/** Focuses the input beside a button. */
+function focusLine(button: HTMLElement): HTMLInputElement | null {
+  const field = button.closest('.terminal')?.querySelector<HTMLInputElement>('.terminal-entry input');
+  field?.focus();
+  return field ?? null;
+}
+
+/** Presses a key for people whose keyboard lacks it. */
+function pressFor(button: HTMLElement, key: string): void {
+  focusLine(button)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+}
+
+function TouchKeys({ texts, interrupt }: Pick<Props, 'texts'> & { readonly interrupt: () => void }) {
+  return (
+    <span className="terminal-touch">
+      {touchKeys.map(([key, sign]) => (
+        <button
+          key={key}
+          type="button"
+          aria-label={texts.touch[key]}
+          onMouseDown={(event) => event.preventDefault()} // keeps the keyboard on the screen open
+          onClick={(event) => pressFor(event.currentTarget, key)}
+        >
+          {sign}
+        </button>
+      ))}
+      <button type="button" onClick={interrupt}>
+        {texts.interrupt}
+      </button>
+    </span>
+  );
+}
+
+const worthTrying = {
+  cluster: ['SET foo bar', 'CLUSTER NODES', 'CLUSTER SLOTS'],
+  servers: ['SET foo bar', 'ROLE', 'INFO replication'],
+  sentinels: ['SENTINEL MASTERS', 'SENTINEL CKQUORUM mymaster'],
+} as const;
+
+/** Suggestions for the first line. */
+function Suggestions({ of: { target, type }, texts }: Props) {
+  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  const lines = worthTrying[slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers'];
+  return (
+    <p className="terminal-try">
+      {texts.try}{' '}
+      {lines.map((line) => (
+        <button
+          key={line}
+          type="button"
+          className="term"
+          onClick={({ currentTarget }) => {
+            type(line);
+            focusLine(currentTarget);
+          }}
+        >
+          <code>{line}</code>
+        </button>
+      ))}
+    </p>
+  );
+}
+
+/**
+ * The input takes the focus if a person has opened the tool. On a touch screen it does not, since that would open the keyboard.
+ */
+const takesKeyboard = (): boolean => isOpenedByHand() && !matchMedia('(pointer: coarse)').matches;
+
+interface WindowProps extends Props {
+  readonly screen: Screen;
+  readonly isNew: boolean;
+}
+
+function Window({ of, screen, isNew, texts }: WindowProps) {
+  const { name } = screen;
+  const { generation, names, type } = of;
+  const playing = useHere((state) => state.playing);
+  const [cleared, setCleared] = useState({ generation, to: -1 });
+  const interrupt = () => {
+    if (!isClientName(name) && !of.isWaiting) controls.interrupt(name);
+  };
+  return (
+    <div className="terminal-panel" id="terminal-panel" data-terminal={name}>
+      <TerminalScreen
+        screen={screen}
+        name={names.get(name) ?? name}
+        isNew={isNew}
+        texts={texts}
+        playing={playing}
+        clearedTo={cleared.generation === generation ? cleared.to : -1}
+        clear={() => setCleared({ generation, to: screen.keys })}
+        type={type}
+        interrupt={interrupt}
+      />
+      {of.isWaiting && <Suggestions of={of} texts={texts} />}
+      <p className="terminal-keys">
+        <span id="terminal-keys">{texts.keys}</span>
+        <TouchKeys texts={texts} interrupt={interrupt} />
+      </p>
+    </div>
+  );
+}
+
+export function TerminalTool() {
+  const texts = useWords().terminal;
+  const of = useWindows();
+  const [isNew, setNew] = useState(takesKeyboard);
+  const { windows, current } = of;
+  if (!current) return null;
+  const anew = { ...of, more: () => (setNew(true), of.more()) };
+  return (
+    <div className="terminal">
+      {windows.length > 1 && <Tabs of={of} texts={texts} />}
+      <Head of={anew} texts={texts} />
+      <Window key={current.name} of={of} screen={current} isNew={isNew} texts={texts} />
+    </div>
+  );
+}

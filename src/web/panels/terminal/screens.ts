@@ -1,0 +1,73 @@
+// The screens of a run's terminals at its present instant. New lines are asked for when something has happened, and all of them
+// after a jump back in time. Boundary: fetches notes; src/runs/rediscli makes lines of them.
+import { useEffect, useState } from 'react';
+import { helpLines, readCommandHelp } from '../../../runs/commandDocs/commandHelp';
+import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
+import { withDocuments } from '../../../runs/commandDocs';
+import { showNotes } from '../../../runs/rediscli';
+import type { Screen, Screens, Texts } from '../../../runs/rediscli';
+import { controls } from '../../store';
+import type { Latest, Room } from '../../store';
+
+const [ofServers, ofSentinels] = [readCommandHelp(), readCommandHelp('sentinel')];
+const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
+
+/** The help of the process in the prompt: a server or a sentinel. */
+export const helpAt = (prompt: string | null): CommandHelp =>
+  prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers;
+
+const texts: Texts = { help: (topic, prompt) => helpLines(helpAt(prompt), topic), documented: withDocuments };
+
+export interface Seen {
+  readonly screens: readonly Screen[];
+  /** How often the screens were made from the beginning. */
+  readonly generation: number;
+}
+
+const nothing: Seen = { screens: [], generation: 0 };
+
+/** Asks one question at a time, and again if something has happened meanwhile. */
+export function useScreens(room: Room): Seen {
+  const [seen, setSeen] = useState(nothing);
+  useEffect(() => {
+    let screens: Screens = new Map();
+    let generation = 0;
+    let after = 0;
+    let wanted = true;
+    let asking = false;
+    let due = true;
+    let moment = '';
+    const ask = async (): Promise<void> => {
+      asking = true;
+      due = false;
+      const answer = await controls.look(room, { kind: 'screen', after });
+      asking = false;
+      if (!wanted) return;
+      // After a jump in time, an answer from before it is out of date.
+      if (answer && !(after === 0 && !answer.whole)) {
+        if (answer.whole) {
+          screens = new Map();
+          generation += 1;
+        }
+        after = answer.last;
+        showNotes(screens, answer.notes, texts);
+        if (answer.whole || answer.notes.length > 0) setSeen({ screens: [...screens.values()], generation });
+      }
+      if (due) void ask();
+    };
+    const onFrame = ({ run, at, reset }: Latest): void => {
+      if (reset) after = 0;
+      const now = `${run} ${at} ${room.state.getState().strip.actions.length}`;
+      if (now === moment && !reset) return;
+      moment = now;
+      due = true;
+      if (!asking) void ask();
+    };
+    const stop = room.frames.subscribe(onFrame);
+    return () => {
+      wanted = false;
+      stop();
+    };
+  }, [room]);
+  return seen;
+}

@@ -1,0 +1,66 @@
+// The windows of the terminal tool, and the process to which the next one connects. A window that has not connected yet exists
+// only on the page: it looks like a session of redis-cli, but the run does not know it. Pure.
+import type { Screen } from '../../../runs/rediscli';
+import type { NodeView } from '../../store';
+import { isClientName } from '../../../engine/names';
+
+export interface Target {
+  readonly name: string;
+  /** Empty for a client, which finds the servers itself. */
+  readonly address: string;
+}
+
+const CLIENT = 'c1';
+
+export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
+  ...nodes.map(({ name, address }) => ({ name, address })),
+  { name: CLIENT, address: '' },
+];
+
+/** The selected process if it runs, else a running master, else any running process. */
+export function usualTarget(nodes: readonly NodeView[], selected: string | null): string {
+  const living = nodes.filter(({ process }) => process === 'up');
+  const found =
+    living.find(({ name }) => name === selected) ?? living.find(({ role }) => role === 'master') ?? living[0];
+  return (found ?? nodes[0])?.name ?? CLIENT;
+}
+
+/** The line that opens a session with it. */
+export function openingLine({ address }: Target, follows: boolean): string {
+  const colon = address.lastIndexOf(':');
+  const ip = address.slice(0, colon);
+  const options = [...(follows ? ['-c'] : []), ...(ip === '127.0.0.1' ? [] : ['-h', ip])];
+  return ['redis-cli', ...options, '-p', address.slice(colon + 1)].join(' ');
+}
+
+/** The screen as it will look after the first line has opened the connection. */
+export function unopened(name: string, target: Target, follows: boolean): Screen {
+  const lines = isClientName(name) ? [] : [{ key: 0, prompt: '$ ', text: openingLine(target, follows) }];
+  const prompt = isClientName(name) ? `${name}> ` : `${target.address}> `;
+  return { name, lines, prompt, typed: [], hints: true, closed: false, keys: 0 };
+}
+
+/** A name that no other window has or had. */
+export function nextName(screens: readonly Screen[]): string {
+  const numbers = screens.filter(({ name }) => !isClientName(name)).map(({ name }) => Number(name.slice(1)));
+  return `t${Math.max(0, ...numbers) + 1}`;
+}
+
+/** The process in the prompt: with -c it changes. */
+function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]): Target | undefined {
+  if (isClientName(name)) return targets.find((target) => target.name === name);
+  const shown = prompt ?? lines.findLast((line) => line.prompt !== null)?.prompt ?? '';
+  return targets.find(({ address }) => address !== '' && shown.startsWith(address));
+}
+
+/** The titles of the windows: the process, and a number if that is not enough. */
+export function namesOf(windows: readonly Screen[], targets: readonly Target[]): ReadonlyMap<string, string> {
+  const partners = windows.map((screen) => partnerOf(screen, targets)?.name ?? screen.name);
+  return new Map(
+    windows.map(({ name }, at) => {
+      const partner = partners[at] ?? name;
+      const before = partners.slice(0, at).filter((other) => other === partner).length;
+      return [name, before === 0 ? partner : `${partner} (${before + 1})`];
+    }),
+  );
+}

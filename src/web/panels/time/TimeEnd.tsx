@@ -1,0 +1,29 @@
+// The end of the time bar: the menu for rare actions. Its room is reserved from the start.
+import { useLive, useStore } from '../../store';
+import { PopoverButton } from '../../ui/PopoverButton';
+import { hasActed } from './acted';
+import { useBarRoom } from './barSize';
+import { TimeMenu } from './TimeMenu';
+import { isLong } from './view';
+import { useView } from './window';
+import { useWords } from '../../ui/words';
+
+export function TimeEnd() {
+  const room = useBarRoom();
+  const texts = useWords().time;
+  const acted = useStore(hasActed);
+  const playing = useStore((state) => state.playing);
+  const versions = useStore(({ branches }) => branches.all.length);
+  const isLongRun = useLive(({ end }) => isLong(end));
+  const { whole } = useView();
+  return (
+    <div className="time-end" data-of-use={room !== 'wide' || acted || !playing || isLongRun || !whole}>
+      <PopoverButton
+        {...(room === 'small' && { name: texts.moreOfTime })}
+        label={versions > 1 ? texts.versions(versions) : texts.more}
+      >
+        <TimeMenu />
+      </PopoverButton>
+    </div>
+  );
+}

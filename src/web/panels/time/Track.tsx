@@ -1,0 +1,150 @@
+// The track: the run as a line on which a person can drag. The playhead moves past React, and during a drag at once.
+// Boundary: shows what the run says, and asks for instants.
+import { createRef, useEffect, useState } from 'react';
+import type { KeyboardEvent, PointerEvent } from 'react';
+import { frames } from '../../store';
+import type { Latest } from '../../store';
+import { useWords } from '../../ui/words';
+import type { Speech } from './actionText';
+import { clockText } from '../../ui/clock';
+import { useDrag, useWheel } from './dragging';
+import { useTimeKeys } from './keys';
+import { standAt } from './moves';
+import { namesAt } from './named';
+import { Painted } from './Painted';
+import type { Moving } from './Painted';
+import { instantAt, xOf } from './view';
+import { follow, showWhole, useView, viewNow } from './window';
+
+/** The width of an element, as it changes. */
+function useWidth(element: HTMLElement | null): number {
+  const [width, setWidth] = useState(0);
+  useEffect(() => {
+    if (!element) return;
+    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [element]);
+  return width;
+}
+
+function keyTo(key: string, at: number, end: number, span: number): number | null {
+  switch (key) {
+    case 'ArrowLeft':
+    case 'ArrowDown':
+      return at - span / 100;
+    case 'ArrowRight':
+    case 'ArrowUp':
+      return at + span / 100;
+    case 'PageDown':
+      return at - span / 10;
+    case 'PageUp':
+      return at + span / 10;
+    case 'Home':
+      return 0;
+    case 'End':
+      return end;
+    default:
+      return null;
+  }
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const { at, end } = frames.current() ?? { at: 0, end: 0 };
+  const to =
+    event.ctrlKey || event.metaKey || event.altKey ? null : keyTo(event.key, at, end, viewNow().span);
+  if (to === null) return;
+  event.preventDefault();
+  standAt(to);
+}
+
+function place({ head, known, ahead }: Moving, at: number, end: number, width: number): void {
+  const x = (instant: number): number => Math.min(width, Math.max(0, xOf(viewNow(), instant, width)));
+  head.current?.setAttribute('transform', `translate(${xOf(viewNow(), at, width)} 0)`);
+  known.current?.setAttribute('width', String(x(Math.max(at, end))));
+  ahead.current?.setAttribute('x', String(x(at)));
+  ahead.current?.setAttribute('width', String(Math.max(0, x(end) - x(at))));
+}
+
+/** Sets the slider's value for screen readers. They read every change, so it is set only while the run is paused. */
+function tell(slider: HTMLElement, speech: Speech, { at, end, playing }: Latest, width: number): void {
+  const ms = (us: number): string => String(Math.round(us / 1000));
+  slider.setAttribute('aria-valuemax', ms(end));
+  slider.setAttribute('aria-valuenow', ms(at));
+  if (playing && document.activeElement === slider) return;
+  const { words, texts } = speech;
+  const names = namesAt(speech, viewNow(), at, width);
+  slider.setAttribute('aria-valuetext', texts.value(words.length(at), words.length(end), names));
+}
+
+interface Pointed {
+  readonly x: number;
+  readonly text: string;
+}
+
+/** A text above the track. Its anchor moves with it, so that it never leaves the track. */
+const Tip = ({ x, text, width }: Pointed & { readonly width: number }) => (
+  <span
+    className="strip-tip"
+    style={{ left: x, transform: `translateX(${(-100 * x) / Math.max(1, width)}%)` }}
+  >
+    {text}
+  </span>
+);
+
+export function Track() {
+  useTimeKeys();
+  const words = useWords();
+  const texts = words.time;
+  const view = useView();
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const [tip, setTip] = useState<Pointed | null>(null);
+  const width = useWidth(element);
+  useWheel(element);
+  const [moving] = useState<Moving>(() => ({ head: createRef(), known: createRef(), ahead: createRef() }));
+  const put = (at: number, end = frames.current()?.end ?? at): void => place(moving, at, end, width);
+  const { drag, hand } = useDrag(put);
+  useEffect(
+    () =>
+      frames.subscribe((latest) => {
+        follow(latest.at, latest.end);
+        place(moving, drag.current?.at ?? latest.at, latest.end, width);
+        if (element) tell(element, { words, texts }, latest, width);
+      }),
+    [element, texts, words, width, view, drag, moving],
+  );
+  const point = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): void => {
+    const x = Math.min(width, Math.max(0, clientX - currentTarget.getBoundingClientRect().left));
+    const at = instantAt(view, x / Math.max(1, width));
+    const names = namesAt({ words, texts }, view, at, width);
+    setTip({ x, text: names === '' ? clockText(at) : `${clockText(at)} · ${names}` });
+  };
+  return (
+    <div className="track">
+      <div
+        ref={setElement}
+        className="strip"
+        role="slider"
+        tabIndex={0}
+        aria-label={texts.timeline}
+        aria-valuemin={0}
+        aria-valuenow={0}
+        {...hand}
+        onPointerMove={(event) => {
+          hand.onPointerMove(event);
+          point(event);
+        }}
+        onPointerLeave={() => setTip(null)}
+        onKeyDown={onKeyDown}
+      >
+        {width > 0 && <Painted view={view} width={width} moving={moving} />}
+        {tip && <Tip {...tip} width={width} />}
+      </div>
+      {!view.whole && (
+        <button type="button" className="whole" onClick={showWhole}>
+          {texts.wholeRun}
+        </button>
+      )}
+    </div>
+  );
+}

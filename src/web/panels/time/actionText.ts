@@ -1,0 +1,80 @@
+// Actions and branches in a few words. Pure.
+import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
+import type { BranchList } from '../../store';
+import { revive } from '../../../runs/timeline/branches';
+import type { Branch, Branches } from '../../../runs/timeline/branches';
+import { toText } from '../../../runs/transcript/bytes';
+import { clockText } from '../../ui/clock';
+
+type Timed = NonNullable<BranchList['undo']>;
+type Action = Timed['action'];
+
+const line = (argv: readonly string[]): string => argv.map((word) => toText(word) ?? '…').join(' ');
+
+const named = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
+  offers.names[kind]({ who, whom: '', amount: 0 });
+
+/** The parts of the address that are new: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777. */
+function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): string {
+  const text = `${ip}${port === undefined ? '' : `:${port}`}${bus === undefined ? '' : `@${bus}`}`;
+  return text && ` → ${text}`;
+}
+
+export function actionText(words: Catalogue, action: Action): string {
+  switch (action.type) {
+    case 'kill':
+    case 'unplug':
+    case 'freeze':
+    case 'thaw':
+      return named(words, action.type, action.id);
+    case 'restart':
+      return named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) + whereTo(action);
+    case 'cut': {
+      const [only] = action.from;
+      if (only !== undefined && action.from.length === 1 && !action.oneWay)
+        return named(words, 'cutOff', only);
+      return `cut ${action.from.join(' ')} ${action.oneWay ? '→' : '|'} ${action.to.join(' ')}`;
+    }
+    case 'heal': {
+      const [only] = action.from ?? [];
+      return only !== undefined && action.from?.length === 1
+        ? named(words, 'heal', only)
+        : named(words, 'healAll', '');
+    }
+    case 'command':
+      return `${action.id}: ${line(action.argv)}`;
+    case 'type':
+      return toText(action.line) ?? action.type;
+    case 'operate':
+      return action.argv[0] === 'move-slots' ? line(action.argv) : `--cluster ${line(action.argv)}`;
+    default:
+      return 'id' in action ? `${action.type} ${action.id}` : action.type;
+  }
+}
+
+export interface Speech {
+  readonly words: Catalogue;
+  readonly texts: TimeTexts;
+}
+
+export type Tree = Pick<Branches, 'all' | 'given'>;
+
+/** The branch's own name, or its first own action. */
+export function branchName({ words, texts }: Speech, { all, given }: Tree, branch: Branch): string {
+  if (branch.name !== '') return branch.name;
+  if (branch.parent === null) return texts.original;
+  const own = branch.actions[branch.shared];
+  if (own) return texts.branch(actionText(words, own.action), clockText(own.at));
+  if (branch.actions.length === given) return texts.untouched;
+  const parent = all.find(({ id }) => id === branch.parent);
+  const left = parent?.actions[branch.shared];
+  return left ? texts.without(actionText(words, left.action)) : String(branch.id);
+}
+
+export const treeOf = (branches: BranchList): Tree => revive(branches);
+
+/** Whether the action came with the preset or the link. */
+export const isGiven = ({ all, given }: BranchList, timed: Timed): boolean =>
+  all[0]?.own.slice(0, given).some((each) => each.at === timed.at && isSame(each, timed)) ?? false;
+
+const isSame = (a: Timed, b: Timed): boolean => JSON.stringify(a.action) === JSON.stringify(b.action);

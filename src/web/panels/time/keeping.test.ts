@@ -1,0 +1,123 @@
+// No click throws away a run in which a person has done something: when another run opens, the first one can be opened again.
+// Uses the real engine, on a page without a window.
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { create } from '../../../engine';
+import { controls, frames, useStore } from '../../store';
+import { createHost } from '../../../worker/host';
+import type { FromWorker } from '../../../worker/protocol';
+import { discard, goOn, keepRuns, offer } from './keeping';
+import { keptTexts } from './storage';
+
+const page = { frames: [] as (() => void)[], stop: () => undefined as void };
+
+function createStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
+  const held = new Map<string, string>();
+  return {
+    getItem: (key) => held.get(key) ?? null,
+    setItem: (key, text) => void held.set(key, text),
+    removeItem: (key) => void held.delete(key),
+  };
+}
+
+/** Lets frames pass until the run is at its instant. */
+function settle(): void {
+  for (let i = 0; i < 40; i++) for (const frame of page.frames.splice(0)) frame();
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  const nothing = () => undefined;
+  vi.stubGlobal('addEventListener', nothing);
+  vi.stubGlobal('removeEventListener', nothing);
+  for (const place of ['sessionStorage', 'localStorage']) vi.stubGlobal(place, createStorage());
+  let say: (message: FromWorker) => void = nothing;
+  const host = createHost({
+    post: (message) => say(message),
+    create,
+    wall: { now: () => 0, sliceMs: 1, share: 0 },
+  });
+  const soon = (frame: () => void): void => void page.frames.push(frame);
+  controls.start({
+    remote: { place: 'page', send: host.receive, listen: (next) => (say = next), close: nothing },
+    clock: { now: () => 0, requestFrame: soon, soon, isHidden: () => false },
+    opening: 'three-masters',
+    playing: false,
+  });
+  settle();
+  page.stop = keepRuns();
+});
+afterEach(() => {
+  page.stop();
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+function act(id: string): void {
+  controls.kill(id);
+  settle();
+}
+
+test.each([
+  ['another world', () => controls.openPreset('smallest')],
+  ['another seed', controls.newSeed],
+])('%s leaves the run that was there to be gone back to', (_, leave) => {
+  act('n1');
+  const before = useStore.getState();
+  leave();
+  settle();
+  expect(useStore.getState().branches.all[0]?.own).toEqual([]);
+  const kept = offer.read();
+  if (!kept) throw new Error('nothing was kept');
+  goOn(kept);
+  settle();
+  const { run, branches } = useStore.getState();
+  expect(run).toMatchObject({ preset: 'three-masters', seed: before.run?.seed, config: before.run?.config });
+  expect(branches).toEqual(before.branches);
+  expect(offer.read()).toBeNull();
+});
+
+test("a world without a person's action is not offered again", () => {
+  controls.openPreset('partition'); // this preset cuts its network itself
+  settle();
+  controls.openPreset('smallest');
+  settle();
+  expect(offer.read()).toBeNull();
+});
+
+test('the first run is offered until a person has worked in the next one for a while', () => {
+  act('n1');
+  controls.openPreset('smallest');
+  settle();
+  vi.advanceTimersByTime(600_000);
+  expect(offer.read()).not.toBeNull(); // there was no action in it yet
+  act('n2');
+  vi.advanceTimersByTime(30_000);
+  expect(offer.read()).not.toBeNull();
+  vi.advanceTimersByTime(31_000);
+  expect(offer.read()).toBeNull();
+});
+
+test('what was kept in the last visit is offered, and gone when it is discarded', () => {
+  act('n1');
+  vi.advanceTimersByTime(1000);
+  page.stop();
+  controls.openPreset('three-masters'); // like a new visit
+  settle();
+  page.stop = keepRuns();
+  expect(offer.read()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
+  discard();
+  expect(keptTexts()).toEqual([]);
+});
+
+test('a damaged run is passed over, and nothing is offered in its place that is none', () => {
+  act('n1');
+  vi.advanceTimersByTime(1000);
+  page.stop();
+  sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
+  page.stop = keepRuns();
+  expect(offer.read()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
+  page.stop();
+  localStorage.setItem('hashslot.run', '[]');
+  page.stop = keepRuns();
+  expect(offer.read()).toBeNull();
+});

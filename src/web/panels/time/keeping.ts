@@ -1,0 +1,87 @@
+// Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. The page offers it
+// again after a reload, or when another run has taken its place. A new tab is offered the latest run of all tabs.
+// Boundary: a run is saved from a person's first action on; storage.ts knows where.
+import { printKept, readKept } from '../../../runs/share/kept';
+import type { KeptRun } from '../../../runs/share/kept';
+import { presetNamed } from '../../../runs/share/presets';
+import { controls, frames, homeOf, useStore } from '../../store';
+import type { State } from '../../store';
+import { hasActed } from './acted';
+import { createCell } from './cell';
+import { discardText, keepText, keptTexts } from './storage';
+
+const EVERY_MS = 1000;
+/** After so long in another run with actions, the first run is offered no more. */
+const OFFERED_FOR_MS = 60_000;
+
+/** The run that can be opened again. */
+export const offer = createCell<KeptRun | null>(null);
+
+/** The first that is a run: one that is damaged counts as none. */
+function findKept(): KeptRun | null {
+  for (const text of keptTexts()) {
+    const kept = readKept(text);
+    if (kept) return kept;
+  }
+  return null;
+}
+
+export function discard(): void {
+  offer.write(null);
+  if (!hasActed(useStore.getState())) discardText(); // else the present run is saved there
+}
+
+/** Null when no person has done anything, or when the engine threw: it would throw again. */
+function runOf({ run, branches, problem, opened }: State): KeptRun | null {
+  const at = frames.current()?.at;
+  if (homeOf(opened?.world) === 'lesson') return null; // its address begins the task again
+  if (!run || at === undefined || !hasActed({ branches }) || problem?.kind === 'panic') return null;
+  const { config, seed, preset } = run;
+  const { current, given, all } = branches;
+  return { config, seed, preset, at, current, given, branches: all };
+}
+
+/** Returns a function that stops saving. */
+export function keepRuns(): () => void {
+  const kept = { text: '', actedMs: 0 };
+
+  function keep(run: KeptRun | null): void {
+    const text = run && printKept(run);
+    if (text !== null && text !== kept.text && keepText(text)) kept.text = text;
+  }
+
+  function pass(): void {
+    const run = runOf(useStore.getState());
+    keep(run);
+    if (run) kept.actedMs += EVERY_MS;
+    if (kept.actedMs > OFFERED_FOR_MS && offer.read()) offer.write(null);
+  }
+
+  offer.write(findKept());
+  const timer = setInterval(pass, EVERY_MS);
+  const onLeave = (): void => keep(runOf(useStore.getState()));
+  addEventListener('pagehide', onLeave);
+  const unsubscribe = useStore.subscribe((state, before) => {
+    if (!before.run || state.run?.number === before.run.number) return;
+    kept.actedMs = 0;
+    const left = runOf(before);
+    if (!left) return;
+    keep(left);
+    offer.write(left);
+  });
+  return () => {
+    clearInterval(timer);
+    removeEventListener('pagehide', onLeave);
+    unsubscribe();
+  };
+}
+
+export function goOn({ config, seed, at, preset, current, given, branches }: KeptRun): void {
+  offer.write(null); // the present run is offered instead, if it has actions
+  const { speed, director } = useStore.getState();
+  const name = presetNamed(preset ?? '')?.name ?? null;
+  controls.openAt(
+    { playing: false, speed, director },
+    { config, seed, timeline: [], from: at, preset: name, branches: { current, given, all: branches } },
+  );
+}

@@ -1,0 +1,72 @@
+// All worlds in one place: four deployments with what each survives, every preset, and a form.
+import { deployments } from '../../../i18n';
+import type { Deployment } from '../../../i18n';
+import { deploymentOf, presets } from '../../../runs/share/presets';
+import { controls, useStore } from '../../store';
+import { DialogFrame } from '../../ui/DialogFrame';
+import { useDialogs } from '../../ui/dialogs';
+import { useWords } from '../../ui/words';
+import { deployed } from './deployed';
+
+/** Closes the dialog by the element itself, so that the focus returns. */
+const leave = (from: Element): void => from.closest('dialog')?.close();
+
+function World({ deployment }: { readonly deployment: Deployment }) {
+  const { labels, slotless } = useWords();
+  const running = useStore((state) => state.run?.config.deployment);
+  const chosen = useStore((state) => state.run?.preset);
+  const { name, survives } = slotless.labels.deployments[deployment];
+  return (
+    <section className="world" aria-label={name}>
+      <button
+        type="button"
+        aria-pressed={running === deployment}
+        onClick={(event) => {
+          const opening = running === deployment ? null : deployed(deployment, useStore.getState());
+          if (opening) controls.open(opening);
+          leave(event.currentTarget);
+        }}
+      >
+        <strong>{name}</strong>
+        <small>{survives}</small>
+      </button>
+      <ul className="presets" aria-label={`${name}: ${slotless.labels.presets}`}>
+        {presets
+          .filter((preset) => deploymentOf(preset) === deployment)
+          .map((preset) => (
+            <li key={preset.name}>
+              <button
+                type="button"
+                aria-pressed={chosen === preset.name}
+                onClick={(event) => {
+                  controls.openPreset(preset.name);
+                  leave(event.currentTarget);
+                }}
+              >
+                <strong>{labels.presets[preset.name]}</strong>
+                <small>{slotless.labels.purposes[preset.name]}</small>
+              </button>
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+export function WorldsDialog() {
+  const { slotless } = useWords();
+  const { open } = useDialogs();
+  return (
+    <DialogFrame title={slotless.labels.worlds} wide>
+      <p className="muted">{slotless.labels.keeps}</p>
+      <div className="worlds">
+        {deployments.map((deployment) => (
+          <World key={deployment} deployment={deployment} />
+        ))}
+      </div>
+      <button type="button" onClick={() => open('form')}>
+        {slotless.labels.own} …
+      </button>
+    </DialogFrame>
+  );
+}

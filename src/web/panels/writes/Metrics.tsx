@@ -1,0 +1,67 @@
+// The totals of all requests and writes. They change all the time and go past React.
+import { useCallback } from 'react';
+import type { ReactNode } from 'react';
+import type { WritesTexts } from '../../../i18n';
+import type { Live, Latest, Totals } from '../../store';
+import { memoryIn } from '../details/metrics';
+import { LiveText, LatestText } from '../../ui/live';
+import { useHere } from '../../ui/runStores';
+import { TermButton } from '../../ui/Term';
+import { useWords } from '../../ui/words';
+
+const MB = 1024 * 1024;
+
+interface FigureProps {
+  readonly of: keyof Totals;
+  readonly children: ReactNode;
+}
+
+function Figure({ of, children }: FigureProps) {
+  const { number } = useWords();
+  const read = useCallback(({ totals }: Live) => number(totals[of]), [of, number]);
+  return (
+    <div data-figure={of}>
+      <dt>{children}</dt>
+      <dd>
+        <LiveText read={read} />
+      </dd>
+    </div>
+  );
+}
+
+/** The memory of all copies of the data together. Without slots, each copy has everything. */
+function Memory() {
+  const { slotless, number } = useWords();
+  const copies = useHere(
+    ({ nodes }) => nodes.filter(({ role, process }) => role !== 'sentinel' && process !== 'dead').length,
+  );
+  const read = useCallback((latest: Latest) => `${number(memoryIn(latest) / MB)} MB`, [number]);
+  return (
+    <div data-figure="memory">
+      <dt>{slotless.labels.memoryOf(copies)}</dt>
+      <dd>
+        <LatestText read={read} />
+      </dd>
+    </div>
+  );
+}
+
+export function Figures({ texts: { figures } }: { readonly texts: WritesTexts }) {
+  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  return (
+    <dl className="writes-figures">
+      <Figure of="writesAcknowledged">
+        <TermButton id="acknowledged">{figures.acknowledged}</TermButton>
+      </Figure>
+      <Figure of="writesLost">{figures.lost}</Figure>
+      <Figure of="requests">{figures.requests}</Figure>
+      {slotted ? (
+        <Figure of="redirects">
+          <TermButton id="moved">{figures.redirects}</TermButton>
+        </Figure>
+      ) : (
+        <Memory />
+      )}
+    </dl>
+  );
+}

@@ -1,0 +1,68 @@
+// Single writes, the latest first. A wider panel has more columns.
+import { stamp } from '../../../i18n';
+import type { WritesTexts } from '../../../i18n';
+import { commandText } from '../../../i18n/wire';
+import type { LedgerPage } from '../../store';
+import { useWords } from '../../ui/words';
+
+type Row = LedgerPage['rows'][number];
+
+const always = ['time', 'key', 'on'] as const;
+const wide = ['client', 'by', 'sentAt', 'durable'] as const;
+
+interface Props {
+  readonly rows: readonly Row[];
+  readonly texts: WritesTexts;
+}
+
+export function Rows({ rows, texts }: Props) {
+  const why = useWords().reading.ledger.why;
+  const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
+  /** What became of a write that failed or was lost. */
+  const fate = ({ failed, lost }: Row): string | undefined =>
+    failed !== null ? texts.failed(failed) : lost === null ? undefined : why[lost];
+  const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
+    client: row.client,
+    by: row.by || texts.nobody,
+    sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
+    durable: names(row.durableOn),
+  });
+  return (
+    <table className="writes-rows" aria-label={texts.list}>
+      <thead>
+        <tr>
+          {always.map((column) => (
+            <th key={column} scope="col">
+              {texts.columns[column]}
+            </th>
+          ))}
+          {wide.map((column) => (
+            <th key={column} scope="col" className="writes-wide">
+              {texts.columns[column]}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.toReversed().map((row) => (
+          <tr
+            key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}
+            data-lost={row.lost !== null}
+          >
+            <td>{stamp(row.at)}</td>
+            <th scope="row">
+              {commandText([row.key])}
+              {fate(row) && <small>{fate(row)}</small>}
+            </th>
+            <td>{names(row.on)}</td>
+            {wide.map((column) => (
+              <td key={column} className="writes-wide">
+                {cells(row)[column]}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

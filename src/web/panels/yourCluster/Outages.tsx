@@ -1,0 +1,34 @@
+// How long the service was missing in each run, as dots. A click on one opens its run; the buttons beside it serve the keyboard.
+import { useEffect, useRef } from 'react';
+import type { YoursTexts } from '../../../i18n';
+import type { Outcome } from '../../../analysis/study/trial';
+import { drawSpread } from '../../view/spread';
+
+interface Props {
+  readonly texts: YoursTexts;
+  readonly outcomes: readonly Outcome[];
+  readonly open: (seed: number) => void;
+}
+
+const SECOND_US = 1_000_000;
+const FEW = 10;
+
+export function Outages({ texts, outcomes, open }: Props) {
+  const drawing = useRef<SVGSVGElement>(null);
+  const back = outcomes.flatMap(({ seed, outage }) =>
+    outage === null ? [] : [{ seed, value: outage / SECOND_US }],
+  );
+  useEffect(() => {
+    const element = drawing.current;
+    if (!element) return;
+    const width = Math.round(element.parentElement?.clientWidth ?? 0);
+    if (width > 0) drawSpread(element, { dots: back, width, unit: 's', onPick: open });
+  });
+  if (back.length < FEW) return null;
+  return (
+    <div className="yours-spread">
+      <p className="muted yours-small">{texts.outages}</p>
+      <svg ref={drawing} role="img" aria-label={texts.outages} />
+    </div>
+  );
+}

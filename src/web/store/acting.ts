@@ -1,0 +1,59 @@
+// Actions on a run, and questions to it.
+import type { AnswerTo, Question } from '../../engine';
+import type { Action, Duration } from '../../engine/record';
+import { answerFrom } from './look';
+import type { RunRecord } from './look';
+import { session, send } from './session';
+import { front } from './stores';
+import type { Room } from './stores';
+
+/** While two runs are compared, both get every action. */
+function act(action: Action): void {
+  send({ type: 'act', action });
+  send({ type: 'act', action }, session.beside);
+}
+
+/** Any action, as it is. */
+export const perform = (action: Action): void => act(action);
+
+export const kill = (id: string): void => act({ type: 'kill', id });
+export const cut = (from: readonly string[], to: readonly string[]): void =>
+  act({ type: 'cut', from, to, oneWay: false });
+
+/**
+ * Sends a command to a client (c1) or a node (n1). Arguments are bytes: splitText in transcript/words.ts makes them of a line.
+ */
+export const command = (id: string, argv: readonly string[]): void => act({ type: 'command', id, argv });
+
+/** Changes a packet of the bus that is under way; `by` is the length of a delay in µs. */
+export const tamper = (message: number, how: 'drop' | 'delay' | 'duplicate', by: number): void =>
+  act({ type: 'tamper', message, how, ...(how === 'delay' && { by: by as Duration }) });
+
+/** Types a line in a terminal (t1 …), as bytes; presses Ctrl-C there; closes its window. */
+export const type = (id: string, line: string): void => act({ type: 'type', id, line });
+export const interrupt = (id: string): void => act({ type: 'interrupt', id });
+export const hangup = (id: string): void => act({ type: 'hangup', id });
+
+/** Runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its questions are answered with yes. */
+export const operate = (argv: readonly string[]): void => act({ type: 'operate', argv, answers: ['yes'] });
+
+export const workload = (change: { rate?: number; keys?: number; reads?: number }): void =>
+  act({ type: 'workload', ...change });
+
+/** Asks a run a question: see engine/insight. Null when it has no answer, or when the run is not open any more. */
+export async function look<Q extends Question>(room: Room, question: Q): Promise<AnswerTo<Q> | null> {
+  const asked = room === front ? session.front : session.beside;
+  if (!asked) return null;
+  const answering = answerFrom(asked.run);
+  send({ type: 'look', question }, asked);
+  return (await answering) as AnswerTo<Q> | null;
+}
+
+/** The run of a room as it can be shared; null when none is open. */
+export function record(room: Room = front): Promise<RunRecord | null> {
+  const asked = room === front ? session.front : session.beside;
+  if (!asked) return Promise.resolve(null);
+  const answer = answerFrom(asked.run);
+  send({ type: 'hash' }, asked);
+  return answer as Promise<RunRecord | null>;
+}

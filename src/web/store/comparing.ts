@@ -1,0 +1,47 @@
+// Two runs side by side: another world, or another branch of the same run.
+import { isConfigError } from '../../engine/config';
+import type { ConfigError } from '../../engine/config';
+import type { TimedAction } from '../../engine/record';
+import { forgetAllBut } from './look';
+import { open, openBeside, checked } from './opening';
+import { session, send } from './session';
+import type { Opening } from './session';
+import { useStore } from './stores';
+import { play } from './time';
+
+/** Opens another world beside the present one. Both begin where the present one was opened. */
+export function compareWith(opening: Opening): ConfigError | null {
+  const config = checked(opening);
+  if (isConfigError(config)) return config;
+  const from = session.front?.opening.from ?? 0;
+  send({ type: 'seek', at: from });
+  openBeside({ ...opening, from });
+  play();
+  return null;
+}
+
+/** Opens two worlds side by side. */
+export function compare(first: Opening, other: Opening): void {
+  useStore.setState({ playing: true });
+  open(first);
+  openBeside(other);
+}
+
+/** Shows another branch of the run, given by its actions, beside the current one. Both begin at an instant. */
+export function compareBranch(id: number, timeline: readonly TimedAction[], from: number): void {
+  const { run } = useStore.getState();
+  if (!run) return;
+  const { config, seed, preset } = run;
+  send({ type: 'seek', at: from });
+  openBeside({ config, seed, preset, timeline, from });
+  useStore.setState({ compared: id });
+  play();
+}
+
+export function stopComparing(): void {
+  send({ type: 'close' }, session.beside);
+  session.beside = null;
+  forgetAllBut([session.front?.run]);
+  const { opened } = useStore.getState();
+  useStore.setState({ comparing: false, compared: null, opened: opened && { ...opened, other: null } });
+}

@@ -1,0 +1,158 @@
+// Opens runs: presets, configurations, saved and shared runs; and a second one beside the first.
+import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/config';
+import type { Config, ConfigError } from '../../engine/config';
+import { presetNamed } from '../../runs/share/presets';
+import { createPump } from '../../worker/pump';
+import type { PumpClock } from '../../worker/pump';
+import type { Remote } from '../../worker/remote';
+import { homeOf, panelOf, withPanel } from './panel';
+import { answered, forgetAllBut } from './look';
+import { receive } from './receive';
+import { session, send, seeking, sleeper } from './session';
+import type { Opening } from './session';
+import type { State } from './state';
+import { beside, emptyRun, front, useStore } from './stores';
+
+export interface Start {
+  readonly remote: Remote;
+  readonly opening: Opening | string;
+  /** The run that stands beside it from the start. */
+  readonly beside?: Opening | null;
+  readonly playing?: boolean;
+  readonly speed?: number;
+  readonly director?: boolean;
+  readonly clock?: PumpClock;
+}
+
+/** Connects the page to an engine and opens the first run. main.tsx calls it once. */
+export function start(given: Start): void {
+  const { remote, opening, beside: other, playing, speed: chosen, director: on, clock } = given;
+  connect(remote, clock);
+  const { speed: usual, director: directed } = useStore.getState();
+  const pace = { playing: playing ?? true, speed: chosen ?? usual, director: on ?? directed };
+  if (typeof opening !== 'string') {
+    openAt(pace, opening, other);
+  } else {
+    useStore.setState(pace);
+    openPreset(opening);
+  }
+}
+
+/** Messages go to this engine from now on, and its answers become state. */
+export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void {
+  session.pump = createPump(remote, clock, (message) => {
+    if (message.type === 'ready') return;
+    if (message.type === 'seen' || message.type === 'hash') return answered(message);
+    const { front: first, beside: second } = session;
+    if (message.type === 'frame' && !message.frame.behind) seeking.onArrival();
+    if (message.run === first?.run || message.run === 0)
+      receive(front, message, first?.opening.preset ?? null);
+    else if (message.run === second?.run) receive(beside, message, second.opening.preset);
+  });
+}
+
+/** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
+export function open(opening: Opening): ConfigError | null {
+  const config = checked(opening);
+  if (isConfigError(config)) return config;
+  session.beside = null;
+  session.front = { run: ++session.runs, opening };
+  forgetAllBut([session.front.run]);
+  const { playing, speed: chosen, director: on, settings } = useStore.getState();
+  const home = homeOf(opening);
+  const isElsewhere = home === 'lesson' || ['learn', 'lesson'].includes(panelOf(settings));
+  useStore.setState({
+    ...emptyRun,
+    ...(isElsewhere && { settings: { ...settings, panels: withPanel(settings, home) } }),
+    run: null,
+    opened: { world: opening, other: null },
+    problem: null,
+    comparing: false,
+    compared: null,
+    shared: null,
+  });
+  const { seed, timeline, from, branches } = opening;
+  seeking.forget();
+  send({ type: 'open', config, seed, timeline, from, ...(branches && { branches }) });
+  send({ type: 'speed', speed: chosen });
+  send({ type: 'director', on });
+  send({ type: playing ? 'play' : 'pause' });
+  return null;
+}
+
+/** Opens a run, or two that are compared, and sets whether they play and how fast. */
+export function openAt(
+  pace: Pick<State, 'playing' | 'speed' | 'director'>,
+  opening: Opening,
+  other?: Opening | null,
+): void {
+  useStore.setState(pace);
+  const refused = open(opening);
+  if (other && !refused) openBeside(other);
+}
+
+export function checked({ config, seed }: Opening): Config | ConfigError {
+  const result = checkSeed(seed) ?? parseConfig(onPage(config));
+  if (isConfigError(result)) useStore.setState({ problem: { kind: 'config', error: result } });
+  return result;
+}
+
+/** Allows commands that a real server forbids by default, so that people can try them: DEBUG SLEEP and SEGFAULT. */
+function onPage(config: unknown): Readonly<Record<string, unknown>> {
+  const given = config as Readonly<Record<string, unknown>>;
+  const parameters = given['parameters'] as object | undefined;
+  return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
+}
+
+/** Opens a preset by name; false when there is none of that name. */
+export function openPreset(name: string): boolean {
+  const preset = presetNamed(name);
+  if (!preset) return false;
+  endLesson();
+  open({ ...preset, preset: name });
+  return true;
+}
+
+export function openConfig(config: unknown, seed: number): ConfigError | null {
+  endLesson();
+  return open({ config, seed, timeline: [], from: 0, preset: null });
+}
+
+/** The steps of a lesson stand still; a world of its own plays. */
+function endLesson(): void {
+  if (useStore.getState().opened?.world.lesson) useStore.setState({ playing: true });
+}
+
+/** The same world with the same seed, as it was opened. */
+export const again = (): void => restartAs((opening) => opening);
+
+/** The opening without the branches of a run that went on. */
+const anew = ({ branches: _, ...opening }: Opening): Opening => opening;
+
+/** The same world with another seed. */
+export function newSeed(): void {
+  const seed = Math.floor(Math.random() * (MAX_SEED + 1));
+  restartAs(({ lesson: _, ...opening }) => ({ ...opening, seed }));
+}
+
+/** The present run as it was opened. */
+export const opened = (): Opening | null => session.front && anew(session.front.opening);
+
+function restartAs(change: (opening: Opening) => Opening): void {
+  const { front: first, beside: second } = session;
+  if (!first) return;
+  const isOwn = useStore.getState().compared !== null;
+  useStore.setState({ playing: true });
+  open(change(anew(first.opening)));
+  if (second && !isOwn) openBeside(change(second.opening));
+}
+
+export function openBeside(opening: Opening): void {
+  const config = checked(opening);
+  if (isConfigError(config) || !session.front) return;
+  session.beside = { run: ++session.runs, opening };
+  beside.state.setState({ ...emptyRun, run: null, problem: null });
+  useStore.setState({ comparing: true, opened: { world: session.front.opening, other: opening } });
+  const { seed, timeline, from } = opening;
+  send({ type: 'open', config, seed, timeline, from, beside: session.front.run }, session.beside);
+}

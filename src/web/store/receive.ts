@@ -1,0 +1,104 @@
+// Messages from the run become state: what happened goes to the store, what moves goes to the stage and the clock.
+import type { Note } from '../../engine/record';
+import type { NodeView } from '../../engine/survey/view';
+import type { Frame, FromWorker } from '../../worker/protocol';
+import { inWords } from '../../worker/wording';
+import { reportOf } from './report';
+import { MAX_NOTES } from './state';
+import type { State } from './state';
+import { emptyRun } from './stores';
+import type { Room } from './stores';
+
+/** Text that moves all the time is renewed this often (wall milliseconds). */
+const LIVE_EVERY_MS = 200;
+const shownAt = new WeakMap<Room, number>();
+
+export function receive(room: Room, message: FromWorker, preset: string | null): void {
+  const { state: store } = room;
+  switch (message.type) {
+    case 'opened': {
+      const { run: number, config, seed, processes } = message;
+      store.setState({ ...emptyRun, run: { number, preset, config, seed, processes } });
+      return;
+    }
+    case 'frame':
+      return receiveFrame(room, message.frame, message.run);
+    case 'refused':
+      store.setState({ problem: { kind: 'action', error: message.error } });
+      return;
+    case 'panic':
+      store.setState({ problem: { kind: 'panic', report: reportOf(message) }, playing: false });
+      return;
+    case 'ready':
+    case 'hash':
+    case 'scripted':
+    case 'studied':
+    case 'charted':
+    case 'seen':
+      return;
+  }
+}
+
+function receiveFrame(room: Room, frame: Frame, run: number): void {
+  const { state: store, live, frames } = room;
+  const changed = changes(frame, store.getState());
+  if (Object.keys(changed).length > 0) store.setState(changed);
+  const state = store.getState();
+  const { at, end, speed, totals, clients } = frame;
+  const now = performance.now();
+  if (frame.reset || !frame.playing || now - (shownAt.get(room) ?? -Infinity) >= LIVE_EVERY_MS) {
+    shownAt.set(room, now);
+    live.setState({ at, end, speed, totals, clients });
+  }
+  const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
+  room.show({
+    run,
+    at,
+    end,
+    speed,
+    totals,
+    clients,
+    reset: frame.reset,
+    fresh: frame.notes,
+    exchanges: frame.exchanges.map(inWords),
+    figures: frame.figures,
+    flights: frame.flights,
+    processes: frame.processes ?? frames.current()?.processes ?? [],
+    nodes,
+    ring,
+    outlook,
+    holding,
+    playing,
+    selection,
+    highlight,
+    settings,
+  });
+}
+
+/** Only the fields that differ, so that no reader of the store is woken for nothing. */
+function changes(frame: Frame, state: State): Partial<State> {
+  const changed: { -readonly [K in keyof State]?: State[K] } = {};
+  if (frame.reset || frame.notes.length > 0)
+    changed.notes = appended(frame.reset ? [] : state.notes, frame.notes);
+  if (frame.reset || frame.nodes.length > 0)
+    changed.nodes = merged(frame.reset ? [] : state.nodes, frame.nodes);
+  if (frame.ring) changed.ring = frame.ring;
+  if (frame.outlook) changed.outlook = frame.outlook;
+  if (frame.strip) changed.strip = frame.strip;
+  if (frame.branches) changed.branches = frame.branches;
+  if (frame.processes && state.run) changed.run = { ...state.run, processes: frame.processes };
+  if (frame.playing !== state.playing) changed.playing = frame.playing;
+  if (frame.director !== state.director) changed.director = frame.director;
+  if (frame.holding !== state.holding) changed.holding = frame.holding;
+  if (frame.coming !== state.coming) changed.coming = frame.coming;
+  return changed;
+}
+
+const appended = (notes: readonly Note[], fresh: readonly Note[]): readonly Note[] =>
+  [...notes, ...fresh].slice(-MAX_NOTES);
+
+function merged(nodes: readonly NodeView[], changed: readonly NodeView[]): readonly NodeView[] {
+  const byIndex = new Map(nodes.map((node) => [node.index, node]));
+  for (const node of changed) byIndex.set(node.index, node);
+  return [...byIndex.values()].sort((a, b) => a.index - b.index);
+}

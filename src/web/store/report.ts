@@ -1,0 +1,16 @@
+// The text of a bug report when the engine throws: the error, and the run as a transcript that can be run again.
+// Boundary: loaded only when it is needed; nothing in here may fail a second time.
+import { copyRun } from '../../runs/transcript/copy';
+import type { FromWorker } from '../../worker/protocol';
+
+export function reportOf({ error, what, triple }: Extract<FromWorker, { type: 'panic' }>): string {
+  return [error, `while it handled ${what}`, triple ? runOf(triple) : ''].join('\n\n');
+}
+
+function runOf(triple: Parameters<typeof copyRun>[0]): string {
+  try {
+    return copyRun(triple);
+  } catch {
+    return JSON.stringify(triple);
+  }
+}

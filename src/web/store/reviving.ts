@@ -1,0 +1,159 @@
+// When the engine's worker is gone, another one opens the same runs at the instant that the page shows, with all their branches.
+// Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: life.ts tells that the worker is gone.
+import { isConfigError } from '../../engine/config';
+import { watchLife } from '../../worker/life';
+import type { FromWorker, ToWorker } from '../../worker/protocol';
+import type { Remote } from '../../worker/remote';
+import { forgetAllBut } from './look';
+import { checked, connect } from './opening';
+import { seeking, session } from './session';
+import type { Opened } from './session';
+import type { Problem } from './state';
+import { beside, front, useStore } from './stores';
+import type { Room } from './stores';
+
+/** So many workers are started for one run when each ends soon after its start. Then a person decides. */
+const MOST_IN_A_ROW = 3;
+const SOON_MS = 5 * 60_000;
+
+type Opening = Extract<ToWorker, { type: 'open' }>;
+type Lost = Extract<Problem, { kind: 'lost' }>['now'];
+
+interface Reviving {
+  readonly first: Remote;
+  readonly startEngine: () => Promise<Remote>;
+  /** Ends the present worker, if it still runs, and stops watching it. */
+  leave: () => void;
+  startedAt: number;
+  /** The run whose workers ended soon after their start, and how many did. */
+  run: number;
+  ended: number;
+  /** What the present worker was told to open, as long as it has not got there. */
+  underWay: readonly Opening[];
+}
+
+const watched: { engine: Reviving | null } = { engine: null };
+
+/** Watches the engine that the page began with, and those that take its place. It may be called again with the same one. */
+export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>): void {
+  if (watched.engine?.first === first) return;
+  watched.engine = { first, startEngine, leave() {}, startedAt: 0, run: 0, ended: 0, underWay: [] };
+  watch(watched.engine, first);
+}
+
+/** Starts another worker because a person asks for it. */
+export function revive(): void {
+  const { engine } = watched;
+  if (!engine) return;
+  engine.ended = 0;
+  useStore.setState({ problem: null });
+  void replace(engine);
+}
+
+const say = (now: Lost, at = 0): void => useStore.setState({ problem: { kind: 'lost', now, at } });
+
+function watch(engine: Reviving, remote: Remote): void {
+  engine.startedAt = performance.now();
+  if (remote.place === 'page') return;
+  const stop = watchLife(remote, { onEnd: () => void onEnd(engine), onSilence });
+  engine.leave = () => {
+    stop();
+    remote.close();
+  };
+}
+
+function onSilence(isSilent: boolean): void {
+  if (isSilent) say('silent');
+  else if (useStore.getState().problem?.kind === 'lost') useStore.setState({ problem: null });
+}
+
+async function onEnd(engine: Reviving): Promise<void> {
+  const run = session.front?.run ?? 0;
+  const isAgain = run === engine.run && performance.now() - engine.startedAt < SOON_MS;
+  engine.ended = isAgain ? engine.ended + 1 : 1;
+  engine.run = run;
+  if (engine.ended > MOST_IN_A_ROW) return rest(engine, 'stopped');
+  const from = await replace(engine);
+  if (from !== null && session.front?.run === run) say('goesOn', from);
+}
+
+/** The page stays as it is, without an engine, until a person asks for one, presses Play or opens another run. */
+function rest(engine: Reviving, why: Lost): void {
+  engine.underWay = whatIsOpen(engine);
+  engine.leave();
+  forgetAllBut([]);
+  session.pump = {
+    send(message) {
+      const { type } = message;
+      if (type === 'open' || type === 'play') revive();
+      else forgetAllBut([]); // a question that nothing can answer
+      if (type === 'play') session.pump?.send(message);
+    },
+  };
+  useStore.setState({ playing: false });
+  say(why);
+}
+
+/** Returns the instant from which the run goes on, or null when there is none. */
+async function replace(engine: Reviving): Promise<number | null> {
+  const openings = whatIsOpen(engine);
+  const { playing, speed, director: on, selection, as } = useStore.getState();
+  engine.underWay = openings;
+  engine.leave();
+  const meanwhile: ToWorker[] = [];
+  session.pump = { send: (message) => void meanwhile.push(message) };
+  forgetAllBut([]);
+  seeking.forget();
+  const remote = await engine.startEngine().catch(() => null);
+  if (!remote) {
+    rest(engine, 'failed');
+    return null;
+  }
+  connect(remote);
+  const [first] = openings;
+  remote.listen((message) => {
+    if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // an opened run has none
+    if (hasArrived(message, first)) engine.underWay = [];
+  });
+  const run = first?.run ?? 0;
+  const pace: readonly ToWorker[] = [
+    { type: 'speed', run, speed },
+    { type: 'director', run, on },
+    { type: playing ? 'play' : 'pause', run },
+  ];
+  for (const message of [...openings, ...pace, ...meanwhile]) session.pump.send(message);
+  watch(engine, remote);
+  return first?.from ?? null;
+}
+
+const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
+  message.type === 'frame' &&
+  message.run === first?.run &&
+  (message.frame.at >= first.from || !message.frame.behind);
+
+/** What opens the runs of the page at the instant that they show; the first one first. */
+function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
+  const { front: first, beside: second } = session;
+  const openingIn = (room: Room, opened: Opened | null): Opening | null =>
+    opened && (underWay.find(({ run }) => run === opened.run) ?? openingOf(room, opened));
+  const other = openingIn(beside, second);
+  return [openingIn(front, first), other && first && { ...other, beside: first.run }].filter(
+    (opening) => opening !== null,
+  );
+}
+
+function openingOf({ state, frames }: Room, { run, opening }: Opened): Opening | null {
+  const { run: known, branches } = state.getState();
+  const latest = frames.current();
+  if (known?.number === run && latest?.run === run && branches.all.length > 0) {
+    const { config, seed } = known;
+    const { current, given, all } = branches;
+    const tree = { current, given, all };
+    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree };
+  }
+  // The worker ended before it showed anything of this run.
+  const config = checked(opening);
+  if (isConfigError(config)) return null;
+  const { seed, timeline, from, branches: kept } = opening;
+  return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }) };
+}

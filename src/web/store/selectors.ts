@@ -1,0 +1,10 @@
+// Small questions that several panels ask of the state. Pure.
+import type { Note } from '../../engine/record';
+import type { NodeView } from '../../engine/survey/view';
+import type { State } from './state';
+
+export const nodeByName = (state: Pick<State, 'nodes'>, name: string | null): NodeView | null =>
+  state.nodes.find((node) => node.name === name) ?? null;
+
+export const noteByNumber = (state: Pick<State, 'notes'>, n: number): Note | null =>
+  state.notes.find((note) => note.n === n) ?? null;

@@ -1,0 +1,61 @@
+// The connection to the engine: which runs are open, and how a message reaches one of them.
+import type { TimedAction } from '../../engine/record';
+import type { ToWorker } from '../../worker/protocol';
+import { pageClock } from '../../worker/pump';
+import type { Pump } from '../../worker/pump';
+import { createSleeper } from '../../worker/sleep';
+import { createSeeking } from './seeking';
+
+/** What opens a run: configuration, seed and timeline, and the instant (µs) to show first. */
+export interface Opening {
+  /** Anything: the engine checks it with its own table. */
+  readonly config: unknown;
+  readonly seed: number;
+  readonly timeline: readonly TimedAction[];
+  readonly from: number;
+  readonly preset: string | null;
+  /** All branches of a run that goes on. They replace `timeline`. */
+  readonly branches?: Kept;
+  /** The step of a lesson that the run shows. */
+  readonly lesson?: LessonPlace;
+}
+
+export interface LessonPlace {
+  /** The name of a lesson of the page, or the link that contains somebody's own: `l1:…`. */
+  readonly id: string;
+  /** From 1. */
+  readonly step: number;
+  /** Replaces the seed in the lesson. */
+  readonly seed: number | null;
+  /** The person has left the step to try something, and may come back. */
+  readonly isFree: boolean;
+}
+
+type Kept = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
+
+/** The last run that was opened in a room, and its number. */
+export interface Opened {
+  readonly run: number;
+  readonly opening: Opening;
+}
+
+/** For src/web/store only: the connection to the engine, how many runs were opened, and which are open. */
+export const session: { pump: Pump | null; runs: number; front: Opened | null; beside: Opened | null } = {
+  pump: null,
+  runs: 0,
+  front: null,
+  beside: null,
+};
+
+type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+
+export function send(message: Unnumbered<ToWorker>, to = session.front): void {
+  if (message.type !== 'seek') seeking.hurry();
+  if (to) session.pump?.send({ ...message, run: to.run });
+}
+
+/** Sends only as many instants as can be shown. */
+export const seeking = createSeeking((at) => send({ type: 'seek', at }));
+
+/** The clock of the page. While it sleeps, time stands still. */
+export const sleeper = createSleeper(pageClock);

@@ -1,0 +1,185 @@
+// What the page knows of the run, and what the person has chosen on the page. Types first; no logic.
+// Boundary: what changes with every frame (clock, offsets, messages) is in Latest and Live, not here.
+import type { ActionRefusal } from '../../engine/actions/refusals';
+import type { Config, ConfigError } from '../../engine/config';
+import type { Note } from '../../engine/record';
+import type { ClientView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
+import type { Idle } from '../../runs/share/idle';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import type { LineHint } from '../../runs/transcript';
+import type { BranchList, Strip } from '../../worker/protocol';
+import type { Exchange } from '../../worker/wording';
+import type { Opening } from './session';
+import type { Language } from '../../runs/share/languages';
+
+export interface RunInfo {
+  /** Counts the runs opened on this page, from 1. */
+  readonly number: number;
+  /** The preset's name, or null when the configuration came from elsewhere. */
+  readonly preset: string | null;
+  readonly config: Config;
+  readonly seed: number;
+  /** Names in the order of the process indexes that flights and figures use. */
+  readonly processes: readonly string[];
+}
+
+export type Problem =
+  | { readonly kind: 'config'; readonly error: ConfigError }
+  /** The engine refused an action. */
+  | { readonly kind: 'action'; readonly error: ActionRefusal }
+  /** The engine threw; `report` is text to copy. The page stays usable: another run can be opened. */
+  | { readonly kind: 'panic'; readonly report: string }
+  /** A file that could not be opened, by its name. */
+  | { readonly kind: 'file'; readonly name: string; readonly refusal: ShareRefusal }
+  /** Code or texts that could not be loaded. */
+  | { readonly kind: 'missing' }
+  /** The engine could not be started. */
+  | { readonly kind: 'engine'; readonly text: string }
+  /**
+   * The engine's worker ended by itself. The run goes on from an instant (µs) in another one, or the page has stopped trying, or no
+   * other one could be started. Or the worker is silent: it may be busy or gone.
+   */
+  | {
+      readonly kind: 'lost';
+      readonly now: 'goesOn' | 'stopped' | 'failed' | 'silent';
+      readonly at: number;
+    };
+
+export interface Settings {
+  readonly theme: 'auto' | 'light' | 'dark' | 'projector';
+  readonly lang: 'auto' | Language;
+  /** Whether heartbeats are drawn. */
+  readonly heartbeats: boolean;
+  readonly motion: 'auto' | 'full' | 'reduced';
+  /** Which panels are open, by the panels' own names. */
+  readonly panels: Readonly<Record<string, boolean>>;
+  /** The width of the panel beside the scene in px; null: the default. */
+  readonly panelWidth: number | null;
+  /** Whether single keys are shortcuts. */
+  readonly shortcuts: boolean;
+}
+
+/** The processes of the note at which the person points. */
+export interface Highlight {
+  /** Number of the note, and when it was made (µs). */
+  readonly note: number;
+  readonly at: number;
+  readonly processes: readonly string[];
+}
+
+/** What is known of a run that was shared. */
+export interface Shared {
+  readonly from: 'link' | 'file' | 'transcript';
+  /** What the commands of a transcript contain that its writer hardly meant. */
+  readonly hints?: readonly LineHint[];
+  /** An action of a file that names no process. */
+  readonly idle?: Idle | null;
+  /** The rules under which it was made: see share/rules.ts. */
+  readonly rules: number;
+  /** Whether the run has the same hash as when it was shared. */
+  readonly verdict: 'pending' | 'same' | 'other' | 'unknown';
+}
+
+/**
+ * What one process believes of a scene; it is drawn in place of the true one. The panel that reads beliefs sets it. Immutable.
+ */
+export type Belief = (
+  latest: Latest,
+) => Pick<Latest, 'nodes' | 'ring' | 'figures' | 'flights' | 'exchanges'> & Pick<State, 'notes'>;
+
+export interface State {
+  readonly run: RunInfo | null;
+  /** The run as it was opened, and the one beside it. The address of the page names them. */
+  readonly opened: { readonly world: Opening; readonly other: Opening | null } | null;
+  /**
+   * Servers and sentinels, in the order of their indexes. One that did not change keeps its object. `offset`, `lag` and `keys`
+   * change all the time: see Latest.figures.
+   */
+  readonly nodes: readonly NodeView[];
+  readonly ring: readonly Segment[];
+  readonly outlook: readonly Outlook[];
+  /** The notes that the page shows, the newest last; at most `MAX_NOTES`. */
+  readonly notes: readonly Note[];
+  readonly strip: Strip;
+  readonly branches: BranchList;
+  readonly playing: boolean;
+  /** The speed that the person chose. Live.speed is the one that the director makes of it. */
+  readonly speed: number;
+  readonly director: boolean;
+  /** Number of the note at which the director holds the picture, or 0. */
+  readonly holding: number;
+  /** A turning point of the run is coming without an action. */
+  readonly coming: boolean;
+  readonly selection: string | null;
+  readonly highlight: Highlight | null;
+  /** The process through whose eyes the stage is drawn, or null; then what it believes. */
+  readonly as: string | null;
+  readonly belief: Belief | null;
+  /** Names of the nodes on which running processes disagree; read only while a panel shows them. */
+  readonly disputed: readonly string[];
+  readonly settings: Settings;
+  readonly problem: Problem | null;
+  readonly shared: Shared | null;
+  /** The page is a slide: only sentence, scene and track. */
+  readonly presenting: boolean;
+  /** Another run stands beside this one. */
+  readonly comparing: boolean;
+  /** The branch that stands beside this run, if it is one of the same run. */
+  readonly compared: number | null;
+}
+
+/** What changes all the time, for texts: updated at most five times a second. Times are virtual µs. */
+export interface Live {
+  readonly at: number;
+  /** Latest instant that this run has reached. */
+  readonly end: number;
+  /** Virtual seconds per wall second right now. */
+  readonly speed: number;
+  readonly totals: Totals;
+  readonly clients: readonly ClientView[];
+}
+
+/** Everything that the stage draws, once per frame. Arrays are replaced, never changed. */
+export interface Latest extends Live {
+  readonly run: number;
+  /** True for the first frame of a run and after every jump in time: moving messages must be dropped. */
+  readonly reset: boolean;
+  readonly playing: boolean;
+  readonly holding: number;
+  readonly processes: readonly string[];
+  readonly nodes: readonly NodeView[];
+  readonly ring: readonly Segment[];
+  readonly outlook: readonly Outlook[];
+  readonly exchanges: readonly Exchange[];
+  /** New notes that the page shows. */
+  readonly fresh: readonly Note[];
+  /** See protocol.ts: FIGURE_STRIDE numbers per process. */
+  readonly figures: Float64Array;
+  /** See protocol.ts: FLIGHT_STRIDE numbers per message. */
+  readonly flights: Float64Array;
+  readonly selection: string | null;
+  readonly highlight: Highlight | null;
+  readonly settings: Settings;
+}
+
+export const MAX_NOTES = 2000;
+
+export const noTotals: Totals = {
+  requests: 0,
+  redirects: 0,
+  errors: 0,
+  writesAcknowledged: 0,
+  writesLost: 0,
+  writesAtRisk: 0,
+  unserved: 0,
+};
+
+export const defaultSettings: Settings = {
+  theme: 'auto',
+  lang: 'auto',
+  heartbeats: true,
+  motion: 'auto',
+  panels: {},
+  panelWidth: null,
+  shortcuts: true,
+};

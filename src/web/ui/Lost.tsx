@@ -1,0 +1,29 @@
+// What the page says when the engine's worker has ended by itself.
+import { controls } from '../store';
+import type { Problem } from '../store';
+import { revive } from '../store/reviving';
+import { clockText } from './clock';
+import { focusPlay } from './focus';
+import { Notice } from './Notice';
+import { useWords } from './words';
+
+export function Lost({ now, at }: Extract<Problem, { kind: 'lost' }>) {
+  const { trouble } = useWords();
+  const { goesOn, tryAgain } = trouble.lost;
+  const restart = () => {
+    focusPlay();
+    revive();
+  };
+  return (
+    <Notice
+      text={now === 'goesOn' ? goesOn(clockText(at)) : trouble.lost[now]}
+      onClose={controls.dismissProblem}
+    >
+      {now !== 'goesOn' && (
+        <button type="button" onClick={restart}>
+          {tryAgain}
+        </button>
+      )}
+    </Notice>
+  );
+}

@@ -1,0 +1,44 @@
+// One line in the place of something that could not be loaded. Every click is the next try (store/later.ts), also the one on the
+// button. If the site answers all the same, its files have been replaced, and a reload brings the new ones.
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { sayMissing } from '../store';
+import { useDialogs } from './dialogs';
+import { useWords } from './words';
+
+/** Shown as soon as the site answers: without a network, a reload would lose the page. */
+export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode }) {
+  const { labels } = useWords();
+  const [answers, setAnswers] = useState(false);
+  useEffect(() => {
+    fetch(location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
+      ({ ok }) => setAnswers(ok),
+      () => undefined,
+    );
+  }, []);
+  if (!answers) return otherwise;
+  return (
+    <button type="button" onClick={() => location.reload()}>
+      {labels.page.reload}
+    </button>
+  );
+}
+
+export function Missing({ role = 'alert' }: { readonly role?: 'alert' | 'none' }) {
+  const { missing, tryAgain } = useWords().labels.page;
+  return (
+    <span className="missing" role={role}>
+      {missing} <Reload otherwise={<button type="button">{tryAgain}</button>} />
+    </span>
+  );
+}
+
+/** In the place of a dialog: lets the run play on, so that the next click opens the dialog. The scene shows the line. */
+export function NoDialog() {
+  const { close } = useDialogs();
+  useEffect(() => {
+    sayMissing();
+    close();
+  }, [close]);
+  return null;
+}

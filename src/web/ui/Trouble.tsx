@@ -1,0 +1,78 @@
+// Error messages: a refused action, an invalid value in the address, an engine that threw.
+import { useState } from 'react';
+import type { QueryProblem } from '../../runs/share/query';
+import { controls } from '../store';
+import { copy } from './clipboard';
+import { Lost } from './Lost';
+import { Notice } from './Notice';
+import { useHere } from './runStores';
+import { useWords } from './words';
+
+function Panic({ report }: { readonly report: string }) {
+  const { trouble } = useWords();
+  const [copied, setCopied] = useState(false);
+  return (
+    <section className="panic" role="alert">
+      <h2>{trouble.panic}</h2>
+      <p>{trouble.panicHelp}</p>
+      <textarea
+        className="code"
+        readOnly
+        rows={8}
+        aria-label={trouble.report}
+        value={report}
+        onFocus={(event) => event.target.select()}
+      />
+      <div className="actions">
+        <button type="button" onClick={() => void copy(report).then(setCopied)}>
+          {copied ? trouble.copied : trouble.copy}
+        </button>
+        <button type="button" className="primary" onClick={controls.again}>
+          {trouble.startAgain}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+export function Problem() {
+  const { trouble } = useWords();
+  const problem = useHere((state) => state.problem);
+  switch (problem?.kind) {
+    case undefined:
+      return null;
+    case 'missing':
+      return null; // the scene shows it
+    case 'file':
+      return null; // share/ShareNotices shows it
+    case 'config':
+      return <Notice text={trouble.configRefused(problem.error)} onClose={controls.dismissProblem} />;
+    case 'action':
+      return (
+        <Notice
+          text={`${trouble.refusedAction} ${trouble.actionRefused(problem.error)}`}
+          onClose={controls.dismissProblem}
+        />
+      );
+    case 'panic':
+      return <Panic report={problem.report} />;
+    case 'lost':
+      return <Lost {...problem} />;
+    case 'engine':
+      return <Notice text={`${trouble.noWorker} ${problem.text}`} onClose={controls.dismissProblem} />;
+  }
+}
+
+export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
+  const { trouble } = useWords();
+  const [closed, setClosed] = useState<readonly string[]>([]);
+  return fallen
+    .filter(({ field }) => !closed.includes(field))
+    .map((problem) => (
+      <Notice
+        key={problem.field}
+        text={trouble.valueFellBack(problem)}
+        onClose={() => setClosed([...closed, problem.field])}
+      />
+    ));
+}

@@ -1,0 +1,49 @@
+// What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
+import { otherWorld } from '../../runs/share/compared';
+import { firstPresets, presetNamed } from '../../runs/share/presets';
+import type { Query } from '../../runs/share/query';
+import { later, sayMissing, useStore } from '../store';
+import { lessons } from './lessons';
+import type { Opening, Start } from '../store';
+
+/** Whether the hash of an address holds a run, and not the name of a place on the page. */
+export const isLink = (hash: string): boolean => /:|%(25)*3a|.{40}/i.test(hash);
+
+const known = { address: '' };
+
+/** Whether the address names another run than when this was asked last. */
+export function isOtherAddress(): boolean {
+  const { search, hash } = location;
+  const before = known.address;
+  known.address = search + (isLink(hash) ? hash : '');
+  return known.address !== before;
+}
+
+/** Shows the page as the address wants it. This changes no saved setting. */
+export function dress({ theme, lang, present, lesson }: Query): void {
+  const { settings, opened } = useStore.getState();
+  const panels = lesson !== null && !opened ? { lesson: true } : settings.panels;
+  useStore.setState({
+    settings: { ...settings, theme: theme ?? settings.theme, lang: lang ?? settings.lang, panels },
+    presenting: present ?? false,
+  });
+}
+
+export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
+
+export async function startOf(query: Query, room: 'one' | 'two'): Promise<FirstRun> {
+  const { scenario, deployment, compare, seed, speed, autoplay, t } = query;
+  if (query.lesson !== null && lessons.load) {
+    const { begin } = await later(lessons.load, sayMissing);
+    const opening = await begin(query, '');
+    if (opening && !('why' in opening))
+      return { opening, playing: false, speed: speed ?? 1, director: speed === null };
+  }
+  const name = scenario ?? firstPresets[deployment ?? 'cluster'];
+  const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
+  const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
+  const opening = { ...preset, seed: seed ?? preset.seed, from: t ?? preset.from, preset: name };
+  if (compare === null || room === 'one') return { opening, ...pace };
+  const other = otherWorld(compare, opening);
+  return { opening, beside: other && { ...other, from: opening.from }, ...pace };
+}

@@ -1,0 +1,85 @@
+// Keys for the whole page. They work while no field, dialog or other control needs the key.
+import { useEffect } from 'react';
+import { controls, homeOf, panelOf, useLive, useStore } from '../store';
+import { readPicked } from '../../scene/diagram/picked';
+import { nextSpeed } from './speeds';
+import { focusNode } from './focus';
+
+const typing = 'input:not([type="radio"]), select, textarea, [contenteditable], dialog, [popover]';
+const pressing = 'button, a, input, summary, [role="button"], [role="switch"]';
+
+type Press = () => void;
+
+function changeSpeed(faster: boolean): void {
+  const { director, speed } = useStore.getState();
+  controls.speed(nextSpeed(director ? useLive.getState().speed : speed, faster));
+}
+
+function toggleHeartbeats(): void {
+  controls.set({ heartbeats: !useStore.getState().settings.heartbeats });
+}
+
+/** Whether Escape has something to end. In a frame it belongs to the page around it otherwise. */
+function isApart(): boolean {
+  const { selection, as, settings, opened } = useStore.getState();
+  return as !== null || selection !== null || panelOf(settings) !== homeOf(opened?.world);
+}
+
+/** Goes one step back: ends the view of one process, then the selection, then the tool. */
+function stepBack(): void {
+  const { selection, as, settings } = useStore.getState();
+  if (as !== null) return controls.seeAs(null);
+  if (selection === null) return controls.goHome();
+  controls.select(null);
+  controls.highlight(null);
+  if (readPicked(selection) && panelOf(settings) === 'details')
+    controls.goHome(); // the details had opened by themselves
+  else focusNode(selection);
+}
+
+const presses: Readonly<Record<string, Press>> = {
+  '<': () => changeSpeed(false),
+  '>': () => changeSpeed(true),
+  d: () => controls.director(!useStore.getState().director),
+  w: () => useStore.getState().strip.actions.length > 0 && controls.watchAgain(),
+  h: toggleHeartbeats,
+  Escape: stepBack,
+};
+
+/** Whether Space belongs to the focused control. It does not belong to nodes on the stage: Enter opens them. */
+function wantsSpace(target: Element): boolean {
+  const control = target.closest(pressing);
+  return (
+    control !== null && control.getAttribute('aria-disabled') !== 'true' && !control.closest('.hs-stage')
+  );
+}
+
+/** Whether a key is free for the page. Single letters can be switched off, since speech input presses many of them. */
+export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
+  if (ctrlKey || metaKey || altKey || defaultPrevented) return false;
+  if (!(target instanceof Element) || target.closest(typing)) return false;
+  if (document.querySelector(':popover-open')) return false; // Escape closes that first
+  return key === ' ' || key.length > 1 || useStore.getState().settings.shortcuts;
+}
+
+/** `more` are the keys of one page only. Pass the same object each time, or the listener is set anew. */
+export function useKeys(more: Readonly<Record<string, Press>>): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (!isFree(event)) return;
+      const { target, key } = event;
+      if (key === ' ') {
+        if (target instanceof Element && wantsSpace(target)) return;
+        event.preventDefault(); // else the page would scroll
+        controls.toggle();
+        return;
+      }
+      const press = more[key] ?? presses[key];
+      if (!press || (key === 'Escape' && !isApart())) return;
+      event.preventDefault(); // it is used
+      press();
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [more]);
+}

@@ -1,0 +1,45 @@
+// Asks a question again while its panel is shown: at most so often, and not while nothing changes.
+import { useEffect, useState } from 'react';
+import { controls } from '../store';
+import type { AnswerTo, Question, Room } from '../store';
+import { useRoom } from './runStores';
+
+const USUALLY_MS = 250;
+
+/** Changes when the answer may have: with time, an action, another run. */
+function momentOf({ live, state }: Room): string {
+  const { run, strip } = state.getState();
+  return `${run?.number} ${live.getState().at} ${strip.actions.length}`;
+}
+
+/**
+ * The latest answer; null while there is none. Questions are compared by content, so `question` may be a new object each time.
+ */
+export function useLook<Q extends Question>(question: Q | null, everyMs = USUALLY_MS): AnswerTo<Q> | null {
+  const room = useRoom();
+  const asked = JSON.stringify(question);
+  const [seen, setSeen] = useState<{ asked: string; answer: AnswerTo<Q> | null } | null>(null);
+  useEffect(() => {
+    let wanted = true;
+    let asking = false;
+    let moment = '';
+    const look = async () => {
+      const now = momentOf(room);
+      if (asking || now === moment) return;
+      asking = true;
+      const answer = await controls.look(room, JSON.parse(asked) as Q);
+      asking = false;
+      if (!wanted) return;
+      moment = now;
+      setSeen({ asked, answer });
+    };
+    if (asked === 'null') return;
+    void look();
+    const timer = setInterval(() => void look(), everyMs);
+    return () => {
+      wanted = false;
+      clearInterval(timer);
+    };
+  }, [room, asked, everyMs]);
+  return seen?.asked === asked ? seen.answer : null;
+}

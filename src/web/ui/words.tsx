@@ -1,0 +1,35 @@
+// The language of the page.
+import { createContext, useContext, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { languageFor, loadCatalogue } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import { later, sayMissing, useStore } from '../store';
+
+const Spoken = createContext<Catalogue | null>(null);
+
+export function useWords(): Catalogue {
+  const words = useContext(Spoken);
+  if (!words) throw new Error('a panel stands outside <Speaking>');
+  return words;
+}
+
+/** Follows the chosen language. The first catalogue is there from the start, so the page always has words. */
+export function Speaking({ first, children }: { readonly first: Catalogue; readonly children: ReactNode }) {
+  const chosen = useStore((state) => state.settings.lang);
+  const [words, setWords] = useState(first);
+  const language = languageFor(chosen, navigator.languages);
+  useEffect(() => {
+    if (language === words.language) return;
+    let wanted = true;
+    const load = () => loadCatalogue(language);
+    void later(load, () => wanted && sayMissing()).then((loaded) => wanted && setWords(loaded));
+    return () => {
+      wanted = false;
+    };
+  }, [language, words]);
+  useEffect(() => {
+    document.documentElement.lang = words.language;
+    document.title = words.labels.page.title;
+  }, [words]);
+  return <Spoken value={words}>{children}</Spoken>;
+}

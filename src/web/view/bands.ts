@@ -1,0 +1,151 @@
+// Hundreds of nodes as bands on a canvas behind the picture: a cell for each shard's master inside, its replicas behind it.
+// Source: the same seats as everywhere. Boundary: paints; a node that stands out is an element of the picture.
+import { distance, normal, turnTo } from '../../scene/diagram/geometry';
+import type { Geometry, Point } from '../../scene/diagram/geometry';
+import { bandHue } from '../../scene/diagram/hues';
+import type { Layout } from '../../scene/diagram/layout';
+import type { Palette } from './palette';
+import type { Seat } from '../../scene/diagram/seating';
+import type { Scene, SegmentShape } from '../../scene/diagram/shapes';
+import { fitCanvas } from './surface';
+
+/** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
+export const mostSegments = 500;
+
+export interface Bands {
+  readonly resize: (width: number, height: number) => void;
+  readonly paint: (scene: Scene, palette: Palette) => void;
+}
+
+function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: Scene, palette: Palette): void {
+  const { x, y, ring, ringInner } = layout.geometry;
+  const color = ({ shard }: SegmentShape) => palette.shards[shard % palette.shards.length] ?? palette.quiet;
+  for (const segment of segments) {
+    pen.beginPath();
+    pen.arc(x, y, (ring + ringInner) / 2, segment.from - Math.PI / 2, segment.to - Math.PI / 2);
+    pen.lineWidth = ring - ringInner;
+    pen.strokeStyle = segment.service === 'unserved' ? palette.failed : color(segment);
+    pen.globalAlpha = segment.service === 'down' ? 0.42 : 0.95;
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+}
+
+// ── Cells ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Cell {
+  readonly name: string;
+  readonly shard: number;
+  readonly front: boolean;
+  /** Radians, and px from the middle. */
+  readonly from: number;
+  readonly to: number;
+  readonly inner: number;
+  readonly outer: number;
+}
+
+/** The depth of the bands of masters and of replicas, in radii of the ring. */
+const deep = { master: 0.1, replica: 0.045, gap: 0.018 };
+
+/** The master's cell is as wide as its shard; its replicas share that width behind it. */
+function cellsOf(members: readonly Seat[], width: number, { nodes, ring }: Geometry): Cell[] {
+  const [first] = members;
+  if (!first) return [];
+  const turns = members.map(({ angle }) => turnTo(first.angle, angle));
+  const middle = first.angle + (Math.min(...turns) + Math.max(...turns)) / 2;
+  const half = (members.length * width * 0.9) / 2;
+  const behind = members.filter(({ front }) => !front);
+  const edge = nodes + deep.gap * ring;
+  return members.map(({ name, shard, front }) => {
+    if (front)
+      return {
+        name,
+        shard,
+        front,
+        from: middle - half,
+        to: middle + half,
+        inner: nodes - deep.master * ring,
+        outer: nodes,
+      };
+    const part = (2 * half) / behind.length;
+    const from = middle - half + part * behind.findIndex((seat) => seat.name === name);
+    return {
+      name,
+      shard,
+      front,
+      from,
+      to: from + part * 0.85,
+      inner: edge,
+      outer: edge + deep.replica * ring,
+    };
+  });
+}
+
+function allCells({ seats, geometry }: Layout): Cell[] {
+  const families = new Map<number, Seat[]>();
+  for (const seat of seats.values()) {
+    const family = families.get(seat.shard);
+    if (family) family.push(seat);
+    else families.set(seat.shard, [seat]);
+  }
+  const width = (2 * Math.PI) / Math.max(1, seats.size);
+  return [...families.values()].flatMap((members) => cellsOf(members, width, geometry));
+}
+
+function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: Scene, palette: Palette): void {
+  const { x, y } = layout.geometry;
+  const gone = new Set(nodes.filter(({ process }) => process === 'dead').map(({ name }) => name));
+  for (const { name, shard, front, from, to, inner, outer } of allCells(layout)) {
+    if (gone.has(name)) continue;
+    pen.beginPath();
+    pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
+    pen.lineWidth = outer - inner;
+    pen.strokeStyle = palette.shards[bandHue(shard)] ?? palette.quiet;
+    pen.globalAlpha = front ? 0.95 : 0.5;
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+}
+
+/** The node whose cell is at or near a point. */
+export function nodeAt(point: Point, layout: Layout): string | null {
+  const { geometry } = layout;
+  const away = distance(point, geometry);
+  const angle = normal(Math.atan2(point.x - geometry.x, geometry.y - point.y));
+  let best: { readonly name: string; readonly off: number } | null = null;
+  for (const { name, from, to, inner, outer } of allCells(layout)) {
+    const aside = Math.max(0, Math.abs(turnTo((from + to) / 2, angle)) - (to - from) / 2) * away;
+    const off = aside + Math.max(0, inner - away, away - outer);
+    if (off < 8 && off < (best?.off ?? Infinity)) best = { name, off };
+  }
+  return best?.name ?? null;
+}
+
+// ── The canvas ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+const isPaintedRing = ({ segments }: Scene): boolean => segments.length > mostSegments;
+
+export function paintBands(pen: CanvasRenderingContext2D, scene: Scene, palette: Palette): void {
+  if (isPaintedRing(scene)) paintRing(pen, scene, palette);
+  if (scene.layout.detail === 'bands') paintNodes(pen, scene, palette);
+}
+
+export function createBands(canvas: HTMLCanvasElement): Bands {
+  const pen = canvas.getContext('2d');
+  let size = { width: 0, height: 0 };
+  let painted = false;
+  return {
+    resize(width, height) {
+      size = { width, height };
+      fitCanvas(canvas, width, height);
+      painted = false;
+    },
+    paint(scene, palette) {
+      const isPainted = isPaintedRing(scene) || scene.layout.detail === 'bands';
+      if (!pen || (!painted && !isPainted)) return;
+      pen.clearRect(0, 0, size.width, size.height);
+      paintBands(pen, scene, palette);
+      painted = isPainted;
+    },
+  };
+}

@@ -1,0 +1,168 @@
+// The words beside messages, one or two for each. At most two messages have words at a time, so that they can be read.
+// Boundary: text only; the messages themselves are dots on a canvas.
+import { setAttribute, write } from '../../scene/draw/brush';
+import type { Layer } from '../../scene/draw/brush';
+import { isCrowd, isVoting } from '../../scene/diagram/flights';
+import { overlaps, polar, touchesCircle } from '../../scene/diagram/geometry';
+import type { Box, Point } from '../../scene/diagram/geometry';
+import type { Layout } from '../../scene/diagram/layout';
+import type { Motion, Mover } from '../../scene/diagram/motion';
+import { lengthOf, pointAt } from '../../scene/diagram/paths';
+import type { Tone } from '../../scene/diagram/shapes';
+import type { SaidKind, StageInput } from '../../scene/diagram/stage';
+import type { Measure, TypeScale } from '../../scene/diagram/type';
+
+export interface Caption {
+  readonly key: string;
+  readonly tone: Tone;
+  readonly text: string;
+  readonly size: number;
+  readonly width: number;
+  readonly at: Point;
+  /** Whether the run was playing when the place was chosen. */
+  readonly playing: boolean;
+  readonly layout: Layout;
+}
+
+interface Said {
+  readonly tone: Tone;
+  /** The lowest rank comes first. */
+  readonly rank: number;
+  /** The size of its letters, as a multiple of a title's. */
+  readonly size: number;
+}
+
+const sayings: Readonly<Record<SaidKind, Said>> = {
+  voteRequest: { tone: 'asking', rank: 0, size: 1.15 },
+  handover: { tone: 'asking', rank: 0, size: 1.15 },
+  vote: { tone: 'agreed', rank: 1, size: 1 },
+  fail: { tone: 'failed', rank: 2, size: 1 },
+  update: { tone: 'ink', rank: 3, size: 1 },
+};
+
+const isSaid = (kind: Mover['kind']): kind is SaidKind => kind in sayings;
+const most = 2;
+
+/** What needs no words: who asks for votes, while nobody needs any; and which master has failed, once it is replaced. */
+function settledIn(input: Pick<StageInput, 'nodes'>): ReadonlySet<SaidKind> {
+  const isReplaced = input.nodes.some(
+    (node) => node.state === 'failed' && node.role === 'master' && node.slots.length === 0,
+  );
+  return new Set([
+    ...(isVoting(input) ? [] : ['voteRequest' as const]),
+    ...(isReplaced ? ['fail' as const] : []),
+  ]);
+}
+
+/** Where a node sends the same to many, only the message that goes furthest has words. */
+function speakers(
+  { movers }: Motion,
+  input: Pick<StageInput, 'nodes'>,
+): (Mover & { readonly kind: SaidKind })[] {
+  const crowded = isCrowd(input);
+  const settled = settledIn(input);
+  const furthest = new Map<string, Mover & { readonly kind: SaidKind }>();
+  for (const mover of movers) {
+    const { kind, from, lead, after, path } = mover;
+    if (!isSaid(kind) || settled.has(kind) || lead || mover.fading > 0 || (after && !after.gone)) continue;
+    if (crowded && kind === 'vote') continue; // votes are counted instead
+    const found = furthest.get(`${kind} ${from}`);
+    if (!found || lengthOf(path) > lengthOf(found.path))
+      furthest.set(`${kind} ${from}`, mover as Mover & { readonly kind: SaidKind });
+  }
+  return [...furthest.values()]
+    .sort((a, b) => sayings[a.kind].rank - sayings[b.kind].rank || a.sentAt - b.sentAt)
+    .slice(0, crowded ? 1 : most);
+}
+
+/** The distance between track and word, so that the dot does not touch it, px. */
+const clear = 13;
+/** The places to try along the track, in radians from the best one, the nearest first. */
+const asides = Array.from(
+  { length: 29 },
+  (_, step) => Math.ceil(step / 2) * 0.06 * (step % 2 === 0 ? 1 : -1),
+);
+
+const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
+/** Outside the track, clear of nodes and labels; null where there is no room. */
+function placeFor(
+  dot: Point,
+  width: number,
+  height: number,
+  layout: Layout,
+  taken: readonly Box[],
+): Point | null {
+  const { geometry, seats, labels } = layout;
+  const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y);
+  for (const aside of asides) {
+    const on = polar(geometry, angle + aside, geometry.road + geometry.lane + clear);
+    const [out, up] = [Math.sin(angle + aside), Math.cos(angle + aside)];
+    const at = { x: on.x + (out * width) / 2, y: on.y - (up * height) / 2 };
+    const box = boxOf(at, width, height);
+    const isFree =
+      box.left > 0 &&
+      box.top > 0 &&
+      box.right < layout.width &&
+      box.bottom < layout.height &&
+      !taken.some((other) => overlaps(box, other)) &&
+      ![...labels.values()].some((label) => overlaps(box, label.box)) &&
+      ![...seats.values()].some((seat) => touchesCircle(box, { ...seat, r: seat.r * 1.3 }));
+    if (isFree) return at;
+  }
+  return null;
+}
+
+interface Worded {
+  readonly input: Pick<StageInput, 'nodes' | 'texts' | 'playing'>;
+  readonly layout: Layout;
+  readonly type: TypeScale;
+  readonly measure: Measure;
+  /** The captions of the last frame. A word keeps its place while its message passes by. */
+  readonly before: readonly Caption[];
+}
+
+/** On a phone, where not even the nodes have labels, the messages have no words. */
+export function captionsOf(motion: Motion, worded: Worded): Caption[] {
+  const { input, layout, type, measure, before } = worded;
+  if (layout.detail === 'labels' && layout.labels.size === 0) return [];
+  const { nodes, texts, playing } = input;
+  const failed = nodes.filter(({ state }) => state === 'failed');
+  const about = failed.length === 1 ? (failed[0]?.name ?? null) : null;
+  const speaking = speakers(motion, input);
+  const kept = before.filter(
+    ({ key, layout: drawnOn }) => drawnOn === layout && speaking.some((mover) => mover.key === key),
+  );
+  const taken = kept.map(({ at, width, size }) => boxOf(at, width, size * 1.2));
+  return speaking.flatMap(({ key, kind, from, path, progress }) => {
+    const same = kept.find((caption) => caption.key === key);
+    if (same && same.playing === playing) return [same];
+    const { tone, size: share } = sayings[kind];
+    const size = type.title * share;
+    const text = texts.says(kind, from, about);
+    const width = measure(text, 'strong', size);
+    const at = placeFor(pointAt(path, playing ? 0.5 : progress), width, size * 1.2, layout, taken);
+    if (!at) return [];
+    taken.push(boxOf(at, width, size * 1.2));
+    return [{ key, tone, text, size, width, at, playing, layout }];
+  });
+}
+
+export function drawCaptions(layer: Layer, captions: readonly Caption[]): void {
+  layer
+    .selectAll<SVGTextElement, Caption>('text')
+    .data(captions, ({ key }) => key)
+    .join('text')
+    .each(function place({ tone, text, size, at }) {
+      setAttribute(this, 'class', `hs-said hs-tone-${tone}`);
+      setAttribute(this, 'x', at.x.toFixed(1));
+      setAttribute(this, 'y', at.y.toFixed(1));
+      setAttribute(this, 'font-size', size.toFixed(1));
+      write(this, text);
+    });
+}

@@ -1,0 +1,300 @@
+// The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
+// Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
+import { pointer, select } from 'd3';
+import { createBands, nodeAt, paintBands } from './bands';
+import type { Bands } from './bands';
+import type { Brush } from '../../scene/draw/brush';
+import { captionsOf, drawCaptions } from './captions';
+import type { Caption } from './captions';
+import { clientShapes } from '../../scene/diagram/client';
+import { createDots, moverAt, paintDots } from './dots';
+import type { Dots } from './dots';
+import { drawGround, drawMark } from '../../scene/draw/drawRing';
+import { drawExchange, drawScene } from '../../scene/draw/drawScene';
+import { isCrowd, isVoting } from '../../scene/diagram/flights';
+import type { Layout } from '../../scene/diagram/layout';
+import { canvasMeasure } from './measure';
+import { advance, createMotion, takeIn } from '../../scene/diagram/motion';
+import type { Motion } from '../../scene/diagram/motion';
+import { rememberPainted } from './painted';
+import { readPalette } from './palette';
+import type { PickedMessage } from '../../scene/diagram/picked';
+import type { Palette } from './palette';
+import { createPlacing, place } from '../../scene/diagram/placing';
+import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
+import type { Placing } from '../../scene/diagram/placing';
+import { scene } from '../../scene/diagram/scene';
+import type { Scene } from '../../scene/diagram/shapes';
+import { choose, emptyShowcase, isAtRest, isOldNews } from '../../scene/diagram/showcase';
+import type { Showcase } from '../../scene/diagram/showcase';
+import type { Exchange, StageInput } from '../../scene/diagram/stage';
+import { createSurface } from './surface';
+import type { Surface } from './surface';
+import { faces, typeScale } from '../../scene/diagram/type';
+import type { Measure } from '../../scene/diagram/type';
+
+interface DiagramOptions {
+  /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
+  readonly onSelect: (name: string | null) => void;
+  /** A message was selected, while it moves or where it is drawn after its arrival. */
+  readonly onMessage?: (message: PickedMessage) => void;
+  /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
+  readonly onLayout?: (layout: Layout) => void;
+}
+
+interface Diagram {
+  update(input: StageInput): void;
+  destroy(): void;
+}
+
+/** Offsets change with every write, but their text at most this often, wall ms. */
+const figuresEveryMs = 240;
+
+interface Running {
+  readonly surface: Surface;
+  readonly options: DiagramOptions;
+  readonly measure: Measure;
+  readonly motion: Motion;
+  readonly placing: Placing;
+  readonly dots: Dots;
+  readonly bands: Bands;
+  size: { readonly width: number; readonly height: number };
+  input: StageInput | null;
+  /** The input from which the picture on the page was made. */
+  drawn: StageInput | null;
+  scene: Scene | null;
+  /** The words beside messages. */
+  captions: readonly Caption[];
+  showcase: Showcase;
+  /** The client's request as it was last drawn. */
+  asked: { readonly exchange: Exchange | null; readonly quiet: boolean };
+  palette: Palette | null;
+  /** Wall ms of the last picture, the last update and the last frame of motion (0 while at rest). */
+  drawnAt: number;
+  updatedAt: number;
+  movedAt: number;
+  request: number;
+}
+
+const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput) =>
+  a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
+
+/** Whether a person would see a difference. Changes of offsets alone are drawn at intervals. */
+function isStale({ drawn, drawnAt }: Running, now: StageInput, wall: number): boolean {
+  if (!drawn) return true;
+  return (
+    now.nodes !== drawn.nodes ||
+    now.ring !== drawn.ring ||
+    now.selection !== drawn.selection ||
+    now.highlight.join() !== drawn.highlight.join() ||
+    now.disputed !== drawn.disputed ||
+    !sameSettings(now, drawn) ||
+    now.texts !== drawn.texts ||
+    now.notes !== drawn.notes ||
+    (now.figures !== drawn.figures && (wall - drawnAt > figuresEveryMs || !now.playing))
+  );
+}
+
+const headOn = (layout: Layout | undefined) =>
+  Math.min(13, Math.max(6.5, (layout?.geometry.ring ?? 0) * 0.13));
+
+function brushFor({ size, drawn, scene }: Running, now: StageInput, layout: Layout): Brush {
+  const resized = scene?.layout.width !== size.width || scene.layout.height !== size.height;
+  return {
+    type: typeScale(size.width, now.settings.theme),
+    head: headOn(layout),
+    still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
+  };
+}
+
+/** Draws the picture again if it is out of date. */
+function draw(running: Running, now: StageInput, wall: number, elapsed: number): void {
+  const { size, surface, measure, motion, placing } = running;
+  if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
+  running.showcase = choose(running.showcase, now, elapsed);
+  const exchange = running.showcase.shown;
+  const quiet =
+    isVoting(now) || isAtRest(running.showcase) || (running.asked.quiet && isOldNews(running.showcase));
+  const layout = place(placing, now, size, measure);
+  takeIn(motion, now, layout, running.scene?.walls ?? []);
+  const moved = layout !== running.scene?.layout;
+  const asked = exchange !== running.asked.exchange || quiet !== running.asked.quiet;
+  running.asked = { exchange, quiet };
+  if (!moved && !isStale(running, now, wall)) return asked ? drawAsked(running, now, layout) : undefined;
+  if (!running.drawn || !sameSettings(now, running.drawn)) running.palette = null;
+  const brush = brushFor(running, now, layout);
+  const picture = scene({ input: now, layout, type: brush.type, head: brush.head, exchange, quiet, measure });
+  if (moved) drawGround(surface.layers.ground, layout.geometry, brush.type);
+  surface.picture.setAttribute('aria-label', now.texts.stage);
+  surface.root.dataset['deployment'] = now.deployment;
+  drawPicture(running, picture, brush);
+  Object.assign(running, { drawn: now, scene: picture, drawnAt: wall });
+  if (moved) running.options.onLayout?.(layout);
+}
+
+/** Draws the client's part only, since it changes far more often than the rest. */
+function drawAsked(running: Running, now: StageInput, layout: Layout): void {
+  const { measure, asked, surface, scene } = running;
+  if (!scene) return;
+  const brush = brushFor(running, now, layout);
+  const drawn = { layout, texts: now.texts, type: brush.type, measure };
+  running.scene = { ...scene, ...clientShapes(asked.exchange, asked.quiet, drawn) };
+  drawMark(surface.layers.mark, running.scene, brush);
+  drawExchange(surface.layers, running.scene, brush);
+}
+
+function drawPicture(running: Running, picture: Scene, brush: Brush): void {
+  drawScene(running.surface.layers, picture, brush);
+  keepOneStop(running.surface.picture);
+  running.bands.paint(picture, paletteOf(running));
+}
+
+const paletteOf = (running: Running): Palette => (running.palette ??= readPalette(running.surface.root));
+
+/** Draws one frame of motion. It asks for the next one only while something moves. */
+function move(running: Running, wall: number): void {
+  const { input, motion, surface, dots, size, scene, measure } = running;
+  running.request = 0;
+  if (!input || !scene) return;
+  const { layout } = scene;
+  const elapsed = running.movedAt === 0 ? 16 : Math.min(100, wall - running.movedAt);
+  const still = input.settings.reducedMotion;
+  const moves = advance(motion, elapsed, still);
+  const type = typeScale(size.width, input.settings.theme);
+  dots.paint(motion, paletteOf(running), stageOf(input, layout));
+  running.captions = captionsOf(motion, { input, layout, type, measure, before: running.captions });
+  drawCaptions(surface.layers.sayings, running.captions);
+  running.movedAt = moves ? wall : 0;
+  if (moves) wake(running);
+}
+
+const stageOf = (input: StageInput, { geometry }: Layout) => ({
+  geometry,
+  crowded: isCrowd(input),
+  picked: input.selection,
+});
+
+function wake(running: Running): void {
+  if (running.request === 0) running.request = requestAnimationFrame((wall) => move(running, wall));
+}
+
+function update(running: Running, next: StageInput): void {
+  const wall = performance.now();
+  const elapsed = running.updatedAt === 0 ? 0 : Math.min(250, wall - running.updatedAt);
+  const moved = running.motion.movers.length > 0;
+  running.updatedAt = wall;
+  running.input = next;
+  draw(running, next, wall, elapsed);
+  if (moved || running.motion.movers.length > 0) wake(running);
+}
+
+function resize(running: Running): void {
+  const { surface, size, input } = running;
+  const { clientWidth: width, clientHeight: height } = surface.root;
+  if (width === size.width && height === size.height) return;
+  running.size = { width, height };
+  for (const part of [surface.picture, surface.words]) part.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  running.dots.resize(width, height);
+  running.bands.resize(width, height);
+  if (input) update(running, input);
+}
+
+/** How near to a message a click has to be, px. A finger is less exact, and messages move. */
+const reach = () => (matchMedia('(pointer: coarse)').matches ? 24 : 14);
+
+function messageAt({ motion, surface, options }: Running, event: MouseEvent): PickedMessage | null {
+  if (!options.onMessage) return null;
+  const [x, y] = pointer(event, surface.picture);
+  return moverAt(motion, { x, y }, reach());
+}
+
+/**
+ * Selects what was clicked: a node first, then a message, then any other element with a name. In bands, the nearest cell counts.
+ */
+function onStageClick(running: Running, event: MouseEvent): void {
+  const { scene, surface, options } = running;
+  const target = event.target as Element;
+  if (isNode(target)) return options.onSelect(nameOf(target));
+  const [x, y] = pointer(event, surface.picture);
+  const message = options.onMessage && messageAt(running, event);
+  if (message) return options.onMessage?.(message);
+  options.onSelect(
+    pressed(running, target) ?? (scene?.layout.detail === 'bands' ? nodeAt({ x, y }, scene.layout) : null),
+  );
+}
+
+/** Elements other than nodes can be selected only where the page has details to show. */
+const pressed = ({ options }: Running, target: Element): string | null =>
+  isNode(target) || options.onMessage ? nameOf(target) : null;
+
+function start(container: HTMLElement, options: DiagramOptions): Running {
+  const surface = createSurface(container);
+  return {
+    surface,
+    options,
+    measure: canvasMeasure(surface.root),
+    motion: createMotion(),
+    placing: createPlacing(),
+    dots: createDots(surface.dots),
+    bands: createBands(surface.bands),
+    size: { width: 0, height: 0 },
+    input: null,
+    drawn: null,
+    scene: null,
+    captions: [],
+    showcase: emptyShowcase,
+    asked: { exchange: null, quiet: false },
+    palette: null,
+    drawnAt: 0,
+    updatedAt: 0,
+    movedAt: 0,
+    request: 0,
+  };
+}
+
+/** Does in advance what takes a browser long the first time, while the first picture is on its way. */
+function prepare(running: Running): void {
+  paletteOf(running);
+  for (const face of faces) running.measure('0', face, 1);
+}
+
+export function createDiagram(container: HTMLElement, options: DiagramOptions): Diagram {
+  const running = start(container, options);
+  const { surface } = running;
+  const early = setTimeout(prepare, 0, running);
+  surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
+  rememberPainted(surface.root, {
+    below: (pen, palette) => running.scene && paintBands(pen, running.scene, palette),
+    above: (pen, palette) => {
+      const { motion, scene, input } = running;
+      if (scene && input)
+        paintDots(pen, motion, palette, stageOf({ ...input, selection: null }, scene.layout));
+    },
+    seats: () => [...(running.scene?.layout.seats.values() ?? [])],
+  });
+  const observer = new ResizeObserver(() => resize(running));
+  observer.observe(surface.root);
+  const scheme = matchMedia('(prefers-color-scheme: dark)');
+  const recolor = () => {
+    running.palette = null;
+    if (running.scene) running.bands.paint(running.scene, paletteOf(running));
+    wake(running);
+  };
+  scheme.addEventListener('change', recolor);
+  listenToKeys(surface.root, (target) => options.onSelect(pressed(running, target)));
+  select(surface.root)
+    .on('click', (event: MouseEvent) => onStageClick(running, event))
+    .on('pointermove', (event: MouseEvent) => {
+      surface.picture.style.cursor = messageAt(running, event) ? 'pointer' : '';
+    });
+  return {
+    update: (input) => update(running, input),
+    destroy() {
+      clearTimeout(early);
+      observer.disconnect();
+      scheme.removeEventListener('change', recolor);
+      cancelAnimationFrame(running.request);
+      surface.root.remove();
+    },
+  };
+}

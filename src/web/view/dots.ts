@@ -1,0 +1,198 @@
+// Messages as dots on the canvas above the picture. Each kind has a colour and a shape, so that colour is not the only sign.
+// Boundary: paints the messages that motion.ts holds, all of them with each frame.
+import { groupOf, isRoutine } from '../../scene/diagram/flights';
+import type { MoverKind } from '../../scene/diagram/flights';
+import type { Geometry, Point } from '../../scene/diagram/geometry';
+import { isCarried, isLost } from '../../scene/diagram/motion';
+import type { Motion, Mover } from '../../scene/diagram/motion';
+import { lengthOf, pointAt, stretch } from '../../scene/diagram/paths';
+import type { Palette } from './palette';
+import { messageName } from '../../scene/diagram/picked';
+import { fitCanvas } from './surface';
+
+type Pen = CanvasRenderingContext2D;
+type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check' | 'cross';
+
+interface Look {
+  readonly color: 'heartbeat' | 'suspected' | 'failed' | 'asking' | 'agreed' | 'ink' | 'shard';
+  readonly outline: Outline;
+  /** Radius in px on a ring with a radius of 220. */
+  readonly r: number;
+}
+
+const looks: Readonly<Record<MoverKind, Look>> = {
+  ping: { color: 'heartbeat', outline: 'disc', r: 2.6 },
+  pong: { color: 'heartbeat', outline: 'disc', r: 2.6 },
+  suspicion: { color: 'suspected', outline: 'diamond', r: 4 },
+  fail: { color: 'failed', outline: 'cross', r: 7.5 },
+  voteRequest: { color: 'asking', outline: 'ring', r: 8.5 },
+  vote: { color: 'agreed', outline: 'check', r: 9 },
+  update: { color: 'ink', outline: 'square', r: 5 },
+  handover: { color: 'asking', outline: 'ring', r: 7 },
+  stream: { color: 'shard', outline: 'disc', r: 3 },
+  key: { color: 'shard', outline: 'square', r: 4.5 },
+  snapshot: { color: 'shard', outline: 'square', r: 5.5 },
+};
+
+const colorOf = ({ kind, shard }: Mover, palette: Palette): string => {
+  const { color } = looks[kind];
+  return color === 'shard' ? (palette.shards[shard % palette.shards.length] ?? palette.ink) : palette[color];
+};
+
+/** The length of a message's tail on the track, radians. */
+const tail = 0.35;
+
+interface Brush {
+  readonly pen: Pen;
+  readonly palette: Palette;
+  readonly geometry: Geometry;
+  readonly scale: number;
+}
+
+function trace(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
+  pen.beginPath();
+  if (outline === 'diamond') {
+    pen.moveTo(x, y - r * 1.25);
+    pen.lineTo(x + r * 1.25, y);
+    pen.lineTo(x, y + r * 1.25);
+    pen.lineTo(x - r * 1.25, y);
+    pen.closePath();
+  } else if (outline === 'square') pen.rect(x - r * 0.9, y - r * 0.9, r * 1.8, r * 1.8);
+  else pen.arc(x, y, r, 0, 2 * Math.PI);
+}
+
+/** The sign inside a large dot. */
+function sign(pen: Pen, outline: 'check' | 'cross', { x, y }: Point, r: number, paper: string): void {
+  pen.beginPath();
+  if (outline === 'check') {
+    pen.moveTo(x - r * 0.45, y + r * 0.05);
+    pen.lineTo(x - r * 0.1, y + r * 0.38);
+    pen.lineTo(x + r * 0.47, y - r * 0.34);
+  } else {
+    pen.moveTo(x - r * 0.36, y - r * 0.36);
+    pen.lineTo(x + r * 0.36, y + r * 0.36);
+    pen.moveTo(x + r * 0.36, y - r * 0.36);
+    pen.lineTo(x - r * 0.36, y + r * 0.36);
+  }
+  pen.strokeStyle = paper;
+  pen.lineWidth = Math.max(1.3, r * 0.22);
+  pen.lineCap = 'round';
+  pen.stroke();
+}
+
+function paintTail({ path, progress }: Mover, color: string, { pen, geometry, scale }: Brush): void {
+  const from = Math.max(0, progress - (tail * geometry.road) / Math.max(1, lengthOf(path)));
+  pen.beginPath();
+  stretch(path, from, progress).forEach(({ x, y }, index) =>
+    index === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y),
+  );
+  pen.strokeStyle = color;
+  pen.lineWidth = 4 * scale;
+  pen.lineCap = 'round';
+  pen.stroke();
+}
+
+function paintOne(mover: Mover, alpha: number, brush: Brush): void {
+  const { pen, palette } = brush;
+  const { outline, r: full } = looks[mover.kind];
+  const at = pointAt(mover.path, mover.progress);
+  const isTurnedOff = mover.lead !== null;
+  const r = full * brush.scale * (isTurnedOff ? 0.6 : 1);
+  const color = colorOf(mover, palette);
+  if (groupOf(mover.kind) === 'weight' && !isTurnedOff) {
+    pen.globalAlpha = 0.5 * alpha;
+    paintTail(mover, color, brush);
+  }
+  pen.globalAlpha = alpha;
+  trace(pen, outline, at, r);
+  if (outline === 'ring' || isLost(mover)) {
+    pen.fillStyle = palette.paper;
+    pen.fill();
+    pen.strokeStyle = color;
+    pen.lineWidth = Math.max(1.2, r * 0.32);
+    pen.stroke();
+  } else {
+    pen.fillStyle = color;
+    pen.fill();
+    if (outline === 'check' || outline === 'cross') sign(pen, outline, at, r, palette.paper);
+  }
+}
+
+/** The ring around the selected message. */
+function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
+  const { x, y } = pointAt(path, progress);
+  pen.beginPath();
+  pen.arc(x, y, 14 * scale, 0, 2 * Math.PI);
+  pen.strokeStyle = palette.ink;
+  pen.lineWidth = 2;
+  pen.stroke();
+}
+
+const isSeen = (mover: Mover): boolean =>
+  !mover.gone && !isCarried(mover) && !(mover.after && !mover.after.gone);
+
+/** The nearest message that is still on its way; null when none is within reach. */
+export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mover | null {
+  let best: Mover | null = null;
+  let least = reach;
+  for (const mover of movers) {
+    if (!isSeen(mover)) continue;
+    const at = pointAt(mover.path, mover.progress);
+    const away = Math.hypot(at.x - x, at.y - y);
+    if (away <= least) [best, least] = [mover, away];
+  }
+  return best;
+}
+
+const faded = ({ fading, kind }: Mover, routine: number): number =>
+  (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routine : 1);
+
+/** In a crowd, each dot is small. */
+const scaleOf = ({ ring }: Geometry, { weight }: Palette, crowded: boolean): number =>
+  Math.min(1.3, Math.max(0.6, ring / 220)) * weight * (crowded ? 0.6 : 1);
+
+export interface Stage {
+  readonly geometry: Geometry;
+  readonly crowded: boolean;
+  /** The selection, which may be a message. */
+  readonly picked: string | null;
+}
+
+export function paintDots(
+  pen: Pen,
+  { movers, routine }: Motion,
+  palette: Palette,
+  { geometry, crowded, picked }: Stage,
+): void {
+  const brush = { pen, palette, geometry, scale: scaleOf(geometry, palette, crowded) };
+  for (const mover of movers) {
+    const alpha = faded(mover, routine);
+    if (alpha <= 0 || !isSeen(mover)) continue;
+    paintOne(mover, alpha, brush);
+    pen.globalAlpha = 1;
+    if (messageName(mover) === picked) ring(mover, brush);
+  }
+}
+
+export interface Dots {
+  readonly resize: (width: number, height: number) => void;
+  readonly paint: (motion: Motion, palette: Palette, stage: Stage) => void;
+}
+
+export function createDots(canvas: HTMLCanvasElement): Dots {
+  const pen = canvas.getContext('2d');
+  let painted = false;
+  let size = { width: 0, height: 0 };
+  return {
+    resize(width, height) {
+      size = { width, height };
+      fitCanvas(canvas, width, height);
+    },
+    paint(motion, palette, stage) {
+      if (!pen || (!painted && motion.movers.length === 0)) return;
+      pen.clearRect(0, 0, size.width, size.height);
+      paintDots(pen, motion, palette, stage);
+      painted = motion.movers.length > 0;
+    },
+  };
+}

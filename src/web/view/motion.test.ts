@@ -1,0 +1,237 @@
+// A message is drawn once, long enough to be seen, in the order of cause and effect; and it stands still when time does.
+import { describe, expect, test } from 'vitest';
+import { FIGURE_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol';
+import { captionsOf } from './captions';
+import { figureStride } from '../../scene/diagram/metrics';
+import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
+import { distance } from '../../scene/diagram/geometry';
+import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
+import type { Motion } from '../../scene/diagram/motion';
+import { pointAt, trackPath } from '../../scene/diagram/paths';
+import { createPlacing, place } from '../../scene/diagram/placing';
+import type { StageInput } from '../../scene/diagram/stage';
+import { clusterOf, flightsOf, moment } from '../../scene/diagram/testdata/cluster';
+import type { Sent } from '../../scene/diagram/testdata/cluster';
+import { election, promoted, redirect, suspicion } from '../../scene/diagram/testdata/moments';
+import { roughly, typeScale } from '../../scene/diagram/type';
+
+const layout = place(createPlacing(), redirect, { width: 1092, height: 768 }, roughly);
+
+const playing = (input: StageInput, sent: readonly Sent[], at = input.at): StageInput => ({
+  ...input,
+  at,
+  playing: true,
+  flights: flightsOf(sent, input.processes, at),
+});
+
+const set = (input: StageInput): Motion => {
+  const motion = createMotion();
+  takeIn(motion, input, layout);
+  return motion;
+};
+
+/** Wall time passes in frames. */
+function pass(motion: Motion, ms: number, still = false): void {
+  for (let left = ms; left > 0; left -= 20) advance(motion, 20, still);
+}
+
+const told = ({ movers }: Motion) => movers.map(({ from, to, kind }) => `${from} ${to} ${kind}`);
+const wordsOf = (motion: Motion, input: StageInput, on = layout) =>
+  captionsOf(motion, {
+    input,
+    layout: on,
+    type: typeScale(1092, 'light'),
+    measure: roughly,
+    before: [],
+  }).map(({ text }) => text);
+
+test('the view reads flights and figures as the protocol writes them', () => {
+  expect(kindsByNumber).toEqual(flightKinds);
+  expect(flightStride).toBe(FLIGHT_STRIDE);
+  expect(figureStride).toBe(FIGURE_STRIDE);
+});
+
+describe('a message', () => {
+  test('sets out once, however often it is told', () => {
+    const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]);
+    const motion = set(input);
+    takeIn(motion, input, layout);
+    takeIn(motion, { ...input, flights: new Float64Array(input.flights) }, layout);
+    expect(told(motion)).toEqual(['n1 n2 ping']);
+  });
+
+  test('of 250 µs takes long enough to be followed, and is gone when it has arrived', () => {
+    const motion = set(playing(redirect, [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 400 }]));
+    pass(motion, 500);
+    expect(motion.movers[0]?.progress).toBeGreaterThan(0.3);
+    expect(motion.movers[0]?.progress).toBeLessThan(0.7);
+    pass(motion, 600);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('does not arrive on the stage before it has arrived on the wire', () => {
+    const motion = set(playing(election, [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 100 }]));
+    pass(motion, 5000);
+    expect(motion.movers[0]?.progress).toBeLessThan(0.6);
+    takeIn(motion, playing(election, [], election.at + 200), layout);
+    pass(motion, 1000);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('that answers another one waits until that one is seen to arrive', () => {
+    const motion = set(
+      playing(election, [
+        { from: 'n4', to: 'n2', kind: 'voteRequest', ago: 700 },
+        { from: 'n2', to: 'n4', kind: 'vote', ago: 400 },
+      ]),
+    );
+    pass(motion, 400);
+    expect(motion.movers.map(({ progress }) => progress > 0)).toEqual([true, false]);
+    pass(motion, 900);
+    expect(told(motion)).toEqual(['n2 n4 vote']);
+    expect(motion.movers[0]?.progress).toBeGreaterThan(0);
+  });
+
+  test('that nothing delivers fades at the cut', () => {
+    const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'fail', lost: true }]);
+    const seats = [layout.seats.get('n1'), layout.seats.get('n4')];
+    const angle = ((seats[0]?.angle ?? 0) + (seats[1]?.angle ?? 0)) / 2;
+    const motion = createMotion();
+    takeIn(motion, input, layout, [{ angle }]);
+    pass(motion, 600);
+    const [mover] = motion.movers;
+    const at = pointAt(mover?.path ?? { points: [], lengths: [] }, mover?.progress ?? 0);
+    const { x, y } = layout.geometry;
+    expect(Math.atan2(at.x - x, y - at.y)).toBeCloseTo(angle, 1);
+    pass(motion, 1000);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('is dropped with the past it belongs to', () => {
+    const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
+    takeIn(motion, { ...playing(redirect, []), generation: 2 }, layout);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('that carries a suspicion is told apart only while it is news', () => {
+    const gossip: Sent[] = [{ from: 'n2', to: 'n3', kind: 'ping', suspicion: true }];
+    expect(told(set(playing(suspicion, gossip)))).toEqual(['n2 n3 suspicion']);
+    expect(told(set(playing(redirect, gossip)))).toEqual(['n2 n3 ping']);
+  });
+});
+
+test('who has which slots is worth a word only to a master that was replaced and does not know it', () => {
+  const sent: Sent[] = [{ from: 'n3', to: 'n1', kind: 'update' }];
+  expect(told(set(playing(redirect, sent)))).toEqual(['n3 n1 ping']);
+  const nodes = redirect.nodes.map((node) =>
+    node.name === 'n1' ? { ...node, slots: [], claims: [[0, 5460]] as const } : node,
+  );
+  expect(told(set(playing({ ...redirect, nodes }, sent)))).toEqual(['n3 n1 update']);
+});
+
+describe('a request for votes', () => {
+  const asked = playing(
+    election,
+    ['n2', 'n3', 'n5', 'n6'].map((to) => ({ from: 'n4', to, kind: 'voteRequest' })),
+  );
+
+  test('runs each way round as one dot, from which the others turn off', () => {
+    const motion = set(asked);
+    pass(motion, 200);
+    expect(motion.movers.filter((mover) => !isCarried(mover))).toHaveLength(2);
+  });
+
+  test('says so once, beside at most one other word', () => {
+    const motion = set(asked);
+    expect(wordsOf(motion, asked)).toEqual(['n4: voteRequest']);
+    const votes = playing(election, [
+      { from: 'n2', to: 'n4', kind: 'vote' },
+      { from: 'n3', to: 'n4', kind: 'vote', ago: 90 },
+    ]);
+    takeIn(motion, votes, layout);
+    expect(wordsOf(motion, asked)).toEqual(['n4: voteRequest', 'n2: vote']);
+  });
+
+  test('has no words once there is a new master, and neither has the news of the old one', () => {
+    const late: Sent[] = [
+      { from: 'n4', to: 'n5', kind: 'voteRequest' },
+      { from: 'n3', to: 'n6', kind: 'fail' },
+      { from: 'n3', to: 'n4', kind: 'vote' },
+    ];
+    const motion = set(playing(promoted, late));
+    expect(told(motion)).toHaveLength(3);
+    expect(wordsOf(motion, promoted)).toEqual(['n3: vote']);
+  });
+
+  test('has no words on a phone, where the nodes have no labels', () => {
+    const phone = place(createPlacing(), election, { width: 390, height: 410 }, roughly);
+    const motion = createMotion();
+    takeIn(motion, asked, phone);
+    expect(motion.movers).not.toEqual([]);
+    expect(wordsOf(motion, asked, phone)).toEqual([]);
+  });
+
+  test('makes heartbeats and data step back', () => {
+    const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
+    takeIn(motion, playing(election, [{ from: 'n3', to: 'n6', kind: 'stream' }]), layout);
+    pass(motion, 500);
+    expect(motion.movers).toEqual([]);
+  });
+});
+
+describe('a still', () => {
+  test('has messages under way on the track, with their word, and nothing moves', () => {
+    const motion = set(election);
+    const before = motion.movers.map(({ progress }) => progress);
+    expect(advance(motion, 10_000, false)).toBe(false);
+    expect(motion.movers.map(({ progress }) => progress)).toEqual(before);
+    expect(Math.min(...before)).toBeGreaterThan(0.1);
+    expect(wordsOf(motion, election)).toEqual(['n4: voteRequest', 'n3: vote']);
+  });
+
+  test('with reduced motion is what is seen of a message, for long enough to read it', () => {
+    const sent: Sent[] = [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 400 }];
+    const input = { ...playing(election, sent), settings: { ...election.settings, reducedMotion: true } };
+    const motion = set(input);
+    const [before] = motion.movers.map(({ progress }) => progress);
+    pass(motion, 1000, true);
+    expect(motion.movers.map(({ progress }) => progress)).toEqual([before]);
+    pass(motion, 400, true);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('after a step shows what is under way now', () => {
+    const motion = set({
+      ...election,
+      flights: flightsOf([{ from: 'n2', to: 'n4', kind: 'vote' }], election.processes),
+    });
+    const at = election.at + 1000;
+    const flights = flightsOf([{ from: 'n3', to: 'n4', kind: 'vote' }], election.processes, at);
+    takeIn(motion, { ...election, at, flights }, layout);
+    expect(told(motion)).toEqual(['n3 n4 vote']);
+  });
+});
+
+test('of a hundred nodes a dozen messages are drawn, and no heartbeat', () => {
+  const nodes = clusterOf({ masters: 60, replicas: 1 });
+  const sent = nodes.slice(1).flatMap(({ name }): Sent[] => [
+    { from: 'n1', to: name, kind: 'fail' },
+    { from: name, to: 'n1', kind: 'ping' },
+  ]);
+  const large = moment({ nodes, sent });
+  const motion = createMotion();
+  takeIn(motion, large, place(createPlacing(), large, { width: 1092, height: 768 }, roughly));
+  expect(motion.movers).toHaveLength(12);
+  expect(new Set(motion.movers.map(({ kind }) => kind))).toEqual(new Set(['fail']));
+});
+
+test('the track leads outside the ring from every node to every other, never through the middle', () => {
+  const seats = [...layout.seats.values()];
+  for (const from of seats)
+    for (const to of seats) {
+      if (from === to) continue;
+      const path = trackPath(from, to, layout.geometry);
+      for (let share = 0; share <= 1; share += 0.05)
+        expect(distance(pointAt(path, share), layout.geometry)).toBeGreaterThan(layout.geometry.ring);
+    }
+});
