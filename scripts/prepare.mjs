@@ -9,8 +9,8 @@ import { buildPackage } from './package.mjs';
  * @param {NodeJS.ProcessEnv} env as npm sets it: INIT_CWD is where the person stands
  * @param {string} folder the one that npm prepares
  */
-export function isWanted({ npm_command, INIT_CWD = folder }, folder) {
-  const way = relative(folder, INIT_CWD);
+export function isWanted({ npm_command, INIT_CWD }, folder) {
+  const way = relative(folder, INIT_CWD ?? folder);
   const isInside = !way.startsWith('..') && !isAbsolute(way);
   return !isInside || npm_command === 'pack' || npm_command === 'publish';
 }

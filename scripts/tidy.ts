@@ -17,7 +17,7 @@ interface Import {
 export interface Table {
   /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
   rooms: Readonly<Record<string, readonly string[]>>;
-  /** Package -> the folders that may import it; `node:` stands for all of Node, `.ci` for the scripts there. */
+  /** Package -> the folders that may import it; `node:` stands for all of Node. */
   packages: Readonly<Record<string, readonly string[]>>;
   roomOf: (path: string) => string;
 }
@@ -114,16 +114,16 @@ export function forbiddenImports(sources: Source[], { rooms, packages, roomOf }:
     .flatMap((source) => {
       const room = roomOf(source.path);
       const allowed = rooms[room];
-      if (!allowed) return [`${source.path}: the room ${room} is not in the table`];
+      if (!allowed) return [`${source.path}: the folder ${room} is not in the table`];
       return importsOf(source).flatMap(({ specifier, typeOnly }) => {
         const target = resolveImport(source.path, specifier, paths);
         if (target === null) {
-          if (specifier.startsWith('.') && !specifier.includes('/.ci/'))
+          if (specifier.startsWith('.') && !specifier.includes('/scripts/'))
             return /\.(css|json|svg|txt)(\?.*)?$/.test(specifier)
               ? []
               : [`${source.path}: ${specifier} is not there`];
           if (source.path.includes('/testdata/')) return []; // test code, which may do what tests do
-          const name = /^node:|(?<=\/)\.ci(?=\/)/.exec(specifier)?.[0] ?? specifier.split('/')[0] ?? '';
+          const name = /^node:/.exec(specifier)?.[0] ?? specifier.split('/')[0] ?? '';
           return packages[name]?.includes(room)
             ? []
             : [`${source.path}: ${room} may not import the package ${specifier}`];
@@ -154,6 +154,20 @@ export function cycles(sources: Source[]): string[] {
   };
   for (const path of paths) visit(path, []);
   return found;
+}
+
+/** Pairs of folders under `parent` that import each other. */
+export function mutualImports(sources: Source[], parent: string): string[] {
+  const inside = sources.filter(({ path }) => path.startsWith(parent) && !isTest(path));
+  const paths = new Set(inside.map(({ path }) => path));
+  const nameOf = (path: string) => path.slice(parent.length).replace(/\/.*/, '');
+  const arrows = inside.flatMap((source) =>
+    importsOf(source)
+      .flatMap(({ specifier }) => resolveImport(source.path, specifier, paths) ?? [])
+      .map((target) => [nameOf(source.path), nameOf(target)] as const),
+  );
+  const mutual = arrows.filter(([from, to]) => from < to && arrows.some(([a, b]) => a === to && b === from));
+  return [...new Set(mutual.map((pair) => pair.join(' <-> ')))];
 }
 
 export function impurities(source: Source): string[] {
@@ -216,7 +230,7 @@ export function misplaced(sources: Source[], { roomOf }: Pick<Table, 'roomOf'>):
       /\bpostMessage\s*\(/.test(text) &&
       !isTest(path) &&
       path.startsWith('src/') &&
-      !['worker', 'embed', 'player', 'cli'].includes(roomOf(path));
+      !['worker', 'web/embed', 'web/player', 'node/cli'].includes(roomOf(path));
     return [
       ...(forbiddenFolder.test(path) ? [`${path}: the folder's name says nothing`] : []),
       ...(lines > longestFile ? [`${path}: ${lines} lines`] : []),

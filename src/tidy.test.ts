@@ -23,7 +23,7 @@ const processes = [
 ];
 const inWorld = [...processes, 'engine/world', 'engine/checkers'];
 /** Files of the engine that others may import without the rest of it. */
-const doors = [
+const publicFiles = [
   'engine',
   'engine/record',
   'engine/config',
@@ -36,8 +36,16 @@ const doors = [
   'engine/survey/facts',
   'engine/survey/view',
 ];
-const pureTexts = [...doors, 'rediscli', 'timeline', 'transcript'];
-const page = ['store', 'view', 'i18n', 'share', 'topology', 'study', 'worker', ...pureTexts];
+
+/** Outside the engine, a folder imports only those before it in this list. */
+const portable = ['analysis', 'runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
+const web = ['player', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
+  (name) => `web/${name}`,
+);
+const node = ['node/bridge', 'node/cli', 'api'];
+
+const inOrder = (names: readonly string[]) =>
+  Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
 const rooms: Readonly<Record<string, readonly string[]>> = {
@@ -83,72 +91,30 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
     'type:engine/survey/view',
     'engine/insight',
   ],
-  commandDocs: doors,
-  rediscli: doors,
-  timeline: [...doors, 'rediscli'],
-  transcript: [...doors, 'rediscli', 'timeline'],
-  topology: pureTexts,
-  share: [...pureTexts, 'topology'],
-  study: doors,
-  home: [...doors, 'transcript', 'topology', 'study', 'type:i18n'],
-  worker: [...pureTexts, 'study'],
-  bridge: [...pureTexts, 'commandDocs'],
-  cli: [
-    ...pureTexts,
-    'commandDocs',
-    'share',
-    'topology',
-    'study',
-    'worker',
-    'bridge',
-    'lessons',
-    'i18n',
-    'home',
-  ],
-  package: [...pureTexts, 'type:bridge'],
-  store: [...pureTexts, 'share', 'topology', 'study', 'worker'],
-  i18n: [
-    'engine/actions/notes',
-    'engine/names',
-    'type:engine',
-    'type:engine/record',
-    'type:engine/config',
-    'type:engine/actions/refusals',
-    'type:engine/survey/view',
-    'share',
-    'type:topology',
-    'type:study',
-    'type:lessons',
-  ],
-  view: ['type:store', 'i18n'],
-  lessons: page,
-  player: [],
-  embed: [...page, 'player'],
-  panels: [...page, 'commandDocs', 'lessons', 'embed', 'home'],
-  articles: [...page, 'lessons', 'panels'],
-  main: [...page, 'lessons', 'embed', 'panels'],
+  ...inOrder([...portable, ...web]),
+  ...inOrder([...portable, ...node]),
+  'web/player': [], // it runs in other people's pages
 };
 
 /** Package -> the folders that may import it. The engine is in none of these lists. */
 const packages: Readonly<Record<string, readonly string[]>> = {
-  react: ['panels', 'embed', 'main'],
-  'react-dom': ['panels', 'embed', 'main'],
-  d3: ['view'],
-  zustand: ['store'],
-  'es-hangul': ['i18n'],
-  'node:': ['bridge', 'cli'],
-  scripts: ['cli'],
+  react: ['web/ui', 'web/panels', 'web/app', 'web/embed'],
+  'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed'],
+  d3: ['scene', 'export', 'web/view'],
+  zustand: ['web/store', 'web/panels'],
+  'node:': node,
 };
 
-const pureRooms = /^src\/(engine|timeline)\/(?!testdata\/)/;
+const pureRooms = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
 
 /** The entry of a file in the table: its folder under src, a folder of the engine, or the file itself. */
 function roomOf(path: string): string {
-  if (path === 'src/web/app/main.tsx' || path === 'src/web/embed/main.tsx') return 'main';
   const alone = path.slice('src/'.length, -'.ts'.length);
   if (alone in rooms) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
-  return top === 'engine' && rest.length > 0 && second !== 'testdata' ? `engine/${second}` : top;
+  return ['engine', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
+    ? `${top}/${second}`
+    : top;
 }
 
 const table = { rooms, packages, roomOf };
@@ -172,11 +138,14 @@ const pages = ['index.html', 'embed.html'].flatMap((page) =>
 );
 
 describe('the house', () => {
-  test('rooms import what the table allows, and the engine nothing outside itself', () => {
+  test('folders import what the table allows, and the engine nothing outside itself', () => {
     expect(tidy.forbiddenImports(sources, table)).toEqual([]);
   });
   test('no file imports itself by way of others', () => {
     expect(tidy.cycles(sources)).toEqual([]);
+  });
+  test('no two panels import each other', () => {
+    expect(tidy.mutualImports(sources, 'src/web/panels/')).toEqual([]);
   });
   test('engine and timeline use no clock, randomness, timer, DOM or async', () => {
     expect(pure.flatMap(tidy.impurities)).toEqual([]);
@@ -263,8 +232,8 @@ describe('the checks', () => {
     [
       'a script in a page',
       'src/web/store/a.ts',
-      "import { serve } from '../../.ci/serve.mjs';",
-      'may not import the package ../../.ci/serve.mjs',
+      "import { serve } from '../../../scripts/serve.mjs';",
+      'may not import the package ../../../scripts/serve.mjs',
     ],
     [
       'react in the view',
@@ -274,34 +243,48 @@ describe('the checks', () => {
     ],
     [
       'a value where types may pass',
-      'src/web/view/a.ts',
-      "import { s } from '../store/s';",
-      'view may not import store',
+      'src/engine/survey/view.ts',
+      "import { s } from '../checkers/s';",
+      'may not import engine/checkers',
     ],
     [
-      'the engine entered by a window',
+      'the engine entered past its public files',
       'src/web/store/a.ts',
-      "import { b } from '../engine/cluster/b';",
+      "import { b } from '../../engine/cluster/b';",
       'may not import engine/cluster',
     ],
     [
       'a lazy import',
       'src/web/store/a.ts',
       "const p = import('../panels/p');",
-      'store may not import panels',
+      'store may not import web/panels',
     ],
-    ['a room nobody planned', 'src/misc/a.ts', '', 'not in the table'],
+    [
+      'the page in a program',
+      'src/node/cli/a.ts',
+      "import '../../web/panels/p';",
+      'node/cli may not import web/panels',
+    ],
+    ['an unplanned folder', 'src/misc/a.ts', '', 'not in the table'],
     ['a file that is not there', 'src/web/store/a.ts', "import './gone';", 'is not there'],
   ])('see %s', (_, path, text, finding) => {
-    const others = ['src/engine/cluster/b.ts', 'src/web/store/s.ts', 'src/web/panels/p.ts'].map((other) =>
-      source(other, ''),
+    const others = ['src/engine/cluster/b.ts', 'src/engine/checkers/s.ts', 'src/web/panels/p.ts'].map(
+      (other) => source(other, ''),
     );
     expect(tidy.forbiddenImports([source(path, text), ...others], table).join()).toContain(finding);
   });
 
   test('let types pass where only types may', () => {
-    const type = source('src/web/view/a.ts', "import type { S } from '../store/s';");
-    expect(tidy.forbiddenImports([type, source('src/web/store/s.ts', '')], table)).toEqual([]);
+    const type = source('src/engine/survey/view.ts', "import type { S } from '../checkers/s';");
+    expect(tidy.forbiddenImports([type, source('src/engine/checkers/s.ts', '')], table)).toEqual([]);
+  });
+
+  test('see two folders that import each other', () => {
+    const oneWay = [source('p/a/one.ts', "import '../b/one';"), source('p/b/one.ts', '')];
+    expect(tidy.mutualImports(oneWay, 'p/')).toEqual([]);
+    expect(tidy.mutualImports([...oneWay, source('p/b/two.ts', "import '../a/one';")], 'p/')).toEqual([
+      'a <-> b',
+    ]);
   });
 
   test('see a cycle, even one of types', () => {
@@ -376,7 +359,7 @@ describe('the checks', () => {
   test('see dead files, and follow workers and lazy imports to live ones', () => {
     const main = source(
       'src/web/app/main.tsx',
-      "import W from './worker/entry?worker'; import('./i18n/ko');",
+      "import W from '../../worker/entry?worker'; import('../../i18n/ko');",
     );
     const found = tidy.deadFiles(
       [main, source('src/worker/entry.ts', ''), source('src/i18n/ko.ts', ''), source('src/old.ts', '')],

@@ -11,6 +11,7 @@ type Deployment = keyof typeof firstPresets;
 const deployments = Object.keys(firstPresets) as Deployment[];
 
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
+export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
@@ -25,7 +26,7 @@ export interface Query {
   readonly seed: number | null;
   /** Virtual seconds per wall second. */
   readonly speed: number | null;
-  readonly theme: (typeof themes)[number] | null;
+  readonly theme: Theme | null;
   readonly lang: Language | null;
   readonly autoplay: boolean | null;
   /** The instant (µs) to show first. */

@@ -1,7 +1,8 @@
 // The input of the picture: close to a Frame, merged by the panel that owns the stage, with all its words.
 // Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
+import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
-import type { Exchange, NodeView, Note, Segment, Settings, State } from '../../web/store';
+import type { Exchange, NodeView, Note, Segment, RunInfo } from '../run';
 
 export type {
   Doubt,
@@ -22,7 +23,7 @@ export type {
   Segment,
   SentinelView,
   ServerView,
-} from '../../web/store';
+} from '../run';
 
 export interface StageInput {
   /** µs of virtual time. */
@@ -57,9 +58,9 @@ export interface StageInput {
 }
 
 /** Only a cluster has slots and a bus. Besides it, only sentinels talk over the track. */
-export type Deployment = NonNullable<State['run']>['config']['deployment'];
+export type Deployment = RunInfo['config']['deployment'];
 
-export type StageTheme = Settings['theme'];
+export type StageTheme = Theme;
 
 interface StageSettings {
   readonly heartbeats: boolean;

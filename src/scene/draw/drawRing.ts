@@ -1,6 +1,5 @@
 // Draws the slot ring, its numbers, the track, spokes, walls and the mark of a key's slot as SVG.
 // Boundary: draws shapes as they come; decides nothing.
-import { mostSegments } from '../../web/view/bands';
 import { mend, setAttribute, setLine, settle, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { pathThrough, polar, ringNumbers, ringSlice } from '../diagram/geometry';
@@ -11,6 +10,9 @@ import type { FenceShape, Scene, SegmentShape, SpokeShape, WallShape } from '../
 import { fade } from './tween';
 import type { TypeScale } from '../diagram/type';
 import { wordsOfWall } from '../diagram/walls';
+
+/** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
+export const mostSegments = 500;
 
 const centre: Point = { x: 0, y: 0 };
 

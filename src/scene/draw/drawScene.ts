@@ -6,7 +6,7 @@ import { drawLabels, drawLinks } from './drawLabels';
 import { drawNodes } from './drawNodes';
 import { drawClientButton, drawFences, drawMark, drawSegments, drawSpokes, drawWalls } from './drawRing';
 import type { Scene } from '../diagram/shapes';
-import type { Layers } from '../../web/view/surface';
+import type { Layers } from './layers';
 
 export function drawScene(layers: Layers, picture: Scene, brush: Brush): void {
   drawSpokes(layers.spokes, picture, brush);

@@ -12,7 +12,7 @@ import type { Scene, WallShape } from '../diagram/shapes';
 import { escaped, SheetElement } from './sheet';
 import type { StageInput } from '../diagram/stage';
 import stage from './stage.css?raw';
-import { addLayers } from '../../web/view/surface';
+import { addLayers } from './layers';
 import { roughly, typeScale } from '../diagram/type';
 import type { TypeScale } from '../diagram/type';
 import { wordsOfWall } from '../diagram/walls';

@@ -1,7 +1,7 @@
 // The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
 import type { Action } from '../../engine/record';
 import type { QueryProblem } from '../../runs/share/query';
-import type { NodeView } from '../../web/store';
+import type { NodeView } from '../run';
 import { isMistake } from '../../runs/transcript/script';
 import { parseTimed } from '../../runs/transcript/timed';
 import type { Offer, World } from './offer';

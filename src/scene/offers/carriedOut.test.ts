@@ -4,7 +4,7 @@ import { create, refusalText } from '../../engine';
 import type { Action, Instant, Note, Simulation } from '../../engine';
 import { offers as texts } from '../../i18n/en/offers';
 import type { OfferKind } from '../../i18n/offers';
-import type { NodeView, ServerView } from '../../web/store';
+import type { NodeView, ServerView } from '../run';
 import { formatReply } from '../../runs/rediscli';
 import { hasSlots } from '../diagram/servers';
 import { isIn, replicasOf, serverNamed } from './offer';

@@ -1,5 +1,5 @@
 // Offers for the members of a cluster and their slots, by commands to nodes and by redis-cli --cluster. Pure.
-import type { ServerView } from '../../web/store';
+import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import {
   isMaster,

@@ -1,15 +1,15 @@
 // Makes the world of offers from what the page knows. Pure.
 import { isServer } from '../diagram/servers';
 import { sidesOf } from '../diagram/walls';
-import type { RunInfo, State } from '../../web/store';
+import type { RunInfo, RunView } from '../run';
 import type { World } from './offer';
 
 /** The nodes on the smaller side of a cut. Given the nodes, a line within a shard cuts nobody off, as on the stage. */
-export const apartIn = (notes: State['notes'], nodes?: State['nodes']): readonly string[] =>
+export const apartIn = (notes: RunView['notes'], nodes?: RunView['nodes']): readonly string[] =>
   sidesOf(notes, () => true, nodes).flatMap(({ names }) => [...names]);
 
 export const worldOf = (
-  { nodes, run }: Pick<State, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },
+  { nodes, run }: Pick<RunView, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },
   apart: readonly string[],
 ): World => ({
   deployment: run?.config.deployment ?? 'cluster',

@@ -1,5 +1,5 @@
 // The page's next suggestions, as offers: the world's own steps first, then repairs, then the kill of one more master. Pure.
-import type { NodeView } from '../../web/store';
+import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';

@@ -2,7 +2,7 @@
 import type { Action, Duration } from '../../engine/record';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
-import type { NodeView, ServerView } from '../../web/store';
+import type { NodeView, ServerView } from '../run';
 
 /** One action that makes sense now, or several in order. */
 export interface Offer extends Offered {

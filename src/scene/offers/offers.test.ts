@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
-import type { NodeView, Note, SentinelView, ServerView } from '../../web/store';
+import type { NodeView, Note, SentinelView, ServerView } from '../run';
 import { isServer } from '../diagram/servers';
 import type { Offer, World } from './offer';
 import { mostWanted, offersFor, offersForAll } from './offers';

@@ -1,7 +1,7 @@
 // All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
 // Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
 import type { OfferKind } from '../../i18n/offers';
-import type { NodeView, ServerView } from '../../web/store';
+import type { NodeView, ServerView } from '../run';
 import { isServer } from '../diagram/servers';
 import { cluster, clusterRoles } from './clusterOffers';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';

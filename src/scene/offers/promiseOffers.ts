@@ -1,7 +1,7 @@
 // Offers about the safety of writes: replicas that must have them, a disk that keeps them, memory for them. Pure.
 import { keySlot } from '../../engine';
 import type { Action } from '../../engine/record';
-import type { ServerView } from '../../web/store';
+import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isMaster, isUp, offer, replicasOf, say } from './offer';
 import type { Offer, World } from './offer';

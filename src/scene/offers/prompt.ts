@@ -1,13 +1,13 @@
 // The page's suggestion at a node of the scene, as an offer: the first step of the world's guide, until a person has
 // done something. Pure.
 import { isAction } from '../../engine/actions/notes';
-import type { State } from '../../web/store';
+import type { RunView } from '../run';
 import { guideOf, scriptOf } from './guide';
 import { fits } from './next';
 import type { Offer, World } from './offer';
 import { offersFor, offersForAll } from './offers';
 
-type Seen = Pick<State, 'notes'> & { readonly preset: string | null };
+type Seen = Pick<RunView, 'notes'> & { readonly preset: string | null };
 
 /** A master, if possible one with a replica. */
 function victimIn({ servers }: World): string | null {
@@ -33,5 +33,5 @@ export const placeOf = ({ who }: Offer, { nodes }: World): string =>
   nodes.find(({ name, zone }) => name === who || zone === who)?.name ?? who;
 
 /** A changed link or an opened terminal does not count. */
-const isDone = (note: State['notes'][number]): boolean =>
+const isDone = (note: RunView['notes'][number]): boolean =>
   isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';

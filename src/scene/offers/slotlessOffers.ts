@@ -1,5 +1,5 @@
 // Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
-import type { SentinelView, ServerView } from '../../web/store';
+import type { SentinelView, ServerView } from '../run';
 import { isMaster, isReached, isReplica, isUp, offer, placeOf, replicasOf, say, serverNamed } from './offer';
 import type { Offer, World } from './offer';
 

@@ -1,13 +1,13 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
 import { isFault } from '../../engine/actions/notes';
 import type { Away, Cost, CutLine } from '../../i18n';
-import type { NodeView, Note, SentinelView, ServerView, State } from '../../web/store';
+import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView } from '../run';
 import { hasSeat } from '../../engine/names';
 
-export type Known = Pick<State, 'ring' | 'outlook' | 'notes' | 'strip'> & {
+export type Known = Pick<RunView, 'ring' | 'outlook' | 'notes' | 'strip'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
-  readonly run: NonNullable<State['run']>;
+  readonly run: RunInfo;
   /** Number of the first note that is still new. What passes quickly is shown for a moment only. */
   readonly justFrom: number;
 } & Pick<Cost, 'lost' | 'atRisk'>;

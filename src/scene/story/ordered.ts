@@ -2,7 +2,7 @@
 // to the wrong server. Pure; i18n has the words.
 import { isAction, isFault } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
-import type { Note } from '../../web/store';
+import type { Note } from '../run';
 import { latest, sinceFault, wordsOf } from './facts';
 import type { Known } from './facts';
 import { isClientName } from '../../engine/names';

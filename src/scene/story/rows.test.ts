@@ -1,6 +1,6 @@
 // The story folds repeated notes into one row, and knows which processes took part.
 import { describe, expect, test } from 'vitest';
-import type { Note } from '../../web/store';
+import type { Note } from '../run';
 import { lossesNow, lostOf, noLosses } from './since';
 import { participantsOf, rowsOf } from './rows';
 

@@ -1,7 +1,7 @@
 // The notes of a chapter: repeated ones are folded into one row, and each knows the processes that took part. Pure; i18n
 // has the words.
-import { controls } from '../../web/store';
-import type { Note, Room } from '../../web/store';
+import { controls } from '../run';
+import type { Note, Room } from '../run';
 import { inOrder } from '../../engine/names';
 
 export interface Row {

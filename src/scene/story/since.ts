@@ -1,6 +1,6 @@
 // What has changed since: writes that were lost since the last fault, and what has only just happened. Pure.
 import { isFault } from '../../engine/actions/notes';
-import type { Note, Totals } from '../../web/store';
+import type { Note, Totals } from '../run';
 
 /** There is a note of the first lost write only, and the totals count the whole run. */
 interface Losses {

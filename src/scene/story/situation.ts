@@ -3,7 +3,7 @@
 import { isAction, isFault } from '../../engine/actions/notes';
 import { wasNever } from '../../i18n';
 import type { Refused, Returning, Situation } from '../../i18n';
-import type { Outlook, ServerView } from '../../web/store';
+import type { Outlook, ServerView } from '../run';
 import { awayOf, costOf, cutLine, isLoss, isSlow, latest, sinceFault, smallerSide, waitOf } from './facts';
 import type { Known } from './facts';
 import { ordered, redirected } from './ordered';

@@ -2,7 +2,7 @@
 // The first condition that holds is shown. Pure; i18n has the words.
 import { isAction } from '../../engine/actions/notes';
 import type { SlotlessSituation, Keeps } from '../../i18n';
-import type { NodeView, Note, ServerView } from '../../web/store';
+import type { NodeView, Note, ServerView } from '../run';
 import {
   awayOf,
   costOf,

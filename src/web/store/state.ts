@@ -1,27 +1,20 @@
 // What the page knows of the run, and what the person has chosen on the page. Types first; no logic.
 // Boundary: what changes with every frame (clock, offsets, messages) is in Latest and Live, not here.
 import type { ActionRefusal } from '../../engine/actions/refusals';
-import type { Config, ConfigError } from '../../engine/config';
+import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { ClientView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
 import type { Idle } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
-import type { BranchList, Strip } from '../../worker/protocol';
+import type { BranchList } from '../../worker/protocol';
 import type { Exchange } from '../../worker/wording';
 import type { Opening } from './session';
 import type { Language } from '../../runs/share/languages';
+import type { Theme } from '../../runs/share/query';
+import type { RunInfo, RunView } from '../../scene/run';
 
-export interface RunInfo {
-  /** Counts the runs opened on this page, from 1. */
-  readonly number: number;
-  /** The preset's name, or null when the configuration came from elsewhere. */
-  readonly preset: string | null;
-  readonly config: Config;
-  readonly seed: number;
-  /** Names in the order of the process indexes that flights and figures use. */
-  readonly processes: readonly string[];
-}
+export type { RunInfo };
 
 export type Problem =
   | { readonly kind: 'config'; readonly error: ConfigError }
@@ -46,7 +39,7 @@ export type Problem =
     };
 
 export interface Settings {
-  readonly theme: 'auto' | 'light' | 'dark' | 'projector';
+  readonly theme: Theme;
   readonly lang: 'auto' | Language;
   /** Whether heartbeats are drawn. */
   readonly heartbeats: boolean;
@@ -87,20 +80,10 @@ export type Belief = (
   latest: Latest,
 ) => Pick<Latest, 'nodes' | 'ring' | 'figures' | 'flights' | 'exchanges'> & Pick<State, 'notes'>;
 
-export interface State {
+export interface State extends RunView {
   readonly run: RunInfo | null;
   /** The run as it was opened, and the one beside it. The address of the page names them. */
   readonly opened: { readonly world: Opening; readonly other: Opening | null } | null;
-  /**
-   * Servers and sentinels, in the order of their indexes. One that did not change keeps its object. `offset`, `lag` and `keys`
-   * change all the time: see Latest.figures.
-   */
-  readonly nodes: readonly NodeView[];
-  readonly ring: readonly Segment[];
-  readonly outlook: readonly Outlook[];
-  /** The notes that the page shows, the newest last; at most `MAX_NOTES`. */
-  readonly notes: readonly Note[];
-  readonly strip: Strip;
   readonly branches: BranchList;
   readonly playing: boolean;
   /** The speed that the person chose. Live.speed is the one that the director makes of it. */

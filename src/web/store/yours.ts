@@ -72,7 +72,6 @@ const empty = {
 } satisfies Yours;
 
 export const useYours = create<Yours>()(() => empty);
-const { getState: now, setState: become } = useYours;
 
 /** `outcomes`: what has been lived through in this world, by the change and the loss. */
 const held: { study: Study<string> | null; readonly outcomes: Map<string, Outcome[]> } = {
@@ -84,59 +83,59 @@ const held: { study: Study<string> | null; readonly outcomes: Map<string, Outcom
 export function read(text: string): boolean {
   const topology = readTopology(text);
   if ('why' in topology) {
-    become({ text, refusal: topology });
+    useYours.setState({ text, refusal: topology });
     return false;
   }
   const pattern = suggestPattern(topology) ?? '';
-  const before = now();
-  become({ ...empty, rate: before.rate, text, topology, pattern });
+  const before = useYours.getState();
+  useYours.setState({ ...empty, rate: before.rate, text, topology, pattern });
   return place(true);
 }
 
 export function forget(): void {
   stop();
-  become(empty);
+  useYours.setState(empty);
 }
 
 export function setPattern(pattern: string): void {
-  become({ pattern });
+  useYours.setState({ pattern });
   place(false);
 }
 
 export function setZone(server: string, zone: string): void {
-  become({ byHand: withZone(now().byHand, server, zone) });
+  useYours.setState({ byHand: withZone(useYours.getState().byHand, server, zone) });
   place(false);
 }
 
 export function setRate(rate: number): void {
-  become({ rate });
+  useYours.setState({ rate });
   place(false);
 }
 
 export function choose(chosen: readonly string[]): void {
-  become({ chosen });
+  useYours.setState({ chosen });
   weigh();
 }
 
 /** Something to try beside today's placement. */
 export function setChange(change: Change): void {
-  become({ change });
+  useYours.setState({ change });
   weigh();
 }
 
 /** Builds the world again from the topology and the zones. */
 function place(isNew: boolean): boolean {
-  const { topology, pattern, byHand, rate } = now();
+  const { topology, pattern, byHand, rate } = useYours.getState();
   if (!topology) return false;
   const found = pattern.trim() === '' ? {} : zonesByPattern(topology, pattern);
   const all = { ...found, ...byHand };
   const zones = Object.fromEntries(Object.entries(all).filter(([, zone]) => zone !== ''));
   const likeness = worldLike(topology, zones, rate);
   if ('field' in likeness) {
-    become({ refusal: likeness, isPattern: found !== null });
+    useYours.setState({ refusal: likeness, isPattern: found !== null });
     return false;
   }
-  become({ refusal: null, isPattern: found !== null, zones, likeness });
+  useYours.setState({ refusal: null, isPattern: found !== null, zones, likeness });
   held.outcomes.clear();
   if (isNew || found !== null) controls.open(openingOf(likeness));
   weigh();
@@ -163,7 +162,7 @@ interface Variant {
 }
 
 function variants(): readonly Variant[] {
-  const { likeness, change } = now();
+  const { likeness, change } = useYours.getState();
   if (!likeness) return [];
   const other = changed(likeness.config, change);
   return [
@@ -177,8 +176,8 @@ function weigh(): void {
   stop();
   const [today, then] = variants();
   if (!today) return;
-  const dead = now().likeness?.dead ?? [];
-  const losses = lossesOf(today.config, now().chosen);
+  const dead = useYours.getState().likeness?.dead ?? [];
+  const losses = lossesOf(today.config, useYours.getState().chosen);
   const plans = new Map<string, Plan>();
   const effect = ({ config, name }: Variant, { cases }: Loss): Effect => {
     const lost = [...dead, ...(cases[0] ?? [])];
@@ -198,12 +197,12 @@ function weigh(): void {
   const have = (key: string, wantedSeed: number): boolean =>
     known(key).some(({ seed }) => seed === wantedSeed);
   const wanted = plans.size * RUNS;
-  become({ rows, done, wanted, isRunning: done < wanted });
+  useYours.setState({ rows, done, wanted, isRunning: done < wanted });
   if (done >= wanted) return;
   const study = startStudy(plans, { runs: RUNS, have, withinMs: WITHIN_MS, onOutcomes: hear });
   held.study = study;
   const end = (): void => {
-    if (held.study === study) become({ isRunning: false });
+    if (held.study === study) useYours.setState({ isRunning: false });
   };
   study.done.then(end, end);
 }
@@ -213,14 +212,14 @@ export const outcomesOf = ({ cases }: Loss): readonly Outcome[] =>
   held.outcomes.get(keyOf('today', cases)) ?? [];
 
 const keyOf = (variant: Variant['name'], cases: Loss['cases']): string =>
-  [variant === 'then' ? JSON.stringify(now().change) : '', ...(cases[0] ?? [])].join(' ');
+  [variant === 'then' ? JSON.stringify(useYours.getState().change) : '', ...(cases[0] ?? [])].join(' ');
 
 function hear(key: string, outcomes: readonly Outcome[]): void {
   const all = [...(held.outcomes.get(key) ?? []), ...outcomes];
   held.outcomes.set(key, all);
   const told = (effect: Effect, name: Variant['name'], { cases }: Loss): Effect =>
     keyOf(name, cases) === key ? { ...effect, summary: summarise(all) } : effect;
-  become(({ rows, done }) => ({
+  useYours.setState(({ rows, done }) => ({
     done: done + outcomes.length,
     rows: rows.map((row) => ({
       ...row,
@@ -233,13 +232,13 @@ function hear(key: string, outcomes: readonly Outcome[]): void {
 export function stop(): void {
   held.study?.stop();
   held.study = null;
-  become({ isRunning: false });
+  useYours.setState({ isRunning: false });
 }
 
 const BEFORE = 500_000; // µs that one sees before the loss
 
 function openingWith(config: Config, lost: readonly string[], seed: number): Opening {
-  const dead = now().likeness?.dead ?? [];
+  const dead = useYours.getState().likeness?.dead ?? [];
   const timeline = [...killed(dead), ...timelineOf(lost)];
   return { config, seed, timeline, from: LOST_AT - BEFORE, preset: null };
 }

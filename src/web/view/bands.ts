@@ -8,9 +8,7 @@ import type { Palette } from './palette';
 import type { Seat } from '../../scene/diagram/seating';
 import type { Scene, SegmentShape } from '../../scene/diagram/shapes';
 import { fitCanvas } from './surface';
-
-/** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
-export const mostSegments = 500;
+import { mostSegments } from '../../scene/draw/drawRing';
 
 export interface Bands {
   readonly resize: (width: number, height: number) => void;

@@ -1,7 +1,7 @@
 // The steps that are still to come, and those that will not come, with the reason. Pure. Source: the engine's outlook on each
 // master that does not serve; without slots, the nodes and what the sentinels believe of them.
 import type { Ahead, Never } from '../../../i18n/chapters';
-import type { NodeView, Outlook, RunInfo } from '../../../web/store';
+import type { NodeView, Outlook, RunInfo } from '../../run';
 import { hasSlots, isSentinel } from '../../diagram/servers';
 import { guideOf } from '../../offers/guide';
 import type { Chapter } from './chapter';

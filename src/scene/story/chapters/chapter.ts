@@ -1,6 +1,6 @@
 // A chapter of the story: notes that belong together, told in one sentence. Boundary: types only.
 import type { Telling, TellingType } from '../../../i18n/chapters';
-import type { Note } from '../../../web/store';
+import type { Note } from '../../run';
 
 /** Facts that are not in the notes. */
 export interface World {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { chapters as english } from '../../../i18n/en/chapters';
 import { chapters as korean } from '../../../i18n/ko/chapters';
 import { presetNames } from '../../../runs/share/presets';
-import type { Note } from '../../../web/store';
+import type { Note } from '../../run';
 import { heal, kill, operate, play, restart, say } from '../testdata/played';
 import type { Played } from '../testdata/played';
 import { toldOf } from './text';

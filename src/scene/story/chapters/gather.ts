@@ -1,6 +1,6 @@
 // Gathers notes into chapters, in reading order. Pure.
 import type { TellingType } from '../../../i18n/chapters';
-import type { Note } from '../../../web/store';
+import type { Note } from '../../run';
 import type { Gathered, World } from './chapter';
 import { beginning, isSetUp, learn } from './known';
 import type { Known } from './known';

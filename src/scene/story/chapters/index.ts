@@ -1,5 +1,5 @@
 // The story in chapters, made from the notes of a run in reading order. Pure.
-import type { Note, RunInfo } from '../../../web/store';
+import type { Note, RunInfo } from '../../run';
 import { scriptOf } from '../../offers/guide';
 import type { Chapter, World } from './chapter';
 import { gather } from './gather';

@@ -1,6 +1,6 @@
 // What is known after each note: which processes are out of reach, which have slots, which master each replica follows.
 // Boundary: learns from notes only, one after the other.
-import type { Note } from '../../../web/store';
+import type { Note } from '../../run';
 import type { World } from './chapter';
 
 export interface Known {

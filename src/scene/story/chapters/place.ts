@@ -3,7 +3,7 @@
 import type { NoteOf } from '../../../i18n/catalogue';
 import type { TellingType } from '../../../i18n/chapters';
 import type { ActionNote } from '../../../engine/record';
-import type { Note, NoteType } from '../../../web/store';
+import type { Note, NoteType } from '../../run';
 import { isCalm } from './known';
 import type { Known } from './known';
 import { isClientName } from '../../../engine/names';

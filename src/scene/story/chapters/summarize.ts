@@ -2,7 +2,7 @@
 import { keySlot } from '../../../engine';
 import type { By, Telling, TellingOf, TellingType } from '../../../i18n/chapters';
 import { commandText, replyText } from '../../../i18n/wire';
-import type { Note, NoteType } from '../../../web/store';
+import type { Note, NoteType } from '../../run';
 import type { Gathered, World } from './chapter';
 import { inOrder, isClientName } from '../../../engine/names';
 

@@ -1,7 +1,7 @@
 // A preset played in the engine, as the page would hear of it: for tests of the story.
 import { create } from '../../../engine';
 import type { Action, Instant, Note } from '../../../engine/record';
-import type { Outlook, NodeView, RunInfo } from '../../../web/store';
+import type { Outlook, NodeView, RunInfo } from '../../run';
 import { presetNamed } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { isTold } from '../../../worker/story';

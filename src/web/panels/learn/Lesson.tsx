@@ -6,7 +6,7 @@ import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
-import { useCell } from '../time/cell';
+import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
 import { stopsOf } from './lessons';
 import type { Stop } from './lessons';
@@ -89,7 +89,7 @@ function useTitle(title: string): void {
 function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
   const { learn: texts, language } = useWords();
   const lessons = builtInLessons(language);
-  const wrong = useCell(trouble);
+  const wrong = useValue(trouble);
   const stops = useMemo(() => stopsOf(lesson), [lesson]);
   const stop = stops[place.step - 1];
   const title = useReadingOn(place);

@@ -7,7 +7,7 @@ import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
 import { controls, front, frames, useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
-import { createCell } from '../time/cell';
+import { createStore } from 'zustand';
 import { standAt } from '../time/moves';
 import { findLesson, stopsOf } from './lessons';
 import type { Stop } from './lessons';
@@ -20,7 +20,7 @@ import { note, sittingAt } from './stepState';
 const LEAD_US = 300_000;
 
 /** A line of a lesson that cannot be carried out. */
-export const trouble = createCell<Mistake | null>(null);
+export const trouble = createStore<Mistake | null>(() => null);
 
 export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
@@ -36,7 +36,7 @@ const startOf = ({ step }: Stop, { begin, end }: Stretch): Moment => (step.chall
 export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   const stop = await stopAt(place);
   const stretch = stop && (await stretchOf(stop, place));
-  trouble.write(stretch && isMistake(stretch) ? stretch : null);
+  trouble.setState(stretch && isMistake(stretch) ? stretch : null, true);
   return !stretch || isMistake(stretch) ? null : { ...startOf(stop, stretch), lesson: place };
 }
 

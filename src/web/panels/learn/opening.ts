@@ -31,7 +31,7 @@ export async function begin(query: Query, link: string): Promise<Opening | Share
   const place = await placeOf(query, link);
   if (!place || isRefusal(place)) return place;
   const opening = await beginningOf(place);
-  const wrong = trouble.read();
+  const wrong = trouble.getState();
   return opening ?? (wrong && wrongLine('', wrong));
 }
 

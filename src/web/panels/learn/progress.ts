@@ -1,5 +1,5 @@
 // How far a student got in each lesson, kept in the browser. Storage that is full or forbidden keeps nothing and throws nothing.
-import { createCell, useCell } from '../time/cell';
+import { createStore, useStore } from 'zustand';
 
 const KEY = 'hashslot.lessons';
 
@@ -24,15 +24,15 @@ function load(): Progress {
   }
 }
 
-const progress = createCell<Progress>(load());
-export const useProgress = (): Progress => useCell(progress);
+const progress = createStore<Progress>(() => load());
+export const useProgress = (): Progress => useStore(progress);
 
 /** Another tab may have got further in other lessons. */
 export function markDone(lesson: string, steps: number): void {
-  const known = { ...progress.read(), ...load() };
+  const known = { ...progress.getState(), ...load() };
   if ((known[lesson] ?? 0) >= steps) return;
   const now = { ...known, [lesson]: steps };
-  progress.write(now);
+  progress.setState(now, true);
   try {
     localStorage.setItem(KEY, JSON.stringify(now));
   } catch {

@@ -1,6 +1,6 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
 // keeps the predictions, since they are handed in.
-import { createCell, useCell } from '../time/cell';
+import { createStore, useStore } from 'zustand';
 import type { LessonPlace } from '../../store';
 
 export interface Sitting {
@@ -56,14 +56,14 @@ function keep(sittings: ReadonlyMap<string, Sitting>): void {
   }
 }
 
-const all = createCell<ReadonlyMap<string, Sitting>>(load());
+const all = createStore<ReadonlyMap<string, Sitting>>(() => load());
 const keyOf = ({ id, step, seed }: LessonPlace): string => `${id} ${step} ${seed}`;
 
-export const sittingAt = (place: LessonPlace): Sitting => all.read().get(keyOf(place)) ?? fresh;
-export const useSitting = (place: LessonPlace): Sitting => useCell(all).get(keyOf(place)) ?? fresh;
+export const sittingAt = (place: LessonPlace): Sitting => all.getState().get(keyOf(place)) ?? fresh;
+export const useSitting = (place: LessonPlace): Sitting => useStore(all).get(keyOf(place)) ?? fresh;
 
 export function note(place: LessonPlace, change: Partial<Sitting>): void {
-  const sittings = new Map(all.read()).set(keyOf(place), { ...sittingAt(place), ...change });
-  all.write(sittings);
+  const sittings = new Map(all.getState()).set(keyOf(place), { ...sittingAt(place), ...change });
+  all.setState(sittings, true);
   if (change.chosen !== undefined) keep(sittings);
 }

@@ -2,13 +2,13 @@
 import { useEffect } from 'react';
 import { presetNamed } from '../../../runs/share/presets';
 import { useWords } from '../../ui/words';
-import { useCell } from './cell';
+import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
 import { discard, goOn, keepRuns, offer } from './keeping';
 
 export function Kept() {
   const { labels, time: texts } = useWords();
-  const kept = useCell(offer);
+  const kept = useStore(offer);
   useEffect(keepRuns, []);
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');

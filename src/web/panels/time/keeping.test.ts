@@ -66,14 +66,14 @@ test.each([
   leave();
   settle();
   expect(useStore.getState().branches.all[0]?.own).toEqual([]);
-  const kept = offer.read();
+  const kept = offer.getState();
   if (!kept) throw new Error('nothing was kept');
   goOn(kept);
   settle();
   const { run, branches } = useStore.getState();
   expect(run).toMatchObject({ preset: 'three-masters', seed: before.run?.seed, config: before.run?.config });
   expect(branches).toEqual(before.branches);
-  expect(offer.read()).toBeNull();
+  expect(offer.getState()).toBeNull();
 });
 
 test("a world without a person's action is not offered again", () => {
@@ -81,7 +81,7 @@ test("a world without a person's action is not offered again", () => {
   settle();
   controls.openPreset('smallest');
   settle();
-  expect(offer.read()).toBeNull();
+  expect(offer.getState()).toBeNull();
 });
 
 test('the first run is offered until a person has worked in the next one for a while', () => {
@@ -89,12 +89,12 @@ test('the first run is offered until a person has worked in the next one for a w
   controls.openPreset('smallest');
   settle();
   vi.advanceTimersByTime(600_000);
-  expect(offer.read()).not.toBeNull(); // there was no action in it yet
+  expect(offer.getState()).not.toBeNull(); // there was no action in it yet
   act('n2');
   vi.advanceTimersByTime(30_000);
-  expect(offer.read()).not.toBeNull();
+  expect(offer.getState()).not.toBeNull();
   vi.advanceTimersByTime(31_000);
-  expect(offer.read()).toBeNull();
+  expect(offer.getState()).toBeNull();
 });
 
 test('what was kept in the last visit is offered, and gone when it is discarded', () => {
@@ -104,7 +104,7 @@ test('what was kept in the last visit is offered, and gone when it is discarded'
   controls.openPreset('three-masters'); // like a new visit
   settle();
   page.stop = keepRuns();
-  expect(offer.read()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
+  expect(offer.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
   discard();
   expect(keptTexts()).toEqual([]);
 });
@@ -115,9 +115,9 @@ test('a damaged run is passed over, and nothing is offered in its place that is 
   page.stop();
   sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
   page.stop = keepRuns();
-  expect(offer.read()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
+  expect(offer.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
   page.stop();
   localStorage.setItem('hashslot.run', '[]');
   page.stop = keepRuns();
-  expect(offer.read()).toBeNull();
+  expect(offer.getState()).toBeNull();
 });

@@ -7,7 +7,7 @@ import { presetNamed } from '../../../runs/share/presets';
 import { controls, frames, homeOf, useStore } from '../../store';
 import type { State } from '../../store';
 import { hasActed } from './acted';
-import { createCell } from './cell';
+import { createStore } from 'zustand';
 import { discardText, keepText, keptTexts } from './storage';
 
 const EVERY_MS = 1000;
@@ -15,7 +15,7 @@ const EVERY_MS = 1000;
 const OFFERED_FOR_MS = 60_000;
 
 /** The run that can be opened again. */
-export const offer = createCell<KeptRun | null>(null);
+export const offer = createStore<KeptRun | null>(() => null);
 
 /** The first that is a run: one that is damaged counts as none. */
 function findKept(): KeptRun | null {
@@ -27,7 +27,7 @@ function findKept(): KeptRun | null {
 }
 
 export function discard(): void {
-  offer.write(null);
+  offer.setState(null, true);
   if (!hasActed(useStore.getState())) discardText(); // else the present run is saved there
 }
 
@@ -54,10 +54,10 @@ export function keepRuns(): () => void {
     const run = runOf(useStore.getState());
     keep(run);
     if (run) kept.actedMs += EVERY_MS;
-    if (kept.actedMs > OFFERED_FOR_MS && offer.read()) offer.write(null);
+    if (kept.actedMs > OFFERED_FOR_MS && offer.getState()) offer.setState(null, true);
   }
 
-  offer.write(findKept());
+  offer.setState(findKept(), true);
   const timer = setInterval(pass, EVERY_MS);
   const onLeave = (): void => keep(runOf(useStore.getState()));
   addEventListener('pagehide', onLeave);
@@ -67,7 +67,7 @@ export function keepRuns(): () => void {
     const left = runOf(before);
     if (!left) return;
     keep(left);
-    offer.write(left);
+    offer.setState(left, true);
   });
   return () => {
     clearInterval(timer);
@@ -77,7 +77,7 @@ export function keepRuns(): () => void {
 }
 
 export function goOn({ config, seed, at, preset, current, given, branches }: KeptRun): void {
-  offer.write(null); // the present run is offered instead, if it has actions
+  offer.setState(null, true); // the present run is offered instead, if it has actions
   const { speed, director } = useStore.getState();
   const name = presetNamed(preset ?? '')?.name ?? null;
   controls.openAt(

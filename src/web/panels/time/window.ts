@@ -1,24 +1,24 @@
 // The part of the run that the track shows: chosen on the page, and forgotten when it closes.
 import { frames, useStore } from '../../store';
-import { createCell, useCell } from './cell';
+import { createStore, useStore as useValue } from 'zustand';
 import { followed, panned, wholeOf, zoomed } from './view';
 import type { View } from './view';
 
-const view = createCell<View>(wholeOf(0));
+const view = createStore<View>(() => wholeOf(0));
 const dragging = { still: false };
 
-export const useView = (): View => useCell(view);
-export const viewNow = view.read;
+export const useView = (): View => useValue(view);
+export const viewNow = view.getState;
 
 const timeNow = (): { at: number; end: number } => frames.current() ?? { at: 0, end: 0 };
 
 /** Zooms around the playhead, if no instant is given. */
 export function zoom(factor: number, around = timeNow().at): void {
-  view.write(zoomed(view.read(), { factor, around, end: timeNow().end }));
+  view.setState(zoomed(view.getState(), { factor, around, end: timeNow().end }), true);
 }
 
-export const pan = (by: number): void => view.write(panned(view.read(), by, timeNow().end));
-export const showWhole = (): void => view.write(wholeOf(timeNow().end));
+export const pan = (by: number): void => view.setState(panned(view.getState(), by, timeNow().end), true);
+export const showWhole = (): void => view.setState(wholeOf(timeNow().end), true);
 
 /** While a person drags, the visible part does not move. */
 export function holdStill(still: boolean): void {
@@ -27,11 +27,11 @@ export function holdStill(still: boolean): void {
 
 export function follow(at: number, end: number): void {
   if (dragging.still) return;
-  const next = followed(view.read(), at, end);
-  if (next !== view.read()) view.write(next);
+  const next = followed(view.getState(), at, end);
+  if (next !== view.getState()) view.setState(next, true);
 }
 
 // Of another run, the whole is shown.
 useStore.subscribe(({ run }, before) => {
-  if (run?.number !== before.run?.number) view.write(wholeOf(0));
+  if (run?.number !== before.run?.number) view.setState(wholeOf(0), true);
 });

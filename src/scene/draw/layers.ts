@@ -1,0 +1,28 @@
+// The layers of a picture, from back to front.
+import type { Selection } from 'd3';
+import type { Layer } from './brush';
+
+const below = [
+  ...(['ground', 'spokes', 'segments', 'walls', 'links', 'mark', 'rays', 'client-button', 'nodes'] as const),
+] as const;
+/** These layers are above the dots, so that words stay readable while messages pass. */
+const above = ['sayings', 'labels', 'client', 'pills'] as const;
+
+export type Layers = Readonly<Record<(typeof below)[number] | (typeof above)[number], Layer>>;
+
+/** Layers with elements that can be selected. */
+const spoken: ReadonlySet<string> = new Set(['nodes', 'segments', 'links', 'client-button']);
+
+type Svg = Selection<SVGSVGElement, unknown, null, undefined>;
+
+function addTo(svg: Svg, names: readonly string[]): (readonly [string, Layer])[] {
+  return names.map((name) => {
+    const layer = svg.append('g').attr('class', `hs-layer-${name}`);
+    if (!spoken.has(name)) layer.attr('aria-hidden', 'true');
+    return [name, layer];
+  });
+}
+
+/** The layers of a picture, which may be in one SVG or in two. */
+export const addLayers = (picture: Svg, words: Svg): Layers =>
+  Object.fromEntries([...addTo(picture, below), ...addTo(words, above)]) as Layers;

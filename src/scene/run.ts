@@ -1,0 +1,42 @@
+// What is known of a run at one instant: the input of sentences, offers and the diagram. Boundary: types only.
+import type { Config } from '../engine/config';
+import type { Note } from '../engine/record';
+import type { NodeView, Outlook, Segment } from '../engine/survey/view';
+import type { Strip } from '../worker/protocol';
+
+export type { Note, NoteType } from '../engine/record';
+export type {
+  NodeView,
+  Outlook,
+  Range,
+  Segment,
+  SentinelView,
+  ServerView,
+  Totals,
+} from '../engine/survey/view';
+export type { FlightKind } from '../worker/protocol';
+export type { Exchange, Hop } from '../worker/wording';
+
+export interface RunInfo {
+  /** Counts the runs opened on this page, from 1. */
+  readonly number: number;
+  /** The preset's name, or null when the configuration came from elsewhere. */
+  readonly preset: string | null;
+  readonly config: Config;
+  readonly seed: number;
+  /** Names in the order of the process indexes that flights and figures use. */
+  readonly processes: readonly string[];
+}
+
+export interface RunView {
+  /**
+   * Servers and sentinels, in the order of their indexes. One that did not change keeps its object. `offset`, `lag` and `keys`
+   * change all the time: see Latest.figures.
+   */
+  readonly nodes: readonly NodeView[];
+  readonly ring: readonly Segment[];
+  readonly outlook: readonly Outlook[];
+  /** The notes that the page shows, the newest last; at most `MAX_NOTES`. */
+  readonly notes: readonly Note[];
+  readonly strip: Strip;
+}
