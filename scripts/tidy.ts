@@ -16,10 +16,10 @@ interface Import {
 
 export interface Table {
   /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
-  rooms: Readonly<Record<string, readonly string[]>>;
+  folders: Readonly<Record<string, readonly string[]>>;
   /** Package -> the folders that may import it; `node:` stands for all of Node. */
   packages: Readonly<Record<string, readonly string[]>>;
-  roomOf: (path: string) => string;
+  folderOf: (path: string) => string;
 }
 
 export const longestFile = 400;
@@ -107,14 +107,14 @@ function* nodesOf(value: unknown): Generator<Node> {
 
 // ── Checks: each returns what is wrong, a line a finding ───────────────────────────────────────────────────────
 
-export function forbiddenImports(sources: Source[], { rooms, packages, roomOf }: Table): string[] {
+export function forbiddenImports(sources: Source[], { folders, packages, folderOf }: Table): string[] {
   const paths = new Set(sources.map(({ path }) => path));
   const found = sources
     .filter(({ path }) => !isTest(path))
     .flatMap((source) => {
-      const room = roomOf(source.path);
-      const allowed = rooms[room];
-      if (!allowed) return [`${source.path}: the folder ${room} is not in the table`];
+      const folder = folderOf(source.path);
+      const allowed = folders[folder];
+      if (!allowed) return [`${source.path}: the folder ${folder} is not in the table`];
       return importsOf(source).flatMap(({ specifier, typeOnly }) => {
         const target = resolveImport(source.path, specifier, paths);
         if (target === null) {
@@ -124,13 +124,13 @@ export function forbiddenImports(sources: Source[], { rooms, packages, roomOf }:
               : [`${source.path}: ${specifier} is not there`];
           if (source.path.includes('/testdata/')) return []; // test code, which may do what tests do
           const name = /^node:/.exec(specifier)?.[0] ?? specifier.split('/')[0] ?? '';
-          return packages[name]?.includes(room)
+          return packages[name]?.includes(folder)
             ? []
-            : [`${source.path}: ${room} may not import the package ${specifier}`];
+            : [`${source.path}: ${folder} may not import the package ${specifier}`];
         }
-        const to = roomOf(target);
-        if (to === room || allowed.includes(to) || (typeOnly && allowed.includes(`type:${to}`))) return [];
-        return [`${source.path}: ${room} may not import ${typeOnly ? 'types of ' : ''}${to} (${target})`];
+        const to = folderOf(target);
+        if (to === folder || allowed.includes(to) || (typeOnly && allowed.includes(`type:${to}`))) return [];
+        return [`${source.path}: ${folder} may not import ${typeOnly ? 'types of ' : ''}${to} (${target})`];
       });
     });
   return [...new Set(found)];
@@ -223,14 +223,14 @@ export function mutableState(source: Source): string[] {
   return found;
 }
 
-export function misplaced(sources: Source[], { roomOf }: Pick<Table, 'roomOf'>): string[] {
+export function misplaced(sources: Source[], { folderOf }: Pick<Table, 'folderOf'>): string[] {
   return sources.flatMap(({ path, text }) => {
     const lines = text.split('\n').length - 1;
     const speaks =
       /\bpostMessage\s*\(/.test(text) &&
       !isTest(path) &&
       path.startsWith('src/') &&
-      !['worker', 'web/embed', 'web/player', 'node/cli'].includes(roomOf(path));
+      !['worker', 'web/embed', 'web/player', 'node/cli'].includes(folderOf(path));
     return [
       ...(forbiddenFolder.test(path) ? [`${path}: the folder's name says nothing`] : []),
       ...(lines > longestFile ? [`${path}: ${lines} lines`] : []),

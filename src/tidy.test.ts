@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import * as tidy from '../scripts/tidy';
 import type { Source } from '../scripts/tidy';
+import { languageCodes } from './runs/share/languages';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -48,7 +49,7 @@ const inOrder = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
-const rooms: Readonly<Record<string, readonly string[]>> = {
+const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/kernel': [],
   'engine/config': ['engine/kernel', 'engine/names', 'engine/servers', 'engine/actions/ranges'],
   'engine/names': [],
@@ -105,19 +106,19 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'node:': node,
 };
 
-const pureRooms = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
+const pureFolders = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
 
 /** The entry of a file in the table: its folder under src, a folder of the engine, or the file itself. */
-function roomOf(path: string): string {
+function folderOf(path: string): string {
   const alone = path.slice('src/'.length, -'.ts'.length);
-  if (alone in rooms) return alone;
+  if (alone in folders) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
   return ['engine', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
     ? `${top}/${second}`
     : top;
 }
 
-const table = { rooms, packages, roomOf };
+const table = { folders, packages, folderOf };
 
 // ── The sources ────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -131,7 +132,7 @@ function filesIn(folder: string, ending: RegExp): string[] {
 
 const read = (path: string): Source => ({ path, text: readFileSync(join(root, path), 'utf8') });
 const sources = filesIn('src', /\.tsx?$/).map(read);
-const pure = sources.filter(({ path }) => pureRooms.test(path) && !tidy.isTest(path));
+const pure = sources.filter(({ path }) => pureFolders.test(path) && !tidy.isTest(path));
 const journeys = filesIn('e2e', /\.ts$/).map(read);
 const pages = ['index.html', 'embed.html'].flatMap((page) =>
   [...read(page).text.matchAll(/<script\b[^>]*\bsrc="\/([^"]+)"/g)].map(([, path = '']) => path),
@@ -177,6 +178,7 @@ describe('the house', () => {
       'package-lock.json',
       'package.json',
       'public',
+      'scripts',
       'src',
       'tsconfig.json',
       'vite.config.ts',
@@ -185,6 +187,7 @@ describe('the house', () => {
   });
   test('every file is reached from a page, a program or a test', () => {
     const programs = [
+      ...languageCodes.map((code) => `src/i18n/${code}/index.ts`),
       'src/web/player/main.ts',
       'src/node/cli/main.ts',
       'src/node/cli/bench/main.ts',

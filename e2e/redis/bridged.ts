@@ -2,14 +2,14 @@
 // Boundary: real time, so that waits are as long as on real servers; what the simulation would answer by itself is simulated.ts.
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Line } from '../../src/runs/transcript';
-import { tellServed } from './served';
+import { runOnServers } from './served';
 import type { Opened } from './served';
 import type { Setting } from './setting';
 import type { Story } from './replies';
 
 /** `world` is the first line of the scenario. */
-export const tellBridged = (setting: Setting, world: string, lines: readonly Line[]): Promise<Story> =>
-  tellServed(setting, lines, (ip) => openBridged(world, ip));
+export const runOnBridge = (setting: Setting, world: string, lines: readonly Line[]): Promise<Story> =>
+  runOnServers(setting, lines, (ip) => openBridged(world, ip));
 
 async function openBridged(world: string, ip: string): Promise<Opened> {
   const [deployment = 'cluster', ...pairs] = world.trim().split(/\s+/);

@@ -3,25 +3,25 @@
 //
 //   real        served.ts speaks to the servers, formation.ts forms their cluster, real.ts starts, kills and freezes them
 //   simulated   simulated.ts runs the engine; with --bridge, bridged.ts puts it behind real ports, compared with the recording
-//   both        told.ts has the answers, canon.ts prints them with the masks of rules.ts and the orders of orders.ts, compare.ts
+//   both        replies.ts has the answers, canon.ts prints them with the masks of rules.ts and the orders of orders.ts, compare.ts
 //               compares line by line
 //
 // matrix/ makes some of the recordings from the command table, so that no command is forgotten.
 // Boundary: prints and counts; the rest has files of its own.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { tellBridged } from './bridged';
+import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
 import { compareBlocks } from './compare';
-import { summaryOf, withFigures, withTiming } from './summary';
+import { summaryOf, withSummary, withTiming } from './summary';
 import { awaited, differences } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
 import type { Options, Random } from './options';
 import { randomScenario } from './random/scenario';
 import { walkScenario, withChance } from './random/walk';
-import { tellReal } from './real';
+import { runOnRedis } from './real';
 import { hasRedisCli } from './operator';
 import { unordered } from './orders';
 import { judge, printResult, printSum, unlisted } from './result';
@@ -30,7 +30,7 @@ import { masks } from './rules';
 import { readScenarios, recordScenario, scenarioNames, scenarioOf, unknownScenarios } from './scenario';
 import type { Scenario } from './scenario';
 import { findRedis } from './server';
-import { tellSimulated } from './simulated';
+import { runOnEngine } from './simulated';
 import { printTiming, timeBoth } from './timing';
 import type { Story } from './replies';
 
@@ -49,7 +49,7 @@ async function main(options: Options): Promise<number> {
     return 2;
   }
   if (flags.has('--figures')) {
-    writeFigures();
+    writeSummary();
     return 0;
   }
   const program = flags.has('--recorded') ? null : findRedis();
@@ -65,7 +65,7 @@ async function main(options: Options): Promise<number> {
   const scenarios = random ? atRandom(random) : readScenarios(folder, names);
   if (flags.has('--bridge')) return overBridge(scenarios, options, began);
   // The engine first: while it computes, no real server's time may be measured.
-  const told = scenarios.map((scenario) => ({ scenario, engine: tellSimulated(scenario.text) }));
+  const told = scenarios.map((scenario) => ({ scenario, engine: runOnEngine(scenario.text) }));
   const how: How = { program, record: flags.has('--record') };
   const walks = random !== null && random.of !== 'requests';
   const first = await each(told, walks ? WALKS_AT_ONCE : AT_ONCE, ({ scenario, engine }) =>
@@ -76,8 +76,8 @@ async function main(options: Options): Promise<number> {
   print(results, options);
   if (random) printFailed(scenarios, results);
   console.log(printSum(results, program === null ? 'recorded' : 'live', secondsSince(began)));
-  if (flags.has('--record')) writeFigures();
-  const isStale = program === null && names.length === 0 && !hasFigures(results);
+  if (flags.has('--record')) writeSummary();
+  const isStale = program === null && names.length === 0 && !hasSummary(results);
   if (isStale)
     console.log(
       'summary.json and docs/simulated.md have other figures: npm run oracle -- --figures writes them',
@@ -114,7 +114,7 @@ async function walkAgain(told: readonly Told[], first: readonly Result[], how: H
     const retold = told.flatMap(({ scenario }, index) => {
       if (results[index]?.verdict !== 'failed') return [];
       const other = scenarioOf(scenario.name, scenario.file, withChance(scenario.text, chance));
-      return [{ index, scenario: other, engine: tellSimulated(other.text) }];
+      return [{ index, scenario: other, engine: runOnEngine(other.text) }];
     });
     await each(retold, WALKS_AT_ONCE, async ({ index, scenario, engine }) => {
       const doubted = (results[index] as Result).differing;
@@ -162,7 +162,7 @@ async function carryOutBridged({ name, setting, world, lines, recorded }: Scenar
     return { name, replies: 0, differing: [], verdict: 'awaited', broken };
   }
   try {
-    const story = await tellBridged(setting, world, lines);
+    const story = await runOnBridge(setting, world, lines);
     return judge(name, compareBlocks(recorded, canonical(story)), null, { awaited, differences });
   } catch (error) {
     const broken = `over the bridge: ${error instanceof Error ? error.message : String(error)}`;
@@ -184,28 +184,28 @@ function printFailed(scenarios: readonly Scenario[], results: readonly Result[])
 }
 
 function judgeRecorded({ name, text, recorded }: Scenario): Result {
-  const engine = tellSimulated(text);
+  const engine = runOnEngine(text);
   const compared = compareBlocks(recorded, canonical(engine));
   return judge(name, compared, engine.broken, { awaited, differences });
 }
 
 /** By file: what it holds when the figures of these results stand in it. */
-function filesWithFigures(results: readonly Result[]): ReadonlyMap<string, string> {
+function filesWithSummary(results: readonly Result[]): ReadonlyMap<string, string> {
   const hidden = [...masks, ...unordered].map(({ why }) => why);
   return new Map([
     [join(folder, 'summary.json'), summaryOf(results, differences, hidden)],
-    [page, withFigures(readFileSync(page, 'utf8'), results)],
+    [page, withSummary(readFileSync(page, 'utf8'), results)],
   ]);
 }
 
 /** The figures of the fidelity page: the engine beside everything that is recorded now. */
-function writeFigures(): void {
+function writeSummary(): void {
   const results = readScenarios(folder, []).map(judgeRecorded);
-  for (const [file, text] of filesWithFigures(results)) writeFileSync(file, text);
+  for (const [file, text] of filesWithSummary(results)) writeFileSync(file, text);
 }
 
-const hasFigures = (results: readonly Result[]): boolean =>
-  [...filesWithFigures(results)].every(([file, text]) => readFileSync(file, 'utf8') === text);
+const hasSummary = (results: readonly Result[]): boolean =>
+  [...filesWithSummary(results)].every(([file, text]) => readFileSync(file, 'utf8') === text);
 
 interface How {
   /** null where recordings stand for it. */
@@ -245,7 +245,7 @@ async function carryOut(scenario: Scenario, engine: Story, { program, record }: 
   let redis: readonly Block[] = recorded;
   if (program !== null) {
     try {
-      redis = canonical(await tellReal(scenario.setting, scenario.lines, program));
+      redis = canonical(await runOnRedis(scenario.setting, scenario.lines, program));
     } catch (error) {
       const broken = `the real run: ${error instanceof Error ? error.message : String(error)}`;
       return { name, replies: 0, differing: [], verdict: 'failed', broken };

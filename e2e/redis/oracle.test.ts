@@ -7,7 +7,7 @@ import { blockLines, canonical, readBlock } from './canon';
 import type { Block } from './canon';
 import { compareBlocks } from './compare';
 import { encodeCommand, readReplies } from './resp';
-import { summaryOf, withFigures } from './summary';
+import { summaryOf, withSummary } from './summary';
 import { judge, printResult, printSum } from './result';
 import type { Known } from './result';
 import { leftOut } from './leftOut';
@@ -159,7 +159,7 @@ describe('a command that is left out', () => {
   test('is named on the page and in the docs (else: npm run oracle -- --figures)', () => {
     const docs = readFileSync('docs/simulated.md', 'utf8');
     expect(summary.leftOut).toEqual(leftOut);
-    expect(withFigures(docs, [])).toContain(/<!-- left out -->.*/.exec(docs)?.[0]);
+    expect(withSummary(docs, [])).toContain(/<!-- left out -->.*/.exec(docs)?.[0]);
   });
 });
 
@@ -231,7 +231,7 @@ describe('the figures', () => {
   });
   test('stand in the docs between two marks', () => {
     const page = 'before <!-- figures -->old<!-- /figures --> after';
-    expect(withFigures(page, [equal, other, unknown])).toBe(
+    expect(withSummary(page, [equal, other, unknown])).toBe(
       'before <!-- figures -->1,202 replies of 2 scenarios, recorded from redis-server 7.0.15: 1,201 are equal, 1 differ for a known reason<!-- /figures --> after',
     );
   });

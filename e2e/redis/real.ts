@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import type { Line } from '../../src/runs/transcript';
 import { form } from './formation';
 import { formSentinels } from './sentinels';
-import { tellServed } from './served';
+import { runOnServers } from './served';
 import type { Opened } from './served';
 import { kill, signal, start } from './server';
 import type { Server } from './server';
 import type { Setting } from './setting';
 import type { Story } from './replies';
 
-export const tellReal = (setting: Setting, lines: readonly Line[], program: string): Promise<Story> =>
-  tellServed(setting, lines, (ip) => openReal(setting, program, ip));
+export const runOnRedis = (setting: Setting, lines: readonly Line[], program: string): Promise<Story> =>
+  runOnServers(setting, lines, (ip) => openReal(setting, program, ip));
 
 async function openReal(setting: Setting, program: string, ip: string): Promise<Opened> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-oracle-'));

@@ -73,11 +73,11 @@ async function isSettled(sentinel: Server, { replicas, watch }: Setting): Promis
   const masters = await listOf(sentinel, 'MASTERS');
   const copies = await listOf(sentinel, 'REPLICAS', GROUP);
   const others = await listOf(sentinel, 'SENTINELS', GROUP);
-  const sound = [...masters, ...copies, ...others].every(({ flags }) =>
+  const healthy = [...masters, ...copies, ...others].every(({ flags }) =>
     /^(?:master|slave|sentinel)$/.test(flags ?? ''),
   );
   return (
-    sound &&
+    healthy &&
     copies.length === replicas &&
     copies.every((copy) => copy['master-link-status'] === 'ok') &&
     others.length + 1 === watch?.ids.length &&

@@ -67,7 +67,7 @@ export interface Opened extends Pick<Place, 'servers' | 'sentinels' | 'does'> {
 }
 
 /** Opens the world of the setting at an address of its own, carries the lines out, and ends it. */
-export async function tellServed(
+export async function runOnServers(
   setting: Setting,
   lines: readonly Line[],
   open: (ip: string) => Promise<Opened>,
@@ -78,7 +78,7 @@ export async function tellServed(
   try {
     opened = await open(ip);
     const names = namesIn(setting, setting.watch ? await runIds(opened.servers) : []);
-    return await tell(lines, { ...opened, setting, names, ip });
+    return await runLines(lines, { ...opened, setting, names, ip });
   } finally {
     await opened?.end();
     claimed.release();
@@ -86,7 +86,7 @@ export async function tellServed(
 }
 
 /** Carries the lines out at servers that are there. */
-async function tell(lines: readonly Line[], place: Place): Promise<Story> {
+async function runLines(lines: readonly Line[], place: Place): Promise<Story> {
   const stage: Stage = {
     ...place,
     connections: new Map(),

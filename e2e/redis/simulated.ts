@@ -9,7 +9,7 @@ import { inOrder } from './replies';
 import { noteClientId, withClientIds } from './clientIds';
 import type { Arrival, Story, Told } from './replies';
 
-interface Telling {
+interface Recording {
   readonly told: Told[];
   readonly names: Map<string, string>;
   /** Arguments by the number of their command's note. */
@@ -31,8 +31,8 @@ const SETTLE = 30_000; // µs: for what other connections are told because of a 
 const closing = /^(?:quit|client kill)/i;
 const opening = /^(?:[ps]?subscribe|monitor|client)$/i;
 
-export function tellSimulated(text: string): Story {
-  const telling: Telling = {
+export function runOnEngine(text: string): Story {
+  const recording: Recording = {
     told: [],
     names: new Map(),
     commands: new Map(),
@@ -44,10 +44,10 @@ export function tellSimulated(text: string): Story {
     listening: false,
     printed: [],
   };
-  const { told, names } = telling;
+  const { told, names } = recording;
   const ip = '127.0.0.1';
   try {
-    const broken = carryOut(telling, text);
+    const broken = carryOut(recording, text);
     return { told, names, broken, ip };
   } catch (error) {
     return { told, names, broken: error instanceof Error ? error.message : String(error), ip };
@@ -55,7 +55,7 @@ export function tellSimulated(text: string): Story {
 }
 
 /** What is wrong with it, or null. */
-function carryOut(telling: Telling, text: string): string | null {
+function carryOut(recording: Recording, text: string): string | null {
   const script = parseTranscript(text);
   if (isMistake(script)) return describeMistake(script);
   const startMs = script.world.config['start-time'] * 1000;
@@ -63,47 +63,47 @@ function carryOut(telling: Telling, text: string): string | null {
   const finished = runTranscript(script, {
     create: (world, listener) => {
       const simulation = create(world.config, world.seed, { listener: documented(listener) });
-      for (const { id, name } of simulation.survey().sentinels) telling.names.set(id, name);
+      for (const { id, name } of simulation.survey().sentinels) recording.names.set(id, name);
       // Without a cluster a server has no id but that of its run: a name for sentinels only.
       if (world.config.deployment === 'cluster' || world.config.deployment === 'sentinel')
-        for (const { id, name } of simulation.survey().nodes) telling.names.set(id, name);
+        for (const { id, name } of simulation.survey().nodes) recording.names.set(id, name);
       held.nowMs = () => startMs + Math.floor(simulation.now / 1000);
       return simulation;
     },
-    onNote: (note) => hear(telling, note),
-    settle: (line) => (listens(telling, line) ? SETTLE : 0) as Duration,
+    onNote: (note) => hear(recording, note),
+    settle: (line) => (listens(recording, line) ? SETTLE : 0) as Duration,
     onLine: (line) => {
-      endLine(telling, held.nowMs());
+      endLine(recording, held.nowMs());
       if (line.statement === null || line.statement.type === 'world') return line;
-      telling.line = withClientIds(line, telling.clientIds);
-      return telling.line;
+      recording.line = withClientIds(line, recording.clientIds);
+      return recording.line;
     },
   });
-  endLine(telling, held.nowMs());
+  endLine(recording, held.nowMs());
   return isMistake(finished) ? describeMistake(finished) : null;
 }
 
-function hear(telling: Telling, note: Note): void {
-  const { commands, line } = telling;
+function hear(recording: Recording, note: Note): void {
+  const { commands, line } = recording;
   if (note.type === 'command') {
     commands.set(note.n, note.argv);
-    if (waits(line)) telling.awaited ??= note.n;
+    if (waits(line)) recording.awaited ??= note.n;
     return;
   }
   if (note.type === 'pushed') {
-    telling.others.push({ at: note.process, how: 'push', argv: null, reply: note.reply });
+    recording.others.push({ at: note.process, how: 'push', argv: null, reply: note.reply });
     return;
   }
-  if (note.type === 'operatorSaid') telling.printed.push(note.text);
+  if (note.type === 'operatorSaid') recording.printed.push(note.text);
   if (note.type === 'operatorDone') {
     const argv = note.causes.map((cause) => commands.get(cause)).find((found) => found !== undefined) ?? null;
-    telling.own = {
+    recording.own = {
       at: 'op',
       how: 'reply',
       argv,
-      reply: operatorReply(telling.printed.map((line) => `${line}\n`).join(''), note.ok),
+      reply: operatorReply(recording.printed.map((line) => `${line}\n`).join(''), note.ok),
     };
-    telling.printed = [];
+    recording.printed = [];
     return;
   }
   if (note.type !== 'reply' && note.type !== 'gaveUp') return;
@@ -111,9 +111,9 @@ function hear(telling: Telling, note: Note): void {
   const argv = command === undefined ? null : (commands.get(command) ?? null);
   const reply = note.type === 'reply' ? note.reply : note.why === 'unreachable' ? note.why : 'timeout';
   const arrival: Arrival = { at: note.process, how: 'reply', argv, reply };
-  noteClientId(arrival, telling.clientIds);
-  if (command !== undefined && command === telling.awaited) telling.own = arrival;
-  else telling.others.push(arrival);
+  noteClientId(arrival, recording.clientIds);
+  if (command !== undefined && command === recording.awaited) recording.own = arrival;
+  else recording.others.push(arrival);
 }
 
 /** The line's command must be answered before the next line's turn. */
@@ -124,24 +124,24 @@ function waits(line: Line | null): boolean {
   return action.type === 'operate' || (action.type === 'command' && action.wait !== false);
 }
 
-function listens(telling: Telling, { statement }: Line): boolean {
+function listens(recording: Recording, { statement }: Line): boolean {
   if (statement?.type !== 'act' || statement.action.type !== 'command')
-    return telling.listening && statement !== null;
+    return recording.listening && statement !== null;
   const { argv, wait } = statement.action;
-  telling.listening ||= wait === false || opening.test(argv[0] ?? '');
-  return telling.listening || closing.test(argv.join(' '));
+  recording.listening ||= wait === false || opening.test(argv[0] ?? '');
+  return recording.listening || closing.test(argv.join(' '));
 }
 
-function endLine(telling: Telling, now: number): void {
-  const { line, others, own } = telling;
+function endLine(recording: Recording, now: number): void {
+  const { line, others, own } = recording;
   if (line) {
     const silent: Arrival | null = waits(line)
       ? { at: '', how: 'reply', argv: null, reply: 'timeout' }
       : null;
-    telling.told.push({ line, own: own ?? silent, others: inOrder(others), now });
+    recording.told.push({ line, own: own ?? silent, others: inOrder(others), now });
   }
-  telling.line = null;
-  telling.awaited = null;
-  telling.own = null;
-  telling.others = [];
+  recording.line = null;
+  recording.awaited = null;
+  recording.own = null;
+  recording.others = [];
 }

@@ -44,7 +44,7 @@ const betweenTimes = /(?<=<!-- timing -->).*(?=<!-- \/timing -->)/;
 const betweenNames = /(?<=<!-- left out -->).*(?=<!-- \/left out -->)/;
 
 /** The page of the docs with the figures of these results, and the commands that have none. */
-export function withFigures(page: string, results: readonly Result[]): string {
+export function withSummary(page: string, results: readonly Result[]): string {
   const judged = results.filter(({ verdict }) => verdict !== 'awaited');
   const { scenarios, replies, differing } = totals(judged);
   return page

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { judge } from '../../src/analysis/study/losses';
 import { quantile, summarise } from '../../src/analysis/study/summary';
-import { live } from '../../src/analysis/study/trial';
+import { runTrial } from '../../src/analysis/study/trial';
 import { readTopology } from '../../src/analysis/topology';
 import { worldLike } from '../../src/analysis/topology/world';
 import type { Likeness } from '../../src/analysis/topology/world';
@@ -90,7 +90,7 @@ test.skipIf(program === null)(
     if (!config) throw new Error('no cluster');
     expect(lost).toHaveLength(2);
     expect(judge(config, new Set(lost)).rule).toBe('open');
-    const outcomes = Array.from({ length: SEEDS }, (_, seed) => live({ config, lost }, seed));
+    const outcomes = Array.from({ length: SEEDS }, (_, seed) => runTrial({ config, lost }, seed));
     const outage = summarise(outcomes)?.outage;
     const median = quantile(
       all.map(({ took }) => took).toSorted((a, b) => a - b),

@@ -17,8 +17,8 @@ export function create(world: World = {}, seed = 1): Simulation {
     get now() {
       return run.now;
     },
-    act(given) {
-      const action = readAction(given);
+    act(input) {
+      const action = readAction(input);
       if (isWrongAction(action)) throw new Error(action.wrong);
       run.runUntil(run.now);
       const refusal = run.act(action);

@@ -78,15 +78,11 @@ export interface CreateOptions {
 }
 
 /** Begins a run. The caller has checked configuration and seed. */
-export function begin(
-  config: Config,
-  seed: number,
-  behaviours: Behaviours,
-  options: CreateOptions,
-): Simulation {
+export function begin(config: Config, seed: number, kinds: Behaviours, options: CreateOptions): Simulation {
   const watch: Watch = { note: null, sent: null, handled: null };
-  const held: Held = { run: buildWorld(config, seed, (run) => createLoop({ run }, behaviours, watch)) };
-  const loop = createLoop(held, behaviours, watch);
+  const loopOf = (run: RunState): Loop => createLoop({ run }, kinds, watch);
+  const held: Held = { run: buildWorld(config, seed, loopOf) };
+  const loop = createLoop(held, kinds, watch);
   const observers = createObservers(held, loop, config, options.checkers ?? null);
   const listen = listening(held, watch, observers);
   listen(options.listener ?? null);

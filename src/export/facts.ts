@@ -82,15 +82,15 @@ const usual: Directives = { 'cluster-node-timeout': '15000' };
 function settingsOf(config: Config): ReportData['settings'] {
   const servers = serversOf(config);
   const common = commonOf(servers);
-  const told = (directives: Directives) =>
+  const linesOf = (directives: Directives) =>
     Object.entries(directives).filter(
       ([name, value]) => !isDecided(name) && !secret.test(name) && usual[name] !== value,
     );
   const own = ({ name, directives }: Place) =>
-    told(directives)
+    linesOf(directives)
       .filter(([directive]) => !(directive in common))
       .map(([directive, value]) => [`${name}: ${directive}`, value] as const);
-  return [...told(common), ...servers.flatMap(own)];
+  return [...linesOf(common), ...servers.flatMap(own)];
 }
 
 /** There is no default for a quorum. */

@@ -14,7 +14,7 @@ import type { ChapterTexts } from './chapters';
 import type { ClassTexts } from './class';
 import type { CompareTexts } from './compare';
 import type { DetailsTexts } from './details';
-import type { FiguresTexts } from './charts';
+import type { ChartTexts } from './charts';
 import type { FindingTexts } from './findings';
 import type { ReportTexts } from './report';
 import type { LearnTexts } from './learn';
@@ -92,7 +92,7 @@ export interface Catalogue {
   readonly classTexts: ClassTexts;
   readonly compare: CompareTexts;
   readonly details: DetailsTexts;
-  readonly figures: FiguresTexts;
+  readonly charts: ChartTexts;
   readonly findings: FindingTexts;
   readonly report: ReportTexts;
   readonly learn: LearnTexts;

@@ -13,7 +13,7 @@ export interface Opening {
 export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
 export type By = 'you' | 'chaos' | 'world';
 
-export type Telling =
+export type ChapterSummary =
   | { readonly type: 'action'; readonly did: Did; readonly who: readonly string[]; readonly by: By }
   /** What a restarted process got back from its disk. */
   | {
@@ -148,8 +148,8 @@ export type Telling =
   | { readonly type: 'refused'; readonly from: string; readonly error: string }
   | { readonly type: 'fault'; readonly rule: string };
 
-export type TellingType = Telling['type'];
-export type TellingOf<K extends TellingType> = Extract<Telling, { readonly type: K }>;
+export type SummaryType = ChapterSummary['type'];
+export type SummaryOf<K extends SummaryType> = Extract<ChapterSummary, { readonly type: K }>;
 
 /** What is still to come; the page shows it in grey. */
 export type Ahead =
@@ -177,10 +177,10 @@ export interface Never {
 }
 
 export interface ChapterTexts {
-  readonly tellings: {
-    readonly [K in TellingType]: {
-      readonly title: (telling: TellingOf<K>) => string;
-      readonly line?: (telling: TellingOf<K>) => string;
+  readonly summaries: {
+    readonly [K in SummaryType]: {
+      readonly title: (summary: SummaryOf<K>) => string;
+      readonly line?: (summary: SummaryOf<K>) => string;
     };
   };
   readonly ahead: Readonly<Record<Ahead, string>>;

@@ -1,6 +1,6 @@
 // The shape of a language's texts for a run over time.
 
-export interface FiguresTexts {
+export interface ChartTexts {
   readonly lead: string;
   readonly counting: string;
   readonly requests: string;

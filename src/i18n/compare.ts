@@ -16,7 +16,7 @@ export interface CompareTexts {
   readonly running: string;
   readonly stop: string;
   /** The accessible name of the table of figures, and of its first column. */
-  readonly figures: string;
-  readonly figure: string;
+  readonly metrics: string;
+  readonly metric: string;
   readonly whose: string;
 }

@@ -17,7 +17,7 @@ export type DetailsSection =
   | 'conf';
 
 /** The first sentence about a node. */
-export type NodeTold = { readonly name: string } & (
+export type NodeSummary = { readonly name: string } & (
   | { readonly type: 'dead'; readonly slots: string; readonly successor: string | null }
   | { readonly type: 'frozen' | 'apart' | 'willAsk' | 'chosen' | 'refuses' }
   | { readonly type: 'master' | 'empty' | 'stranger' }
@@ -28,7 +28,7 @@ export type NodeTold = { readonly name: string } & (
 );
 
 /** The kind of a message, and the node that it is about, if it names one. */
-export interface MessageTold {
+export interface MessageSummary {
   readonly what: string;
   readonly from: string;
   readonly to: string;
@@ -38,8 +38,8 @@ export interface MessageTold {
 export interface DetailsTexts {
   /** The first sentence about each thing that can be selected. */
   readonly says: {
-    readonly node: (told: NodeTold) => string;
-    readonly message: (told: MessageTold) => string;
+    readonly node: (summary: NodeSummary) => string;
+    readonly message: (summary: MessageSummary) => string;
     readonly link: (a: string, b: string, cut: 'none' | 'oneWay' | 'both') => string;
     readonly client: (name: string, requests: number, errors: number) => string;
     readonly slots: (range: string, owner: string | null, served: boolean) => string;

@@ -15,7 +15,7 @@ import timing from '../../e2e/redis/timing/recorded.json';
 type DifferenceReason = keyof typeof differences;
 
 /** Counts of the last recorded comparison. */
-export const figures = { version, scenarios, replies, differing, awaited: awaited.length } as const;
+export const comparison = { version, scenarios, replies, differing, awaited: awaited.length } as const;
 
 /** Commands that are not simulated; `@stream` stands for a whole category. */
 export const leftOutCommands = leftOut.join(', ');

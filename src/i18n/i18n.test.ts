@@ -164,8 +164,8 @@ describe('a node in words', () => {
 
   const told = ({ stage }: Catalogue, some: Partial<ServerView>, standing: Standing, kind: StateKind) => {
     const whole = { ...node, zone: null, ...some };
-    const figures = { offset: 8412, lag: 0, behind: 2_100_000, doubt: { have: 1, need: 2 } };
-    return [stage.role(whole, standing), stage.state(kind, whole, figures)[0] ?? ''].join(' | ');
+    const metrics = { offset: 8412, lag: 0, behind: 2_100_000, doubt: { have: 1, need: 2 } };
+    return [stage.role(whole, standing), stage.state(kind, whole, metrics)[0] ?? ''].join(' | ');
   };
   const replica = { name: 'n4', role: 'replica', master: 'n1', slots: [] } as const;
   test.each<[Partial<ServerView>, Standing, StateKind, string, string]>([

@@ -37,7 +37,7 @@ export type { Term, Text } from './text';
 export type { WhyTexts } from './why';
 export type { WritesTexts } from './writes';
 export { findingText } from './findings';
-export type { FiguresTexts } from './charts';
+export type { ChartTexts } from './charts';
 export type { FindingTexts } from './findings';
 export type { YoursTexts } from './yours';
 export { noteText } from './catalogue';

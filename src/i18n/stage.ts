@@ -26,7 +26,7 @@ export type StateKind =
 /** The same for a sentinel: what it does, then what it believes of others. */
 export type WatchKind = 'dead' | 'frozen' | 'asksVotes' | 'leads' | 'tilt' | 'says' | 'up';
 
-export interface NodeFigures {
+export interface NodeMetrics {
   readonly offset: number;
   /** Bytes behind the master; null if unknown. */
   readonly lag: number | null;
@@ -45,7 +45,7 @@ export type SaidKind = 'fail' | 'voteRequest' | 'vote' | 'update' | 'handover';
 
 export type StateText = (
   server: ServerView,
-  told: NodeFigures & { readonly doubt: Doubt | null },
+  values: NodeMetrics & { readonly doubt: Doubt | null },
 ) => readonly string[];
 
 /** Texts for sentinels; see StageTexts. */
@@ -60,10 +60,10 @@ export interface StageTexts {
   /** The accessible name of the whole picture. */
   readonly stage: string;
   /** The accessible name of a server: everything that the picture shows of it, and more. */
-  serverName(server: ServerView, figures: NodeFigures): string;
+  serverName(server: ServerView, metrics: NodeMetrics): string;
   role(server: ServerView, standing: Standing): string;
   /** Several wordings, the longest first; the first one with room is used. Empty: there is nothing to say. */
-  state(kind: StateKind, ...told: Parameters<StateText>): readonly string[];
+  state(kind: StateKind, ...values: Parameters<StateText>): readonly string[];
   /** Missing where there are no sentinels. */
   readonly sentinel?: SentinelTexts;
   /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */

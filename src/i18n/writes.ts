@@ -7,7 +7,7 @@ export interface WritesTexts {
   readonly safe: (writes: number) => string;
   readonly lost: (writes: number) => string;
   readonly atRisk: (writes: number) => string;
-  readonly figures: Readonly<Record<'requests' | 'acknowledged' | 'lost' | 'redirects', string>>;
+  readonly metrics: Readonly<Record<'requests' | 'acknowledged' | 'lost' | 'redirects', string>>;
   readonly places: string;
   readonly place: Readonly<Record<'everywhere' | 'masterOnly' | 'durable' | 'failed', string>>;
   readonly list: string;

@@ -34,7 +34,7 @@ function checkSteps(part: Part, count: number, seed: number): readonly Mistake[]
   const ends = beginnings(part).slice(1);
   const last = steps.at(-1);
   const found: Mistake[] = [];
-  const refusal = live(part, { steps: count, solved: true, seed }, (lines, holds, isOver) => {
+  const refusal = runPart(part, { steps: count, solved: true, seed }, (lines, holds, isOver) => {
     if (last?.challenge && isOver) {
       const missing = last.challenge.goal.filter((fact) => !holds(fact));
       found.push(...missing.map((fact) => complaint(fact, `the solution does not reach ${fact.text}`)));
@@ -63,7 +63,7 @@ const wrongAnswers = (step: Step, holds: Holds): readonly Mistake[] =>
 type Holds = (fact: WrittenFact) => boolean;
 
 /** Carries out a part, and calls `look` before each line with the number of lines done, and at the end. */
-function live(
+function runPart(
   part: Part,
   upto: Upto,
   look: (lines: number, holds: Holds, isOver: boolean) => void,

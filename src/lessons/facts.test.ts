@@ -21,7 +21,7 @@ run for=2s
 freeze n2
 run for=100ms`;
 
-function live(text: string): { simulation: Simulation; notes: readonly Note[] } {
+function runPart(text: string): { simulation: Simulation; notes: readonly Note[] } {
   const script = parseTranscript(text);
   if (isMistake(script)) throw new Error(script.message);
   const notes: Note[] = [];
@@ -33,7 +33,7 @@ function live(text: string): { simulation: Simulation; notes: readonly Note[] } 
   return { simulation: held.simulation as Simulation, notes };
 }
 
-const lived = live(WORLD);
+const lived = runPart(WORLD);
 const holds = (fact: string): boolean => isTrue(lived.simulation, lived.notes, parseFact(fact));
 
 describe('a fact', () => {

@@ -30,10 +30,10 @@ export async function printHandedIn(
 
 /** `query` is that of a link. Null when it names no task. */
 export function readTask(query: string): Task | null {
-  const given = new URLSearchParams(query);
-  const [, lesson = '', part = ''] = /^([\w-]+)\.(\d{1,3})$/.exec(given.get('handed') ?? '') ?? [];
+  const input = new URLSearchParams(query);
+  const [, lesson = '', part = ''] = /^([\w-]+)\.(\d{1,3})$/.exec(input.get('handed') ?? '') ?? [];
   if (!NAME.test(lesson) || Number(part) < 1) return null;
-  const said = (given.get('said') ?? '').split('.').slice(0, MOST_QUESTIONS);
+  const said = (input.get('said') ?? '').split('.').slice(0, MOST_QUESTIONS);
   const answers = said.map((word) => (/^\d{1,2}$/.test(word) ? Number(word) : null));
-  return { lesson, part: Number(part), said: given.get('said') ? answers : [] };
+  return { lesson, part: Number(part), said: input.get('said') ? answers : [] };
 }

@@ -117,7 +117,7 @@ function usualTask(pasted: readonly Pasted[]): string | null {
   return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? null;
 }
 
-interface Given {
+interface Submission {
   readonly row: number;
   readonly run: SharedRun;
   readonly task: Task | null;
@@ -125,7 +125,7 @@ interface Given {
   readonly isUsual: boolean;
 }
 
-async function judgeRun({ row, run, task, earlier, isUsual }: Given, course: Course): Promise<Verdict> {
+async function judgeRun({ row, run, task, earlier, isUsual }: Submission, course: Course): Promise<Verdict> {
   if (!task) return { kind: 'noLesson' };
   const { lesson: name, part: number } = task;
   const lesson = course.lessonNamed(name);
@@ -232,12 +232,12 @@ function likeOthers(
   { world }: Part,
 ): readonly Remark[] {
   const deeds = JSON.stringify(own);
-  const isTelling = new Set(own.map(({ at }) => at)).size > 1;
+  const isSignificant = new Set(own.map(({ at }) => at)).size > 1;
   const copied = earlier.find(
     (other) =>
       own.length > 0 &&
       JSON.stringify(other.own) === deeds &&
-      (isTelling || (other.run.seed === run.seed && other.run.at === run.at)),
+      (isSignificant || (other.run.seed === run.seed && other.run.at === run.at)),
   );
   if (copied) return [{ kind: 'copied', row: copied.row }];
   const isNumber = !world.lines.some((line) => new RegExp(`\\bseed=${run.seed}\\b`).test(line));

@@ -31,7 +31,7 @@ export interface RunInfo {
 export interface RunView {
   /**
    * Servers and sentinels, in the order of their indexes. One that did not change keeps its object. `offset`, `lag` and `keys`
-   * change all the time: see Latest.figures.
+   * change all the time: see Latest.metrics.
    */
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];

@@ -1,7 +1,7 @@
 // Where a step leads through time that is known. Notes are found in the log, messages by running again up to the present instant.
 // Boundary: finds the instant; the clock goes there.
 import { jumpBefore, runUntil } from '../runs/timeline';
-import { retold } from './frames';
+import { storySoFar } from './frames';
 import type { Side } from './side';
 import { turnsOn } from './strip';
 
@@ -27,7 +27,7 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
 /** The latest note before now that the page shows; the last one where several share an instant. */
 export function noteBefore(sides: Sides, now: number): Found | null {
   const found = sides.flatMap((side) => {
-    const note = retold(side.framing, side.player).findLast(({ at }) => at < now);
+    const note = storySoFar(side.framing, side.player).findLast(({ at }) => at < now);
     return note ? [{ side, at: note.at, n: note.n }] : [];
   });
   return found.sort((a, b) => b.at - a.at)[0] ?? null;

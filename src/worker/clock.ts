@@ -122,7 +122,7 @@ export function join(clock: Clock, opening: Opening, create: CreateSimulation): 
 const nowOf = ({ sides: [{ player }] }: Clock): number => player.simulation.now;
 
 const earOf = (clock: Pick<Clock, 'director' | 'moving' | 'answering'>): Ear => ({
-  note: (side, note, told) => onNote(clock, side, note, told),
+  note: (side, note, isInStory) => onNote(clock, side, note, isInStory),
   flight() {
     if (clock.moving.rush?.to === 'message') clock.moving.stop = true;
   },
@@ -132,7 +132,7 @@ function onNote(
   { director, moving, answering }: Pick<Clock, 'director' | 'moving' | 'answering'>,
   side: Side,
   note: Note,
-  told: boolean,
+  isInStory: boolean,
 ): void {
   const { rush } = moving;
   const isDone = hearTerminal(answering, note);
@@ -142,7 +142,7 @@ function onNote(
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
   if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.exchanges);
-  const isMeant = rush?.to === 'event' ? side.framing.strip.marks.at(-1)?.n === note.n : told;
+  const isMeant = rush?.to === 'event' ? side.framing.strip.marks.at(-1)?.n === note.n : isInStory;
   if (rush ? isMeant : hasWeight && moving.directed) moving.stop = true;
   if (rush && isMeant) stepTo(moving, side, note);
 }
@@ -378,8 +378,8 @@ export function turnTo(clock: Clock, side: Side, message: Turn): void {
   settle(clock);
   const at = turn(side, message);
   if (at === null) return;
-  const until = message.type === 'retell' ? message.until : Infinity;
-  if (message.type === 'restart' || message.type === 'retell') clock.moving.playing = until !== null;
+  const until = message.type === 'replaceTimeline' ? message.until : Infinity;
+  if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
   clock.moving.last = until ?? Infinity;
   goTo(clock, at);
 }

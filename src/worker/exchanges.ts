@@ -38,7 +38,7 @@ export interface Exchanges {
 }
 
 const FOLLOWED_AT_MOST = 256;
-/** How long each is shown: the time that it takes to read, see readMs of view/showcase.ts. */
+/** How long each is shown: the time that it takes to read, see readMs of diagram/showcase.ts. */
 const SAMPLE_MS = 2000;
 const REDIRECT_MS = 3600;
 /** While every request is refused, the next error waits longer. */
@@ -220,7 +220,7 @@ export function forgetExchanges(all: Exchanges): void {
 }
 
 /** The request in the middle as the page gets it. With `slotted`, keys have slots. */
-export function tellExchanges(
+export function reportExchanges(
   { shown }: Exchanges,
   nameOf: (index: number) => string,
   slotted: boolean,
@@ -235,7 +235,7 @@ export function tellExchanges(
       argv,
       key: key ?? null,
       slot: slotted && key !== undefined ? keySlot(key) : null,
-      hops: rank === 3 ? hops : tellable(shown),
+      hops: rank === 3 ? hops : reportable(shown),
       done,
     },
   ];
@@ -245,7 +245,7 @@ export function tellExchanges(
  * A workload that was refused tries one node after the other. The page shows that it was refused, and then the answer with the
  * redirect that led to it.
  */
-function tellable({ hops, held }: Open): readonly FollowedHop[] {
+function reportable({ hops, held }: Open): readonly FollowedHop[] {
   if (held !== null) return hops.slice(held);
   const failed = hops.find(({ how }) => isTrouble(how));
   const last = hops.at(-1);

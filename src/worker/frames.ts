@@ -13,7 +13,7 @@ import {
   followNote,
   forgetExchanges,
   showLatest,
-  tellExchanges,
+  reportExchanges,
 } from './exchanges';
 import type { Exchanges } from './exchanges';
 import {
@@ -26,10 +26,10 @@ import {
   takeFlight,
 } from './flights';
 import type { Flights } from './flights';
-import { FIGURE_STRIDE } from './protocol';
+import { METRIC_STRIDE } from './protocol';
 import type { BranchList, Frame } from './protocol';
 import { isTurnComing, situationOf } from './situation';
-import { isTold } from './story';
+import { isShown } from './story';
 import { createStrip, markNote, paint, printStrip } from './strip';
 import type { StripLog } from './strip';
 import { learnPlaces } from './watching';
@@ -49,7 +49,7 @@ export interface Framing {
   reset: boolean;
   fresh: Note[];
   /** See story.ts. */
-  readonly told: Map<string, number>;
+  readonly shown: Map<string, number>;
   names: readonly string[];
   /** What the page has. */
   sent: Sent;
@@ -78,7 +78,7 @@ export function createFraming(nodes: number): Framing {
     stale: true,
     reset: true,
     fresh: [],
-    told: new Map(),
+    shown: new Map(),
     names: [],
     sent: nothingSent(),
     sentNames: 0,
@@ -92,7 +92,7 @@ export function hearNote(framing: Framing, note: Note): boolean {
   framing.stale = true;
   markNote(framing.strip, note);
   followNote(framing.exchanges, note, (name) => framing.names.indexOf(name));
-  const told = isTold(note, framing.told);
+  const told = isShown(note, framing.shown);
   if (told) framing.fresh.push(note);
   return told;
 }
@@ -182,7 +182,7 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo): Fra
   const survey = surveyed(framing, player);
   const { clients, totals } = survey;
   if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0, sentBranches: null });
-  const notes = reset ? retold(framing, player) : framing.fresh;
+  const notes = reset ? storySoFar(framing, player) : framing.fresh;
   framing.fresh = [];
   framing.reset = false;
   return {
@@ -196,9 +196,9 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo): Fra
     coming: isTurnComing(situationOf(survey, config.deployment)),
     processes: changedNames(framing, player),
     ...changesIn(framing.sent, survey),
-    figures: figuresOf(survey, framing.names.length),
+    metrics: metricsOf(survey, framing.names.length),
     flights: printFlights(flights, now),
-    exchanges: tellExchanges(
+    exchanges: reportExchanges(
       exchanges,
       (index) => framing.names[index] ?? '',
       config.deployment === 'cluster',
@@ -209,10 +209,10 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo): Fra
 }
 
 /** The story so far, told again from the log. */
-export function retold(framing: Framing, { log }: Player): readonly Note[] {
-  framing.told.clear();
+export function storySoFar(framing: Framing, { log }: Player): readonly Note[] {
+  framing.shown.clear();
   return notesSoFar(log)
-    .filter((note) => isTold(note, framing.told))
+    .filter((note) => isShown(note, framing.shown))
     .slice(-NOTES_AFTER_RESET);
 }
 
@@ -223,17 +223,17 @@ function changedNames(framing: Framing, player: Player): readonly string[] | nul
   return framing.names;
 }
 
-function figuresOf({ nodes }: Survey, processes: number): Float64Array {
-  const figures = new Float64Array(processes * FIGURE_STRIDE).fill(NaN);
+function metricsOf({ nodes }: Survey, processes: number): Float64Array {
+  const metrics = new Float64Array(processes * METRIC_STRIDE).fill(NaN);
   for (const { index, offset, lag, behind, keys, memory } of nodes) {
-    const at = index * FIGURE_STRIDE;
-    figures[at] = offset;
-    if (lag !== null) figures[at + 1] = lag;
-    figures[at + 2] = keys;
-    figures[at + 3] = memory;
-    if (behind !== null) figures[at + 4] = behind;
+    const at = index * METRIC_STRIDE;
+    metrics[at] = offset;
+    if (lag !== null) metrics[at + 1] = lag;
+    metrics[at + 2] = keys;
+    metrics[at + 3] = memory;
+    if (behind !== null) metrics[at + 4] = behind;
   }
-  return figures;
+  return metrics;
 }
 
 function changedStrip(framing: Framing, player: Player): Frame['strip'] {

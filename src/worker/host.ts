@@ -88,7 +88,7 @@ function answer(holding: Holding, held: Held, message: Exclude<ToWorker, Job | {
     case 'look':
       return holding.post({ type: 'seen', run, answer: lookAt(side, message.question) });
     case 'restart':
-    case 'retell':
+    case 'replaceTimeline':
     case 'undo':
     case 'redo':
     case 'switchTo':
@@ -109,7 +109,7 @@ function answerTick({ runs, post }: Holding, clock: Clock, elapsed: number): voi
   for (const [i, side] of [...clock.sides.entries()].toReversed()) {
     const [frame, run] = [frames[i], numbers.get(side)];
     if (frame && run !== undefined)
-      post({ type: 'frame', run, frame }, [frame.figures.buffer, frame.flights.buffer] as Transferable[]);
+      post({ type: 'frame', run, frame }, [frame.metrics.buffer, frame.flights.buffer] as Transferable[]);
   }
 }
 

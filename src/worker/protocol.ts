@@ -54,7 +54,7 @@ export type ToWorker =
    * stands still there. No other branch stays.
    */
   | {
-      readonly type: 'retell';
+      readonly type: 'replaceTimeline';
       readonly run: RunNumber;
       readonly timeline: readonly TimedAction[];
       readonly at: number;
@@ -146,7 +146,7 @@ export type FlightKind = (typeof flightKinds)[number];
  */
 export const FLIGHT_STRIDE = 6;
 /** Numbers per process in `Frame.figures`: replication offset, lag, keys, memory, staleness in µs (NaN: not applicable). */
-export const FIGURE_STRIDE = 5;
+export const METRIC_STRIDE = 5;
 
 /** The client request in the middle of the stage, as it was on the wire; wording.ts makes text of it on the page. */
 export interface Followed {
@@ -197,7 +197,7 @@ export interface Frame {
   readonly outlook: readonly Outlook[] | null;
   readonly clients: readonly ClientView[];
   readonly totals: Totals;
-  readonly figures: Float64Array;
+  readonly metrics: Float64Array;
   /** Messages that were sent since the last frame, and those still under way, thinned to what an eye can follow. */
   readonly flights: Float64Array;
   /** The request in the middle of the stage. The host chooses it, and how long it stays. Empty when there is none. */

@@ -43,7 +43,7 @@ test('a run plays to the end of a step and stands still exactly there, with the 
   const { page, send, tick, hash } = openAt(2_000_000, []);
   const before = hash();
   const play = (): string => {
-    send({ type: 'retell', timeline: first, at: 1_700_000, until: 6_000_000 });
+    send({ type: 'replaceTimeline', timeline: first, at: 1_700_000, until: 6_000_000 });
     for (let i = 0; i < 10_000 && (i < 2 || page.frame?.playing); i++) tick(50);
     expect(page.frame).toMatchObject({ at: 6_000_000, playing: false });
     return hash();
@@ -51,7 +51,7 @@ test('a run plays to the end of a step and stands still exactly there, with the 
   const after = play();
   expect(after).toBe(openAt(6_000_000, first).hash());
 
-  send({ type: 'retell', timeline: [], at: 2_000_000, until: null });
+  send({ type: 'replaceTimeline', timeline: [], at: 2_000_000, until: null });
   tick(1);
   expect(page.frame).toMatchObject({ at: 2_000_000, end: 2_000_000, playing: false });
   expect(hash()).toBe(before);
@@ -61,7 +61,7 @@ test('a run plays to the end of a step and stands still exactly there, with the 
 test('the time track tells nothing of later steps, and only one branch stays', () => {
   const { page, send, tick } = openAt(8_000_000, both);
   send({ type: 'act', action: { type: 'kill', id: 'n3' } });
-  send({ type: 'retell', timeline: first, at: 6_000_000, until: null });
+  send({ type: 'replaceTimeline', timeline: first, at: 6_000_000, until: null });
   tick(1);
   expect(page.strip?.actions).toEqual(first);
   expect(page.strip?.marks.filter(({ at }) => at > 6_000_000)).toEqual([]);
@@ -70,7 +70,7 @@ test('the time track tells nothing of later steps, and only one branch stays', (
 
 test('once it has paused at the end of a step, a run goes on like any other', () => {
   const { page, send, tick } = openAt(1_000_000, []);
-  send({ type: 'retell', timeline: [], at: 1_000_000, until: 1_200_000 });
+  send({ type: 'replaceTimeline', timeline: [], at: 1_000_000, until: 1_200_000 });
   for (let i = 0; i < 100; i++) tick(50);
   expect(page.frame).toMatchObject({ at: 1_200_000, playing: false });
   send({ type: 'play' });

@@ -16,7 +16,7 @@ import {
   redoOn,
   renameOn,
   restartOn,
-  retellOn,
+  replaceTimelineOn,
   revive,
   rootOf,
   switchOn,
@@ -55,7 +55,7 @@ export type Opening = Extract<ToWorker, { type: 'open' }>;
 
 /** Hears every note (and whether the page shows it) and every message. */
 export interface Ear {
-  note(side: Side, note: Note, told: boolean): void;
+  note(side: Side, note: Note, isInStory: boolean): void;
   flight(): void;
 }
 
@@ -74,9 +74,9 @@ export function createSide(
     { config, seed, actions },
     {
       note(note) {
-        const told = hearNote(framing, note);
-        if (side) ear.note(side, note, told);
-        else early.push([note, told]);
+        const isInStory = hearNote(framing, note);
+        if (side) ear.note(side, note, isInStory);
+        else early.push([note, isInStory]);
       },
       flight(flight) {
         hearFlight(framing, flight);
@@ -86,7 +86,7 @@ export function createSide(
     },
   );
   side = { player, framing, branching: createBranching(branches), strips: new Map(), sentAt: -1 };
-  for (const [note, told] of early) ear.note(side, note, told);
+  for (const [note, isInStory] of early) ear.note(side, note, isInStory);
   readNames(framing, player);
   return side;
 }
@@ -107,7 +107,7 @@ export function actOn({ player, framing, branching, strips }: Side, action: Acti
   return null;
 }
 
-export type Turn = Extract<ToWorker, { type: 'restart' | 'retell' | 'undo' | 'redo' | 'switchTo' }>;
+export type Turn = Extract<ToWorker, { type: 'restart' | 'replaceTimeline' | 'undo' | 'redo' | 'switchTo' }>;
 
 /** Sets out for another branch; returns the instant to go to, or null when there is no such branch. */
 export function turn(side: Side, message: Turn): number | null {
@@ -116,7 +116,7 @@ export function turn(side: Side, message: Turn): number | null {
   const at = turned(side, message);
   if (at === null) return null;
   const { current, all } = branching.branches;
-  const known = current === from || message.type === 'retell' ? undefined : strips.get(current);
+  const known = current === from || message.type === 'replaceTimeline' ? undefined : strips.get(current);
   if (current !== from) strips.set(from, framing.strip);
   for (const id of strips.keys())
     if (id === current || !all.some((branch) => branch.id === id)) strips.delete(id);
@@ -130,8 +130,8 @@ function turned({ player, branching }: Side, message: Turn): number | null {
   switch (message.type) {
     case 'restart':
       return restartOn(player, branching, message.at);
-    case 'retell':
-      return retellOn(player, branching, message.timeline, message.at);
+    case 'replaceTimeline':
+      return replaceTimelineOn(player, branching, message.timeline, message.at);
     case 'undo':
       return undoOn(player, branching);
     case 'redo':

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Note } from '../engine/record';
 import type { Outlook, ServerView } from '../engine/survey/view';
 import { situationOf } from './situation';
-import { isTold } from './story';
+import { isShown } from './story';
 import { createStrip, markNote, paint, printStrip, stripUpTo } from './strip';
 
 const note = (type: string, more: object = {}): Note =>
@@ -12,33 +12,33 @@ const note = (type: string, more: object = {}): Note =>
 describe('the story', () => {
   test('tells of a redirect once for each place, until something changes', () => {
     const told = new Map<string, number>();
-    const redirected = (to: string): boolean => isTold(note('redirected', { to, slot: 1 }), told);
+    const redirected = (to: string): boolean => isShown(note('redirected', { to, slot: 1 }), told);
     expect([redirected('n1'), redirected('n1'), redirected('n3')]).toEqual([true, false, true]);
-    isTold(note('promoted'), told);
+    isShown(note('promoted'), told);
     expect(redirected('n1')).toBe(true);
   });
 
   test('says nothing of votes that come in when a majority has decided, until the next election', () => {
     const told = new Map<string, number>();
-    const vote = (): boolean => isTold(note('voteCounted', { from: 'n3', votes: 1, needed: 2 }), told);
+    const vote = (): boolean => isShown(note('voteCounted', { from: 'n3', votes: 1, needed: 2 }), told);
     expect(vote()).toBe(true);
-    isTold(note('promoted'), told);
+    isShown(note('promoted'), told);
     expect(vote()).toBe(false);
-    isTold(note('electionStarted'), told);
+    isShown(note('electionStarted'), told);
     expect(vote()).toBe(true);
   });
 
   test("tells all of a person's own command", () => {
     const told = new Map<string, number>();
     const followed = note('redirectFollowed', { process: 'c1', to: 'n1', causes: [4] });
-    expect([isTold(followed, told), isTold(followed, told)]).toEqual([true, true]);
+    expect([isShown(followed, told), isShown(followed, told)]).toEqual([true, true]);
   });
 
   test('leaves acknowledged writes to the counter, and a thousand that hear of a failure to the first few', () => {
     const told = new Map<string, number>();
-    expect(isTold(note('writeAcknowledged'), told)).toBe(false);
+    expect(isShown(note('writeAcknowledged'), told)).toBe(false);
     const heard = Array.from({ length: 1000 }, () =>
-      isTold(note('fail', { about: 'n1', by: 'message' }), told),
+      isShown(note('fail', { about: 'n1', by: 'message' }), told),
     );
     expect(heard.filter(Boolean)).toHaveLength(8);
   });

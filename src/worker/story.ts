@@ -18,11 +18,11 @@ const changes: ReadonlySet<NoteType> = new Set([
 ]);
 
 /** `before` counts the notes shown since the world last changed; it is updated here. */
-export function isTold(note: Note, before: Map<string, number>): boolean {
+export function isShown(note: Note, before: Map<string, number>): boolean {
   if (changes.has(note.type)) before.clear();
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1);
-  const most = weightOf(note.type).told ?? Infinity;
+  const most = weightOf(note.type).maxShown ?? Infinity;
   if (most === 0 || most === Infinity) return most > 0;
   if (note.causes.length > 0 && isClientName(note.process)) return true; // a person's own command
   if (note.type === 'redirected' && note.causes.some((cause) => before.has(`asked ${cause}`))) return true;

@@ -9,7 +9,7 @@ import {
   followNote,
   showCurrent,
   showLatest,
-  tellExchanges,
+  reportExchanges,
 } from './exchanges';
 import { createFlights, printFlights, refill, takeFlight } from './flights';
 import { FLIGHT_STRIDE, flightKinds } from './protocol';
@@ -102,7 +102,8 @@ describe('flights', () => {
 });
 
 describe('the middle of the stage', () => {
-  const shown = (all: ReturnType<typeof createExchanges>) => tellExchanges(all, nameOf, true).map(inWords)[0];
+  const shown = (all: ReturnType<typeof createExchanges>) =>
+    reportExchanges(all, nameOf, true).map(inWords)[0];
   const follow = (all: ReturnType<typeof createExchanges>, ...flights: Flight[]): void => {
     for (const each of flights) followFlight(all, each, nameOf);
   };

@@ -10,7 +10,7 @@ export interface Weight {
   /** Time stands still during the hold. */
   readonly still?: boolean;
   /** How many of a kind are shown until something changes: traffic and large clusters repeat themselves many times a second. */
-  readonly told?: number;
+  readonly maxShown?: number;
 }
 
 /** So slow that a message on a 200 µs wire is seen flying for half a second. */

@@ -4,7 +4,7 @@ import { isConfigError, parseConfig } from '../../engine';
 import type { Config } from '../../engine';
 import { yours } from '../../i18n/en/yours';
 import { judge, lossesOf } from './losses';
-import { live } from './trial';
+import { runTrial } from './trial';
 
 function world(given: Readonly<Record<string, unknown>>): Config {
   const config = parseConfig({ 'cluster-node-timeout': 1000, ...given });
@@ -77,7 +77,7 @@ test.each<[string, Config]>([
   const config = given.servers.length > 0 ? given : listed(given);
   for (const { cases, ruling } of lossesOf(config)) {
     const [lost = []] = cases;
-    const { outage } = live({ config, lost }, 3);
+    const { outage } = runTrial({ config, lost }, 3);
     const ends = outage === null ? 'stays down' : outage > 0 ? 'comes back' : 'goes on';
     const expected = {
       served: 'goes on',

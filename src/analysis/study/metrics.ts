@@ -4,7 +4,7 @@ import type { Result } from './observe';
 import { quantile } from './summary';
 
 /** Null stands for a time that never came, which is worse than any number. */
-export interface Figure {
+export interface Metric {
   readonly median: number | null;
   readonly low: number | null;
   readonly high: number | null;
@@ -13,13 +13,13 @@ export interface Figure {
   readonly seed: number;
 }
 
-export interface Figures {
+export interface Metrics {
   readonly runs: number;
   /** Runs in which some slot was not served at the end. */
   readonly stuck: number;
-  readonly outage: Figure;
-  readonly lost: Figure;
-  readonly agreement: Figure;
+  readonly outage: Metric;
+  readonly lost: Metric;
+  readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */
   readonly elected: Readonly<Record<string, number>>;
   /** Runs in which none did. */
@@ -28,7 +28,7 @@ export interface Figures {
 
 const finite = (value: number): number | null => (value === Infinity ? null : value);
 
-export function figureOf(results: readonly Result[], valueOf: (result: Result) => number | null): Figure {
+export function metricOf(results: readonly Result[], valueOf: (result: Result) => number | null): Metric {
   const values = results.map((result) => valueOf(result) ?? Infinity);
   const sorted = values.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   const worst = sorted.at(-1) ?? 0;
@@ -43,20 +43,20 @@ export function figureOf(results: readonly Result[], valueOf: (result: Result) =
 }
 
 /** Null without any runs. */
-export function figuresOf(results: readonly Result[]): Figures | null {
+export function metricsOf(results: readonly Result[]): Metrics | null {
   if (results.length === 0) return null;
   return {
     runs: results.length,
     stuck: results.filter(({ outage }) => outage === null).length,
-    outage: figureOf(results, ({ outage }) => outage),
-    lost: figureOf(results, ({ writesLost }) => writesLost),
-    agreement: figureOf(results, ({ agreement }) => agreement),
+    outage: metricOf(results, ({ outage }) => outage),
+    lost: metricOf(results, ({ writesLost }) => writesLost),
+    agreement: metricOf(results, ({ agreement }) => agreement),
     elected: electedIn(results),
     nobody: results.filter(({ elected }) => elected.length === 0).length,
   };
 }
 
-function electedIn(results: readonly Result[]): Figures['elected'] {
+function electedIn(results: readonly Result[]): Metrics['elected'] {
   const counts = new Map<string, number>();
   for (const { elected } of results)
     for (const name of new Set(elected)) counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -4,7 +4,7 @@ import { create, isConfigError, parseConfig } from '../../engine';
 import type { Action, Instant } from '../../engine';
 import { observe, observed } from './observe';
 import type { Observer, Result } from './observe';
-import { LOST_AT, live } from './trial';
+import { LOST_AT, runTrial } from './trial';
 
 const SECOND = 1_000_000;
 
@@ -28,7 +28,7 @@ function lived(actions: readonly (readonly [second: number, Action])[], given: o
 test('a lost master: the outage is that of the page, and all agree when the last one has heard of the new master', () => {
   const config = parseConfig({ 'cluster-node-timeout': 1000 });
   if (isConfigError(config)) throw new Error(config.field);
-  const ofPage = live({ config, lost: ['n1'] }, 5);
+  const ofPage = runTrial({ config, lost: ['n1'] }, 5);
   const result = lived([[LOST_AT / SECOND, { type: 'kill', id: 'n1' }]]);
   expect(result).toMatchObject(ofPage);
   expect(result.elected).toEqual(['n4']);

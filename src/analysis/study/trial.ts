@@ -40,7 +40,7 @@ export const promotionIn = ({ deployment }: Config): Note['type'] =>
 export const timelineOf = (lost: readonly string[]): readonly TimedAction[] =>
   lost.map((id) => ({ at: LOST_AT, action: { type: 'kill', id } }));
 
-export function live(plan: Plan, seed: number): Outcome {
+export function runTrial(plan: Plan, seed: number): Outcome {
   const elected: string[] = [];
   const promotion = promotionIn(plan.config);
   const simulation = create(plan.config, seed, {

@@ -51,7 +51,7 @@ export function worldLike(topology: Topology, zones: Zones, rate: number): Liken
     rate,
     reads: 0.5,
     'cluster-node-timeout': NODE_TIMEOUT_MS,
-    ...(watched && given(watched)),
+    ...(watched && input(watched)),
     ...settingsOf(settings),
   });
   if (isConfigError(config)) return config;
@@ -139,7 +139,7 @@ function claimed(slots: readonly Range[], owned: Uint8Array): Range[] {
   return free;
 }
 
-const given = ({ quorum, downAfterMs, failoverTimeoutMs, parallelSyncs }: NonNullable<Topology['watched']>) =>
+const input = ({ quorum, downAfterMs, failoverTimeoutMs, parallelSyncs }: NonNullable<Topology['watched']>) =>
   Object.fromEntries(
     Object.entries({
       quorum,

@@ -8,7 +8,7 @@ import type { Departure } from './copies';
 import { holds } from './histories';
 import type { Histories } from './histories';
 import { isServer, mastersIn, serverAt, serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import type { Why } from './row';
 import type { Write } from './write';
 
@@ -57,7 +57,7 @@ export function causesOf(
 }
 
 /** Called once a second while something is cut. Looks at the masters with acknowledged writes that some replica may lack. */
-export function watchSides({ apart }: Past, world: World, pending: readonly Write[]): void {
+export function watchSides({ apart }: Past, world: Observed, pending: readonly Write[]): void {
   if (isWhole(world.paths)) return;
   const masters = new Set(pending.map(({ by }) => by));
   const others = world.processes.flatMap(({ kind }, index) =>
@@ -88,7 +88,7 @@ export interface Circumstances {
   readonly hadCompany: boolean;
 }
 
-export function circumstancesOf(world: World, gone: Gone): Circumstances | null {
+export function circumstancesOf(world: Observed, gone: Gone): Circumstances | null {
   const at = serverAt(world, gone.index);
   if (!at) return null;
   const servers = serversOf(world);

@@ -5,7 +5,7 @@ import type { Dataset } from '../server/keyspace/dataset';
 import type { Circumstances } from './causes';
 import type { Ledger } from './ledger';
 import { serversOf } from './world';
-import type { World } from './world';
+import type { Observed } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
 
@@ -21,7 +21,7 @@ interface Given {
   readonly memories: Memories;
 }
 
-export function wasDeleted(ledger: Ledger, world: World, given: Given): (write: Write) => boolean {
+export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (write: Write) => boolean {
   const { taken, circumstances } = given;
   const newest = new Map(taken.map((write) => [placeOf(write), write]));
   const data = dataOf(given);
@@ -50,7 +50,7 @@ function isThere(dataset: Dataset, { db, key }: Write, nowMs: number): boolean {
 }
 
 /** A deletion is lost if some server still has the key. FLUSHALL names no key. */
-const isBack = (world: World, write: Write, nowMs: number): boolean =>
+const isBack = (world: Observed, write: Write, nowMs: number): boolean =>
   serversOf(world).some(({ status, server: { dataset } }) => {
     if (status === 'dead') return false;
     return write.key === '' ? keysIn(databaseAt(dataset, write.db)) > 0 : isThere(dataset, write, nowMs);

@@ -2,7 +2,7 @@
 // Source: SPEC W10 (ours). Boundary: does not check whether such a write was carried out all the same.
 import type { FailedWrite } from '../client/state';
 import type { LedgerRow } from './row';
-import type { World } from './world';
+import type { Observed } from './world';
 
 /** W10. How many failures are remembered, and how many make a block. */
 export const MOST_FAILURES = 5000;
@@ -31,8 +31,8 @@ export const createFailures = (): Failures => ({ blocks: [], open: [], count: 0 
 /** W10. */
 export function addFailures(
   failures: Failures,
-  { now }: Pick<World, 'now'>,
-  { alias, name }: World['processes'][number],
+  { now }: Pick<Observed, 'now'>,
+  { alias, name }: Observed['processes'][number],
   failed: readonly FailedWrite[],
 ): void {
   for (const write of failed) {

@@ -10,7 +10,7 @@ import { reaches } from './histories';
 import type { Histories } from './histories';
 import { sentinelsOf } from './watchers';
 import { mastersIn, nodesOf, ownersIn, serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 
 /** What decides whether a master keeps its place. */
 interface Succession {
@@ -21,7 +21,7 @@ interface Succession {
 }
 
 /** W11. The servers that will keep their data. */
-export function lasting(world: World, histories: Histories): readonly SeenServer[] {
+export function lasting(world: Observed, histories: Histories): readonly SeenServer[] {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   const sourceOf = ({ server, ...seen }: SeenServer): SeenServer | null => {
@@ -59,12 +59,12 @@ function goesOn(histories: Histories, { server }: SeenServer, source: SeenServer
   return had === undefined || (has !== undefined && reaches(histories, has, had));
 }
 
-const canTalk = ({ paths }: World, { index }: { readonly index: number }, other: SeenServer): boolean =>
+const canTalk = ({ paths }: Observed, { index }: { readonly index: number }, other: SeenServer): boolean =>
   index === other.index ||
   (other.status === 'up' && !isCut(paths, index, other.index) && !isCut(paths, other.index, index));
 
 /** F3, E1. A majority of masters replaces a master that it cannot reach. */
-function amongNodes(world: World): Succession {
+function amongNodes(world: Observed): Succession {
   const nodes = nodesOf(world);
   const voters = nodes.filter(({ cluster: { table, id } }) => isVoter(table, id));
   const owners = ownersIn(world);
@@ -106,7 +106,7 @@ function firstSlot({ ownership, id }: ClusterState): number {
 }
 
 /** Q6, Q8. Sentinels replace a master that most of them cannot reach. Without them, a promoted server has replaced it. */
-function amongServers(world: World, histories: Histories): Succession {
+function amongServers(world: Observed, histories: Histories): Succession {
   const sentinels = sentinelsOf(world);
   const hasMajority = (seen: SeenServer): boolean =>
     sentinels.filter((sentinel) => sentinel.status === 'up' && canTalk(world, sentinel, seen)).length * 2 >

@@ -1,7 +1,7 @@
 // Checks the ledger against the data: after random actions, every write that was not reported lost is there.
 import { describe, expect, test } from 'vitest';
 import { create } from '..';
-import { drawOrdeal } from '../../node/cli/swarm/drawFaultPlan';
+import { drawFaultPlan } from '../../node/cli/swarm/drawFaultPlan';
 import { seconds } from '../kernel/time';
 import type { Instant } from '../kernel/time';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
@@ -16,7 +16,7 @@ describe('after a minute of kills, freezes and cuts', () => {
   test.each([4, 7, 13, 19])(
     '[W1] no acknowledged write is missing that was not reported lost, seed %i',
     (seed) => {
-      const { config, timeline, quietAt, deadline } = drawOrdeal(seed);
+      const { config, timeline, quietAt, deadline } = drawFaultPlan(seed);
       const simulation = create({ ...config, rate: 60, keys: 200, reads: 0.5 }, seed, { checkers: promises });
       const { state } = simulation;
       for (const { at, action } of timeline) {

@@ -16,10 +16,10 @@ import type { PromiseChecks, Promises, Violation } from './promises';
 import { isServer, serverNamed } from './world';
 import { strayKey } from './rest';
 import type { SentinelNote } from './watchers';
-import type { Say, World } from './world';
+import type { Say, Observed } from './world';
 
 export { memoriesIn };
-export type { Memories, PromiseChecks, Say, Violation, World };
+export type { Memories, PromiseChecks, Say, Violation, Observed };
 
 /** A note about a decision. It is judged when the handler that made it has returned and all states are complete. */
 interface Turn {
@@ -61,7 +61,7 @@ export interface CheckerState {
 
 /** What the hooks read, and how they make notes. `checks` is null if the promises are not checked. */
 export interface Watch {
-  readonly world: World;
+  readonly world: Observed;
   readonly say: Say;
   readonly checks: PromiseChecks | null;
   readonly memories: Memories;

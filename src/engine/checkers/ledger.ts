@@ -17,7 +17,7 @@ import type { Rows } from './rows';
 import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
-import type { World } from './world';
+import type { Observed } from './world';
 
 export interface Ledger {
   acknowledged: number;
@@ -86,7 +86,7 @@ interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
 /** W1. An acknowledgement has reached its client. */
 export function acknowledge(
   ledger: Ledger,
-  world: World,
+  world: Observed,
   { by, client, sentAt, write: given }: Acknowledged,
 ): Write {
   const { db, offset, replid, unheard } = given;
@@ -165,7 +165,7 @@ export function move(ledger: Ledger, to: Mark & Pick<Write, 'by' | 'db' | 'key'>
 }
 
 /** W5. Settles pending writes that every server concerned has. */
-export function forgetSafe(ledger: Ledger, world: World): void {
+export function forgetSafe(ledger: Ledger, world: Observed): void {
   if (ledger.pending.length === 0) return;
   const isSafe = safety(ledger, world);
   ledger.pending = ledger.pending.filter((write) => {
@@ -179,7 +179,7 @@ export function forgetSafe(ledger: Ledger, world: World): void {
 const NOTHING: Extent = { replid: '', offset: -1, unheard: 0, erased: [] };
 
 /** In a cluster, the slot's owner and all its running replicas must have the write; elsewhere, every running server. */
-function safety({ histories }: Ledger, world: World): (write: Write) => boolean {
+function safety({ histories }: Ledger, world: Observed): (write: Write) => boolean {
   const servers = serversOf(world);
   const running = servers.filter(({ status }) => status !== 'dead');
   const extents = running.map(({ server }) => memoryOf(server) ?? NOTHING);

@@ -13,13 +13,13 @@ import { handOver } from './ledger';
 import type { Ledger } from './ledger';
 import { judgeAdrift, judgeDepartures } from './losses';
 import { serverAt, serversOf } from './world';
-import type { Say, World } from './world';
+import type { Say, Observed } from './world';
 
-export const memoriesIn = (world: World): Memories =>
+export const memoriesIn = (world: Observed): Memories =>
   world.processes.map((_, index) => serverAt(world, index)?.server.dataset);
 
 interface Looking {
-  readonly world: World;
+  readonly world: Observed;
   readonly memories: Memories;
   readonly say: Say;
 }
@@ -57,7 +57,7 @@ export function lookAtAll(ledger: Ledger, looking: Looking): void {
 }
 
 /** W4. Adds the note that explains how these copies went. */
-function explained({ past }: Ledger, world: World, departure: Departure): Gone {
+function explained({ past }: Ledger, world: Observed, departure: Departure): Gone {
   const process = world.processes[departure.index];
   const master = serverAt(world, departure.index)?.server.master;
   const upheaval = past.upheavals.get(process?.name ?? '') ?? NO_NOTE;

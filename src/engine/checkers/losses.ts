@@ -12,14 +12,14 @@ import { wasDeleted } from './deleted';
 import type { Memories } from './deleted';
 import { underWay } from './underWay';
 import { serversOf } from './world';
-import type { Say, World } from './world';
+import type { Say, Observed } from './world';
 import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 
 /** W3. Copies are gone. Their writes are lost if no other copy exists, unless they were deleted or may still arrive. */
 export function judgeDepartures(
   ledger: Ledger,
-  { world, memories, say }: { readonly world: World; readonly memories: Memories; readonly say: Say },
+  { world, memories, say }: { readonly world: Observed; readonly memories: Memories; readonly say: Say },
   gone: readonly Gone[],
 ): void {
   for (const each of gone) rememberDeparture(ledger.past, each);
@@ -52,7 +52,7 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
 }
 
 /** Whether any server has a write, in memory or on its disk. */
-function keeping(ledger: Ledger, world: World): (write: Write) => boolean {
+function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
   const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
   return (write) => isAmong(ledger, extents, write);
 }
@@ -67,7 +67,7 @@ function isAmong({ histories, handed }: Ledger, extents: readonly Extent[], writ
 }
 
 /** W3. Looks again at writes that were only under way: each has arrived, is still under way, or will never arrive. */
-export function judgeAdrift(ledger: Ledger, world: World, say: Say): void {
+export function judgeAdrift(ledger: Ledger, world: Observed, say: Say): void {
   const isKept = keeping(ledger, world);
   const losses = [...ledger.adrift.values()].filter(({ write }) => !isKept(write));
   ledger.adrift.clear();
@@ -75,7 +75,7 @@ export function judgeAdrift(ledger: Ledger, world: World, say: Say): void {
 }
 
 /** Notes each lost write once. Writes that may still arrive have to wait. */
-function settle(ledger: Ledger, world: World, losses: readonly LostWrite[], say: Say): void {
+function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], say: Say): void {
   if (losses.length === 0) return;
   const { extents, keys } = underWay(world);
   const isExpected = ({ write }: LostWrite): boolean =>

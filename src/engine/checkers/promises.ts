@@ -17,7 +17,7 @@ import type { Survival } from './survival';
 import { checkSentinelNote, checkSentinelEpochs, createWatchers, forgetPatience } from './watchers';
 import type { SentinelNote, Tell, Watchers } from './watchers';
 import type { Write } from './write';
-import type { Say, SeenNode, SeenServer, World } from './world';
+import type { Say, SeenNode, SeenServer, Observed } from './world';
 import { nodeAt, nodeNamed, nodesOf, serverAt, serversOf } from './world';
 
 export interface Violation {
@@ -64,7 +64,7 @@ const createPromises = (): Promises => ({
 });
 
 /** Checks one server after it has handled an input. */
-function checkAfter(promises: Promises, world: World, index: number, say: Say): void {
+function checkAfter(promises: Promises, world: Observed, index: number, say: Say): void {
   const seen = nodeAt(world, index);
   if (!seen) {
     const server = serverAt(world, index);
@@ -90,7 +90,7 @@ function forgetStrangers(memory: Memory, table: PeerTable): void {
 }
 
 /** Checks every node and every table. */
-function checkAll(promises: Promises, world: World, say: Say): void {
+function checkAll(promises: Promises, world: Observed, say: Say): void {
   checkSentinelEpochs(promises.watchers, world, tellOf(promises, world, say));
   const nodes = nodesOf(world);
   const byEpoch = new Map<number, SeenNode[]>();
@@ -107,15 +107,15 @@ function checkAll(promises: Promises, world: World, say: Say): void {
 }
 
 const tellOf =
-  (promises: Promises, world: World, say: Say): Tell =>
+  (promises: Promises, world: Observed, say: Say): Tell =>
   (process, rule, detail) =>
     report(promises, world, process, { rule, detail }, say);
 
 /** P10, P11. Checks a note by which a sentinel has bound itself. */
-const checkWatcher = (promises: Promises, world: World, note: SentinelNote, say: Say): void =>
+const checkWatcher = (promises: Promises, world: Observed, note: SentinelNote, say: Say): void =>
   checkSentinelNote(promises.watchers, world, note, tellOf(promises, world, say));
 
-const noteRestart = (promises: Promises, world: World, process: string): void =>
+const noteRestart = (promises: Promises, world: Observed, process: string): void =>
   forgetPatience(promises.watchers, world, process);
 
 const ownEpoch = ({ table, id }: ClusterState): number => table.configEpoch[id] as number;
@@ -123,7 +123,7 @@ const ownEpoch = ({ table, id }: ClusterState): number => table.configEpoch[id] 
 /** P1. At most one master claims a slot in one config epoch, each by its own table. Epochs noted by `noteByHand` do not count. */
 function checkOwner(
   promises: Promises,
-  world: World,
+  world: Observed,
   seen: SeenNode,
   rivals: readonly SeenNode[],
   say: Say,
@@ -143,13 +143,13 @@ function checkOwner(
 }
 
 /** P1. The node has taken its config epoch without votes, or has been given slots under it by hand. */
-function noteByHand(promises: Promises, world: World, name: string): void {
+function noteByHand(promises: Promises, world: Observed, name: string): void {
   const seen = nodeNamed(world, name);
   if (seen) memoryOf(promises, seen).byHand = ownEpoch(seen.cluster);
 }
 
 /** P2. A node votes once in an epoch, and never in an earlier one again. Called for every `voted` note. */
-function checkVote(promises: Promises, world: World, name: string, epoch: number, say: Say): void {
+function checkVote(promises: Promises, world: Observed, name: string, epoch: number, say: Say): void {
   const seen = nodeNamed(world, name);
   if (!seen) return;
   const memory = memoryOf(promises, seen);
@@ -161,7 +161,7 @@ function checkVote(promises: Promises, world: World, name: string, epoch: number
 }
 
 /** P2, P3. Neither votes nor epochs go back. A restart may forget a currentEpoch that was only heard of, since that is not saved. */
-function checkEpochs(promises: Promises, world: World, seen: SeenNode, memory: Memory, say: Say): void {
+function checkEpochs(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
   const { cluster } = seen.node;
   const { currentEpoch, lastVoteEpoch } = cluster;
   const shrunk = (what: string, from: number, to: number): string =>
@@ -185,7 +185,7 @@ function checkEpochs(promises: Promises, world: World, seen: SeenNode, memory: M
 }
 
 /** P3. A master's config epoch shrinks in no table. */
-function checkTable(promises: Promises, world: World, seen: SeenNode, memory: Memory, say: Say): void {
+function checkTable(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
   const { table } = seen.node.cluster;
   if (memory.epochs.length < table.configEpoch.length) {
     const wider = new Float64Array(table.configEpoch.length);
@@ -205,7 +205,7 @@ function checkTable(promises: Promises, world: World, seen: SeenNode, memory: Me
 }
 
 /** P4. A replica has no more of a history than the master that writes it. */
-function checkHistory(promises: Promises, world: World, seen: SeenServer, say: Say): void {
+function checkHistory(promises: Promises, world: Observed, seen: SeenServer, say: Say): void {
   const { server, name } = seen;
   if (server.master === null || server.replid === '') return;
   const master = copied(promises, world, seen);
@@ -216,7 +216,7 @@ function checkHistory(promises: Promises, world: World, seen: SeenServer, say: S
 }
 
 /** The master of a replica: for a node by its own table, for any other server by the configured address. */
-function copied({ indexes }: Promises, world: World, { cluster, server }: SeenServer): SeenServer | null {
+function copied({ indexes }: Promises, world: Observed, { cluster, server }: SeenServer): SeenServer | null {
   if (cluster !== null) return nodeAt(world, indexes.get(myMaster(cluster)) ?? -1);
   const { ip, port } = server.master?.at ?? { ip: '', port: 0 };
   const at = (other: SeenServer): boolean =>
@@ -231,7 +231,7 @@ const UNNOTICED_US = 60_000_000;
 function checkCount(
   promises: Promises,
   histories: Histories,
-  world: World,
+  world: Observed,
   { at, replicas, offset }: { readonly at: SeenServer; readonly replicas: number; readonly offset: number },
   say: Say,
 ): void {
@@ -252,7 +252,7 @@ function checkCount(
 }
 
 /** P13. The ledger reports every loss, and no other. */
-function checkLedger(promises: Promises, world: World, ledger: Ledger, say: Say): void {
+function checkLedger(promises: Promises, world: Observed, ledger: Ledger, say: Say): void {
   for (const detail of checkSurvival(promises.survival, world, ledger))
     report(promises, world, '', { rule: 'P13', detail }, say);
 }
@@ -280,7 +280,7 @@ function memoryOf({ memory, indexes }: Promises, { index, node: { cluster } }: S
 /** Reports the same breach only once. */
 function report(
   { violations }: Promises,
-  { now }: World,
+  { now }: Observed,
   process: string,
   { rule, detail }: Pick<Violation, 'rule' | 'detail'>,
   say: Say,

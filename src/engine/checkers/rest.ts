@@ -9,16 +9,16 @@ import { latestIn, versionOf } from './ledger';
 import type { Ledger } from './ledger';
 import { copiesOf, versionIn } from './survival';
 import { mastersIn, nodeAt, nodesOf, ownersIn, serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 
 /** True, or the first thing that is wrong: a text that begins with the rule. */
-export function atRest(world: World, ledger: Ledger, strangers: readonly number[]): true | string {
+export function atRest(world: Observed, ledger: Ledger, strangers: readonly number[]): true | string {
   return missingWrite(world, ledger) ?? strayKeyIn(world, strangers) ?? unequalCopy(world) ?? true;
 }
 
 /** P6. The owner has the last acknowledged write of every key, unless a note has reported it lost or it is stranded elsewhere. */
-function missingWrite(world: World, ledger: Ledger): string | null {
+function missingWrite(world: Observed, ledger: Ledger): string | null {
   const owners = ownersIn(world);
   for (const write of latestIn(ledger)) {
     const { db, key, slot, by, offset, version, expiresAt } = write;
@@ -35,7 +35,7 @@ function missingWrite(world: World, ledger: Ledger): string | null {
 }
 
 /** P7, D6. Nodes of other shards may have the write without serving it, as may a file that only the next start reads. */
-function isStranded(world: World, owner: SeenServer, write: Write): boolean {
+function isStranded(world: Observed, owner: SeenServer, write: Write): boolean {
   const isElsewhere = ({ cluster }: SeenServer): boolean =>
     cluster !== null && myShard(cluster) !== owner.cluster?.id;
   return serversOf(world).some((seen) =>
@@ -47,7 +47,7 @@ function isStranded(world: World, owner: SeenServer, write: Write): boolean {
 }
 
 /** P7. A master has keys only of slots that it owns or has declared open. */
-function strayKeyIn(world: World, strangers: readonly number[]): string | null {
+function strayKeyIn(world: Observed, strangers: readonly number[]): string | null {
   for (const seen of nodesOf(world)) {
     if (seen.status !== 'up' || strangers.includes(seen.index)) continue;
     const key = strayKey(seen);
@@ -68,7 +68,7 @@ export function strayKey({ cluster, server }: SeenServer): string | null {
 }
 
 /** P8. At the same offset of the same history, a replica has the same data as its master in that master's slots. */
-function unequalCopy(world: World): string | null {
+function unequalCopy(world: Observed): string | null {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   for (const copy of servers) {
@@ -84,7 +84,7 @@ function unequalCopy(world: World): string | null {
 const sameHistory = ({ server: a }: SeenServer, { server: b }: SeenServer): boolean =>
   a.master?.state === 'connected' && a.replid === b.replid && a.offset === b.offset;
 
-function differingKey(world: World, { server: copy }: SeenServer, master: SeenServer): string | null {
+function differingKey(world: Observed, { server: copy }: SeenServer, master: SeenServer): string | null {
   const cluster = nodeAt(world, master.index)?.node.cluster;
   const counts = ({ key }: Entry): boolean =>
     cluster === undefined || ownerOf(cluster.ownership, keySlot(key)) === cluster.id;

@@ -8,11 +8,11 @@ import { lasting } from './fates';
 import { holds } from './histories';
 import type { Ledger } from './ledger';
 import { serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 
 /** W11. */
-export function writesAtRisk(ledger: Ledger, world: World): number {
+export function writesAtRisk(ledger: Ledger, world: Observed): number {
   const { adrift, histories, pending, last } = ledger;
   if (ledger.acknowledged === 0) return 0;
   const servers = serversOf(world);
@@ -28,7 +28,7 @@ export function writesAtRisk(ledger: Ledger, world: World): number {
 }
 
 /** All processes run and can talk, and every replica receives its master's stream. */
-function isCalm({ paths, processes }: World, servers: readonly SeenServer[]): boolean {
+function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]): boolean {
   if (!isWhole(paths) || processes.some(({ status }) => status !== 'up')) return false;
   const masters = servers.filter(({ server }) => server.master === null).length;
   return servers.every(({ server: { master }, cluster }) => {

@@ -8,7 +8,7 @@ import type { Histories } from './histories';
 import { reaches } from './histories';
 import { contains } from './copies';
 import { mastersIn, ownersIn, serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import type { LedgerRow, RowsWanted, Why } from './row';
 import { placeOf } from './write';
 import type { Write } from './write';
@@ -57,7 +57,7 @@ export const createRows = (): Rows => ({
 });
 
 /** W8. Adds a row. If there are too many, the oldest block is replaced by its counts. */
-export function addRow(kept: Kept, world: World, write: Write): void {
+export function addRow(kept: Kept, world: Observed, write: Write): void {
   const { rows } = kept;
   rows.open.push(write);
   if (rows.open.length < BLOCK) return;
@@ -96,7 +96,7 @@ interface Lookup {
   groupOf(write: Write): readonly SeenServer[];
 }
 
-function lookup({ histories, last }: Kept, world: World): Lookup {
+function lookup({ histories, last }: Kept, world: Observed): Lookup {
   const servers = serversOf(world);
   const owners = ownersIn(world);
   const masterOf = mastersIn(servers);
@@ -141,7 +141,7 @@ function countPlaces(rows: Rows, writes: readonly Write[], look: Lookup, places:
 }
 
 /** W7. Counts where the acknowledged writes are that are not lost. */
-export function placesOf(kept: Kept, world: World): Places {
+export function placesOf(kept: Kept, world: Observed): Places {
   const { rows } = kept;
   const look = lookup(kept, world);
   const places = { ...rows.folded };
@@ -158,7 +158,7 @@ export function rowAt({ blocks, open }: Rows, place: number): Write | undefined 
 }
 
 /** W7. Up to `count` rows from number `from` on, or from the first remembered one. */
-export function rowsFrom(kept: Kept, world: World, { from, count }: RowsWanted): LedgerRow[] {
+export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWanted): LedgerRow[] {
   const { rows } = kept;
   const look = lookup(kept, world);
   const skip = Math.max(0, from - 1 - rows.foldedRows);

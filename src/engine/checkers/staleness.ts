@@ -4,13 +4,13 @@ import { contains } from './copies';
 import { rowAt, rowCount } from './rows';
 import type { Kept } from './rows';
 import { serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 
 /** W9. In µs; 0 if no acknowledged write is missing. Rows of one history are in the order of their offsets. */
 export function stalenessOf(
   kept: Kept,
-  world: World,
+  world: Observed,
   replica: SeenServer,
   master: SeenServer | null,
 ): number {
@@ -39,7 +39,7 @@ export function stalenessOf(
 }
 
 /** The servers whose writes it should have: its master or, if that is dead and there is no cluster, every running master. */
-function headsFor(world: World, master: SeenServer | null): readonly SeenServer[] {
+function headsFor(world: Observed, master: SeenServer | null): readonly SeenServer[] {
   if (master === null) return [];
   if (master.status !== 'dead') return [master];
   return master.cluster === null

@@ -8,7 +8,7 @@ import { versionOf } from './ledger';
 import type { Ledger } from './ledger';
 import { arrivals } from './underWay';
 import { serversOf } from './world';
-import type { SeenServer, World } from './world';
+import type { SeenServer, Observed } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
 
@@ -54,7 +54,7 @@ function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
 }
 
 /** P13. Returns what is wrong, as texts. */
-export function checkSurvival({ written, lost }: Survival, world: World, { rows }: Ledger): string[] {
+export function checkSurvival({ written, lost }: Survival, world: Observed, { rows }: Ledger): string[] {
   const copies = serversOf(world).flatMap(copiesOf);
   const wrong: string[] = [];
   for (const [place, write] of nextInLine(written)) {
@@ -107,7 +107,7 @@ export function copiesOf({ name, server }: SeenServer): Copy[] {
   ];
 }
 
-function isComing(world: World, write: Write): boolean {
+function isComing(world: Observed, write: Write): boolean {
   for (const { message: sent } of arrivals(world)) {
     const message = sent as ServerMessage;
     if (message.kind === 'request' && isWriting(message.argv, write)) return true;

@@ -10,7 +10,7 @@ import type { Extent } from '../server/persistence/shapes';
 import { extentOf } from '../server/persistence/rdbFile';
 import type { ServerState } from '../server/state';
 import { serverAt } from './world';
-import type { World } from './world';
+import type { Observed } from './world';
 
 export interface UnderWay {
   /** What replicas will have when they have read it. */
@@ -24,7 +24,7 @@ export interface Arrival {
   readonly message: Message;
 }
 
-export function underWay(world: World): UnderWay {
+export function underWay(world: Observed): UnderWay {
   const extents = new Map<number, Extent>();
   const keys = new Set<string>();
   for (const { to, connection, message: sent } of arrivals(world)) {
@@ -55,7 +55,7 @@ function readTo(extent: Extent | null, message: ServerMessage): Extent | null {
 }
 
 /** Every message that will still be read. In each connection's order: waiting at the receiver, on the way, to be sent again. */
-export function* arrivals(world: World): Generator<Arrival> {
+export function* arrivals(world: Observed): Generator<Arrival> {
   const { processes, queue, connections } = world;
   for (const [to, { status, backlog }] of processes.entries()) {
     const loading = serverAt(world, to)?.server.persistence.loading;
@@ -73,7 +73,7 @@ function* waiting(to: number, inputs: readonly Input[]): Generator<Arrival> {
 }
 
 function* onLine(
-  { connections, processes }: World,
+  { connections, processes }: Observed,
   connection: number,
   from: End,
   message: Message,
@@ -84,7 +84,7 @@ function* onLine(
 }
 
 /** Positions of messages in the queue, the earliest first. */
-function inOrder({ kind, payload, at, order }: World['queue']): number[] {
+function inOrder({ kind, payload, at, order }: Observed['queue']): number[] {
   const slots = payload.flatMap((message, slot) =>
     message !== null && kind[slot] === DELIVER ? [slot] : [],
   );

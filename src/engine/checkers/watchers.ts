@@ -2,7 +2,7 @@
 // sentinelStartFailoverIfNeeded. Boundary: looks at all sentinels, changes none.
 import type { SentinelProcess, SentinelState } from '../sentinel';
 import { serversOf } from './world';
-import type { World } from './world';
+import type { Observed } from './world';
 
 interface SeenSentinel {
   readonly index: number;
@@ -11,7 +11,7 @@ interface SeenSentinel {
   readonly sentinel: SentinelState;
 }
 
-export function sentinelsOf({ processes }: World): SeenSentinel[] {
+export function sentinelsOf({ processes }: Observed): SeenSentinel[] {
   return processes.flatMap(({ kind, name, status, state }, index) =>
     kind === 'sentinel' ? [{ index, name, status, sentinel: (state as SentinelProcess).sentinel }] : [],
   );
@@ -21,7 +21,7 @@ export function sentinelsOf({ processes }: World): SeenSentinel[] {
  * P5. Every running sentinel watches the only master and knows all its replicas and all other sentinels. They have the same
  * configuration, suspect no process and lead no failover. Returns null, or the first thing that is missing.
  */
-export function unwatched(world: World): string | null {
+export function unwatched(world: Observed): string | null {
   const seen = sentinelsOf(world).filter(({ status }) => status === 'up');
   const servers = serversOf(world);
   const master = servers.find(({ server }) => server.master === null);
@@ -86,7 +86,7 @@ function memoryOf(watchers: Watchers, { index, sentinel }: Pick<SeenSentinel, 'i
 }
 
 /** P12. Neither a sentinel's currentEpoch nor the config epoch that it has for a group shrinks. */
-export function checkSentinelEpochs(watchers: Watchers, world: World, tell: Tell): void {
+export function checkSentinelEpochs(watchers: Watchers, world: Observed, tell: Tell): void {
   for (const seen of sentinelsOf(world)) {
     const { name, sentinel } = seen;
     const memory = memoryOf(watchers, seen);
@@ -122,7 +122,7 @@ export interface SentinelNote {
 }
 
 /** P10, P11. They do not cover a person's SENTINEL FAILOVER, which needs no votes and does not wait. */
-export function checkSentinelNote(watchers: Watchers, world: World, note: SentinelNote, tell: Tell): void {
+export function checkSentinelNote(watchers: Watchers, world: Observed, note: SentinelNote, tell: Tell): void {
   const seen = sentinelsOf(world).find(({ name }) => name === note.process);
   if (!seen) return;
   if (note.type === '-monitor' || note.type === '+reset-master') watchers.forgot = true;
@@ -170,7 +170,7 @@ function checkLeader(
 }
 
 /** P11. A restarted sentinel has forgotten when it last tried: sentinel.conf has only its votes and epochs. */
-export function forgetPatience({ memory }: Watchers, world: World, process: string): void {
+export function forgetPatience({ memory }: Watchers, world: Observed, process: string): void {
   const seen = sentinelsOf(world).find(({ name }) => name === process);
   if (seen) memory.get(seen.index)?.patience.clear();
 }

@@ -12,7 +12,7 @@ import type { Queue } from '../kernel/queue';
 import type { ServerState } from '../server';
 import type { CheckerNote } from './notes';
 
-export interface World {
+export interface Observed {
   readonly now: number;
   readonly processes: readonly {
     readonly name: string;
@@ -53,7 +53,7 @@ export const isServer = (kind: string): boolean => kind === 'node' || kind === '
 /** Makes a note; `process` is where it happened. */
 export type Say = (process: string, note: CheckerNote) => NoteNumber;
 
-export function serverAt(world: World, index: number): SeenServer | null {
+export function serverAt(world: Observed, index: number): SeenServer | null {
   const process = world.processes[index];
   if (!process || !isServer(process.kind)) return null;
   const { name, status } = process;
@@ -61,7 +61,7 @@ export function serverAt(world: World, index: number): SeenServer | null {
   return { index, name, status, server, cluster };
 }
 
-export function nodeAt(world: World, index: number): SeenNode | null {
+export function nodeAt(world: Observed, index: number): SeenNode | null {
   const process = world.processes[index];
   if (process?.kind !== 'node') return null;
   const { name, status } = process;
@@ -70,7 +70,7 @@ export function nodeAt(world: World, index: number): SeenNode | null {
   return { index, name, status, node, server, cluster };
 }
 
-export function nodesOf(world: World): SeenNode[] {
+export function nodesOf(world: Observed): SeenNode[] {
   const nodes: SeenNode[] = [];
   for (let index = 0; index < world.processes.length; index++) {
     const seen = nodeAt(world, index);
@@ -79,7 +79,7 @@ export function nodesOf(world: World): SeenNode[] {
   return nodes;
 }
 
-export function serversOf(world: World): SeenServer[] {
+export function serversOf(world: Observed): SeenServer[] {
   const servers: SeenServer[] = [];
   for (let index = 0; index < world.processes.length; index++) {
     const seen = serverAt(world, index);
@@ -88,13 +88,13 @@ export function serversOf(world: World): SeenServer[] {
   return servers;
 }
 
-export const serverNamed = (world: World, name: string): SeenServer | null =>
+export const serverNamed = (world: Observed, name: string): SeenServer | null =>
   serverAt(
     world,
     world.processes.findIndex((process) => process.name === name),
   );
 
-export const nodeNamed = (world: World, name: string): SeenNode | null =>
+export const nodeNamed = (world: Observed, name: string): SeenNode | null =>
   nodeAt(
     world,
     world.processes.findIndex((process) => process.name === name),
@@ -113,7 +113,7 @@ export function mastersIn(servers: readonly SeenServer[]): (seen: SeenServer) =>
 }
 
 /** The name of each server, and of the master that it copies by its own belief. */
-export function whoCopiesWhom(world: World): [name: string, master: string | null][] {
+export function whoCopiesWhom(world: Observed): [name: string, master: string | null][] {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   return servers.map((seen) => [seen.name, masterOf(seen)?.name ?? null]);
@@ -127,7 +127,7 @@ interface Owners {
   of(slot: number): SeenServer | null;
 }
 
-export function ownersIn(world: World): Owners {
+export function ownersIn(world: Observed): Owners {
   const nodes = nodesOf(world);
   if (nodes.length === 0) {
     const masters = serversOf(world).filter(({ server }) => server.master === null);

@@ -6,11 +6,11 @@ import { FAIL_BYTES, HEADER_BYTES } from './messages';
 import { slotRange } from './slots';
 import { REPLICA } from './table';
 import { ID, IP, header, heartbeat, meet, world } from '../testdata/outsideRehearsal';
-import type { World } from '../testdata/outsideRehearsal';
+import type { Fixture } from '../testdata/outsideRehearsal';
 import { encode } from './wire/encode';
 
 const typesIn = (notes: readonly Note[]): string[] => notes.map(({ type }) => type);
-const nodesText = ({ node, simulation }: World): string =>
+const nodesText = ({ node, simulation }: Fixture): string =>
   [...node.table.members.ids].map((id) => simulation.state.texts[id]).join(' ');
 
 test('[N15] a node that is told to meet a real server connects, sends MEET when accepted, and knows it by its PONG', () => {
@@ -149,7 +149,7 @@ test('[N16] a vote is given to a real replica whose master has failed', () => {
 });
 
 /** n1 has met the real server ID on connection 2. */
-function meetsReal(at: World): World {
+function meetsReal(at: Fixture): Fixture {
   at.act({ type: 'command', id: 'n1', argv: ['CLUSTER', 'MEET', IP, '7001'] });
   at.run(300);
   at.act({ type: 'bus', does: 'accept', socket: 2 });

@@ -16,7 +16,7 @@ import {
 import { NO_SLOTS, slotRange } from './slots';
 import { FAIL, MASTER, NOADDR, PFAIL, REPLICA, factsOf } from './table';
 import { ID, IP, header, heartbeat, meet, world } from '../testdata/outsideRehearsal';
-import type { World } from '../testdata/outsideRehearsal';
+import type { Fixture } from '../testdata/outsideRehearsal';
 import { encode } from './wire/encode';
 import type { Wire } from './wire/encode';
 
@@ -60,7 +60,7 @@ const step = fc.record({
 });
 
 /** All four have met n1, on connections 1 and 2, 3 and 4 …; gossip tells n2 and n3 of them. */
-function acquainted(): World {
+function acquainted(): Fixture {
   const at = world(3);
   for (const [index, sender] of strangers.entries()) {
     const said = { sender, port: 7101 + index };
@@ -107,7 +107,7 @@ test('[N16] nothing that real servers can say breaks a run', () => {
 });
 
 /** Every third is refused. */
-function answered({ simulation }: World, socket: number): number {
+function answered({ simulation }: Fixture, socket: number): number {
   simulation.act({ type: 'bus', does: socket % 6 === 0 ? 'refuse' : 'accept', socket });
   return socket;
 }

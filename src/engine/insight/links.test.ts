@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import type { Duration } from '..';
 import { world } from './testdata/world';
 
-type World = ReturnType<typeof world>;
-const between = ({ ask }: World, a: string, b: string) => {
+type Fixture = ReturnType<typeof world>;
+const between = ({ ask }: Fixture, a: string, b: string) => {
   const [link] = ask({ kind: 'links', of: [a, b] }).links;
   if (!link) throw new Error(`nothing between ${a} and ${b}`);
   return link;
 };
-const wired = (w: World, a: string, b: string): readonly string[] =>
+const wired = (w: Fixture, a: string, b: string): readonly string[] =>
   between(w, a, b).connections.map(({ from, to, what, state }) => `${what} ${from}>${to} ${state}`);
 
 describe('links', () => {

@@ -20,7 +20,7 @@ const START = 1_767_225_600; // the world's usual start, seconds since 1970
 export const ID = 'abcdef0123'.repeat(4);
 export const IP = '10.0.0.2';
 
-export interface World {
+export interface Fixture {
   readonly simulation: Simulation;
   readonly notes: Note[];
   readonly wire: Wire;
@@ -32,7 +32,7 @@ export interface World {
   readonly node: NodeState['cluster'];
 }
 
-export function world(masters = 1): World {
+export function world(masters = 1): Fixture {
   const notes: Note[] = [];
   const simulation = create(
     { masters, replicas: 0, formed: masters > 1, 'cluster-node-timeout': 1000, ip: '10.0.0.1' },
@@ -120,7 +120,7 @@ export const heartbeat = (wire: Wire, kind: 'ping' | 'pong' | 'meet', said: Said
   );
 
 /** A real server meets n1 over its own connection, and accepts the one that n1 opens. Returns the number of n1's connection. */
-export function meet(at: World, socket: number, said: Said): number {
+export function meet(at: Fixture, socket: number, said: Said): number {
   at.act({ type: 'bus', does: 'open', socket, to: 'n1', from: IP });
   at.say(socket, heartbeat(at.wire, 'meet', said));
   at.run(300);

@@ -54,7 +54,7 @@ const others = (names: readonly string[]): string =>
   names.length > 3 ? `the other ${names.length}` : list(names);
 
 export const chapters: ChapterTexts = {
-  tellings: {
+  summaries: {
     action: {
       title: ({ did, who, by }) => actionTitle(did, who, by),
       line: ({ did }) => meaning[did] ?? '',

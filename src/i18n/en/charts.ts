@@ -1,7 +1,7 @@
 // English: a run over time.
-import type { FiguresTexts } from '../charts';
+import type { ChartTexts } from '../charts';
 
-export const figures: FiguresTexts = {
+export const charts: ChartTexts = {
   lead: 'Click an instant to go there.',
   counting: 'The run is counted from its beginning …',
   requests: 'Requests a second',

@@ -38,7 +38,7 @@ export const compare: CompareTexts = {
   start: 'Compare',
   running: 'What you do to one happens to both.',
   stop: 'Stop comparing',
-  figures: 'What clients saw in both worlds',
-  figure: 'Figure',
+  metrics: 'What clients saw in both worlds',
+  metric: 'Figure',
   whose: 'Which story to show',
 };

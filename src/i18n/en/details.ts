@@ -1,15 +1,15 @@
 // English: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageTold, NodeTold } from '../details';
+import type { DetailsTexts, MessageSummary, NodeSummary } from '../details';
 import { count, number, namedSlots } from './format';
 
-function node(told: NodeTold): string {
-  const { name } = told;
-  switch (told.type) {
+function node(summary: NodeSummary): string {
+  const { name } = summary;
+  switch (summary.type) {
     case 'dead':
-      if (told.successor !== null) return `${name} is dead, and ${told.successor} has taken its place`;
-      return told.slots === ''
+      if (summary.successor !== null) return `${name} is dead, and ${summary.successor} has taken its place`;
+      return summary.slots === ''
         ? `${name} is dead`
-        : `${name} is dead: ${namedSlots(told.slots)} ${/\D/.test(told.slots) ? 'are' : 'is'} not served`;
+        : `${name} is dead: ${namedSlots(summary.slots)} ${/\D/.test(summary.slots) ? 'are' : 'is'} not served`;
     case 'frozen':
       return `${name} is frozen: it answers nothing`;
     case 'apart':
@@ -19,21 +19,21 @@ function node(told: NodeTold): string {
     case 'chosen':
       return `${name} is chosen to take over`;
     case 'asksVotes':
-      return `${name} asks for votes: it has ${told.votes} of ${told.needed}`;
+      return `${name} asks for votes: it has ${summary.votes} of ${summary.needed}`;
     case 'copies':
-      return `${name} copies everything from ${told.master}`;
+      return `${name} copies everything from ${summary.master}`;
     case 'follows':
-      return `${name} follows ${told.master}`;
+      return `${name} follows ${summary.master}`;
     case 'lostMaster':
-      return `${name} has lost its master ${told.master}`;
+      return `${name} has lost its master ${summary.master}`;
     case 'watches':
-      return told.master === null ? `${name} watches no master` : `${name} watches ${told.master}`;
+      return summary.master === null ? `${name} watches no master` : `${name} watches ${summary.master}`;
     case 'refuses':
       return `${name} refuses writes: too few replicas keep up`;
     case 'master':
       return `${name} is the master`;
     case 'serves':
-      return `${name} serves ${namedSlots(told.slots)}`;
+      return `${name} serves ${namedSlots(summary.slots)}`;
     case 'empty':
       return `${name} owns no slots`;
     case 'stranger':
@@ -41,7 +41,7 @@ function node(told: NodeTold): string {
   }
 }
 
-const messages: Readonly<Record<string, (told: MessageTold) => string>> = {
+const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} asks ${to} whether it is there`,
   pong: ({ from, to }) => `${from} tells ${to} that it is there`,
   meet: ({ from, to }) => `${from} introduces itself to ${to}`,
@@ -59,8 +59,8 @@ const messages: Readonly<Record<string, (told: MessageTold) => string>> = {
 export const details: DetailsTexts = {
   says: {
     node,
-    message: (told) =>
-      messages[told.what]?.(told) ?? `${told.from} sends ${told.to} a message (${told.what})`,
+    message: (summary) =>
+      messages[summary.what]?.(summary) ?? `${summary.from} sends ${summary.to} a message (${summary.what})`,
     link: (a, b, cut) =>
       cut === 'none'
         ? `${a} and ${b} can reach each other`

@@ -1,8 +1,8 @@
 // What is simulated and what is not, in English.
-import { explained, figures, leftOutCommands, timed } from '../fidelity';
+import { explained, comparison, leftOutCommands, timed } from '../fidelity';
 import type { Fidelity } from '../fidelity';
 
-const { version, scenarios, replies, differing, awaited } = figures;
+const { version, scenarios, replies, differing, awaited } = comparison;
 const count = (n: number): string => n.toLocaleString('en-US');
 const yetToLearn = awaited === 0 ? '' : ` ${awaited} more are recorded and not implemented yet.`;
 

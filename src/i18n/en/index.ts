@@ -12,7 +12,7 @@ import { chapters } from './chapters';
 import { classTexts } from './class';
 import { compare } from './compare';
 import { details } from './details';
-import { figures } from './charts';
+import { charts } from './charts';
 import { findings } from './findings';
 import { report } from './report';
 import { learn } from './learn';
@@ -46,7 +46,7 @@ export const catalogue: Catalogue = {
   classTexts,
   compare,
   details,
-  figures,
+  charts,
   findings,
   report,
   learn,

@@ -1,7 +1,7 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
 import type { NodeView, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
-import type { NodeFigures, StageTexts, Standing, StateKind, StateText } from '../stage';
+import type { NodeMetrics, StageTexts, Standing, StateKind, StateText } from '../stage';
 import { percentOf, seconds, tenths } from '../stage';
 import { list, namedSlots } from './format';
 
@@ -26,7 +26,7 @@ export const stateOf = (node: NodeView): string =>
       : `suspected by ${node.suspicions} of ${node.needed} needed`;
 
 /** What it lacks of what clients were told. */
-export const lagOf = ({ lag, behind }: NodeFigures): string =>
+export const lagOf = ({ lag, behind }: NodeMetrics): string =>
   lag === null && behind === null
     ? ''
     : `${[
@@ -35,7 +35,7 @@ export const lagOf = ({ lag, behind }: NodeFigures): string =>
       ].join(' and ')} behind`;
 
 /** Everything about a server in words. */
-function serverName(node: ServerView, figures: NodeFigures): string {
+function serverName(node: ServerView, metrics: NodeMetrics): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
   return [
     node.name,
@@ -48,8 +48,8 @@ function serverName(node: ServerView, figures: NodeFigures): string {
     node.zone ? `zone ${node.zone}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,
-    `offset ${figures.offset}`,
-    lagOf(figures),
+    `offset ${metrics.offset}`,
+    lagOf(metrics),
   ]
     .filter((part) => part !== '')
     .join(', ');
@@ -114,7 +114,7 @@ export const stage: StageTexts = {
           : `replica of ${node.master}`
         : roles[standing],
     ),
-  state: (kind, ...told) => states[kind]?.(...told) ?? [],
+  state: (kind, ...values) => states[kind]?.(...values) ?? [],
   segment: ([first, last], owner, isServed) =>
     `slots ${first} to ${last}, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   client: (name) => `client ${name}`,

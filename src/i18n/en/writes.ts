@@ -17,7 +17,7 @@ export const writes: WritesTexts = {
   lost: (n) => `${count(n, 'acknowledged write is', 'acknowledged writes are')} lost.`,
   atRisk: (n) =>
     `${count(n, 'acknowledged write is', 'acknowledged writes are')} at risk: the servers that have ${n === 1 ? 'it' : 'them'} are about to drop ${n === 1 ? 'it' : 'them'}.`,
-  figures: {
+  metrics: {
     requests: 'requests',
     acknowledged: 'acknowledged',
     lost: 'lost',

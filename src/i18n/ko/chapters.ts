@@ -52,7 +52,7 @@ const others = (names: readonly string[]): string =>
   names.length > 3 ? `나머지 ${names.length}대` : list(names);
 
 export const chapters: ChapterTexts = {
-  tellings: {
+  summaries: {
     action: {
       title: ({ did, who, by }) => actionTitle(did, who, by),
       line: ({ did }) => meaning[did] ?? '',

@@ -1,7 +1,7 @@
 // Korean: a run over time.
-import type { FiguresTexts } from '../charts';
+import type { ChartTexts } from '../charts';
 
-export const figures: FiguresTexts = {
+export const charts: ChartTexts = {
   lead: '원하는 시점을 누르면 그 시점으로 이동합니다.',
   counting: '처음부터 집계하는 중…',
   requests: '초당 요청 수',

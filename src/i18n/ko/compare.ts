@@ -38,7 +38,7 @@ export const compare: CompareTexts = {
   start: '비교',
   running: '한쪽에서 한 조작은 양쪽에 똑같이 적용됩니다.',
   stop: '비교 끝내기',
-  figures: '두 구성의 클라이언트 지표',
-  figure: '항목',
+  metrics: '두 구성의 클라이언트 지표',
+  metric: '항목',
   whose: '이벤트를 볼 구성',
 };

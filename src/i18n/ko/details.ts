@@ -1,14 +1,14 @@
 // Korean: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageTold, NodeTold } from '../details';
+import type { DetailsTexts, MessageSummary, NodeSummary } from '../details';
 import { josa } from '../josa';
 import { number } from './format';
 
-function node(told: NodeTold): string {
-  const { name } = told;
-  switch (told.type) {
+function node(summary: NodeSummary): string {
+  const { name } = summary;
+  switch (summary.type) {
     case 'dead':
-      if (told.successor !== null) return `${name} 종료됨 · ${told.successor} 승격됨`;
-      return told.slots === '' ? `${name} 종료됨` : `${name} 종료됨 · 슬롯 ${told.slots} 서비스 중단`;
+      if (summary.successor !== null) return `${name} 종료됨 · ${summary.successor} 승격됨`;
+      return summary.slots === '' ? `${name} 종료됨` : `${name} 종료됨 · 슬롯 ${summary.slots} 서비스 중단`;
     case 'frozen':
       return `${name} 정지됨 · 응답 없음`;
     case 'apart':
@@ -18,21 +18,21 @@ function node(told: NodeTold): string {
     case 'chosen':
       return `${name} · 승격 대상`;
     case 'asksVotes':
-      return `${name} 투표 요청 중 · 필요한 ${told.needed}표 중 ${told.votes}표`;
+      return `${name} 투표 요청 중 · 필요한 ${summary.needed}표 중 ${summary.votes}표`;
     case 'copies':
-      return `${name} · ${told.master}의 전체 데이터 복사 중`;
+      return `${name} · ${summary.master}의 전체 데이터 복사 중`;
     case 'follows':
-      return `${name} · ${told.master}의 레플리카`;
+      return `${name} · ${summary.master}의 레플리카`;
     case 'lostMaster':
-      return `${name} · 마스터 ${told.master} 연결 끊김`;
+      return `${name} · 마스터 ${summary.master} 연결 끊김`;
     case 'watches':
-      return told.master === null ? `${name} · 감시 대상 없음` : `${name} · ${told.master} 감시 중`;
+      return summary.master === null ? `${name} · 감시 대상 없음` : `${name} · ${summary.master} 감시 중`;
     case 'refuses':
       return `${name} 쓰기 거부 · 복제 중인 레플리카 부족`;
     case 'master':
       return `${name} · 마스터`;
     case 'serves':
-      return `${name} · 슬롯 ${told.slots} 담당`;
+      return `${name} · 슬롯 ${summary.slots} 담당`;
     case 'empty':
       return `${name} · 담당 슬롯 없음`;
     case 'stranger':
@@ -40,7 +40,7 @@ function node(told: NodeTold): string {
   }
 }
 
-const messages: Readonly<Record<string, (told: MessageTold) => string>> = {
+const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} → ${to}: 응답 확인(PING)`,
   pong: ({ from, to }) => `${from} → ${to}: 정상 응답(PONG)`,
   meet: ({ from, to }) => `${from} → ${to}: 참여 요청(MEET)`,
@@ -58,7 +58,8 @@ const messages: Readonly<Record<string, (told: MessageTold) => string>> = {
 export const details: DetailsTexts = {
   says: {
     node,
-    message: (told) => messages[told.what]?.(told) ?? `${told.from} → ${told.to}: ${told.what}`,
+    message: (summary) =>
+      messages[summary.what]?.(summary) ?? `${summary.from} → ${summary.to}: ${summary.what}`,
     link: (a, b, cut) =>
       cut === 'none'
         ? `${a} ↔ ${b} 연결됨`

@@ -1,9 +1,9 @@
 // What is simulated and what is not, in Korean.
-import { explained, figures, leftOutCommands, timed } from '../fidelity';
+import { explained, comparison, leftOutCommands, timed } from '../fidelity';
 import type { Fidelity } from '../fidelity';
 import { josa } from '../josa';
 
-const { version, scenarios, replies, differing, awaited } = figures;
+const { version, scenarios, replies, differing, awaited } = comparison;
 const count = (n: number): string => n.toLocaleString('ko-KR');
 const yetToLearn = awaited === 0 ? '' : ` 그 밖에 ${awaited}개는 기록만 해 두었고 아직 구현하지 않았습니다.`;
 

@@ -2,7 +2,7 @@
 import type { NodeView, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import { josa } from '../josa';
-import type { NodeFigures, StageTexts, Standing, StateKind, StateText } from '../stage';
+import type { NodeMetrics, StageTexts, Standing, StateKind, StateText } from '../stage';
 import { percentOf, seconds, tenths } from '../stage';
 import { list } from './format';
 
@@ -39,7 +39,7 @@ export const stateOf = (node: NodeView): string =>
       : `장애 의심, 필요한 ${node.needed}대 중 ${node.suspicions}대`;
 
 /** What it lacks of what clients were told. */
-export const lagOf = ({ lag, behind }: NodeFigures): string =>
+export const lagOf = ({ lag, behind }: NodeMetrics): string =>
   lag === null && behind === null
     ? ''
     : `${[
@@ -48,7 +48,7 @@ export const lagOf = ({ lag, behind }: NodeFigures): string =>
       ].join(', ')} 뒤처짐`;
 
 /** Everything about a server in words. */
-function serverName(node: ServerView, figures: NodeFigures): string {
+function serverName(node: ServerView, metrics: NodeMetrics): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first}부터 ${last}까지`));
   return [
     node.name,
@@ -61,8 +61,8 @@ function serverName(node: ServerView, figures: NodeFigures): string {
     node.zone ? `존 ${node.zone}` : '',
     slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
     `config epoch ${node.configEpoch}`,
-    `오프셋 ${figures.offset}`,
-    lagOf(figures),
+    `오프셋 ${metrics.offset}`,
+    lagOf(metrics),
   ]
     .filter((part) => part !== '')
     .join(', ');
@@ -117,7 +117,7 @@ export const stage: StageTexts = {
         ? `${node.master}의 ${role.replica}`
         : roles[standing],
     ),
-  state: (kind, ...told) => states[kind]?.(...told) ?? [],
+  state: (kind, ...values) => states[kind]?.(...values) ?? [],
   segment: ([first, last], owner, isServed) =>
     `슬롯 ${first}부터 ${last}까지, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   client: (name) => `클라이언트 ${name}`,

@@ -13,7 +13,7 @@ export const writes: WritesTexts = {
   safe: (n) => `OK를 받은 쓰기 ${number(n)}개가 모두 남아 있습니다.`,
   lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
   atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
-  figures: {
+  metrics: {
     requests: '요청',
     acknowledged: 'OK 받은 쓰기',
     lost: 'OK 받고 유실',

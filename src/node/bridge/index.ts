@@ -20,7 +20,7 @@ export async function serve(options: ServeOptions = {}): Promise<Served> {
       if ('error' in result) throw new Error(result.error);
       return result.at;
     },
-    notes: (follower) => bridge.notes.follow((note) => tell(follower, note)),
+    notes: (follower) => bridge.notes.follow((note) => notify(follower, note)),
     timeline: () => bridge.timeline(),
     timelineInPieces: () => bridge.timelineInPieces(),
     close: () => bridge.close(),
@@ -28,7 +28,7 @@ export async function serve(options: ServeOptions = {}): Promise<Served> {
 }
 
 /** An exception in a follower does not end the run. It is reported like one in any other callback. */
-function tell(follower: (note: Note & Readonly<Record<string, unknown>>) => void, note: Note): void {
+function notify(follower: (note: Note & Readonly<Record<string, unknown>>) => void, note: Note): void {
   try {
     follower(note as Note & Readonly<Record<string, unknown>>);
   } catch (error) {

@@ -1,7 +1,7 @@
 // Makes a world from options by name: one option for each pair of a transcript's first line.
 // Source: the transcript format. Boundary: the engine's table says what is allowed; here is only the spelling of options.
 import { configFields, isParameter } from '../../engine';
-import type { World } from '../../runs/transcript';
+import type { SeededWorld } from '../../runs/transcript';
 import { isMistake, parseTranscript } from '../../runs/transcript';
 
 /**
@@ -37,7 +37,7 @@ const network: readonly string[] = ['latency', 'jitter', 'loss', 'duplicate', 'c
  * Throws WrongWorld. The time of day is that of the machine, unless an option says another. Programs are near the servers, unless
  * an option is about the network.
  */
-export function worldOf(options: WorldOptions): World {
+export function worldOf(options: WorldOptions): SeededWorld {
   const { deployment = 'cluster', servers, ...rest } = options;
   const named = Object.entries(rest).flatMap(([name, value]) =>
     value === undefined ? [] : [[short[name] ?? name, words(value)] as const],

@@ -23,8 +23,8 @@ const SLICE_MS = 60_000;
 
 export async function check({ files: [file = '-'], flags, values }: Arguments): Promise<number> {
   if (flags.has('json') && flags.has('csv')) throw new UsageError('--json and --csv cannot be used together');
-  const given = values.get('numbers');
-  const numbers = given === undefined ? null : parseRange('numbers', given);
+  const input = values.get('numbers');
+  const numbers = input === undefined ? null : parseRange('numbers', input);
   const lessonNamed = lessonsIn(values.get('lesson'));
   const { name, text } = textIn(file, values.get('encoding'));
   const links = linksIn(text);

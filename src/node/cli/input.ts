@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { describeNotText, isNotText, readText } from '../../runs/transcript';
 import { UsageError } from './options';
 
-export interface Given {
+export interface Input {
   /** As messages name it. */
   readonly name: string;
   readonly text: string;
 }
 
 /** `-` is standard input. */
-export function textIn(file: string, encoding?: string): Given {
+export function textIn(file: string, encoding?: string): Input {
   const name = file === '-' ? 'standard input' : file;
   const text = readText(contentOf(file), encoding);
   if (isNotText(text)) throw new UsageError(`${name}: ${describeNotText(text)}`);

@@ -31,10 +31,10 @@ export function lesson({ files: [file = '-'], values }: Arguments): number {
   return found.size === 0 ? 0 : 1;
 
   /** Each one with the first seed under which it came, and with how many it did. */
-  function complaintsAbout(given: Lesson, from: number, to: number) {
+  function complaintsAbout(input: Lesson, from: number, to: number) {
     const all = new Map<string, { readonly seed: number; readonly count: number }>();
     for (let seed = from; seed <= to; seed++)
-      for (const complaint of new Set(checkLesson(given, seed).map((one) => print(one).trimEnd()))) {
+      for (const complaint of new Set(checkLesson(input, seed).map((one) => print(one).trimEnd()))) {
         const known = all.get(complaint);
         all.set(complaint, { seed: known?.seed ?? seed, count: (known?.count ?? 0) + 1 });
       }

@@ -12,7 +12,7 @@ import type { SharedRun } from '../../runs/share/run';
 import { goldenRuns } from '../../runs/share/testdata/golden';
 import { createPlayer, runUntil } from '../../runs/timeline';
 import { spellings } from '../../runs/transcript/testdata/spellings';
-import { drawOrdeal } from './swarm/drawFaultPlan';
+import { drawFaultPlan } from './swarm/drawFaultPlan';
 
 const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-'));
@@ -68,7 +68,7 @@ describe('hashslot run', { timeout: 60_000 }, () => {
     expect(await hashslot(['run', '-'], STORY)).toEqual({ code: 0, out: STORY, err: '' });
   });
 
-  // Its reader is the page's, which share/brought.test.ts gives every spelling.
+  // Its reader is the page's, which share/detectFormat.test.ts gives every spelling.
   test.each(['UTF-16, as Windows PowerShell writes it', 'ends of lines of old Macs'] as const)(
     'reads a file as people save it: %s',
     async (spelling) => {
@@ -169,9 +169,9 @@ const BATCH = 30;
 // A failing seed prints its transcript, which `hashslot run` replays.
 describe('hashslot swarm: once faults stop, everything recovers', () => {
   test('of the 60 seeds here 40 are clusters, 20 of them with people at work, and 20 are other deployments', () => {
-    const ordeals = SEEDS.map(drawOrdeal);
+    const plans = SEEDS.map(drawFaultPlan);
     const count = (wanted: string, peopleToo = false): number =>
-      ordeals.filter(
+      plans.filter(
         ({ config: { deployment = 'cluster' }, peopleAtWork }) =>
           deployment === wanted && (peopleAtWork || !peopleToo),
       ).length;

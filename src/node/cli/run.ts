@@ -33,10 +33,10 @@ export function run({ files, flags, values }: Arguments): number {
   if (ledger !== null && seeds !== undefined)
     throw new UsageError('--ledger and --seeds cannot be used together');
   if (ledger !== null) mustBeWritable(ledger);
-  const { name, text: given } = textIn(file, values.get('encoding'));
-  const saved = /^\s*\{/.test(given) ? readFile(given) : null;
+  const { name, text: input } = textIn(file, values.get('encoding'));
+  const saved = /^\s*\{/.test(input) ? readFile(input) : null;
   if (saved && isRefusal(saved)) return complain(name, describeRefusal(saved));
-  const text = saved ? copyRun({ ...saved, end: saved.at as Instant }) : given;
+  const text = saved ? copyRun({ ...saved, end: saved.at as Instant }) : input;
   const script = parseTranscript(text);
   if (isMistake(script)) return complain(name, describeMistake(script));
   for (const hint of script.hints)

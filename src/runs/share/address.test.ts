@@ -4,19 +4,19 @@ import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { isSameWorld, queryOf, runOf } from './address';
 import { otherWorld } from './compared';
-import type { World } from './compared';
+import type { RunStart } from './compared';
 import { comparables, presetNamed, presetNames, presets } from './presets';
 import type { PresetName } from './presets';
 import { parseQuery, printQuery } from './query';
 
-function worldNamed(name: PresetName, change: Partial<World> = {}): World {
+function worldNamed(name: PresetName, change: Partial<RunStart> = {}): RunStart {
   const preset = presetNamed(name);
   if (!preset) throw new Error(name);
   return { ...preset, preset: name, ...change };
 }
 
 /** As the page opens it. */
-function opened(search: string): readonly [World, World | null] {
+function opened(search: string): readonly [RunStart, RunStart | null] {
   const { scenario, seed, t, compare } = parseQuery(search);
   const first = worldNamed(scenario ?? 'three-masters');
   const world = { ...first, seed: seed ?? first.seed, from: t ?? first.from };
@@ -61,7 +61,7 @@ describe('the address of a world', () => {
     ['no preset', { preset: null }],
     ['an instant that no query may name', { from: 3_600_000_001 }],
   ])('is a link for a world with %s', (_, change) => {
-    const world = worldNamed('three-masters', change as Partial<World>);
+    const world = worldNamed('three-masters', change as Partial<RunStart>);
     expect(queryOf(world, null)).toBeNull();
     const view = { playing: true, speed: 1, director: true, selection: null, panels: [] };
     expect(runOf(world, view)).toMatchObject({ seed: 7, timeline: world.timeline, at: world.from });

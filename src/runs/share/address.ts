@@ -3,7 +3,7 @@
 import { isConfigError, parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { otherWorld } from './compared';
-import type { World } from './compared';
+import type { RunStart } from './compared';
 import { comparables, presetNamed } from './presets';
 import { MAX_START_US } from './query';
 import type { Query } from './query';
@@ -33,11 +33,11 @@ function plainConfig(given: unknown): Config | null {
 }
 
 /** Whether two worlds differ in nothing but seed and first instant. */
-export const isSameWorld = (a: World, b: World): boolean =>
+export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
   JSON.stringify([plainConfig(a.config), a.timeline]) === JSON.stringify([plainConfig(b.config), b.timeline]);
 
 /** Null when only a link can name them. */
-export function queryOf(world: World, other: World | null): Partial<Query> | null {
+export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
   const preset = presetNamed(world.preset ?? '');
   const isNamed = preset && isSameWorld(world, { ...preset, preset: preset.name });
   if (!isNamed || world.from > MAX_START_US) return null;
@@ -55,7 +55,7 @@ export function queryOf(world: World, other: World | null): Partial<Query> | nul
 }
 
 /** Null when a configuration is not valid: then no run was opened. */
-export function runOf({ config, seed, timeline, from }: World, view: SharedView): SharedRun | null {
+export function runOf({ config, seed, timeline, from }: RunStart, view: SharedView): SharedRun | null {
   const plain = plainConfig(config);
   return plain && { rules: RULES, config: plain, seed, timeline, at: from, hash: null, view };
 }

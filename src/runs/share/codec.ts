@@ -54,10 +54,10 @@ export async function readLink(text: string): Promise<SharedRun | ShareRefusal> 
 }
 
 async function unpack(
-  given: string,
+  input: string,
   codecs: readonly Codec[],
 ): Promise<{ readonly text: string } | ShareRefusal> {
-  const text = unescaped(given);
+  const text = unescaped(input);
   const [, name = '', length = '', rest = ''] =
     /^([a-z]\d{1,3}):([^.]*)\.?(.*)$/.exec(text.replace(/[^\w:.-]+/g, '')) ?? [];
   if (name === '') return { why: 'damaged' };
@@ -83,8 +83,8 @@ function dataOf(payload: string, need: number): Uint8Array | null {
  * Mail, chats and Markdown escape characters, break lines, and add quotes, brackets and parameters. This undoes the escapes. No
  * other foreign character can stand in a payload, and what follows the payload is beyond its length.
  */
-function unescaped(given: string): string {
-  let text = given;
+function unescaped(input: string): string {
+  let text = input;
   for (let pass = 0; pass < 3; pass += 1)
     // some programs escape what is escaped already
     text = text.replace(/%[\da-f]{2}/gi, (code) => String.fromCharCode(Number.parseInt(code.slice(1), 16)));

@@ -17,7 +17,7 @@ export const pairs = {
 } as const satisfies Readonly<Record<string, readonly [PresetName, Comparable]>>;
 export type PairName = keyof typeof pairs;
 
-export interface World {
+export interface RunStart {
   readonly config: Partial<Config>;
   readonly seed: number;
   readonly preset: string | null;
@@ -47,7 +47,7 @@ const isPatient = (deployment: Config['deployment']): deployment is keyof typeof
   Object.hasOwn(patience, deployment);
 
 /** Null when there is no world of that name. */
-export function otherWorld(choice: Comparable, world: World): World | null {
+export function otherWorld(choice: Comparable, world: RunStart): RunStart | null {
   const { config, seed } = world;
   if (choice === GUARDED)
     return { ...world, config: { ...config, parameters: { ...config.parameters, ...guard } } };

@@ -1,7 +1,7 @@
 // What people bring, in every form in which they save it: it is the same run, or its mistake has a place.
 import { describe, expect, test } from 'vitest';
 import { blanks, spellings } from '../transcript/testdata/spellings';
-import { isMeant, readBrought } from './detectFormat';
+import { isMeant, detectFormat } from './detectFormat';
 import { printLessonLink, printLink, readLessonLink, readLink } from './codec';
 import { printFile } from './file';
 import { idleAction } from './idle';
@@ -22,9 +22,9 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** What a script says, without how it was written. */
 async function meaning(written: Uint8Array): Promise<unknown> {
-  const brought = await readBrought(written);
-  if (!('script' in brought)) return brought;
-  const { world, lines } = brought.script;
+  const detected = await detectFormat(written);
+  if (!('script' in detected)) return detected;
+  const { world, lines } = detected.script;
   return { world, does: lines.flatMap(({ statement }) => statement ?? []) };
 }
 
@@ -35,7 +35,7 @@ describe('a transcript', () => {
   });
 
   test('has a place for its mistake, and the line that stands there', async () => {
-    expect(await readBrought(bytes(STORY.replace('kill n1', 'kil n1')))).toMatchObject({
+    expect(await detectFormat(bytes(STORY.replace('kill n1', 'kil n1')))).toMatchObject({
       why: 'wrongLine',
       line: 4,
       column: 1,
@@ -49,12 +49,12 @@ const { 'ends of lines of a word processor': _, ...inJson } = spellings;
 
 describe('a saved run', () => {
   test.each(Object.entries(inJson))('is the same with %s', async (_, write) => {
-    expect(await readBrought(write(printFile(run)))).toMatchObject({ run: { timeline: run.timeline } });
+    expect(await detectFormat(write(printFile(run)))).toMatchObject({ run: { timeline: run.timeline } });
   });
 
   test('has a place for its mistake', async () => {
     const edited = printFile(run).replace('"seed": 7,', '"seed": 7,,');
-    expect(await readBrought(bytes(edited))).toMatchObject({ why: 'wrongJson' });
+    expect(await detectFormat(bytes(edited))).toMatchObject({ why: 'wrongJson' });
   });
 });
 
@@ -69,7 +69,7 @@ test('an action of a saved run that names no process is found', () => {
 test('a link in a text is opened', async () => {
   const link = await printLink(run);
   const text = `Look at this: https://example.org/hashslot/#${link}\n`;
-  expect(await readBrought(bytes(text))).toMatchObject({ run: { seed: run.seed } });
+  expect(await detectFormat(bytes(text))).toMatchObject({ run: { seed: run.seed } });
 });
 
 test('only what is meant for the page is opened when it is pasted beside all fields', () => {
@@ -87,11 +87,11 @@ describe('a lesson', () => {
     ['without its length, so that the message can name it', lesson.replace(' (2 minutes)', '')],
   ])('is found %s', async (_, text) => {
     expect(isMeant(text)).toBe(true);
-    expect(await readBrought(bytes(text))).toEqual({ lesson: text });
+    expect(await detectFormat(bytes(text))).toEqual({ lesson: text });
   });
 
   test('is not a transcript that begins with a remark', async () => {
-    expect(await readBrought(bytes(STORY.replace('a story', 'a story (2 minutes)')))).toHaveProperty(
+    expect(await detectFormat(bytes(STORY.replace('a story', 'a story (2 minutes)')))).toHaveProperty(
       'script',
     );
   });
@@ -99,7 +99,7 @@ describe('a lesson', () => {
   test('comes whole out of a link, and a damaged link is refused', async () => {
     const link = (await printLessonLink(lesson)) ?? '';
     expect(link).toMatch(/^l1:/);
-    expect(await readBrought(bytes(`https://example.org/#${link}`))).toEqual({ lesson });
+    expect(await detectFormat(bytes(`https://example.org/#${link}`))).toEqual({ lesson });
     expect(await readLessonLink(link.replace(':', '%3A'))).toEqual({ text: lesson });
     expect(await readLessonLink(link.slice(0, -5))).toMatchObject({ why: 'cutShort' });
     expect(await readLink(link)).toEqual({ why: 'unknownCodec', codec: 'l1' });
@@ -116,6 +116,6 @@ test('what the servers of a cluster print is a report, also as JSON', async () =
   const settings = JSON.stringify({ 'cluster-node-timeout': '15000', appendonly: 'no' });
   for (const text of [report, settings]) {
     expect(isMeant(text)).toBe(true);
-    expect(await readBrought(bytes(text))).toEqual({ report: text });
+    expect(await detectFormat(bytes(text))).toEqual({ report: text });
   }
 });

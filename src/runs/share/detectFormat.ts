@@ -10,7 +10,7 @@ import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
 import type { SharedRun } from './run';
 
-export type Brought =
+export type Detected =
   | { readonly run: SharedRun }
   | { readonly script: Script }
   /** Its text: the page reads it. */
@@ -33,7 +33,7 @@ const isLesson = (text: string): boolean =>
 export const isMeant = (text: string): boolean =>
   /^\s*\{/.test(text) || link.test(text) || beginning.test(text) || isLesson(text) || isTopology(text);
 
-export async function readBrought(bytes: Uint8Array): Promise<Brought> {
+export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
   if (bytes.length > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   const text = readText(bytes);
   if (isNotText(text)) return { why: 'notText', reason: text };
@@ -52,7 +52,7 @@ export async function readBrought(bytes: Uint8Array): Promise<Brought> {
   return isMistake(script) ? wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', script) : { script };
 }
 
-const opened = (run: SharedRun | ShareRefusal): Brought => (isRefusal(run) ? run : { run });
+const opened = (run: SharedRun | ShareRefusal): Detected => (isRefusal(run) ? run : { run });
 
 const LONGEST_SHOWN = 80;
 

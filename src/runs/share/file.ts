@@ -17,10 +17,10 @@ export const printFile = (run: SharedRun): string =>
 export function readFile(text: string): SharedRun | ShareRefusal {
   if (text.length > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   try {
-    const given: unknown = JSON.parse(text);
-    const isOurs = typeof given === 'object' && given !== null && 'format' in given;
-    if (!isOurs || given.format !== FORMAT) return { why: 'notARun' };
-    const run = readRun(given);
+    const input: unknown = JSON.parse(text);
+    const isOurs = typeof input === 'object' && input !== null && 'format' in input;
+    if (!isOurs || input.format !== FORMAT) return { why: 'notARun' };
+    const run = readRun(input);
     return isRefusal(run) && run.why === 'damaged' ? { why: 'notARun' } : run;
   } catch (error) {
     if (error instanceof SyntaxError)

@@ -119,7 +119,7 @@ const parseLoosely = <T>(value: string, parse: (value: string) => T | null): T |
   parse(value) ?? parse(value.replace(MARKS, ''));
 
 export function parseQuery(search: string): Query {
-  const given = new URLSearchParams(search);
+  const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
   /** `asIs`: a value in which capitals count. */
   const read = <T>(
@@ -128,7 +128,7 @@ export function parseQuery(search: string): Query {
     allowed: string,
     asIs = false,
   ): T | null => {
-    const value = given.get(field);
+    const value = input.get(field);
     if (value === null) return null;
     const plain = value.normalize('NFKC').trim();
     const parsed = asIs ? parse(plain) : parseLoosely(plain.toLowerCase(), parse);

@@ -55,23 +55,23 @@ const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Unknown names are ignored. */
-export function readRun(given: unknown): SharedRun | ShareRefusal {
-  if (!isObject(given)) return { why: 'damaged' };
-  const { rules, seed, at, hash } = given;
+export function readRun(input: unknown): SharedRun | ShareRefusal {
+  if (!isObject(input)) return { why: 'damaged' };
+  const { rules, seed, at, hash } = input;
   if (!Number.isSafeInteger(rules) || (rules as number) < 1)
     return wrong({ field: 'rules', value: shown(rules), allowed: 'a whole number from 1' });
   const wrongSeed = checkSeed(typeof seed === 'number' ? seed : NaN);
   if (wrongSeed) return wrong({ ...wrongSeed, value: shown(seed) });
   if (!Number.isInteger(at) || (at as number) < 0 || (at as number) > limits.instantUs)
     return wrong({ field: 'at', value: shown(at), allowed: `0 to ${limits.instantUs} us` });
-  const config = readConfig(given['config']);
+  const config = readConfig(input['config']);
   if (isRefusal(config)) return config;
   const timeline = readTimeline(
-    given['timeline'],
+    input['timeline'],
     config.servers.map(({ name }) => name),
   );
   if (isRefusal(timeline)) return timeline;
-  const other = given['beside'];
+  const other = input['beside'];
   const beside =
     other === undefined ? null : readRun(isObject(other) ? { ...other, beside: undefined } : other);
   if (beside && isRefusal(beside)) return beside;
@@ -82,15 +82,15 @@ export function readRun(given: unknown): SharedRun | ShareRefusal {
     timeline: timeline.actions,
     at: at as number,
     hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,
-    view: readView(given['view']),
+    view: readView(input['view']),
     ...(beside && { beside }),
   };
 }
 
-function readConfig(given: unknown): Config | ShareRefusal {
-  if (!isObject(given)) return { why: 'damaged' };
-  const known = Object.entries(given).filter(([field]) => Object.hasOwn(configFields, field));
-  const servers = readServers(given['servers']);
+function readConfig(input: unknown): Config | ShareRefusal {
+  if (!isObject(input)) return { why: 'damaged' };
+  const known = Object.entries(input).filter(([field]) => Object.hasOwn(configFields, field));
+  const servers = readServers(input['servers']);
   if (isRefusal(servers)) return servers;
   const fields: Fields = { ...base, ...Object.fromEntries(known), servers };
   const count = nodesOf(fields);
@@ -102,11 +102,11 @@ function readConfig(given: unknown): Config | ShareRefusal {
 }
 
 /** Each is a line as in a transcript, or an object. */
-function readServers(given: unknown): readonly unknown[] | ShareRefusal {
-  if (given === undefined) return [];
-  if (!Array.isArray(given)) return { why: 'damaged' };
+function readServers(input: unknown): readonly unknown[] | ShareRefusal {
+  if (input === undefined) return [];
+  if (!Array.isArray(input)) return { why: 'damaged' };
   const servers: unknown[] = [];
-  for (const each of given as readonly unknown[]) {
+  for (const each of input as readonly unknown[]) {
     const server = typeof each === 'string' ? readServer(each) : each;
     if (isMistake(server as object))
       return wrong({ field: 'servers', value: String(each), allowed: (server as Mistake).message });
@@ -119,17 +119,17 @@ function readServers(given: unknown): readonly unknown[] | ShareRefusal {
 const nodesOf = ({ masters, replicas, spares, servers }: Fields): number =>
   (servers as readonly unknown[]).length || numberOf(masters) * (1 + numberOf(replicas)) + numberOf(spares);
 
-const numberOf = (given: unknown): number => (typeof given === 'object' ? NaN : Number(given)); // Number() may throw
+const numberOf = (input: unknown): number => (typeof input === 'object' ? NaN : Number(input)); // Number() may throw
 
 function readTimeline(
-  given: unknown,
+  input: unknown,
   listed: readonly string[],
 ): { readonly actions: readonly TimedAction[] } | ShareRefusal {
-  if (!Array.isArray(given)) return { why: 'damaged' };
-  if (given.length > limits.actions)
-    return { why: 'tooManyActions', count: given.length, limit: limits.actions };
+  if (!Array.isArray(input)) return { why: 'damaged' };
+  if (input.length > limits.actions)
+    return { why: 'tooManyActions', count: input.length, limit: limits.actions };
   const actions: TimedAction[] = [];
-  for (const [index, text] of (given as readonly unknown[]).entries()) {
+  for (const [index, text] of (input as readonly unknown[]).entries()) {
     const number = index + 1;
     if (typeof text !== 'string') return { why: 'damaged' };
     const timed = parseTimed(text, listed);

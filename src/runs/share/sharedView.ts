@@ -14,8 +14,8 @@ export interface SharedView {
 
 const MOST_PANELS = 20;
 
-export function readView(given: unknown): SharedView {
-  const fields = (typeof given === 'object' && given !== null ? given : {}) as Record<string, unknown>;
+export function readView(input: unknown): SharedView {
+  const fields = (typeof input === 'object' && input !== null ? input : {}) as Record<string, unknown>;
   const { playing, speed, director, selection, panels } = fields;
   const isSpeed = typeof speed === 'number' && speed >= MIN_SPEED && speed <= MAX_SPEED;
   return {

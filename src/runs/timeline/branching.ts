@@ -64,7 +64,7 @@ export function restartOn(player: Player, branching: Branching, at: number): num
 }
 
 /** Goes to another timeline of the same world, to be run to an instant. No branch of before stays. */
-export function retellOn(
+export function replaceTimelineOn(
   player: Player,
   branching: Branching,
   timeline: readonly TimedAction[],

@@ -57,16 +57,16 @@ describe('a run of the real engine', () => {
   test('is the same when people act live and when their actions are replayed', { timeout: 60_000 }, () => {
     fc.assert(
       fc.property(fc.nat(1000), timelines, (seed, timeline) => {
-        const live = play(seed, []);
+        const playThrough = play(seed, []);
         for (const { at, action } of timeline) {
-          while (stepUntil(live, at));
-          act(live, action);
+          while (stepUntil(playThrough, at));
+          act(playThrough, action);
         }
-        runUntil(live, LAST_US);
-        const replayed = play(seed, live.actions);
+        runUntil(playThrough, LAST_US);
+        const replayed = play(seed, playThrough.actions);
         runUntil(replayed, LAST_US);
-        expect(replayed.simulation.hash()).toBe(live.simulation.hash());
-        expect(replayed.log.notes).toEqual(live.log.notes);
+        expect(replayed.simulation.hash()).toBe(playThrough.simulation.hash());
+        expect(replayed.log.notes).toEqual(playThrough.log.notes);
       }),
       { numRuns: 15 },
     );

@@ -6,4 +6,13 @@ export { notesSoFar } from './notes';
 export type { Branch, Branches, PrintedBranch, PrintedBranches } from './branches';
 export { currentOf, print, revive, rootOf } from './branches';
 export type { Branching } from './branching';
-export { actOn, createBranching, redoOn, renameOn, restartOn, retellOn, switchOn, undoOn } from './branching';
+export {
+  actOn,
+  createBranching,
+  redoOn,
+  renameOn,
+  restartOn,
+  replaceTimelineOn,
+  switchOn,
+  undoOn,
+} from './branching';

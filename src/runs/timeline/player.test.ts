@@ -49,27 +49,27 @@ describe('a player', () => {
   });
 
   test('records what is done, so that the timeline alone gives the same run', () => {
-    const live = play([]);
-    runUntil(live, 1_234_567);
-    act(live, kill('n1'));
-    runUntil(live, 2_000_000);
-    act(live, kill('n2'));
-    runUntil(live, 9_000_000);
-    const { actions } = timelineOf(live);
+    const playThrough = play([]);
+    runUntil(playThrough, 1_234_567);
+    act(playThrough, kill('n1'));
+    runUntil(playThrough, 2_000_000);
+    act(playThrough, kill('n2'));
+    runUntil(playThrough, 9_000_000);
+    const { actions } = timelineOf(playThrough);
     expect(actions).toEqual([at(1_234_567, kill('n1')), at(2_000_000, kill('n2'))]);
     const replayed = play(actions);
     runUntil(replayed, 9_000_000);
-    expect(replayed.simulation.hash()).toBe(live.simulation.hash());
+    expect(replayed.simulation.hash()).toBe(playThrough.simulation.hash());
   });
 
   test('applies an action after every event of its instant', () => {
-    const live = play([]);
-    stepUntil(live, 50_000);
-    act(live, kill('n1'));
-    runUntil(live, 100_000);
-    const replayed = play(timelineOf(live).actions);
+    const playThrough = play([]);
+    stepUntil(playThrough, 50_000);
+    act(playThrough, kill('n1'));
+    runUntil(playThrough, 100_000);
+    const replayed = play(timelineOf(playThrough).actions);
     runUntil(replayed, 100_000);
-    expect(replayed.simulation.hash()).toBe(live.simulation.hash());
+    expect(replayed.simulation.hash()).toBe(playThrough.simulation.hash());
   });
 
   test('forgets its future after an action in the past', () => {

@@ -72,8 +72,8 @@ export const isWrongAction = (read: Action | WrongAction): read is WrongAction =
 export function readAction(value: unknown): Action | WrongAction {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return { wrong: 'expected an object with a type' };
-  const given = value as Readonly<Record<string, unknown>>;
-  const { type, does } = given;
+  const input = value as Readonly<Record<string, unknown>>;
+  const { type, does } = input;
   const keys = Object.keys(actionTable);
   const verbs = keys.flatMap((key) => (key.startsWith(`${String(type)} `) ? [key.split(' ')[1]] : []));
   const row = typeof type === 'string' ? rowOf(verbs.length > 0 ? { type, does } : { type }) : null;
@@ -84,11 +84,11 @@ export function readAction(value: unknown): Action | WrongAction {
   }
   const action: Record<string, unknown> = verbs.length > 0 ? { type, does } : { type };
   for (const [key, { kind, optional }] of Object.entries(row.takes)) {
-    if (!Object.hasOwn(given, key) || given[key] === undefined) {
+    if (!Object.hasOwn(input, key) || input[key] === undefined) {
       if (optional) continue;
       return { wrong: `${key} is missing` };
     }
-    const found = readers[kind](given[key]);
+    const found = readers[kind](input[key]);
     if ('expected' in found) return { wrong: `${key}: expected ${found.expected}` };
     action[key] = found.value;
   }

@@ -178,10 +178,10 @@ export function printAction(action: Action): string {
     return `cut ${action.from.join(' ')} ${action.oneWay ? '->' : '|'} ${action.to.join(' ')}`;
   if (action.type === 'heal')
     return action.from && action.to ? `heal ${action.from.join(' ')} | ${action.to.join(' ')}` : 'heal';
-  const given = new Map<string, unknown>(Object.entries(action));
-  const fields = Object.entries(rowOf(action)?.takes ?? {}).filter(([name]) => given.get(name) !== undefined);
+  const input = new Map<string, unknown>(Object.entries(action));
+  const fields = Object.entries(rowOf(action)?.takes ?? {}).filter(([name]) => input.get(name) !== undefined);
   const print = ([name, field]: readonly [string, Field]): string =>
-    writingOf(field)?.print(given.get(name) as never) ?? String(given.get(name));
+    writingOf(field)?.print(input.get(name) as never) ?? String(input.get(name));
   const bare = fields.filter(([, field]) => !isNamed(field)).map(print);
   const named = fields
     .filter(([, field]) => isNamed(field))

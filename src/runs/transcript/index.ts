@@ -14,4 +14,4 @@ export { describeNotText, isNotText, readText } from './saved';
 export type { NotText } from './saved';
 export { parseServer, printServer } from './servers';
 export { parseTimed, printTimed } from './timed';
-export type { Line, LineHint, Mistake, Script, Statement, Triple, World } from './script';
+export type { Line, LineHint, Mistake, Script, Statement, Triple, SeededWorld } from './script';

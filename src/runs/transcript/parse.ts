@@ -7,7 +7,7 @@ import { isNoteType } from './notes';
 import type { GivenServer } from '../../engine/servers';
 import { parseTime, TIME_EXAMPLE } from './quantities';
 import { tokensOf, Wrong } from './script';
-import type { Line, LineHint, Mistake, Script, Show, Statement, Token, World } from './script';
+import type { Line, LineHint, Mistake, Script, Show, Statement, Token, SeededWorld } from './script';
 import { parseServer } from './servers';
 import { isWorldWord, parseWorld } from './world';
 
@@ -25,7 +25,7 @@ export function parseTranscript(text: string): Script | Mistake {
   if (texts.at(-1) === '') texts.pop();
   const lines: Line[] = [];
   const hints: LineHint[] = [];
-  let world: World | null = null;
+  let world: SeededWorld | null = null;
   let behind: readonly Listed[] = [];
   for (let i = 0; i < texts.length; i++) {
     const line = { number: i + 1, text: texts[i]?.trimEnd() ?? '' };
@@ -129,7 +129,7 @@ function endOfResults(texts: readonly string[], start: number): number {
 
 interface Before {
   /** Null until its line. */
-  readonly world: World | null;
+  readonly world: SeededWorld | null;
   /** Those that the lines behind the world list. */
   readonly servers: readonly GivenServer[];
 }

@@ -7,10 +7,10 @@ import { parseTranscript } from './parse';
 import { runTranscript } from './run';
 import { describeMistake, isMistake } from './script';
 import type { Finished } from './run';
-import type { World } from './script';
+import type { SeededWorld } from './script';
 
 /** A world with one rule: it notes every action, answers a command 700 us later (but never for n9), and promotes every second. */
-function createFake(world: World, listener: Listener): Simulation {
+function createFake(world: SeededWorld, listener: Listener): Simulation {
   const events: { at: number; make: () => void }[] = [];
   const log: string[] = [];
   let now = 0;

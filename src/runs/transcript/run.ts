@@ -5,16 +5,16 @@ import { refusalText } from '../../engine/actions/refusals';
 import type { Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
 import { printNote } from './notes';
-import type { Line, Mistake, Script, Show, Statement, Triple, World } from './script';
+import type { Line, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
 import { printTime } from './quantities';
 import { withSeed } from './world';
 
-const createPlain = ({ config, seed }: World, listener: Listener): Simulation =>
+const createPlain = ({ config, seed }: SeededWorld, listener: Listener): Simulation =>
   create(config, seed, { listener });
 
 export interface RunOptions {
   /** For a simulation with checkers, or one that the caller reads, too. */
-  readonly create?: (world: World, listener: Listener) => Simulation;
+  readonly create?: (world: SeededWorld, listener: Listener) => Simulation;
   /** Replaces the seed in the transcript. */
   readonly seed?: number;
   /** Hears every note, also those that the transcript does not show. */

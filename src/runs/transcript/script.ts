@@ -4,13 +4,13 @@ import type { Config } from '../../engine/config';
 import type { Hint } from './hints';
 import type { Action, Duration, Instant, TimedAction } from '../../engine/record';
 
-export interface World {
+export interface SeededWorld {
   readonly config: Config;
   readonly seed: number;
 }
 
 /** run = f(config, seed, timeline), and how far to run. */
-export interface Triple extends World {
+export interface Triple extends SeededWorld {
   readonly timeline: readonly TimedAction[];
   readonly end: Instant;
 }
@@ -19,7 +19,7 @@ export interface Triple extends World {
 export type Show = 'all' | ReadonlySet<string>;
 
 export type Statement =
-  | { readonly type: 'world'; readonly world: World }
+  | { readonly type: 'world'; readonly world: SeededWorld }
   | { readonly type: 'runFor'; readonly wait: Duration }
   | { readonly type: 'runUntil'; readonly until: Instant }
   /** Until a note of that type comes, or for that long. */
@@ -38,7 +38,7 @@ export interface Line {
 }
 
 export interface Script {
-  readonly world: World;
+  readonly world: SeededWorld;
   readonly lines: readonly Line[];
   /** What commands contain that their writer hardly meant. */
   readonly hints: readonly LineHint[];

@@ -14,7 +14,7 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
   const place = tokens[0]?.text.includes('=') === false ? tokens.shift() : undefined;
   if (!first) throw new Wrong(end, 'expected a name: server cache-0 10.0.0.1:6379 zone=a slots=0-5460');
   const parameters: Record<string, string> = {};
-  const given: Record<string, unknown> = {
+  const input: Record<string, unknown> = {
     name: first.text,
     ...(place && readPlace(place)),
     ...(tokens.some(({ text }) => !own.includes(text.split('=', 1)[0] ?? '')) && { parameters }),
@@ -22,11 +22,11 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
   for (const { text, column } of tokens) {
     const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(text) ?? [];
     if (name === '') throw new Wrong(column, `expected name=value, not ${text}`);
-    if (name in given || name in parameters) throw new Wrong(column, `${name} is given twice`);
-    if (own.includes(name)) given[name] = readValue(name, value, column);
+    if (name in input || name in parameters) throw new Wrong(column, `${name} is given twice`);
+    if (own.includes(name)) input[name] = readValue(name, value, column);
     else parameters[name] = parseDirective(name, value, column);
   }
-  return given as unknown as GivenServer;
+  return input as unknown as GivenServer;
 }
 
 /** The last colon ends the address, so that it may be IPv6. */

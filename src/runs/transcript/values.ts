@@ -58,9 +58,9 @@ const line: Writing = {
 
 function oneOf(words: readonly string[], isList: boolean): Writing {
   const read = (text: string): unknown => {
-    const given = isList ? text.split(',') : [text];
-    if (!given.every((word) => words.includes(word))) return null;
-    return isList ? given : text;
+    const input = isList ? text.split(',') : [text];
+    if (!input.every((word) => words.includes(word))) return null;
+    return isList ? input : text;
   };
   return { read, print: String, expected: words.join(', ') }; // a list joins its words with commas
 }

@@ -8,7 +8,7 @@ import type { GivenServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
 import { printServer } from './servers';
 import { Wrong } from './script';
-import type { Token, World } from './script';
+import type { Token, SeededWorld } from './script';
 
 type Field = keyof Config;
 
@@ -26,13 +26,13 @@ export const isWorldWord = (word: string): boolean =>
   ['cluster', 'standalone', 'replication', 'sentinel'].includes(word);
 
 /** `servers` are those that the lines behind it list. */
-export function parseWorld(tokens: readonly Token[], servers: readonly GivenServer[] = []): World {
+export function parseWorld(tokens: readonly Token[], servers: readonly GivenServer[] = []): SeededWorld {
   const [first, ...pairs] = tokens;
   if (!first || !isWorldWord(first.text)) {
     throw new Wrong(first?.column ?? 1, `expected the world first: cluster masters=3 replicas=1 seed=7`);
   }
   const parameters: Record<string, string> = {};
-  const given: Record<string, unknown> = { deployment: first.text, parameters, servers };
+  const input: Record<string, unknown> = { deployment: first.text, parameters, servers };
   const columns = new Map<string, number>();
   let seed = DEFAULT_SEED;
   for (const token of pairs) {
@@ -43,9 +43,9 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
     if (name === 'seed') seed = parseSeed(value, token.column);
     else if (!isField(name) && isParameter(name))
       parameters[name] = parseDirective(name, value, token.column);
-    else given[name] = parseField(name, value, token.column);
+    else input[name] = parseField(name, value, token.column);
   }
-  const config = parseConfig(given);
+  const config = parseConfig(input);
   if (isConfigError(config)) {
     const column = columns.get(config.field) ?? first.column;
     throw new Wrong(column, `${config.field}: expected ${config.allowed}, not ${config.value}`);
@@ -121,7 +121,7 @@ const always: { readonly [D in Config['deployment']]: readonly string[] } = {
 const counts: readonly string[] = ['masters', 'replicas', 'spares', 'sentinels', 'zones'];
 
 /** A world that lists its servers takes a line for each of them. */
-export function printWorld({ config, seed }: World): string {
+export function printWorld({ config, seed }: SeededWorld): string {
   const { deployment, parameters, servers } = config;
   const follows = servers.length > 0 ? counts : [];
   const pairs = Object.entries(fieldsIn(deployment))

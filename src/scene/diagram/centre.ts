@@ -23,12 +23,12 @@ function fitted(
 ): CentreLine {
   const { layout, measure } = drawn;
   const face = kind === 'command' ? 'mono' : 'plain';
-  const room = chord(layout.geometry.client, Math.abs(y) + largest * 0.4);
+  const space = chord(layout.geometry.client, Math.abs(y) + largest * 0.4);
   const size = Math.max(
     Math.min(least, largest),
-    Math.min(largest, (largest * room) / measure(text, face, largest)),
+    Math.min(largest, (largest * space) / measure(text, face, largest)),
   );
-  return { kind, text: shortened(text, room + 0.5, face, size, measure), size, y };
+  return { kind, text: shortened(text, space + 0.5, face, size, measure), size, y };
 }
 
 /**
@@ -37,15 +37,15 @@ function fitted(
  */
 function commandLines(text: string, y: number, drawn: Drawn, isFollowed: boolean): CentreLine[] {
   const { layout, type, measure } = drawn;
-  const room = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
+  const space = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
   const [verb = '', key, ...more] = text.split(' ');
   const short = more.length > 0 ? [`${verb} ${key} …`, `${verb} ${key}`] : [];
-  const line = [text, ...short].find((each) => measure(each, 'mono', type.title * 0.85) <= room);
+  const line = [text, ...short].find((each) => measure(each, 'mono', type.title * 0.85) <= space);
   if (line !== undefined || key === undefined) return [fitted('command', line ?? text, y, type.title, drawn)];
-  const apart = type.title * 1.2;
-  const lower = y + apart / (isFollowed ? 4 : 2);
+  const gap = type.title * 1.2;
+  const lower = y + gap / (isFollowed ? 4 : 2);
   return [
-    fitted('command', verb, lower - apart, type.title, drawn),
+    fitted('command', verb, lower - gap, type.title, drawn),
     fitted('command', key, lower, type.title, drawn),
   ];
 }

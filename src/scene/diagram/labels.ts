@@ -14,7 +14,7 @@ export interface Label {
   readonly x: number;
   readonly y: number;
   /** How wide a line may be before it touches something. */
-  readonly room: number;
+  readonly extent: number;
   /** One, or two. */
   readonly lines: number;
   readonly box: Box;
@@ -56,7 +56,7 @@ const boxAt = (anchor: Anchor, { x, y }: Point, { width, height }: Space): Box =
 };
 
 /** Widens a box away from its node until it touches something; returns its width. */
-function roomOf(anchor: Anchor, box: Box, taken: readonly Box[], around: Surroundings): number {
+function spaceOf(anchor: Anchor, box: Box, taken: readonly Box[], around: Surroundings): number {
   const step = 8;
   let grownBox = box;
   for (;;) {
@@ -122,8 +122,8 @@ export function placeLabels(
   return new Map(
     chosen.map(({ name, anchor, beside, at, box }) => {
       const others = chosen.filter((other) => other.name !== name).map((other) => other.box);
-      const room = roomOf(anchor, box, others, around);
-      return [name, { anchor, beside, ...at, lines: space.lines, box, room }];
+      const extent = spaceOf(anchor, box, others, around);
+      return [name, { anchor, beside, ...at, lines: space.lines, box, extent }];
     }),
   );
 }

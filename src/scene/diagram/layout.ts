@@ -4,7 +4,7 @@ import { normal, polar } from './geometry';
 import type { Circle, Geometry } from './geometry';
 import { placeLabels } from './labels';
 import type { Label, Space, Surroundings } from './labels';
-import { roomOf, seatsOf } from './seating';
+import { spaceOf, seatsOf } from './seating';
 import type { Angles, Seat, Sizes } from './seating';
 import { shardOf } from './servers';
 import type { Deployment, NodeView } from './stage';
@@ -83,10 +83,10 @@ function fit({ angles, width, height, deployment }: LayoutRequest, master: numbe
 function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   const { nodes, angles, width, height } = request;
   const sizes = nodes.length >= dotsFrom ? dots : usual;
-  const room = roomOf(nodes, angles, sizes);
-  const wanted = fit(request, sizes.master * Math.min(1, room), pad).ring;
+  const extent = spaceOf(nodes, angles, sizes);
+  const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
   // On a small stage, nodes keep the size that their names need, if their neighbours leave room.
-  const share = Math.min(room, Math.max(1, leastMaster / (wanted * sizes.master)));
+  const share = Math.min(extent, Math.max(1, leastMaster / (wanted * sizes.master)));
   const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
   const ring = most * shrunk;
   return {

@@ -3,7 +3,7 @@
 import { pathThrough, polar, turnTo } from './geometry';
 import type { Geometry } from './geometry';
 import { isStale } from '../../i18n/stage';
-import { figuresOf } from './metrics';
+import { metricsOf } from './metrics';
 import type { Layout } from './layout';
 import { arrowHead, lengthOf, pathBetween, pointAt, stretch } from './paths';
 import type { Path } from './paths';
@@ -46,7 +46,7 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
 
 /** A dead master or a dead replica has no arrow. */
 export function linkShapes(
-  { nodes, notes, figures, selection, texts }: StageInput,
+  { nodes, notes, metrics, selection, texts }: StageInput,
   { seats, geometry }: Layout,
   head: number,
 ): LinkShape[] {
@@ -61,7 +61,7 @@ export function linkShapes(
     const length = lengthOf(path);
     const size = Math.min(head, length * 0.5);
     const end = Math.max(0, 1 - (size * 0.8) / length);
-    const state = stateOf(node, figuresOf(node, figures).behind, isLineCut(node, notes));
+    const state = stateOf(node, metricsOf(node, metrics).behind, isLineCut(node, notes));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * end : 0;
     const [middle, before] = [pointAt(path, 0.5), pointAt(path, 0.46)];

@@ -1,6 +1,6 @@
 // A node as it is drawn: one look for its state, the ring of suspicion, its votes, and a label of at most two lines.
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
-import { figuresOf } from './metrics';
+import { metricsOf } from './metrics';
 import { bandHue } from './hues';
 import { gapOf } from './labels';
 import type { Label } from './labels';
@@ -20,9 +20,9 @@ import {
   toneOf,
   votesOf,
   watchOf,
-  worldOf,
+  statusContextOf,
 } from './status';
-import type { World } from './status';
+import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
 
 export const rangesText = (ranges: readonly Range[]) =>
@@ -49,11 +49,11 @@ interface Said {
 function labelOf(
   name: string,
   seat: Seat,
-  { anchor, beside, x, y, room, lines }: Label,
+  { anchor, beside, x, y, extent, lines }: Label,
   { kind, role: standing, state: said }: Said,
   { input, type, measure }: NodesRequest,
 ): NodeLabel | null {
-  const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= room;
+  const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
   const own = isLong(name) ? shownName(name) : null;
   const role = own ?? (isNamed(seat, input.nodes.length) ? standing : `${name} · ${standing}`);
   const state = (own && kind === 'up' ? [standing] : said).find((text) => fits(text, 'plain', type.facts));
@@ -87,11 +87,15 @@ const isNamed = ({ name, r }: Seat, count: number): boolean =>
 /** The fields in which a server and a sentinel differ. */
 type Own = Pick<NodeShape, 'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'>;
 
-function ofServer(node: ServerView, world: World, { input, layout }: NodesRequest): [Own, () => Said] {
+function ofServer(
+  node: ServerView,
+  world: StatusContext,
+  { input, layout }: NodesRequest,
+): [Own, () => Said] {
   const { texts, deployment } = input;
   const slotted = deployment === 'cluster';
   const doubt = doubtOf(node, world);
-  const told = { ...figuresOf(node, input.figures), doubt };
+  const told = { ...metricsOf(node, input.metrics), doubt };
   const standing = standingOf(node, world);
   const look = lookOf(node, standing === 'master' || standing === 'dead' ? 'master' : 'replica');
   const own: Own = {
@@ -133,7 +137,7 @@ function ofSentinel(node: SentinelView, { input: { texts } }: NodesRequest): [Ow
   return [own, say];
 }
 
-function shapeOf(node: NodeView, seat: Seat, world: World, request: NodesRequest): NodeShape {
+function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: NodesRequest): NodeShape {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
   const place = layout.labels.get(name);
@@ -176,7 +180,7 @@ const isNotable = (node: NodeView, { selection, highlight }: StageInput): boolea
 
 export function nodeShapes(request: NodesRequest): NodeShape[] {
   const { input, layout, walled } = request;
-  const world = worldOf(input.nodes, walled);
+  const world = statusContextOf(input.nodes, walled);
   return input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);

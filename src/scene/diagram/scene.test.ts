@@ -8,7 +8,7 @@ import type { Scene } from './shapes';
 import type { Note, ServerView, StageInput } from './stage';
 import { clusterOf, moment } from './testdata/cluster';
 import * as moments from './testdata/moments';
-import { told } from './testdata/sceneText';
+import { sceneText } from './testdata/sceneText';
 import { roughly, typeScale } from './type';
 
 function drawn(input: StageInput, size = { width: 1092, height: 768 }): Scene {
@@ -17,7 +17,7 @@ function drawn(input: StageInput, size = { width: 1092, height: 768 }): Scene {
 }
 
 const lineOf = (input: StageInput, name: string) =>
-  told(drawn(input)).find((line) => line.startsWith(`${name} `));
+  sceneText(drawn(input)).find((line) => line.startsWith(`${name} `));
 
 const changed = (input: StageInput, changes: Readonly<Record<string, Partial<ServerView>>>): StageInput => ({
   ...input,
@@ -31,7 +31,7 @@ const attributes = (input: StageInput, name: string) => {
 
 describe('a failover', () => {
   test('begins with masters that have a crown, a spoke and slots, and replicas that follow them', () => {
-    expect(told(drawn(moments.redirect)).filter((line) => /^(n\d|arrow|spoke)/.test(line)))
+    expect(sceneText(drawn(moments.redirect)).filter((line) => /^(n\d|arrow|spoke)/.test(line)))
       .toMatchInlineSnapshot(`
       [
         "spoke to n1",
@@ -55,7 +55,7 @@ describe('a failover', () => {
     expect(lineOf(replicas, 'n1')).toBe('n1 dead: dead | slots 0–5460 not served');
   });
   test('has one mark for the dead: no crown, no spoke, no arrow, no ring once they agree', () => {
-    const lines = told(drawn(moments.election));
+    const lines = sceneText(drawn(moments.election));
     expect(lines).toContain('n1 dead: dead | slots 0–5460 not served');
     expect(lines).not.toContain('spoke to n1');
     expect(lines.filter((line) => line.startsWith('arrow'))).toEqual([
@@ -64,7 +64,7 @@ describe('a failover', () => {
     ]);
   });
   test('tells unserved slots from those that are refused for now', () => {
-    expect(told(drawn(moments.election)).filter((line) => line.startsWith('ring'))).toEqual([
+    expect(sceneText(drawn(moments.election)).filter((line) => line.startsWith('ring'))).toEqual([
       'ring 0°–120° shard 0 unserved',
       'ring 120°–240° shard 1 down',
       'ring 240°–360° shard 2 down',
@@ -90,13 +90,13 @@ describe('a failover', () => {
   });
   test('lets the old master come back as a replica that copies everything', () => {
     expect(lineOf(moments.comeback, 'n1')).toBe('n1 replica: replica of n4 | copying');
-    expect(told(drawn(moments.comeback))).toContain('arrow n4-n1 copying');
+    expect(sceneText(drawn(moments.comeback))).toContain('arrow n4-n1 copying');
   });
 });
 
 describe('an arrow between master and replica', () => {
   const stateOf = (changes: Partial<ServerView>) =>
-    drawn({ ...changed(moments.redirect, { n4: changes }), figures: new Float64Array() }).links[0]?.state;
+    drawn({ ...changed(moments.redirect, { n4: changes }), metrics: new Float64Array() }).links[0]?.state;
   test('says without colour whether it follows, is behind, copies everything or is parted', () => {
     expect(stateOf({})).toBe('follows');
     expect(stateOf({ behind: 2_000_000 })).toBe('behind');
@@ -125,7 +125,7 @@ describe('a cut', () => {
   });
 
   test('is a line on both sides of those behind it, and nothing on the others', () => {
-    const lines = told(drawn(moments.partition));
+    const lines = sceneText(drawn(moments.partition));
     expect(lines.filter((line) => line.startsWith('wall'))).toEqual(['wall n4|n2', 'wall n6|n1']);
     expect(drawn(moments.partition).nodes.flatMap(({ name, cutOff }) => (cutOff ? [name] : []))).toEqual([
       'n1',
@@ -140,12 +140,12 @@ describe('a cut', () => {
   });
   test('of one direction says that the other passes', () => {
     const oneWay = { ...moments.partition.notes[0], oneWay: true } as Note;
-    expect(told(drawn({ ...moments.partition, notes: [oneWay] }))).toContain('wall n6|n1, one way');
+    expect(sceneText(drawn({ ...moments.partition, notes: [oneWay] }))).toContain('wall n6|n1, one way');
   });
   test('between the client and servers is a fence around the client, one for neighbours', () => {
     const cutFrom = (...to: string[]) => {
       const notes = [{ ...moments.partition.notes[0], from: ['w1'], to } as Note];
-      return told(drawn({ ...moments.partition, notes })).filter((line) => /^(wall|fence)/.test(line));
+      return sceneText(drawn({ ...moments.partition, notes })).filter((line) => /^(wall|fence)/.test(line));
     };
     expect(cutFrom('n2')).toEqual(['fence n2']);
     expect(cutFrom('n1', 'n4')).toEqual(['fence n1 n4']);

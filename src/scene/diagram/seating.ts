@@ -18,7 +18,7 @@ export interface Seat extends Circle {
 export type Angles = ReadonlyMap<string, number>;
 
 /** The largest part of the circle for one node: two members of a shard are 34° apart. */
-const mostRoom = 0.742;
+const mostSpace = 0.742;
 /** The share of it that is used within a shard; the rest is left between shards. */
 const close = 0.8;
 
@@ -100,16 +100,16 @@ export function clusterAngles(nodes: readonly NodeView[], homes: Homes): Angles 
   const placed = new Map([...homes].map(([shard, { middle }]) => [shard, middle]));
   for (const shard of families.keys())
     if (!placed.has(shard)) placed.set(shard, widestGap([...placed.values()]));
-  const room = Math.min(mostRoom, TURN / nodes.length);
+  const space = Math.min(mostSpace, TURN / nodes.length);
   const shards = [...families];
   const middles = spread(
     shards.map(([shard]) => placed.get(shard) ?? 0),
-    shards.map(([, members]) => members.length * room),
+    shards.map(([, members]) => members.length * space),
   );
   return new Map(
     shards.flatMap(([, members], index) =>
       inOrder(members.map(({ name }) => name)).map((name, place) => {
-        const aside = (place - (members.length - 1) / 2) * room * close;
+        const aside = (place - (members.length - 1) / 2) * space * close;
         return [name, normal((middles[index] ?? 0) + aside)] as const;
       }),
     ),
@@ -159,16 +159,16 @@ export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Ge
 }
 
 /** The factor by which nodes may grow before two could touch, whoever is master. */
-export function roomOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes): number {
+export function spaceOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes): number {
   const shards = new Map(nodes.map((node) => [node.name, shardOf(node)]));
   const round = [...angles].toSorted(([, a], [, b]) => a - b);
   return Math.min(
     ...round.map(([name, angle], index) => {
       const [next = name, after = 0] = round[(index + 1) % round.length] ?? [];
       if (next === name) return Infinity;
-      const apart = 2 * sizes.nodes * Math.sin(Math.abs(turnTo(angle, after)) / 2);
+      const gap = 2 * sizes.nodes * Math.sin(Math.abs(turnTo(angle, after)) / 2);
       const both = sizes.master + (shards.get(name) === shards.get(next) ? sizes.replica : sizes.master);
-      return apart / (both * 1.1);
+      return gap / (both * 1.1);
     }),
   );
 }

@@ -23,7 +23,7 @@ const asks = (client: string, number: number, ...hops: Hop[]): Exchange => ({
   done: hops.at(-1)?.how !== 'waiting',
 });
 
-const told = (exchange: Exchange | null): StageInput => ({
+const latest = (exchange: Exchange | null): StageInput => ({
   ...redirect,
   playing: true,
   exchanges: exchange ? [exchange] : [],
@@ -48,7 +48,7 @@ describe('a redirect', () => {
   const sentOn = asks('w1', 1, hop('n1', 'moved'), hop('n2', 'ok'));
 
   test('is seen in its steps: the wrong server, its answer, the right one', () => {
-    const { seen } = watch(told(sentOn), 4000);
+    const { seen } = watch(latest(sentOn), 4000);
     expect(seen.map(([words]) => words)).toEqual([
       'n1 waiting',
       'n1 moved',
@@ -60,37 +60,37 @@ describe('a redirect', () => {
   });
 
   test('comes before a request that just worked', () => {
-    const { showcase } = watch(told(asks('w1', 7, hop('n3', 'ok'))), 500);
-    expect(wordsOf(choose(showcase, told(sentOn), 16))).toBe('n1 waiting');
+    const { showcase } = watch(latest(asks('w1', 7, hop('n3', 'ok'))), 500);
+    expect(wordsOf(choose(showcase, latest(sentOn), 16))).toBe('n1 waiting');
   });
 
   test('is shown whole at once while time stands, and with reduced motion', () => {
-    expect(wordsOf(choose(emptyShowcase, { ...told(sentOn), playing: false }, 0))).toBe('n1 moved, n2 ok');
-    const reduced = { ...told(sentOn), settings: { ...redirect.settings, reducedMotion: true } };
+    expect(wordsOf(choose(emptyShowcase, { ...latest(sentOn), playing: false }, 0))).toBe('n1 moved, n2 ok');
+    const reduced = { ...latest(sentOn), settings: { ...redirect.settings, reducedMotion: true } };
     expect(wordsOf(choose(emptyShowcase, reduced, 0))).toBe('n1 moved, n2 ok');
   });
 });
 
 test('another request of the workload waits until this one has been read', () => {
-  const { showcase } = watch(told(asks('w1', 1, hop('n1', 'ok'))), 600);
-  const next = told(asks('w1', 2, hop('n2', 'ok')));
+  const { showcase } = watch(latest(asks('w1', 1, hop('n1', 'ok'))), 600);
+  const next = latest(asks('w1', 2, hop('n2', 'ok')));
   expect(watch(next, 200, showcase).showcase.shown?.number).toBe(1);
   expect(watch(next, 2000, showcase).showcase.shown?.number).toBe(2);
 });
 
 test('a person’s own command comes at once', () => {
-  const { showcase } = watch(told(asks('w1', 1, hop('n1', 'ok'))), 100);
-  expect(choose(showcase, told(asks('c1', 1, hop('n2', 'waiting'))), 16).shown?.client).toBe('c1');
+  const { showcase } = watch(latest(asks('w1', 1, hop('n1', 'ok'))), 100);
+  expect(choose(showcase, latest(asks('c1', 1, hop('n2', 'waiting'))), 16).shown?.client).toBe('c1');
 });
 
 test('what has been read rests when nothing follows', () => {
-  expect(isAtRest(watch(told(asks('w1', 1, hop('n1', 'ok'))), 2000).showcase)).toBe(false);
+  expect(isAtRest(watch(latest(asks('w1', 1, hop('n1', 'ok'))), 2000).showcase)).toBe(false);
   expect(
-    isAtRest(watch(told(null), 6000, watch(told(asks('w1', 1, hop('n1', 'ok'))), 500).showcase).showcase),
+    isAtRest(watch(latest(null), 6000, watch(latest(asks('w1', 1, hop('n1', 'ok'))), 500).showcase).showcase),
   ).toBe(true);
 });
 
 test('what is drawn stays the same object while nothing new is told', () => {
-  const first = choose(emptyShowcase, told(asks('w1', 1, hop('n1', 'waiting'))), 0);
-  expect(choose(first, told(asks('w1', 1, hop('n1', 'waiting'))), 16).shown).toBe(first.shown);
+  const first = choose(emptyShowcase, latest(asks('w1', 1, hop('n1', 'waiting'))), 0);
+  expect(choose(first, latest(asks('w1', 1, hop('n1', 'waiting'))), 16).shown).toBe(first.shown);
 });

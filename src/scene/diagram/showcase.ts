@@ -6,13 +6,13 @@ export interface Showcase {
   /** The generation of the input from which it was chosen. */
   readonly generation: number;
   /** Everything that is known of the request, and the part that has been shown. */
-  readonly told: Exchange | null;
+  readonly latest: Exchange | null;
   readonly shown: Exchange | null;
   /** Wall ms since the last step. */
   readonly age: number;
 }
 
-export const emptyShowcase: Showcase = { generation: -1, told: null, shown: null, age: 0 };
+export const emptyShowcase: Showcase = { generation: -1, latest: null, shown: null, age: 0 };
 
 /** Wall ms in which a ray crosses the ring. */
 export const rayMs = 380;
@@ -37,20 +37,22 @@ const isWhole = (shown: Exchange, { hops }: Exchange): boolean =>
   shown.hops.length === hops.length && shown.hops.at(-1)?.how === hops.at(-1)?.how;
 
 /** The request up to a question, without its answer. */
-function asked(told: Exchange, hop: number): Exchange {
-  const last = told.hops[hop];
-  if (!last || (last.how === 'waiting' && hop === told.hops.length - 1)) return told;
+function asked(latest: Exchange, hop: number): Exchange {
+  const last = latest.hops[hop];
+  if (!last || (last.how === 'waiting' && hop === latest.hops.length - 1)) return latest;
   const waiting = { ...last, how: 'waiting', answer: '', answeredAt: null } as const;
-  return { ...told, hops: [...told.hops.slice(0, hop), waiting], done: false };
+  return { ...latest, hops: [...latest.hops.slice(0, hop), waiting], done: false };
 }
 
 /** The next step: the answer to the last question, or the next question. Of a client that asks many nodes, steps are left out. */
-function further(shown: Exchange, told: Exchange): Exchange {
+function further(shown: Exchange, latest: Exchange): Exchange {
   const last = shown.hops.at(-1);
-  const at = told.hops.findIndex(({ to, askedAt }) => to === last?.to && askedAt === last.askedAt);
-  if (at < 0) return told;
-  if (told.hops[at]?.how === last?.how) return asked(told, at + 1);
-  return at === told.hops.length - 1 ? told : { ...told, hops: told.hops.slice(0, at + 1), done: false };
+  const at = latest.hops.findIndex(({ to, askedAt }) => to === last?.to && askedAt === last.askedAt);
+  if (at < 0) return latest;
+  if (latest.hops[at]?.how === last?.how) return asked(latest, at + 1);
+  return at === latest.hops.length - 1
+    ? latest
+    : { ...latest, hops: latest.hops.slice(0, at + 1), done: false };
 }
 
 const isRedirected = ({ hops }: Exchange): boolean =>
@@ -59,18 +61,18 @@ const isRedirected = ({ hops }: Exchange): boolean =>
 const urgency = (exchange: Exchange): number =>
   exchange.client.startsWith('w') ? (isRedirected(exchange) ? 1 : 0) : 2;
 
-const begin = (told: Exchange | null, generation: number, whole: boolean): Showcase => ({
+const begin = (latest: Exchange | null, generation: number, whole: boolean): Showcase => ({
   generation,
-  told,
-  shown: told && (whole ? told : asked(told, 0)),
+  latest,
+  shown: latest && (whole ? latest : asked(latest, 0)),
   age: 0,
 });
 
 /** While paused or with reduced motion, everything that is known is shown at once. */
 function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Showcase {
-  const { told, shown, generation } = showcase;
-  if (next && (!told || idOf(next) !== idOf(told))) return begin(next, generation, true);
-  const known = next ?? told;
+  const { latest, shown, generation } = showcase;
+  if (next && (!latest || idOf(next) !== idOf(latest))) return begin(next, generation, true);
+  const known = next ?? latest;
   if (!known || !shown) return showcase;
   return isWhole(shown, known)
     ? { ...showcase, age: showcase.age + elapsed }
@@ -82,24 +84,24 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
   const { exchanges, playing, generation, settings } = input;
   const next = exchanges[0] ?? null;
   const whole = !playing || settings.reducedMotion;
-  const { told: before, shown } = showcase;
+  const { latest: before, shown } = showcase;
   if (!before || !shown || generation !== showcase.generation) return begin(next, generation, whole);
   if (whole) return atOnce(showcase, next, playing ? elapsed : 0);
   const isSame = next !== null && idOf(next) === idOf(before);
-  const told = isSame ? next : before;
+  const latest = isSame ? next : before;
   const age = showcase.age + elapsed;
   const isRead = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
-  const isOver = isWhole(shown, told);
-  if (next && !isSame && ((isOver && isRead) || urgency(next) > urgency(told)))
+  const isOver = isWhole(shown, latest);
+  if (next && !isSame && ((isOver && isRead) || urgency(next) > urgency(latest)))
     return begin(next, generation, false);
   return isOver || !isRead
-    ? { ...showcase, told, age }
-    : { generation, told, shown: further(shown, told), age: 0 };
+    ? { ...showcase, latest, age }
+    : { generation, latest, shown: further(shown, latest), age: 0 };
 }
 
 /** A request that is refused again and again: its rays need not come forward. */
-export const isOldNews = ({ told }: Showcase): boolean =>
-  !told || told.hops.every(({ how }) => how === 'error' || how === 'waiting');
+export const isOldNews = ({ latest }: Showcase): boolean =>
+  !latest || latest.hops.every(({ how }) => how === 'error' || how === 'waiting');
 
 /** The command stays, but its rays have been seen. */
 export const isAtRest = ({ age }: Showcase): boolean => age > restMs;

@@ -6,7 +6,7 @@ import type { Exchange, NodeView, Note, Segment, RunInfo } from '../run';
 
 export type {
   Doubt,
-  NodeFigures,
+  NodeMetrics,
   SaidKind,
   StageTexts,
   Standing,
@@ -41,8 +41,8 @@ export interface StageInput {
   /** All servers and sentinels, by index. The same array while nothing in it changed: only a new one is read again. */
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];
-  /** Offset and lag by process index (see Latest.figures). */
-  readonly figures: Float64Array;
+  /** Offset and lag by process index (see Latest.metrics). */
+  readonly metrics: Float64Array;
   /** Messages on the wire (see Latest.flights). A message that comes again is recognised. */
   readonly flights: Float64Array;
   readonly exchanges: readonly Exchange[];

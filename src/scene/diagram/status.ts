@@ -5,7 +5,7 @@ import { isStale } from '../../i18n/stage';
 import { ownedShards } from './servers';
 import type {
   Doubt,
-  NodeFigures,
+  NodeMetrics,
   NodeView,
   SentinelView,
   ServerView,
@@ -15,21 +15,21 @@ import type {
 } from './stage';
 
 /** What holds for all nodes at one instant. */
-export interface World {
+export interface StatusContext {
   readonly nodes: ReadonlyMap<string, NodeView>;
   readonly owned: ReadonlySet<number>;
   /** The nodes on the smaller side of a cut. */
   readonly walled: ReadonlySet<string>;
 }
 
-export const worldOf = (nodes: readonly NodeView[], walled: ReadonlySet<string>): World => ({
+export const statusContextOf = (nodes: readonly NodeView[], walled: ReadonlySet<string>): StatusContext => ({
   nodes: new Map(nodes.map((node) => [node.name, node])),
   owned: ownedShards(nodes),
   walled,
 });
 
 /** The suspicions that can lead to a failover: those of masters with slots and of sentinels, on this side of a cut. */
-export function doubtOf(node: ServerView, { nodes, walled }: World): Doubt | null {
+export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
   if (node.slots.length === 0) return null;
   const counted = node.suspectedBy.filter((name) => {
     const by = nodes.get(name);
@@ -40,10 +40,10 @@ export function doubtOf(node: ServerView, { nodes, walled }: World): Doubt | nul
 }
 
 /** A master that was replaced, whether it knows it or not. One that is just taking over is none. */
-const isFormer = ({ role, slots, shard, chosen }: ServerView, { owned }: World): boolean =>
+const isFormer = ({ role, slots, shard, chosen }: ServerView, { owned }: StatusContext): boolean =>
   role === 'master' && slots.length === 0 && owned.has(shard) && !chosen;
 
-export function standingOf(node: ServerView, world: World): Standing {
+export function standingOf(node: ServerView, world: StatusContext): Standing {
   const { role, process, slots, election } = node;
   if (isFormer(node, world)) return 'former';
   if (role === 'master') return process === 'dead' && slots.length > 0 ? 'dead' : 'master';
@@ -52,9 +52,9 @@ export function standingOf(node: ServerView, world: World): Standing {
 
 export function stateOf(
   node: ServerView,
-  { behind }: NodeFigures,
+  { behind }: NodeMetrics,
   doubt: Doubt | null,
-  world: World,
+  world: StatusContext,
 ): StateKind {
   const { process, election, claims, slots, role } = node;
   if (doubt && node.state === 'suspected') return 'suspected';

@@ -13,27 +13,27 @@ interface Cut {
   readonly to: readonly string[];
   readonly oneWay: boolean;
   /** Pairs that are still apart, as `n1 n2`. */
-  readonly apart: ReadonlySet<string>;
+  readonly isolated: ReadonlySet<string>;
 }
 
 /** Cuts in which at least one pair is still apart. */
 function activeCuts(notes: readonly Note[]): Cut[] {
-  const cuts: { cut: Omit<Cut, 'apart'>; apart: Set<string> }[] = [];
+  const cuts: { cut: Omit<Cut, 'isolated'>; isolated: Set<string> }[] = [];
   for (const note of notes) {
     if (note.type === 'cut') {
       const { from, to, oneWay } = note;
-      const apart = new Set(from.flatMap((a) => to.map((b) => `${a} ${b}`)));
-      cuts.push({ cut: { from, to, oneWay }, apart });
+      const isolated = new Set(from.flatMap((a) => to.map((b) => `${a} ${b}`)));
+      cuts.push({ cut: { from, to, oneWay }, isolated });
     } else if (note.type === 'healed') {
       const everything = note.from.length === 0 && note.to.length === 0;
-      for (const { apart } of cuts) {
-        if (everything) apart.clear();
+      for (const { isolated } of cuts) {
+        if (everything) isolated.clear();
         for (const a of note.from)
-          for (const b of note.to) [`${a} ${b}`, `${b} ${a}`].forEach((pair) => apart.delete(pair));
+          for (const b of note.to) [`${a} ${b}`, `${b} ${a}`].forEach((pair) => isolated.delete(pair));
       }
     }
   }
-  return cuts.filter(({ apart }) => apart.size > 0).map(({ cut, apart }) => ({ ...cut, apart }));
+  return cuts.filter(({ isolated }) => isolated.size > 0).map(({ cut, isolated }) => ({ ...cut, isolated }));
 }
 
 export interface Side {
@@ -64,12 +64,12 @@ export function sidesOf(
   const shards = new Map(nodes.filter(isServer).map(({ name, shard }) => [name, shard]));
   const isArrow = ([a = '', ...others]: readonly string[], [b = '', ...rest]: readonly string[]) =>
     others.length + rest.length === 0 && shards.has(a) && shards.get(a) === shards.get(b);
-  return activeCuts(notes).flatMap(({ from, to, oneWay, apart }) => {
+  return activeCuts(notes).flatMap(({ from, to, oneWay, isolated }) => {
     if (isArrow(from, to)) return [];
-    const isApart = (a: string, b: string) =>
-      seated(a) && seated(b) && (apart.has(`${a} ${b}`) || apart.has(`${b} ${a}`));
+    const isIsolated = (a: string, b: string) =>
+      seated(a) && seated(b) && (isolated.has(`${a} ${b}`) || isolated.has(`${b} ${a}`));
     const known = (names: readonly string[], others: readonly string[]) =>
-      new Set(names.filter((name) => others.some((other) => isApart(name, other))));
+      new Set(names.filter((name) => others.some((other) => isIsolated(name, other))));
     const [ours, theirs] = [known(from, to), known(to, from)];
     if (ours.size === 0) return [];
     const isOurs = ours.size <= theirs.size;
@@ -119,19 +119,19 @@ export function wallsOf(sides: readonly Side[], layout: Layout, texts: StageText
 export function fencesOf(notes: readonly Note[], processes: readonly string[], layout: Layout): FenceShape[] {
   const clients = processes.filter((name) => /^w\d+$/.test(name));
   const cuts = activeCuts(notes);
-  const isApart = (server: string) =>
+  const isIsolated = (server: string) =>
     clients.length > 0 &&
     clients.every((client) =>
-      cuts.some(({ apart }) => apart.has(`${client} ${server}`) || apart.has(`${server} ${client}`)),
+      cuts.some(({ isolated }) => isolated.has(`${client} ${server}`) || isolated.has(`${server} ${client}`)),
     );
   const round = [...layout.seats.values()].toSorted((a, b) => a.angle - b.angle);
-  const behind = round.filter(({ name }) => isApart(name));
+  const behind = round.filter(({ name }) => isIsolated(name));
   if (behind.length === 0) return [];
   if (behind.length === round.length) return [fenceOf(0, TURN, behind, layout)];
-  const first = round.findIndex(({ name }) => !isApart(name));
+  const first = round.findIndex(({ name }) => !isIsolated(name));
   const runs: Seat[][] = [[]];
   for (const seat of [...round.slice(first), ...round.slice(0, first)]) {
-    if (isApart(seat.name)) runs.at(-1)?.push(seat);
+    if (isIsolated(seat.name)) runs.at(-1)?.push(seat);
     else if (runs.at(-1)?.length) runs.push([]);
   }
   const aside = Math.min(0.35, (TURN / round.length) * 0.4);

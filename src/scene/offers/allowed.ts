@@ -4,7 +4,7 @@ import type { QueryProblem } from '../../runs/share/query';
 import type { NodeView } from '../run';
 import { isMistake } from '../../runs/transcript/script';
 import { parseTimed } from '../../runs/transcript/timed';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 import { hasSeat } from '../../engine/names';
 
@@ -42,10 +42,10 @@ function placeOf(action: Action): string | null {
 const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw', 'heal']);
 
 /** Those that make sense now, in the author's order. */
-export function possible(allowed: readonly Allowed[], world: World): readonly Allowed[] {
+export function possible(allowed: readonly Allowed[], context: OfferContext): readonly Allowed[] {
   const offers: readonly Offer[] = [
-    ...world.nodes.flatMap((node: NodeView) => offersFor(node, world)),
-    ...offersForAll(world),
+    ...context.nodes.flatMap((node: NodeView) => offersFor(node, context)),
+    ...offersForAll(context),
   ];
   const isOffered = (action: Action): boolean =>
     offers.some(

@@ -8,18 +8,18 @@ import type { NodeView, ServerView } from '../run';
 import { formatReply } from '../../runs/rediscli';
 import { hasSlots } from '../diagram/servers';
 import { isIn, replicasOf, serverNamed } from './offer';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
-import { apartIn, worldOf } from './context';
+import { isolatedIn, offerContextOf } from './context';
 
 interface Stage {
   readonly simulation: Simulation;
   readonly notes: Note[];
 }
 
-const look = ({ simulation, notes }: Stage): World => {
+const look = ({ simulation, notes }: Stage): OfferContext => {
   const { nodes, sentinels } = simulation.survey();
-  return worldOf({ nodes: [...nodes, ...sentinels], run: simulation }, apartIn(notes));
+  return offerContextOf({ nodes: [...nodes, ...sentinels], run: simulation }, isolatedIn(notes));
 };
 
 const wait = ({ simulation }: Stage, seconds: number): void =>
@@ -39,17 +39,17 @@ function begin(config: Readonly<Record<string, unknown>>, before: readonly (Acti
 // ── What each offer must lead to ───────────────────────────────────────────────────────────────────────────────
 
 interface Outcome {
-  readonly before: World;
-  readonly after: World;
+  readonly before: OfferContext;
+  readonly after: OfferContext;
   /** The answers to the commands, in order. */
   readonly answers: readonly Extract<Note, { type: 'reply' }>['reply'][];
   readonly notes: readonly Note[];
   readonly ask: (id: string, ...argv: string[]) => string;
 }
 
-const inZone = ({ nodes }: World, who: string): readonly NodeView[] =>
+const inZone = ({ nodes }: OfferContext, who: string): readonly NodeView[] =>
   nodes.filter(({ name, zone }) => name === who || zone === who);
-const whoIn = (world: World, name: string): Partial<ServerView> => serverNamed(world, name) ?? {};
+const whoIn = (context: OfferContext, name: string): Partial<ServerView> => serverNamed(context, name) ?? {};
 const isMaster = ({ who }: Offer, { after }: Outcome): boolean => whoIn(after, who).role === 'master';
 const follows = ({ who, whom }: Offer, { after }: Outcome): boolean => whoIn(after, who).master === whom;
 const setTo =
@@ -72,9 +72,9 @@ const does: Readonly<Record<OfferKind, (offer: Offer, outcome: Outcome) => boole
   restartEmpty: everybody('up'),
   freeze: everybody('frozen'),
   thaw: everybody('up'),
-  cutOff: ({ who }, { after }) => inZone(after, who).every(({ name }) => after.apart.has(name)),
-  heal: ({ who }, { after }) => inZone(after, who).every(({ name }) => !after.apart.has(name)),
-  healAll: (_, { after }) => after.apart.size === 0,
+  cutOff: ({ who }, { after }) => inZone(after, who).every(({ name }) => after.isolated.has(name)),
+  heal: ({ who }, { after }) => inZone(after, who).every(({ name }) => !after.isolated.has(name)),
+  healAll: (_, { after }) => after.isolated.size === 0,
   processor: ({ who, amount }, { after }) => whoIn(after, who).commandTime === amount,
   stallDisk: ({ amount }, { notes }) =>
     notes.some((note) => note.type === 'diskStalled' && note.stall === amount),
@@ -148,16 +148,16 @@ const fewSlots = 200; // more would take the test a minute
 
 /** Of offers that differ only in which of several similar nodes they are about, the first. */
 function distinct(stage: Stage): Offer[] {
-  const world = look(stage);
+  const context = look(stage);
   const kindOf = (name: string): string => {
-    const node = world.nodes.find((one) => one.name === name);
-    return node ? `${node.role} ${node.state} ${hasSlots(node)} ${replicasOf(node, world).length > 0}` : '';
+    const node = context.nodes.find((one) => one.name === name);
+    return node ? `${node.role} ${node.state} ${hasSlots(node)} ${replicasOf(node, context).length > 0}` : '';
   };
   const isQuick = ({ kind, who }: Offer): boolean =>
     kind === 'empty'
-      ? slotsIn(whoIn(world, who)) < fewSlots
-      : kind !== 'rebalance' || world.servers.every((node) => slotsIn(node) < 16_384 / 3 + fewSlots);
-  const all = [...offersForAll(world), ...world.nodes.flatMap((node) => offersFor(node, world))];
+      ? slotsIn(whoIn(context, who)) < fewSlots
+      : kind !== 'rebalance' || context.servers.every((node) => slotsIn(node) < 16_384 / 3 + fewSlots);
+  const all = [...offersForAll(context), ...context.nodes.flatMap((node) => offersFor(node, context))];
   const keyed = all
     .filter(isQuick)
     .map(

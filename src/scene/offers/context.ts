@@ -2,20 +2,20 @@
 import { isServer } from '../diagram/servers';
 import { sidesOf } from '../diagram/walls';
 import type { RunInfo, RunView } from '../run';
-import type { World } from './offer';
+import type { OfferContext } from './offer';
 
 /** The nodes on the smaller side of a cut. Given the nodes, a line within a shard cuts nobody off, as on the stage. */
-export const apartIn = (notes: RunView['notes'], nodes?: RunView['nodes']): readonly string[] =>
+export const isolatedIn = (notes: RunView['notes'], nodes?: RunView['nodes']): readonly string[] =>
   sidesOf(notes, () => true, nodes).flatMap(({ names }) => [...names]);
 
-export const worldOf = (
+export const offerContextOf = (
   { nodes, run }: Pick<RunView, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },
-  apart: readonly string[],
-): World => ({
+  isolated: readonly string[],
+): OfferContext => ({
   deployment: run?.config.deployment ?? 'cluster',
   nodes,
   servers: nodes.filter(isServer),
-  apart: new Set(apart),
+  isolated: new Set(isolated),
   announced: {
     ip: run?.config.parameters['replica-announce-ip'] ?? '',
     port: run?.config.parameters['replica-announce-port'] ?? '',

@@ -8,7 +8,7 @@ import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
 import { guides } from './guide';
 import { nextOffers } from './next';
 import { promptIn } from './prompt';
-import { apartIn, worldOf } from './context';
+import { isolatedIn, offerContextOf } from './context';
 
 const longest = 90; // virtual seconds for the whole
 
@@ -24,12 +24,12 @@ describe.each(presetNames)('%s', (name) => {
       const now = played.look();
       const chapters = chaptersOf(now.notes, now.run);
       const coming = comingOf(chapters, now);
-      const hasShown = chapters.some(({ telling }) => telling.type === shows) || coming.never?.why === shows;
+      const hasShown = chapters.some(({ summary }) => summary.type === shows) || coming.never?.why === shows;
       if (hasShown) return;
-      const world = worldOf(now, apartIn(now.notes));
-      const prompted = promptIn(world, { notes: now.notes, preset: name });
+      const context = offerContextOf(now, isolatedIn(now.notes));
+      const prompted = promptIn(context, { notes: now.notes, preset: name });
       const isResting = hasBegun(chapters) && isAtRest(coming);
-      const offer = prompted ?? (isResting ? nextOffers(world, name, taken)[0] : undefined);
+      const offer = prompted ?? (isResting ? nextOffers(context, name, taken)[0] : undefined);
       if (!offer || second < opened + 2) continue;
       expect(offer).toMatchObject(steps[taken] ?? {});
       for (const action of offer.actions) played.act(action);

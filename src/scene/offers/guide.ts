@@ -1,5 +1,5 @@
 // The steps that each world suggests, one after the other, and the chapter in which its lesson shows. Pure.
-import type { Never, TellingType } from '../../i18n/chapters';
+import type { Never, SummaryType } from '../../i18n/chapters';
 import type { OfferKind } from '../../i18n/offers';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
@@ -12,7 +12,7 @@ export interface Suggestion {
 interface Guide {
   readonly steps: readonly Suggestion[];
   /** The lesson of the world: a chapter, or the reason why something does not happen. */
-  readonly shows: TellingType | Never['why'];
+  readonly shows: SummaryType | Never['why'];
 }
 
 const kill = (who: string): Suggestion => ({ kind: 'kill', who });

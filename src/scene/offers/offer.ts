@@ -12,13 +12,13 @@ export interface Offer extends Offered {
 }
 
 /** Everything from which offers are made. */
-export interface World {
+export interface OfferContext {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
   /** The nodes that are no sentinels. */
   readonly servers: readonly ServerView[];
   /** The nodes on the smaller side of a cut. */
-  readonly apart: ReadonlySet<string>;
+  readonly isolated: ReadonlySet<string>;
   /** Host and port by which masters know their replicas, if redis.conf announces others than their own. */
   readonly announced: { readonly ip: string; readonly port: string };
 }
@@ -77,13 +77,14 @@ export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
 /** A cluster node that knows no other one. */
 export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
 /** It runs and can be reached. */
-export const isReached = (node: NodeView, { apart }: World): boolean => isUp(node) && !apart.has(node.name);
-export const serverNamed = ({ servers }: World, name: string | null): ServerView | undefined =>
+export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
+  isUp(node) && !isolated.has(node.name);
+export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
 /** It follows a master that can be reached. */
-export function hasMaster(node: NodeView, world: World): boolean {
-  const master = node.role === 'replica' ? serverNamed(world, node.master) : undefined;
-  return master !== undefined && isReached(master, world);
+export function hasMaster(node: NodeView, context: OfferContext): boolean {
+  const master = node.role === 'replica' ? serverNamed(context, node.master) : undefined;
+  return master !== undefined && isReached(master, context);
 }
-export const replicasOf = ({ name }: NodeView, { servers }: World): readonly ServerView[] =>
+export const replicasOf = ({ name }: NodeView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ master }) => master === name);

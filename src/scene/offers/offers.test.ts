@@ -4,7 +4,7 @@ import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
 import type { NodeView, Note, SentinelView, ServerView } from '../run';
 import { isServer } from '../diagram/servers';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 import { mostWanted, offersFor, offersForAll } from './offers';
 import { promptIn } from './prompt';
 
@@ -48,30 +48,34 @@ const group = (changes: Readonly<Record<string, Change>> = {}): ServerView[] =>
   }));
 const sentinel = { role: 'sentinel', name: 's1', process: 'up', follows: 'n1' } as SentinelView;
 
-const world = (deployment: World['deployment'], nodes: NodeView[], apart: string[] = []): World => ({
+const context = (
+  deployment: OfferContext['deployment'],
+  nodes: NodeView[],
+  isolated: string[] = [],
+): OfferContext => ({
   deployment,
   nodes,
   servers: nodes.filter(isServer),
-  apart: new Set(apart),
+  isolated: new Set(isolated),
   announced: { ip: '', port: '' },
 });
 
 const said = (offers: readonly Offer[], texts = english): string[] =>
   offers.map((offer) => texts.names[offer.kind](offer));
-function menu(name: string, { nodes, ...rest }: World, texts = english): string[] {
+function menu(name: string, { nodes, ...rest }: OfferContext, texts = english): string[] {
   const found = nodes.find((each) => each.name === name) ?? node(name);
   return said(mostWanted(offersFor(found, { nodes, ...rest }), 4), texts);
 }
 
 describe('in a cluster', () => {
   test('a master is killed first, its replica can take over', () => {
-    expect(menu('n1', world('cluster', cluster()))).toEqual([
+    expect(menu('n1', context('cluster', cluster()))).toEqual([
       'Kill n1',
       'Make n4 the master',
       'Freeze n1',
       'Cut n1 off',
     ]);
-    expect(menu('n4', world('cluster', cluster()))).toEqual([
+    expect(menu('n4', context('cluster', cluster()))).toEqual([
       'Kill n4',
       'Make n4 the master',
       'Freeze n4',
@@ -79,15 +83,18 @@ describe('in a cluster', () => {
     ]);
   });
   test('what is broken is mended first', () => {
-    expect(menu('n1', world('cluster', cluster({ n1: dead })))).toEqual([
+    expect(menu('n1', context('cluster', cluster({ n1: dead })))).toEqual([
       'Bring n1 back',
       'Make n4 the master',
     ]);
-    expect(menu('n1', world('cluster', cluster({ n1: { process: 'frozen' } })))[0]).toBe('Thaw n1');
-    expect(menu('n1', world('cluster', cluster(), ['n1'])).slice(0, 2)).toEqual(['Reconnect n1', 'Kill n1']);
+    expect(menu('n1', context('cluster', cluster({ n1: { process: 'frozen' } })))[0]).toBe('Thaw n1');
+    expect(menu('n1', context('cluster', cluster(), ['n1'])).slice(0, 2)).toEqual([
+      'Reconnect n1',
+      'Kill n1',
+    ]);
   });
   test('a replica whose master is gone is made the master first, or is given another one', () => {
-    expect(menu('n4', world('cluster', cluster({ n1: dead }))).slice(0, 3)).toEqual([
+    expect(menu('n4', context('cluster', cluster({ n1: dead }))).slice(0, 3)).toEqual([
       'Make n4 the master',
       'Make n4 a replica of n2',
       'Kill n4',
@@ -95,40 +102,40 @@ describe('in a cluster', () => {
   });
   test('a new server is added first, as a master or as a replica', () => {
     const more = [...cluster(), node('n7', { knows: 1 })];
-    expect(menu('n7', world('cluster', more)).slice(0, 2)).toEqual([
+    expect(menu('n7', context('cluster', more)).slice(0, 2)).toEqual([
       'Add n7 to the cluster',
       'Add n7 as a replica of n1',
     ]);
   });
   test('slots are spread only where that moves some', () => {
-    expect(said(offersForAll(world('cluster', cluster())))).toEqual([
+    expect(said(offersForAll(context('cluster', cluster())))).toEqual([
       'Start another server',
       'Check the slots and repair them',
     ]);
     const more = [...cluster(), node('n7')];
-    expect(said(offersForAll(world('cluster', more)))).toContain('Spread the slots evenly');
+    expect(said(offersForAll(context('cluster', more)))).toContain('Spread the slots evenly');
   });
 });
 
 describe('without a cluster', () => {
   test('a server alone is killed, and brought back', () => {
     const alone = [node('n1')];
-    expect(menu('n1', world('standalone', alone))).toEqual(['Kill n1', 'Freeze n1', 'Cut n1 off']);
-    expect(menu('n1', world('standalone', [node('n1', dead)]))).toEqual(['Bring n1 back']);
+    expect(menu('n1', context('standalone', alone))).toEqual(['Kill n1', 'Freeze n1', 'Cut n1 off']);
+    expect(menu('n1', context('standalone', [node('n1', dead)]))).toEqual(['Bring n1 back']);
   });
   test('people hand over from master to replica, and promote one when the master is gone', () => {
-    expect(menu('n1', world('replication', group()))).toEqual([
+    expect(menu('n1', context('replication', group()))).toEqual([
       'Kill n1',
       'Make n2 the master',
       'Freeze n1',
       'Cut n1 off',
     ]);
-    expect(menu('n2', world('replication', group({ n1: dead })))[0]).toBe('Make n2 the master');
+    expect(menu('n2', context('replication', group({ n1: dead })))[0]).toBe('Make n2 the master');
     const promoted = group({ n1: dead, n2: { role: 'master', master: null } });
-    expect(menu('n3', world('replication', promoted))[0]).toBe('Make n3 a replica of n2');
+    expect(menu('n3', context('replication', promoted))[0]).toBe('Make n3 a replica of n2');
   });
   test('sentinels replace the master', () => {
-    const watched = world('sentinel', [...group(), sentinel]);
+    const watched = context('sentinel', [...group(), sentinel]);
     expect(menu('n1', watched).slice(0, 2)).toEqual(['Kill n1', 'Let the sentinels replace n1']);
     expect(menu('s1', watched).slice(0, 2)).toEqual(['Kill s1', 'Let the sentinels replace n1']);
   });
@@ -136,7 +143,7 @@ describe('without a cluster', () => {
 
 test('zones are killed, cut off and brought back as a whole', () => {
   const nodes = [node('n1', { zone: 'z1', ...dead }), node('n2', { zone: 'z2' })];
-  expect(said(offersForAll(world('replication', nodes, ['n2'])))).toEqual([
+  expect(said(offersForAll(context('replication', nodes, ['n2'])))).toEqual([
     'Heal the network',
     'Bring zone z1 back',
     'Cut zone z1 off',
@@ -149,12 +156,12 @@ test('zones are killed, cut off and brought back as a whole', () => {
 test('an address with colons of its own is sent as host and port', () => {
   const [, second] = group();
   const followed =
-    second && offersFor(second, world('replication', group())).find(({ kind }) => kind === 'follow');
+    second && offersFor(second, context('replication', group())).find(({ kind }) => kind === 'follow');
   expect(followed?.actions).toEqual([{ type: 'command', id: 'n2', argv: ['REPLICAOF', '::1', '7002'] }]);
 });
 
 test('the first prompt is an offer as well: to kill a master that can be replaced, while nothing was done', () => {
-  const here = world('cluster', cluster({ n4: { master: 'n2' } }));
+  const here = context('cluster', cluster({ n4: { master: 'n2' } }));
   const seen = { notes: [], preset: null };
   expect(said([promptIn(here, seen)].flatMap((offer) => offer ?? []))).toEqual(['Kill n2']);
   const killed = { type: 'killed', process: 'n2' } as Note;
@@ -162,11 +169,11 @@ test('the first prompt is an offer as well: to kill a master that can be replace
 });
 
 test('Korean buttons are nouns, with the particles that the names ask for', () => {
-  expect(menu('n1', world('cluster', cluster()), korean)).toEqual([
+  expect(menu('n1', context('cluster', cluster()), korean)).toEqual([
     'n1 강제 종료',
     'n4를 마스터로 승격',
     'n1 정지',
     'n1 네트워크 차단',
   ]);
-  expect(menu('n3', world('cluster', cluster()), korean)[1]).toBe('n6을 마스터로 승격');
+  expect(menu('n3', context('cluster', cluster()), korean)[1]).toBe('n6을 마스터로 승격');
 });

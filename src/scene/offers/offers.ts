@@ -6,7 +6,7 @@ import { isServer } from '../diagram/servers';
 import { cluster, clusterRoles } from './clusterOffers';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, isUp, micros, offer } from './offer';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 import { promises } from './promiseOffers';
 
 /** The most wanted first: repairs, then actions that start a story, then the rest. */
@@ -34,8 +34,8 @@ const order: readonly OfferKind[] = [
 ];
 
 /** If its master is gone, what a replica can do about that comes first. */
-function rankIn(world: World, node: NodeView): (offer: Offer) => number {
-  const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, world);
+function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number {
+  const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, context);
   return ({ kind }) => {
     if (isAlone && (kind === 'promote' || kind === 'follow')) return -1;
     const place = order.indexOf(kind);
@@ -44,10 +44,10 @@ function rankIn(world: World, node: NodeView): (offer: Offer) => number {
 }
 
 /** Offers to end, start, cut off and reconnect a process. They are made without looking at any other node. */
-export function lifeOffers(node: NodeView, isApart: boolean): readonly Offer[] {
+export function lifeOffers(node: NodeView, isIsolated: boolean): readonly Offer[] {
   const { name: id, process } = node;
   const who = { who: node };
-  const healed = isApart ? [offer('heal', who, { type: 'heal', from: [id], to: ['*'] })] : [];
+  const healed = isIsolated ? [offer('heal', who, { type: 'heal', from: [id], to: ['*'] })] : [];
   if (process === 'dead')
     return [
       offer('restart', who, { type: 'restart', id }),
@@ -59,7 +59,7 @@ export function lifeOffers(node: NodeView, isApart: boolean): readonly Offer[] {
     ...healed,
     offer('kill', who, { type: 'kill', id }),
     ...(process === 'up' ? [offer('freeze', who, { type: 'freeze', id })] : []),
-    ...(isApart ? [] : [offer('cutOff', who, { type: 'cut', from: [id], to: ['*'], oneWay: false })]),
+    ...(isIsolated ? [] : [offer('cutOff', who, { type: 'cut', from: [id], to: ['*'], oneWay: false })]),
     offer('unplug', who, { type: 'unplug', id }),
   ];
 }
@@ -82,18 +82,18 @@ function machineOffers(node: ServerView): readonly Offer[] {
   ];
 }
 
-const serverOffers = (server: ServerView, world: World): readonly Offer[] => [
-  ...(world.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, world),
-  ...promises(server, world),
+const serverOffers = (server: ServerView, context: OfferContext): readonly Offer[] => [
+  ...(context.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, context),
+  ...promises(server, context),
   ...machineOffers(server),
 ];
 
 /** The offers for one node, the most wanted first. */
-export function offersFor(node: NodeView, world: World): readonly Offer[] {
-  const rank = rankIn(world, node);
+export function offersFor(node: NodeView, context: OfferContext): readonly Offer[] {
+  const rank = rankIn(context, node);
   return [
-    ...lifeOffers(node, world.apart.has(node.name)),
-    ...(isServer(node) ? serverOffers(node, world) : sentinelRoles(node, world)),
+    ...lifeOffers(node, context.isolated.has(node.name)),
+    ...(isServer(node) ? serverOffers(node, context) : sentinelRoles(node, context)),
   ].toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -108,17 +108,17 @@ export function mostWanted(offers: readonly Offer[], count: number): readonly Of
 }
 
 /** The offers for the whole world. */
-export function offersForAll(world: World): readonly Offer[] {
+export function offersForAll(context: OfferContext): readonly Offer[] {
   return [
-    ...(world.apart.size > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
-    ...zoneOffers(world),
+    ...(context.isolated.size > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
+    ...zoneOffers(context),
     offer('add', {}, { type: 'add' }),
-    ...(world.deployment === 'cluster' ? cluster(world) : []),
+    ...(context.deployment === 'cluster' ? cluster(context) : []),
   ];
 }
 
 /** Only offers that change something in the zone. */
-function zoneOffers({ nodes, apart }: World): readonly Offer[] {
+function zoneOffers({ nodes, isolated }: OfferContext): readonly Offer[] {
   const zones = [...new Set(nodes.flatMap(({ zone }) => zone ?? []))].sort();
   return zones.flatMap((zone) => {
     const members = nodes.filter((node) => node.zone === zone);
@@ -130,7 +130,7 @@ function zoneOffers({ nodes, apart }: World): readonly Offer[] {
       ...(members.some(({ process }) => process !== 'dead')
         ? [offer('kill', who, { type: 'kill', id: zone })]
         : []),
-      members.every(({ name }) => apart.has(name))
+      members.every(({ name }) => isolated.has(name))
         ? offer('heal', who, { type: 'heal', from: [zone], to: ['*'] })
         : offer('cutOff', who, { type: 'cut', from: [zone], to: ['*'], oneWay: false }),
     ];

@@ -4,7 +4,7 @@ import type { Action } from '../../engine/record';
 import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isMaster, isUp, offer, replicasOf, say } from './offer';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 
 /** A key in a slot of the node; any key in a world without slots. */
 function keyFor(node: ServerView): string {
@@ -43,9 +43,9 @@ const kept = (
 const sizes = [900 << 10, 950 << 10, 1 << 20, 4 << 20, 0];
 const guards = [0, 1, 2];
 
-export function promises(node: ServerView, world: World): readonly Offer[] {
+export function promises(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node)) return [];
-  const isCopied = isMaster(node) && replicasOf(node, world).length > 0;
+  const isCopied = isMaster(node) && replicasOf(node, context).length > 0;
   return [
     ...(isCopied ? [offer('wait', { who: node, amount: 1 }, ...waitFor(node, '1', '1000'))] : []),
     ...(isCopied ? guards : []).map((amount) =>

@@ -4,13 +4,13 @@ import { isAction } from '../../engine/actions/notes';
 import type { RunView } from '../run';
 import { guideOf, scriptOf } from './guide';
 import { fits } from './next';
-import type { Offer, World } from './offer';
+import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 
 type Seen = Pick<RunView, 'notes'> & { readonly preset: string | null };
 
 /** A master, if possible one with a replica. */
-function victimIn({ servers }: World): string | null {
+function victimIn({ servers }: OfferContext): string | null {
   const masters = servers.filter(
     ({ role, process, slots }) => role === 'master' && process === 'up' && slots.length > 0,
   );
@@ -18,18 +18,18 @@ function victimIn({ servers }: World): string | null {
   return (followed ?? masters[0])?.name ?? null;
 }
 
-export function promptIn(world: World, { notes, preset }: Seen): Offer | null {
+export function promptIn(context: OfferContext, { notes, preset }: Seen): Offer | null {
   const script = scriptOf(preset);
   if (notes.some((note) => isDone(note) && !script.has(note.at))) return null;
-  const [step = { kind: 'kill' as const, who: victimIn(world) ?? '' }] = guideOf(preset)?.steps ?? [];
-  const node = world.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
+  const [step = { kind: 'kill' as const, who: victimIn(context) ?? '' }] = guideOf(preset)?.steps ?? [];
+  const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
   if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken
-  const offers = node.name === step.who ? offersFor(node, world) : offersForAll(world);
+  const offers = node.name === step.who ? offersFor(node, context) : offersForAll(context);
   return offers.find(fits(step)) ?? null;
 }
 
 /** The node at which the button stands; for a zone, the first one in it. */
-export const placeOf = ({ who }: Offer, { nodes }: World): string =>
+export const placeOf = ({ who }: Offer, { nodes }: OfferContext): string =>
   nodes.find(({ name, zone }) => name === who || zone === who)?.name ?? who;
 
 /** A changed link or an opened terminal does not count. */

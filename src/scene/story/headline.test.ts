@@ -9,7 +9,7 @@ import type { Look } from './eyes';
 import { pageOf, play } from './testdata/looks';
 import type { Played } from './testdata/looks';
 import { heal, kill, operate, restart, say } from './testdata/played';
-import { tell } from './headline';
+import { headlineOf } from './headline';
 
 const korean = await loadCatalogue('ko');
 
@@ -256,22 +256,22 @@ function contradiction(headline: string, { nodes, sentinels, ring }: Look): stri
 }
 
 test('in random runs, every sentence is true, and no text is empty, broken or wrong in its grammar', () => {
-  const isSound = ({ acts, ...run }: Played): void => {
+  const isHealthy = ({ acts, ...run }: Played): void => {
     const inOrder = [...(acts ?? [])].sort(([a], [b]) => a - b);
     for (const known of play({ ...run, acts: inOrder, until: 11 }))
       for (const words of [english, korean]) {
-        const told = tell(known, words);
-        const wrong = [told?.headline ?? '', told?.line ?? ''].flatMap((text) =>
+        const sentence = headlineOf(known, words);
+        const wrong = [sentence?.headline ?? '', sentence?.line ?? ''].flatMap((text) =>
           wrongIn(text, words.language),
         );
-        expect(wrong, `${told?.headline} / ${told?.line}`).toEqual([]);
+        expect(wrong, `${sentence?.headline} / ${sentence?.line}`).toEqual([]);
         if (words !== english) continue;
-        expect(told?.headline.length).toBeLessThanOrEqual(46);
-        expect(contradiction(told?.headline ?? '', known), `${known.at}`).toBe('');
+        expect(sentence?.headline.length).toBeLessThanOrEqual(46);
+        expect(contradiction(sentence?.headline ?? '', known), `${known.at}`).toBe('');
       }
   };
   fc.assert(
-    fc.property(runs, (run) => isSound({ ...run, until: 11 })),
+    fc.property(runs, (run) => isHealthy({ ...run, until: 11 })),
     { seed: 7, numRuns: 12 },
   );
 });

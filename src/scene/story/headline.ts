@@ -13,34 +13,34 @@ import { slotlessSituationOf, slotlessTone } from './slotlessSituation';
 import { situationOf } from './situation';
 import type { Tone } from './tone';
 
-export interface Told extends Said {
+export interface Headline extends Said {
   readonly tone: Tone;
 }
 
-export function tell(known: Known, { situations, slotless }: Catalogue): Told {
+export function headlineOf(known: Known, { situations, slotless }: Catalogue): Headline {
   return known.run.config.deployment === 'cluster'
     ? ofCluster(known, situations)
     : ofSlotless(known, slotless);
 }
 
-function ofCluster(known: Known, situations: SituationTexts): Told {
+function ofCluster(known: Known, situations: SituationTexts): Headline {
   const situation = situationOf(known);
-  return told(situations[situation.type], situation, situationTone[situation.type]);
+  return sentence(situations[situation.type], situation, situationTone[situation.type]);
 }
 
-function ofSlotless(known: Known, { situations }: SlotlessTexts): Told {
+function ofSlotless(known: Known, { situations }: SlotlessTexts): Headline {
   const situation = slotlessSituationOf(known);
-  return told(situations[situation.type], situation, slotlessTone[situation.type]);
+  return sentence(situations[situation.type], situation, slotlessTone[situation.type]);
 }
 
 /**
  * The text for this type of situation; the compiler cannot follow that they match. After lost writes, the tone is not a good one.
  */
-function told<S extends Situation | SlotlessSituation>(
+function sentence<S extends Situation | SlotlessSituation>(
   text: (of: never) => Said,
   situation: S,
   tone: Tone,
-): Told {
+): Headline {
   const { lost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = Boolean(lost) || Boolean(atRisk);
   return { ...(text as (of: S) => Said)(situation), tone: isBad && tone === 'agreed' ? 'failed' : tone };

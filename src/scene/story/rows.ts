@@ -1,7 +1,6 @@
 // The notes of a chapter: repeated ones are folded into one row, and each knows the processes that took part. Pure; i18n
 // has the words.
-import { controls } from '../run';
-import type { Note, Room } from '../run';
+import type { Note } from '../run';
 import { inOrder } from '../../engine/names';
 
 export interface Row {
@@ -81,13 +80,6 @@ function foldKey(note: Note): string | null {
 export function participantsOf(note: Note, inOrder: (n: number) => Note | null): readonly string[] {
   const causes = note.causes.map(inOrder).filter((cause) => cause !== null);
   return [...new Set([note, ...causes].flatMap(namesIn))];
-}
-
-/** Marks these processes on the stage, or removes the marks if they are there already. */
-export function showParticipants(room: Room, note: Note, inOrder: (n: number) => Note | null): void {
-  const isShown = room.state.getState().highlight?.note === note.n;
-  const processes = participantsOf(note, inOrder);
-  controls.highlight(isShown ? null : { note: note.n, at: note.at, processes }, room);
 }
 
 /** Something was prevented, so a person may ask why. */

@@ -62,14 +62,18 @@ function silence(group: Group): SlotlessSituation | null {
   const { master, servers, sentinels, notes, atRisk } = group;
   const others = servers.filter((node) => node !== master && node.role === 'master' && isUp(node));
   const gone = !isUp(master);
-  const apart = walledOff(notes);
-  if (others.length > 0 && !gone && (sentinels.length === 0 || others.some(({ name }) => apart.has(name)))) {
+  const isolated = walledOff(notes);
+  if (
+    others.length > 0 &&
+    !gone &&
+    (sentinels.length === 0 || others.some(({ name }) => isolated.has(name)))
+  ) {
     const nodes = [master, ...others];
     const refusing = nodes.filter(({ refusesWrites }) => refusesWrites);
     return { type: 'twoMasters', nodes: namesOf(nodes), refusing: namesOf(refusing), atRisk };
   }
   if (others[0] && !gone) return { type: 'returning', node: others[0].name, master: master.name };
-  const isAway = gone || apart.has(master.name);
+  const isAway = gone || isolated.has(master.name);
   if (sentinels.length > 0 && (isAway || master.suspicions > 0)) return judged(group);
   if (!isAway || (gone && others.length > 0)) return null;
   return silent(group, servers.length === 1 ? 'restart' : 'hand');

@@ -1,9 +1,9 @@
 // The meaning of each colour: red failed, amber suspected or redirected, violet asking for votes, green agreed and served.
-import type { TellingType } from '../../i18n/chapters';
+import type { SummaryType } from '../../i18n/chapters';
 
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected';
 
-const tones: Readonly<Record<TellingType, Tone>> = {
+const tones: Readonly<Record<SummaryType, Tone>> = {
   action: 'failed',
   loaded: 'agreed',
   ended: 'failed',
@@ -47,7 +47,7 @@ const tones: Readonly<Record<TellingType, Tone>> = {
 /** Repairs are not red. */
 const mending = new Set(['thawed', 'restarted', 'emptied']);
 
-export function toneOfTelling(telling: { readonly type: TellingType; readonly did?: string }): Tone {
-  if (telling.did !== undefined && mending.has(telling.did)) return 'agreed';
-  return tones[telling.type];
+export function toneOfSummary(summary: { readonly type: SummaryType; readonly did?: string }): Tone {
+  if (summary.did !== undefined && mending.has(summary.did)) return 'agreed';
+  return tones[summary.type];
 }

@@ -1,7 +1,7 @@
 // Tells screen readers the new chapters of the story, politely and at most every few seconds.
 import { useEffect, useRef } from 'react';
 import type { Chapter } from '../../scene/story/chapters';
-import { toldOf } from '../../scene/story/chapters/text';
+import { chapterText } from '../../scene/story/chapters/text';
 import { useChapters, useComing } from '../panels/story/useChapters';
 import { useWords } from '../ui/words';
 
@@ -13,7 +13,7 @@ export function Announcer() {
   const chapters = useChapters();
   const never = useComing(chapters)?.never;
   const region = useRef<HTMLDivElement>(null);
-  const told = useRef<{ before: readonly Chapter[]; said: number; timer: number }>({
+  const announced = useRef<{ before: readonly Chapter[]; said: number; timer: number }>({
     before: [],
     said: 0,
     timer: 0,
@@ -21,13 +21,13 @@ export function Announcer() {
   const hindered = texts && never ? texts.never[never.why](never).title : '';
   useEffect(() => {
     if (!texts) return;
-    const state = told.current;
+    const state = announced.current;
     const say = (): void => {
       const known = new Set(state.before.map(({ key }) => key));
-      const fresh = chapters.filter(({ key, telling }) => !known.has(key) && telling.type !== 'did');
+      const fresh = chapters.filter(({ key, summary }) => !known.has(key) && summary.type !== 'did');
       state.before = chapters;
       const sentences = [
-        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => toldOf(chapter, texts).title),
+        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, texts).title),
         hindered,
       ];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');

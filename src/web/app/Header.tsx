@@ -1,7 +1,7 @@
 // The head of the page: the present world, the tools, sharing, and a menu for everything else.
 import { controls, panelOf, useStore } from '../store';
 import { PopoverButton } from '../ui/PopoverButton';
-import { Share, World, Yours } from './headButtons';
+import { Share, WorldButton, Yours } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
@@ -13,7 +13,7 @@ export function Header() {
       <h1 className="logo">
         hash<span>slot</span>
       </h1>
-      <World />
+      <WorldButton />
       <div className="header-end">
         <button
           type="button"

@@ -10,7 +10,7 @@ const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
   network: part(() => import('../panels/network/NetworkTool').then((parts) => parts.NetworkTool)),
   slots: part(() => import('../panels/slots/SlotsTool').then((parts) => parts.SlotsTool)),
   writes: part(() => import('../panels/writes/WritesTool').then((parts) => parts.WritesTool)),
-  figures: part(() => import('../panels/charts/ChartsTool').then((parts) => parts.FiguresTool)),
+  figures: part(() => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
   compare: part(() => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
   yours: part(() => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTool)),
   learn: part(() => learn().then((parts) => parts.Contents)),

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls, useStore } from '../store';
-import { DialogRoom, useDialogs } from '../ui/dialogs';
+import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Header } from './Header';
 import { useKeys } from '../ui/keys';
@@ -18,7 +18,7 @@ import { DropTarget } from '../panels/share/DropTarget';
 import { OpenDialog } from './OpenDialog';
 import { Present } from '../panels/present/Present';
 import { RefusedPage } from '../panels/share/RefusedPage';
-import { Speaking, useWords } from '../ui/words';
+import { LanguageProvider, useWords } from '../ui/words';
 
 const comparison = () => import('../panels/compare/Comparison');
 const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
@@ -69,8 +69,10 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
 
 export function Page({ first, fallen, refusal }: Opened) {
   return (
-    <Speaking first={first}>
-      <DialogRoom>{refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} />}</DialogRoom>
-    </Speaking>
+    <LanguageProvider first={first}>
+      <DialogProvider>
+        {refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} />}
+      </DialogProvider>
+    </LanguageProvider>
   );
 }

@@ -7,7 +7,7 @@ import { readPicked } from '../../scene/diagram/picked';
 import { Counters } from '../panels/story/Counters';
 import { Grip } from './Grip';
 import { ErrorBoundary, part } from '../ui/part';
-import { InRoom } from '../ui/runStores';
+import { RunStoresContext } from '../ui/runStores';
 import { Edge } from './Edge';
 import { KeptRun } from '../panels/time/KeptRun';
 import { OpenTool, Task } from './OpenTool';
@@ -16,7 +16,7 @@ import { useWords } from '../ui/words';
 
 const Details = part(() => import('../panels/details').then((parts) => parts.Details));
 const comparison = () => import('../panels/compare/Comparison');
-const FiguresOfBoth = part(() => comparison().then((parts) => parts.FiguresOfBoth), null);
+const MetricsOfBoth = part(() => comparison().then((parts) => parts.MetricsOfBoth), null);
 const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), null);
 
 interface TabsProps {
@@ -75,7 +75,7 @@ export function Panel() {
   const comparing = useStore((state) => state.comparing);
   const [chosen, setChosen] = useState(front);
   const [open, setOpen] = useState(false);
-  const room = comparing ? chosen : front;
+  const stores = comparing ? chosen : front;
   const picked = useStore(({ selection }) => readPicked(selection) && selection);
   useEffect(() => {
     if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
@@ -98,8 +98,8 @@ export function Panel() {
           <OpenTool tool={shown} />
         ) : (
           <>
-            {comparing && <WhoseStory room={room} choose={setChosen} />}
-            <InRoom value={room}>
+            {comparing && <WhoseStory stores={stores} choose={setChosen} />}
+            <RunStoresContext value={stores}>
               {shown === 'story' ? (
                 <ErrorBoundary>
                   <Story />
@@ -107,13 +107,13 @@ export function Panel() {
               ) : (
                 <Details />
               )}
-            </InRoom>
+            </RunStoresContext>
           </>
         )}
       </div>
       {inLesson && shown !== 'lesson' && shown !== 'learn' && <Task />}
       <KeptRun />
-      {comparing ? shown !== 'compare' && <FiguresOfBoth /> : <Counters />}
+      {comparing ? shown !== 'compare' && <MetricsOfBoth /> : <Counters />}
     </aside>
   );
 }

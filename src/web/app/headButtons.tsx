@@ -6,7 +6,7 @@ import { closePopover } from '../ui/PopoverButton';
 import { useWords } from '../ui/words';
 
 /** The button for all worlds, with the name of the present one. */
-export function World() {
+export function WorldButton() {
   const { labels, slotless } = useWords();
   const { open } = useDialogs();
   const preset = useStore((state) => state.run?.preset ?? null);

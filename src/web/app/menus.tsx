@@ -10,7 +10,7 @@ import type { Settings } from '../store';
 import { useDialogs } from '../ui/dialogs';
 import { closePopover } from '../ui/PopoverButton';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { Share, World, Yours } from './headButtons';
+import { Share, WorldButton, Yours } from './headButtons';
 import { lessons } from '../ui/lessons';
 import { isReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
@@ -183,7 +183,7 @@ export function PageMenu() {
     <>
       {/* For phones, whose head has no room for these buttons. */}
       <div className="narrow-head">
-        <World />
+        <WorldButton />
         <Yours />
         <ToolsMenu />
         <Share />

@@ -33,15 +33,15 @@ engine.then(
 /** Resolves as soon as there are texts to show; the engine follows. */
 export async function openFrom(
   { search, hash }: Pick<Location, 'search' | 'hash'>,
-  room: 'one' | 'two' = 'two',
+  panes: 'one' | 'two' = 'two',
 ): Promise<Opened> {
   const query = parseQuery(search);
   isOtherAddress(); // it is known from now on
   addEventListener('popstate', () => {
-    if (isOtherAddress()) void followAddress(room);
+    if (isOtherAddress()) void followAddress(panes);
   });
   const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
-  if (!arrival) void begin(startOf(query, room)).then(() => showLessons(query));
+  if (!arrival) void begin(startOf(query, panes)).then(() => showLessons(query));
   dress(query);
   followTheme();
   const { lang } = useStore.getState().settings;
@@ -51,7 +51,7 @@ export async function openFrom(
   if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
   if (arrived) {
     const { start, follow } = arrived;
-    void begin(room === 'one' ? { ...start, beside: null } : start).then(follow);
+    void begin(panes === 'one' ? { ...start, beside: null } : start).then(follow);
   }
   return { first, fallen: query.problems, refusal: null, query };
 }

@@ -6,9 +6,15 @@ import { beginnings, scriptOf } from '../../lessons/script';
 import { eyes } from '../../scene/story/eyes';
 import type { Look } from '../../scene/story/eyes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
-import type { Mistake, Triple, World } from '../../runs/transcript';
-import { createExchanges, followFlight, followNote, showLatest, tellExchanges } from '../../worker/exchanges';
-import { isTold } from '../../worker/story';
+import type { Mistake, Triple, SeededWorld } from '../../runs/transcript';
+import {
+  createExchanges,
+  followFlight,
+  followNote,
+  showLatest,
+  reportExchanges,
+} from '../../worker/exchanges';
+import { isShown } from '../../worker/story';
 import { createStrip, markNote } from '../../worker/strip';
 import { createPlaces, learnPlaces } from '../../worker/watching';
 import { inWords } from '../../worker/wording';
@@ -30,14 +36,14 @@ const EVERY = 1_000_000;
 
 /** One for each step. */
 export function momentsOf(part: Part): readonly Moment[] {
-  const script = sound(scriptOf(part, { steps: part.steps.length }));
+  const script = validate(scriptOf(part, { steps: part.steps.length }));
   const [begin = 0, ...ends] = beginnings(part);
   const held: { watched: Watched | null } = { watched: null };
   const seen = new Map<number, Seen>();
   const lookAfter = (lines: number): void => {
     if (held.watched && (lines === begin || ends.includes(lines))) seen.set(lines, held.watched.look());
   };
-  const { triple } = sound(
+  const { triple } = validate(
     runTranscript(script, {
       create: (world, listener) => (held.watched = watch(world, listener)).simulation,
       onLine(line) {
@@ -57,7 +63,7 @@ export function momentsOf(part: Part): readonly Moment[] {
   });
 }
 
-function sound<T extends object>(result: T | Mistake): T {
+function validate<T extends object>(result: T | Mistake): T {
   if (isMistake(result)) throw new Error(describeMistake(result));
   return result;
 }
@@ -70,19 +76,19 @@ interface Watched {
 }
 
 /** A simulation at which somebody looks while time passes, as the page does: some of what it says depends on that. */
-function watch({ config, seed }: World, { note: tell }: Listener): Watched {
+function watch({ config, seed }: SeededWorld, { note: record }: Listener): Watched {
   const strip = createStrip();
-  const told = new Map<string, number>();
+  const counts = new Map<string, number>();
   const notes: Note[] = [];
   const places = createPlaces(0);
   const exchanges = createExchanges(places);
   const names: string[] = [];
   const listener: Listener = {
     note(note) {
-      tell?.(note);
+      record?.(note);
       markNote(strip, note);
       followNote(exchanges, note, (name) => names.indexOf(name));
-      if (isTold(note, told)) notes.push(note);
+      if (isShown(note, counts)) notes.push(note);
     },
     flight: (flight) => followFlight(exchanges, flight, (index) => names[index] ?? ''),
   };
@@ -118,7 +124,7 @@ function watch({ config, seed }: World, { note: tell }: Listener): Watched {
     simulation: Object.setPrototypeOf(watched, simulation) as Simulation,
     look() {
       showLatest(exchanges, simulation.now);
-      const [followed] = tellExchanges(
+      const [followed] = reportExchanges(
         exchanges,
         (index) => names[index] ?? '',
         config.deployment === 'cluster',

@@ -1,6 +1,6 @@
 // A moment of a lesson as pictures and in words: what the page would show and say. Pure.
 import type { Catalogue } from '../../i18n';
-import { tell } from '../../scene/story/headline';
+import { headlineOf } from '../../scene/story/headline';
 import type { StageInput, StageTexts } from '../../scene/diagram/stage';
 import { createStill } from '../../scene/draw/still';
 import type { Draw } from '../../scene/draw/still';
@@ -34,18 +34,18 @@ interface Drawing {
 function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
   const { config } = moment.triple;
   const texts = config.deployment === 'cluster' ? words.stage : words.slotless.stage;
-  const told = tell(moment.look, words);
+  const sentence = headlineOf(moment.look, words);
   const input = inputFrom(moment, texts);
-  const { svg, scene } = draw.wide(input, told.headline);
+  const { svg, scene } = draw.wide(input, sentence.headline);
   const seen = scene.nodes.flatMap(({ name, label }) =>
     label ? [`${name}: ${label.lines.map(({ text }) => text).join(', ')}.`] : [],
   );
   return {
-    headline: told.headline,
-    line: told.line,
+    headline: sentence.headline,
+    line: sentence.line,
     seen: seen.join(' '),
     wide: svg,
-    narrow: draw.narrow(input, told.headline).svg,
+    narrow: draw.narrow(input, sentence.headline).svg,
   };
 }
 
@@ -64,7 +64,7 @@ function inputFrom({ look, processes, exchange, triple }: Moment, texts: StageTe
     speed: 1,
     holding: 0,
     generation: 1,
-    figures: new Float64Array(),
+    metrics: new Float64Array(),
     flights: new Float64Array(),
     selection: null,
     highlight: [],

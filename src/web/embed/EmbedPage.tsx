@@ -8,17 +8,17 @@ import { Transport } from '../panels/time/Transport';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
 import type { Opened } from '../app/open';
-import { useHere } from '../ui/runStores';
+import { useRunState } from '../ui/runStores';
 import { Scene } from '../panels/scene/Scene';
 import { Announcer } from '../app/Announcer';
 import { RefusedPage } from '../panels/share/RefusedPage';
-import { Speaking, useWords } from '../ui/words';
+import { LanguageProvider, useWords } from '../ui/words';
 
 const moreKeys = { f: toggleFullScreen };
 
 /** Selects a process as soon as the run is there, and pauses where the author wants. */
 function useMoment({ until, selected }: Query): void {
-  const run = useHere((state) => state.run?.number); // each run that is opened has its own moment
+  const run = useRunState((state) => state.run?.number); // each run that is opened has its own moment
   useEffect(() => {
     const stopPausing = until === null ? null : pauseAt(until);
     const stopSelecting = frames.subscribe(() => {
@@ -37,7 +37,7 @@ function Layout({ fallen, query }: Pick<Opened, 'fallen' | 'query'>) {
   useKeys(moreKeys);
   useMoment(query);
   const shown = query.controls ?? 'full';
-  const isThere = useHere(({ run }) => run !== null);
+  const isThere = useRunState(({ run }) => run !== null);
   return (
     <main className="embed" data-controls={shown} aria-label={labels.stage.name}>
       <Scene looks={false} fallen={fallen} acts={query.actions ?? true} />
@@ -61,8 +61,8 @@ function Layout({ fallen, query }: Pick<Opened, 'fallen' | 'query'>) {
 
 export function EmbedPage({ first, fallen, refusal, query }: Opened) {
   return (
-    <Speaking first={first}>
+    <LanguageProvider first={first}>
       {refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} query={query} />}
-    </Speaking>
+    </LanguageProvider>
   );
 }

@@ -12,9 +12,9 @@ function isUsed({ key, target, defaultPrevented }: KeyboardEvent): boolean {
   return target.closest(typing) !== null || ((key === 'Enter' || key === ' ') && target !== document.body);
 }
 
-export function tellKeys(tell: (message: ToPage) => void): void {
+export function forwardKeys(post: (message: ToPage) => void): void {
   const pass = ({ key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): void =>
-    tell({ type: 'key', key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });
+    post({ type: 'key', key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });
   addEventListener('keydown', (event) => isUsed(event) || pass(event));
   const onClicker = (event: KeyboardEvent): void => {
     if (!clicker.has(event.key)) return;

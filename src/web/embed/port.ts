@@ -6,7 +6,7 @@ import type { ToFrame, ToPage } from '../player/messages';
 import { controls, frames, front, useLive, useStore } from '../store';
 import type { State } from '../store';
 import { isMistake, parseTimed } from '../../runs/transcript';
-import { tellKeys } from './keys';
+import { forwardKeys } from './keys';
 import { linkToRun } from './link';
 
 interface Shown {
@@ -20,33 +20,33 @@ export interface Scenes {
   readonly show: (address: { readonly search: string; readonly hash: string }) => Promise<Shown>;
 }
 
-type Tell = (message: ToPage) => void;
+type Post = (message: ToPage) => void;
 
 const SECOND_US = 1_000_000;
-const TELL_EVERY_MS = 200;
+const POST_EVERY_MS = 200;
 
 export function answerOn(port: MessagePort, { first, show }: Scenes): void {
-  const tell: Tell = (message) => port.postMessage(message);
+  const post: Post = (message) => port.postMessage(message);
   /** What the page asks for waits for the scene before. */
-  let scene = opened(first, tell);
+  let scene = opened(first, post);
   port.onmessage = ({ data }) => {
     const message = readToFrame(data);
     if (message?.type === 'show') {
       const { query: search, run } = message;
       const next = scene.then(() => show({ search, hash: run && `#${run}` }));
-      scene = opened(next, tell);
-    } else if (message) void scene.then(() => obey(message, tell));
+      scene = opened(next, post);
+    } else if (message) void scene.then(() => obey(message, post));
   };
-  tellTime(tell);
-  tellHappenings(tell);
-  tellProblems(tell);
-  tellKeys(tell);
+  postTime(post);
+  postNotes(post);
+  postProblems(post);
+  forwardKeys(post);
 }
 
 /** Resolves when the engine has the run of the scene, or when its link was refused. */
-async function opened(scene: Promise<Shown>, tell: Tell): Promise<void> {
+async function opened(scene: Promise<Shown>, post: Post): Promise<void> {
   const { refusal } = await scene;
-  if (refusal) return tell({ type: 'error', reason: `the run is refused: ${refusal.why}` });
+  if (refusal) return post({ type: 'error', reason: `the run is refused: ${refusal.why}` });
   await until(({ opened: run }) => run !== null);
 }
 
@@ -60,7 +60,7 @@ const until = (holds: (state: State) => boolean): Promise<void> =>
     });
   });
 
-async function obey(message: Exclude<ToFrame, { type: 'show' }>, tell: Tell): Promise<void> {
+async function obey(message: Exclude<ToFrame, { type: 'show' }>, post: Post): Promise<void> {
   switch (message.type) {
     case 'play':
       return controls.play();
@@ -71,11 +71,11 @@ async function obey(message: Exclude<ToFrame, { type: 'show' }>, tell: Tell): Pr
     case 'speed':
       return controls.speed(message.speed);
     case 'act':
-      return tell({ type: 'answer', id: message.id, text: '', refusal: await act(message.line) });
+      return post({ type: 'answer', id: message.id, text: '', refusal: await act(message.line) });
     case 'link': {
       const text = await linkToRun().catch(() => null);
       const refusal = text === null ? 'the run is too large for a link' : '';
-      return tell({ type: 'answer', id: message.id, text: text ?? '', refusal });
+      return post({ type: 'answer', id: message.id, text: text ?? '', refusal });
     }
   }
 }
@@ -100,17 +100,17 @@ function moment(): ToPage {
 }
 
 /** Tells the present instant, at most five times a second, and the last one in any case. */
-function tellTime(tell: Tell): void {
+function postTime(post: Post): void {
   let timer = 0;
-  let told = -Infinity;
+  let postedAt = -Infinity;
   const say = (): void => {
     timer = 0;
     if (!frames.current() || controls.isSeeking()) return;
-    told = performance.now();
-    tell(moment());
+    postedAt = performance.now();
+    post(moment());
   };
   const soon = (): void => {
-    timer ||= window.setTimeout(say, Math.max(0, told + TELL_EVERY_MS - performance.now()));
+    timer ||= window.setTimeout(say, Math.max(0, postedAt + POST_EVERY_MS - performance.now()));
   };
   useLive.subscribe(soon);
   useStore.subscribe(({ playing }, before) => playing !== before.playing && soon());
@@ -118,29 +118,29 @@ function tellTime(tell: Tell): void {
 }
 
 /** Tells when a run stands at its first moment, and from then on what happens in it while time runs forward. */
-function tellHappenings(tell: Tell): void {
+function postNotes(post: Post): void {
   let ready = 0;
   /** The run hurries to another instant. It sets out and arrives with a frame that resets the page. */
   let isJumping = false;
   frames.subscribe(({ run, at, reset, fresh }) => {
     if (run !== ready && at >= (controls.opened()?.from ?? Infinity)) {
       ready = run;
-      tell(moment());
-      tell({ type: 'ready' });
+      post(moment());
+      post({ type: 'ready' });
     }
     if (reset) isJumping = controls.isSeeking();
     if (run !== ready || reset || isJumping) return;
     for (const note of fresh) {
       const about = 'about' in note && typeof note.about === 'string' ? note.about : '';
-      tell({ type: 'note', what: note.type, process: note.process, about, at: note.at / SECOND_US });
+      post({ type: 'note', what: note.type, process: note.process, about, at: note.at / SECOND_US });
     }
   });
 }
 
-function tellProblems(tell: Tell): void {
+function postProblems(post: Post): void {
   const say = ({ problem }: State): void => {
-    if (problem?.kind === 'panic') tell({ type: 'error', reason: problem.report });
-    if (problem?.kind === 'engine') tell({ type: 'error', reason: problem.text });
+    if (problem?.kind === 'panic') post({ type: 'error', reason: problem.report });
+    if (problem?.kind === 'engine') post({ type: 'error', reason: problem.text });
   };
   useStore.subscribe((state, before) => state.problem !== before.problem && say(state));
   say(useStore.getState());

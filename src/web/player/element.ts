@@ -87,7 +87,7 @@ export class HashslotPlayer extends HTMLElement {
   #speed = 1;
   #paused = true;
   /** What the frame said last. The events follow it. */
-  #told: Pick<Moment, 'at' | 'paused'> = nowhere;
+  #reported: Pick<Moment, 'at' | 'paused'> = nowhere;
 
   constructor() {
     super();
@@ -157,7 +157,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#paused = false;
     this.#say({ type: 'play' });
     return new Promise((resolve) => {
-      if (this.#told.paused) this.addEventListener('play', () => resolve(), { once: true });
+      if (this.#reported.paused) this.addEventListener('play', () => resolve(), { once: true });
       else resolve();
     });
   }
@@ -216,7 +216,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#port?.close();
     this.#frame = this.#port = null;
     this.#paused = true;
-    this.#told = nowhere;
+    this.#reported = nowhere;
     this.#slot.classList.remove('live');
     for (const { reject } of this.#asked.values()) reject(new Error('the scene was closed'));
     this.#asked.clear();
@@ -260,12 +260,12 @@ export class HashslotPlayer extends HTMLElement {
     switch (message.type) {
       case 'ready':
         this.#slot.classList.add('live');
-        return this.#tell('ready');
+        return this.#dispatch('ready');
       case 'time':
         return this.#follow(message);
       case 'note': {
         const { what, process, about, at } = message;
-        return this.#tell('note', { type: what, process, about, at } satisfies Happening);
+        return this.#dispatch('note', { type: what, process, about, at } satisfies Happening);
       }
       case 'answer': {
         const asked = this.#asked.get(message.id);
@@ -287,20 +287,20 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   #follow(moment: Moment): void {
-    const { at, paused } = this.#told;
-    this.#told = moment;
+    const { at, paused } = this.#reported;
+    this.#reported = moment;
     this.#at = moment.at;
     this.#speed = moment.speed;
     this.#paused = moment.paused;
-    if (moment.paused !== paused) this.#tell(paused ? 'play' : 'pause');
-    if (moment.at !== at) this.#tell('timeupdate');
+    if (moment.paused !== paused) this.#dispatch(paused ? 'play' : 'pause');
+    if (moment.at !== at) this.#dispatch('timeupdate');
   }
 
   #fail(reason: string): void {
-    this.#tell('error', reason);
+    this.#dispatch('error', reason);
   }
 
-  #tell(type: string, detail?: unknown): void {
+  #dispatch(type: string, detail?: unknown): void {
     this.dispatchEvent(new CustomEvent(type, { detail }));
   }
 }

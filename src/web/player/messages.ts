@@ -72,12 +72,12 @@ const reader =
   <T extends Table>(table: T) =>
   (data: unknown): MessageOf<T> | null => {
     if (typeof data !== 'object' || data === null) return null;
-    const given = data as Readonly<Record<string, unknown>>;
-    const { type } = given;
+    const input = data as Readonly<Record<string, unknown>>;
+    const { type } = input;
     if (typeof type !== 'string' || !Object.hasOwn(table, type)) return null;
     const message: Record<string, unknown> = { type };
     for (const [field, read] of Object.entries(table[type] ?? {})) {
-      message[field] = read(given[field]);
+      message[field] = read(input[field]);
       if (message[field] === undefined) return null;
     }
     return message as MessageOf<T>;

@@ -5,7 +5,7 @@ import { answerFrom } from './look';
 import type { RunRecord } from './look';
 import { session, send } from './session';
 import { front } from './stores';
-import type { Room } from './stores';
+import type { RunStores } from './stores';
 
 /** While two runs are compared, both get every action. */
 function act(action: Action): void {
@@ -41,17 +41,17 @@ export const workload = (change: { rate?: number; keys?: number; reads?: number 
   act({ type: 'workload', ...change });
 
 /** Asks a run a question: see engine/insight. Null when it has no answer, or when the run is not open any more. */
-export async function look<Q extends Question>(room: Room, question: Q): Promise<AnswerTo<Q> | null> {
-  const asked = room === front ? session.front : session.beside;
+export async function look<Q extends Question>(stores: RunStores, question: Q): Promise<AnswerTo<Q> | null> {
+  const asked = stores === front ? session.front : session.beside;
   if (!asked) return null;
   const answering = answerFrom(asked.run);
   send({ type: 'look', question }, asked);
   return (await answering) as AnswerTo<Q> | null;
 }
 
-/** The run of a room as it can be shared; null when none is open. */
-export function record(room: Room = front): Promise<RunRecord | null> {
-  const asked = room === front ? session.front : session.beside;
+/** A run as it can be shared; null when none is open. */
+export function record(stores: RunStores = front): Promise<RunRecord | null> {
+  const asked = stores === front ? session.front : session.beside;
   if (!asked) return Promise.resolve(null);
   const answer = answerFrom(asked.run);
   send({ type: 'hash' }, asked);

@@ -1,5 +1,5 @@
 // Code and texts that are loaded when they are needed. What could not be loaded is asked for again at the next click, and when the
-// network is back: this is the one place that decides when. Boundary: panels/page/part.tsx shows what is missing.
+// network is back: this is the one place that decides when. Boundary: ui/part.tsx shows what is missing.
 import type { Problem } from './state';
 import { useStore } from './stores';
 

@@ -4,19 +4,21 @@ import type { Panel } from './panel';
 import { saveSettings } from './settings';
 import type { Highlight, Settings, State } from './state';
 import { beside, front, useStore } from './stores';
-import type { Room } from './stores';
+import type { RunStores } from './stores';
 
 export const select = (selection: string | null): void => useStore.setState({ selection });
-export const highlight = (chosen: Highlight | null, room: Room = front): void =>
-  room.state.setState({ highlight: chosen });
+export const highlight = (chosen: Highlight | null, stores: RunStores = front): void =>
+  stores.state.setState({ highlight: chosen });
 /** Draws the stage as one process believes it to be; null: as it is. */
-export const seeAs = (as: string | null, room: Room = front): void =>
-  room.state.setState({ as, belief: null });
+export const seeAs = (as: string | null, stores: RunStores = front): void =>
+  stores.state.setState({ as, belief: null });
 /** The beliefs to draw while the stage is shown as one process sees it. The panel that reads them calls this. */
-export const believe = (change: Partial<Pick<State, 'belief' | 'disputed'>>, room: Room = front): void =>
-  room.state.setState(change);
+export const believe = (
+  change: Partial<Pick<State, 'belief' | 'disputed'>>,
+  stores: RunStores = front,
+): void => stores.state.setState(change);
 export function dismissProblem(): void {
-  for (const room of [front, beside]) room.state.setState({ problem: null });
+  for (const stores of [front, beside]) stores.state.setState({ problem: null });
 }
 
 /** Opens a panel beside the scene, in place of the present one. */

@@ -7,14 +7,14 @@ import { reportOf } from './report';
 import { MAX_NOTES } from './state';
 import type { State } from './state';
 import { emptyRun } from './stores';
-import type { Room } from './stores';
+import type { RunStores } from './stores';
 
 /** Text that moves all the time is renewed this often (wall milliseconds). */
 const LIVE_EVERY_MS = 200;
-const shownAt = new WeakMap<Room, number>();
+const shownAt = new WeakMap<RunStores, number>();
 
-export function receive(room: Room, message: FromWorker, preset: string | null): void {
-  const { state: store } = room;
+export function receive(stores: RunStores, message: FromWorker, preset: string | null): void {
+  const { state: store } = stores;
   switch (message.type) {
     case 'opened': {
       const { run: number, config, seed, processes } = message;
@@ -22,7 +22,7 @@ export function receive(room: Room, message: FromWorker, preset: string | null):
       return;
     }
     case 'frame':
-      return receiveFrame(room, message.frame, message.run);
+      return receiveFrame(stores, message.frame, message.run);
     case 'refused':
       store.setState({ problem: { kind: 'action', error: message.error } });
       return;
@@ -39,19 +39,19 @@ export function receive(room: Room, message: FromWorker, preset: string | null):
   }
 }
 
-function receiveFrame(room: Room, frame: Frame, run: number): void {
-  const { state: store, live, frames } = room;
+function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
+  const { state: store, live, frames } = stores;
   const changed = changes(frame, store.getState());
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
   const { at, end, speed, totals, clients } = frame;
   const now = performance.now();
-  if (frame.reset || !frame.playing || now - (shownAt.get(room) ?? -Infinity) >= LIVE_EVERY_MS) {
-    shownAt.set(room, now);
+  if (frame.reset || !frame.playing || now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS) {
+    shownAt.set(stores, now);
     live.setState({ at, end, speed, totals, clients });
   }
   const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
-  room.show({
+  stores.show({
     run,
     at,
     end,
@@ -61,7 +61,7 @@ function receiveFrame(room: Room, frame: Frame, run: number): void {
     reset: frame.reset,
     fresh: frame.notes,
     exchanges: frame.exchanges.map(inWords),
-    figures: frame.figures,
+    metrics: frame.metrics,
     flights: frame.flights,
     processes: frame.processes ?? frames.current()?.processes ?? [],
     nodes,

@@ -10,7 +10,7 @@ import { seeking, session } from './session';
 import type { Opened } from './session';
 import type { Problem } from './state';
 import { beside, front, useStore } from './stores';
-import type { Room } from './stores';
+import type { RunStores } from './stores';
 
 /** So many workers are started for one run when each ends soon after its start. Then a person decides. */
 const MOST_IN_A_ROW = 3;
@@ -134,15 +134,15 @@ const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
 /** What opens the runs of the page at the instant that they show; the first one first. */
 function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
   const { front: first, beside: second } = session;
-  const openingIn = (room: Room, opened: Opened | null): Opening | null =>
-    opened && (underWay.find(({ run }) => run === opened.run) ?? openingOf(room, opened));
+  const openingIn = (stores: RunStores, opened: Opened | null): Opening | null =>
+    opened && (underWay.find(({ run }) => run === opened.run) ?? openingOf(stores, opened));
   const other = openingIn(beside, second);
   return [openingIn(front, first), other && first && { ...other, beside: first.run }].filter(
     (opening) => opening !== null,
   );
 }
 
-function openingOf({ state, frames }: Room, { run, opening }: Opened): Opening | null {
+function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Opening | null {
   const { run: known, branches } = state.getState();
   const latest = frames.current();
   if (known?.number === run && latest?.run === run && branches.all.length > 0) {

@@ -33,7 +33,7 @@ export interface LessonPlace {
 
 type Kept = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
 
-/** The last run that was opened in a room, and its number. */
+/** The last run that was opened on one side of the page, and its number. */
 export interface Opened {
   readonly run: number;
   readonly opening: Opening;

@@ -78,7 +78,7 @@ export interface Shared {
  */
 export type Belief = (
   latest: Latest,
-) => Pick<Latest, 'nodes' | 'ring' | 'figures' | 'flights' | 'exchanges'> & Pick<State, 'notes'>;
+) => Pick<Latest, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'notes'>;
 
 export interface State extends RunView {
   readonly run: RunInfo | null;
@@ -136,8 +136,8 @@ export interface Latest extends Live {
   readonly exchanges: readonly Exchange[];
   /** New notes that the page shows. */
   readonly fresh: readonly Note[];
-  /** See protocol.ts: FIGURE_STRIDE numbers per process. */
-  readonly figures: Float64Array;
+  /** See protocol.ts: METRIC_STRIDE numbers per process. */
+  readonly metrics: Float64Array;
   /** See protocol.ts: FLIGHT_STRIDE numbers per message. */
   readonly flights: Float64Array;
   readonly selection: string | null;

@@ -54,7 +54,7 @@ const quiet: Frame = {
   exchanges: [],
   strip: null,
   branches: null,
-  figures: new Float64Array(),
+  metrics: new Float64Array(),
   flights: new Float64Array(),
 };
 
@@ -198,7 +198,7 @@ describe('two runs side by side', () => {
     ]);
   });
 
-  test('have rooms of their own, and one selection', () => {
+  test('have stores of their own, and one selection', () => {
     const second = opens().at(-1)?.run ?? 0;
     say({ type: 'frame', run: second, frame: { ...quiet, at: 5, nodes: [node(8)] } });
     controls.select('n9');

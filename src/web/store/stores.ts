@@ -1,4 +1,4 @@
-// The page's zustand stores, a room of them for each run on the page. receive.ts turns frames into state.
+// The page's zustand stores, a set of them for each run on the page. receive.ts turns frames into state.
 import { create, useStore as useZustand } from 'zustand';
 import type { StoreApi, UseBoundStore } from 'zustand';
 import { createFrames } from './frames';
@@ -24,12 +24,12 @@ export const emptyRun = {
 } satisfies Partial<State>;
 
 /** What the page knows of one run: what happened, what moves all the time, and what is drawn. */
-export interface Room extends Frames {
+export interface RunStores extends Frames {
   readonly state: UseBoundStore<StoreApi<State>>;
   readonly live: UseBoundStore<StoreApi<Live>>;
 }
 
-const createRoom = (settings: Settings): Room => {
+const createRunStores = (settings: Settings): RunStores => {
   const state = create<State>()(() => ({
     ...emptyRun,
     run: null,
@@ -49,13 +49,15 @@ const createRoom = (settings: Settings): Room => {
 };
 
 /** The page's main run. */
-export const front: Room = createRoom({ ...defaultSettings, ...loadSettings() });
+export const front: RunStores = createRunStores({ ...defaultSettings, ...loadSettings() });
 /** The run that is compared with it; empty while there is none. */
-export const beside: Room = createRoom(front.state.getState().settings);
+export const beside: RunStores = createRunStores(front.state.getState().settings);
 export const { state: useStore, live: useLive, frames } = front;
 
-export const useStateOf = <T>(room: Room, select: (state: State) => T): T => useZustand(room.state, select);
-export const useLiveOf = <T>(room: Room, select: (live: Live) => T): T => useZustand(room.live, select);
+export const useStateOf = <T>(stores: RunStores, select: (state: State) => T): T =>
+  useZustand(stores.state, select);
+export const useLiveOf = <T>(stores: RunStores, select: (live: Live) => T): T =>
+  useZustand(stores.live, select);
 
 // Selection and settings hold for both.
 useStore.subscribe(({ settings, selection }) => {

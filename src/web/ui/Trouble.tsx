@@ -5,7 +5,7 @@ import { controls } from '../store';
 import { copy } from './clipboard';
 import { Lost } from './Lost';
 import { Notice } from './Notice';
-import { useHere } from './runStores';
+import { useRunState } from './runStores';
 import { useWords } from './words';
 
 function Panic({ report }: { readonly report: string }) {
@@ -37,7 +37,7 @@ function Panic({ report }: { readonly report: string }) {
 
 export function Problem() {
   const { trouble } = useWords();
-  const problem = useHere((state) => state.problem);
+  const problem = useRunState((state) => state.problem);
   switch (problem?.kind) {
     case undefined:
       return null;

@@ -31,7 +31,7 @@ export function dress({ theme, lang, present, lesson }: Query): void {
 
 export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
 
-export async function startOf(query: Query, room: 'one' | 'two'): Promise<FirstRun> {
+export async function startOf(query: Query, panes: 'one' | 'two'): Promise<FirstRun> {
   const { scenario, deployment, compare, seed, speed, autoplay, t } = query;
   if (query.lesson !== null && lessons.load) {
     const { begin } = await later(lessons.load, sayMissing);
@@ -43,7 +43,7 @@ export async function startOf(query: Query, room: 'one' | 'two'): Promise<FirstR
   const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
   const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
   const opening = { ...preset, seed: seed ?? preset.seed, from: t ?? preset.from, preset: name };
-  if (compare === null || room === 'one') return { opening, ...pace };
+  if (compare === null || panes === 'one') return { opening, ...pace };
   const other = otherWorld(compare, opening);
   return { opening, beside: other && { ...other, from: opening.from }, ...pace };
 }

@@ -17,7 +17,7 @@ export const useDialogs = (): Dialogs => useContext(Context);
 /** `?class` is the address for teachers. */
 const first = (): DialogName | null => (new URLSearchParams(location.search).has('class') ? 'class' : null);
 
-export function DialogRoom({ children }: { readonly children: ReactNode }) {
+export function DialogProvider({ children }: { readonly children: ReactNode }) {
   const [current, setCurrent] = useState<DialogName | null>(first);
   const dialogs = useMemo(() => ({ current, open: setCurrent, close: () => setCurrent(null) }), [current]);
   usePause(current !== null);

@@ -1,7 +1,7 @@
 // Text that changes all the time. It is written past React, from the stage's channel, and only when it differs.
 import { useEffect, useRef } from 'react';
 import type { Live, Latest } from '../store';
-import { useRoom } from './runStores';
+import { useRunStores } from './runStores';
 
 interface Props<From> {
   readonly read: (from: From) => string;
@@ -17,7 +17,7 @@ function write(element: HTMLElement | null, text: string): void {
 /** Once per frame: the clock, offsets. */
 export function LatestText({ read, className }: Props<Latest>) {
   const element = useRef<HTMLSpanElement>(null);
-  const { frames } = useRoom();
+  const { frames } = useRunStores();
   useEffect(() => frames.subscribe((latest) => write(element.current, read(latest))), [read, frames]);
   return <span ref={element} className={className} />;
 }
@@ -25,7 +25,7 @@ export function LatestText({ read, className }: Props<Latest>) {
 /** At most five times a second: figures that people read. */
 export function LiveText({ read, className }: Props<Live>) {
   const element = useRef<HTMLSpanElement>(null);
-  const { live } = useRoom();
+  const { live } = useRunStores();
   useEffect(() => {
     write(element.current, read(live.getState()));
     return live.subscribe((now) => write(element.current, read(now)));

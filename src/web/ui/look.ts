@@ -1,13 +1,13 @@
 // Asks a question again while its panel is shown: at most so often, and not while nothing changes.
 import { useEffect, useState } from 'react';
 import { controls } from '../store';
-import type { AnswerTo, Question, Room } from '../store';
-import { useRoom } from './runStores';
+import type { AnswerTo, Question, RunStores } from '../store';
+import { useRunStores } from './runStores';
 
 const USUALLY_MS = 250;
 
 /** Changes when the answer may have: with time, an action, another run. */
-function momentOf({ live, state }: Room): string {
+function momentOf({ live, state }: RunStores): string {
   const { run, strip } = state.getState();
   return `${run?.number} ${live.getState().at} ${strip.actions.length}`;
 }
@@ -16,7 +16,7 @@ function momentOf({ live, state }: Room): string {
  * The latest answer; null while there is none. Questions are compared by content, so `question` may be a new object each time.
  */
 export function useLook<Q extends Question>(question: Q | null, everyMs = USUALLY_MS): AnswerTo<Q> | null {
-  const room = useRoom();
+  const stores = useRunStores();
   const asked = JSON.stringify(question);
   const [seen, setSeen] = useState<{ asked: string; answer: AnswerTo<Q> | null } | null>(null);
   useEffect(() => {
@@ -24,10 +24,10 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
     let asking = false;
     let moment = '';
     const look = async () => {
-      const now = momentOf(room);
+      const now = momentOf(stores);
       if (asking || now === moment) return;
       asking = true;
-      const answer = await controls.look(room, JSON.parse(asked) as Q);
+      const answer = await controls.look(stores, JSON.parse(asked) as Q);
       asking = false;
       if (!wanted) return;
       moment = now;
@@ -40,6 +40,6 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
       wanted = false;
       clearInterval(timer);
     };
-  }, [room, asked, everyMs]);
+  }, [stores, asked, everyMs]);
   return seen?.asked === asked ? seen.answer : null;
 }

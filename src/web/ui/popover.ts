@@ -8,8 +8,8 @@ export function placeBeside(popover: HTMLElement, opener: Element): void {
   const { clientWidth, clientHeight } = document.documentElement;
   const [above, below] = [anchor.top - GAP - EDGE, clientHeight - anchor.bottom - GAP - EDGE];
   const isAbove = popover.offsetHeight > below && above > below;
-  const room = Math.max(isAbove ? above : below, MOST_NEEDED);
-  popover.style.maxHeight = `${Math.min(room, clientHeight - 2 * EDGE)}px`;
+  const space = Math.max(isAbove ? above : below, MOST_NEEDED);
+  popover.style.maxHeight = `${Math.min(space, clientHeight - 2 * EDGE)}px`;
   const { offsetWidth: width, offsetHeight: height } = popover;
   const top = isAbove ? anchor.top - GAP - height : anchor.bottom + GAP;
   // In the right half of the window, the right edges are aligned.

@@ -5,16 +5,22 @@ import { languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { later, sayMissing, useStore } from '../store';
 
-const Spoken = createContext<Catalogue | null>(null);
+const CatalogueContext = createContext<Catalogue | null>(null);
 
 export function useWords(): Catalogue {
-  const words = useContext(Spoken);
-  if (!words) throw new Error('a panel stands outside <Speaking>');
+  const words = useContext(CatalogueContext);
+  if (!words) throw new Error('a panel is outside <LanguageProvider>');
   return words;
 }
 
 /** Follows the chosen language. The first catalogue is there from the start, so the page always has words. */
-export function Speaking({ first, children }: { readonly first: Catalogue; readonly children: ReactNode }) {
+export function LanguageProvider({
+  first,
+  children,
+}: {
+  readonly first: Catalogue;
+  readonly children: ReactNode;
+}) {
   const chosen = useStore((state) => state.settings.lang);
   const [words, setWords] = useState(first);
   const language = languageFor(chosen, navigator.languages);
@@ -31,5 +37,5 @@ export function Speaking({ first, children }: { readonly first: Catalogue; reado
     document.documentElement.lang = words.language;
     document.title = words.labels.page.title;
   }, [words]);
-  return <Spoken value={words}>{children}</Spoken>;
+  return <CatalogueContext value={words}>{children}</CatalogueContext>;
 }

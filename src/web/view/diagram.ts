@@ -48,7 +48,7 @@ interface Diagram {
 }
 
 /** Offsets change with every write, but their text at most this often, wall ms. */
-const figuresEveryMs = 240;
+const metricsEveryMs = 240;
 
 interface Running {
   readonly surface: Surface;
@@ -91,7 +91,7 @@ function isStale({ drawn, drawnAt }: Running, now: StageInput, wall: number): bo
     !sameSettings(now, drawn) ||
     now.texts !== drawn.texts ||
     now.notes !== drawn.notes ||
-    (now.figures !== drawn.figures && (wall - drawnAt > figuresEveryMs || !now.playing))
+    (now.metrics !== drawn.metrics && (wall - drawnAt > metricsEveryMs || !now.playing))
   );
 }
 

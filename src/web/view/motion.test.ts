@@ -1,8 +1,8 @@
 // A message is drawn once, long enough to be seen, in the order of cause and effect; and it stands still when time does.
 import { describe, expect, test } from 'vitest';
-import { FIGURE_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol';
+import { METRIC_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol';
 import { captionsOf } from './captions';
-import { figureStride } from '../../scene/diagram/metrics';
+import { metricStride } from '../../scene/diagram/metrics';
 import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
 import { distance } from '../../scene/diagram/geometry';
 import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
@@ -48,7 +48,7 @@ const wordsOf = (motion: Motion, input: StageInput, on = layout) =>
 test('the view reads flights and figures as the protocol writes them', () => {
   expect(kindsByNumber).toEqual(flightKinds);
   expect(flightStride).toBe(FLIGHT_STRIDE);
-  expect(figureStride).toBe(FIGURE_STRIDE);
+  expect(metricStride).toBe(METRIC_STRIDE);
 });
 
 describe('a message', () => {

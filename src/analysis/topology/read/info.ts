@@ -1,5 +1,5 @@
 // INFO, INFO replication and CLUSTER INFO: lines such as role:master, in blocks of one server each.
-// Boundary: the fields and the title above them. Which server that is, readOwners.ts finds out.
+// Boundary: the fields and the title above them. Which server that is, owners.ts finds out.
 import type { Line } from './lines';
 import { toCount, toPort } from './sighting';
 import type { Finding, Info, Taken } from './sighting';

@@ -1,5 +1,5 @@
 // Puts together what several texts say about the same server. It is known by its id, else by its address.
-// Boundary: no names yet, and masters are still references. readTopology.ts makes the servers of it.
+// Boundary: no names yet, and masters are still references. topology.ts makes the servers of it.
 import { isIp } from './sighting';
 import type { Reference, SeenOpenSlot, Sighting } from './sighting';
 import { settleSlots } from './slotOwners';

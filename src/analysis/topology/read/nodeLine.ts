@@ -1,5 +1,5 @@
 // One line of CLUSTER NODES: id address flags master ping-sent pong-received epoch link slots…
-// Source: redis-facts 1.11 and the lines of Redis 3 to 8. Boundary: a whole line; readNodes.ts joins broken ones.
+// Source: redis-facts 1.11 and the lines of Redis 3 to 8. Boundary: a whole line; nodes.ts joins broken ones.
 import { isHost, isId, isIp, sighting, toCount, toPort, toRange } from './sighting';
 import type { SeenOpenSlot, Sighting } from './sighting';
 import type { Range, Server, UnreadReason } from '../topology';

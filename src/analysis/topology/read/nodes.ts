@@ -1,5 +1,5 @@
 // The lines of CLUSTER NODES or of nodes.conf, one after the other, and those that mail has broken in two or more.
-// Boundary: which lines belong together. What one line says is readNodeLine.ts.
+// Boundary: which lines belong together. What one line says is nodeLine.ts.
 import { damageIn } from './damage';
 import { EMPTY_CELL } from './lines';
 import type { Line } from './lines';

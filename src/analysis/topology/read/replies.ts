@@ -3,7 +3,7 @@
 import { damageIn, isProse } from './damage';
 import type { Line } from './lines';
 import { readPairs } from './pairs';
-import { isDashed, isParameter, isTellingParameter } from './replyNames';
+import { isDashed, isParameter, isRelevantParameter } from './replyNames';
 import { readSentinel } from './sentinel';
 import { readShard, readSlotsEntry } from './shards';
 import type { Finding, Taken } from './sighting';
@@ -43,7 +43,7 @@ function readConfig(words: readonly Word[], at: number): Taken | null {
   if (!isParameter(words[at]?.text ?? '')) return null;
   const isName = (word: string): boolean => isParameter(word) || isDashed(word);
   const { next, fields } = readPairs(words, at, isName, isParameter);
-  if (![...fields.keys()].some(isTellingParameter)) return null;
+  if (![...fields.keys()].some(isRelevantParameter)) return null;
   const settings = [...fields].map(([name, value]): Finding => {
     const shown = value !== '' && isSecret(name) ? '***' : value;
     return { type: 'setting', name, value: shown };

@@ -25,7 +25,7 @@ const families =
   'protected proto rdb repl replica sanitize set shutdown slave slowlog socket stop stream syslog tcp tls tracking zset';
 const beginnings = families.split(' ').map((family) => `${family}-`) as readonly string[];
 
-const telling: ReadonlySet<string> = new Set(
+const relevant: ReadonlySet<string> = new Set(
   'appendfilename appendfsync appendonly dbfilename masterauth maxmemory replicaof requirepass slaveof'.split(
     ' ',
   ),
@@ -39,7 +39,7 @@ const others: ReadonlySet<string> = new Set(
 );
 
 /** Whether a parameter's name is one that no other program has. `port` and `timeout` say nothing. */
-export const isTellingParameter = (word: string): boolean =>
-  telling.has(word) || (isDashed(word) && beginnings.some((beginning) => word.startsWith(beginning)));
+export const isRelevantParameter = (word: string): boolean =>
+  relevant.has(word) || (isDashed(word) && beginnings.some((beginning) => word.startsWith(beginning)));
 
-export const isParameter = (word: string): boolean => others.has(word) || isTellingParameter(word);
+export const isParameter = (word: string): boolean => others.has(word) || isRelevantParameter(word);

@@ -1,14 +1,14 @@
 // SENTINEL masters, master, replicas, slaves and sentinels: records of names and values that begin with `name`.
 // Boundary: from the words of a reply. Whom a sentinel watches beyond the first master is read as servers only.
 import { readPairs } from './pairs';
-import { isDashed, isSentinelName, isTellingParameter } from './replyNames';
+import { isDashed, isSentinelName, isRelevantParameter } from './replyNames';
 import { isHost, sighting, toCount, toPort } from './sighting';
 import type { Finding, Taken } from './sighting';
 import type { Server } from '../topology';
 import type { Word } from './words';
 
 const isName = (word: string): boolean =>
-  isSentinelName(word) || (isDashed(word) && !isTellingParameter(word));
+  isSentinelName(word) || (isDashed(word) && !isRelevantParameter(word));
 
 export function readSentinel(words: readonly Word[], at: number): Taken | null {
   if (words[at]?.text !== 'name') return null;

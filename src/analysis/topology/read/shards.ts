@@ -1,7 +1,7 @@
 // CLUSTER SHARDS and CLUSTER SLOTS: ranges of slots, each with the servers that have them.
-// Boundary: from the words of a reply; readWords.ts makes them.
+// Boundary: from the words of a reply; words.ts makes them.
 import { afterGaps, readPairs } from './pairs';
-import { isRecordName, isTellingParameter } from './replyNames';
+import { isRecordName, isRelevantParameter } from './replyNames';
 import { isHost, isId, sighting, toCount, toPort, toRange } from './sighting';
 import type { Finding, Sighting, Taken } from './sighting';
 import type { Range, Server } from '../topology';
@@ -114,7 +114,7 @@ function slotsNode(words: readonly Word[], at: number): { seen: Sighting; next: 
   const host = hasHost ? (first?.text ?? '') : '';
   // The name of another reply may follow: slots 0, cluster-port 0.
   const isPlace = hasHost ? isHost(host) || host === '?' : isId(second?.text ?? '');
-  if (!first || !port || !isPlace || isRecordName(host) || isTellingParameter(host)) return null;
+  if (!first || !port || !isPlace || isRecordName(host) || isRelevantParameter(host)) return null;
   let next = hasHost ? afterGaps(words, start + 1) + 1 : start + 1;
   const idAt = afterGaps(words, next);
   const id = isId(words[idAt]?.text ?? '') ? (words[idAt]?.text ?? null) : null;

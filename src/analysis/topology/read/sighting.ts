@@ -1,5 +1,5 @@
 // What one text says about one server, sentinel or setting, before all texts are put together.
-// Boundary: types and small checks of single words. The readers make these, readMerge.ts joins them.
+// Boundary: types and small checks of single words. The readers make these, merge.ts joins them.
 import type { Range, Server, SourceName, UnreadReason, Watched } from '../topology';
 
 /** A server as a text refers to it: by its node id, by the run id of its process, or by its address. */

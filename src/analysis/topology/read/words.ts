@@ -1,7 +1,7 @@
 // The values of a nested reply in their order, whatever the form: numbered, bare, JSON, CSV, a table.
 // Boundary: the nesting is dropped, since --raw has none. The names tell where a record begins.
 import type { Line } from './lines';
-import { isParameter, isRecordName, isTellingParameter } from './replyNames';
+import { isParameter, isRecordName, isRelevantParameter } from './replyNames';
 
 export interface Word {
   readonly text: string;
@@ -43,7 +43,7 @@ function bareValuesIn(text: string): readonly string[] {
   const [, name = '', value = ''] = /^([\w-]{1,80})(?: ?[:=]>? ?| )(.*)$/.exec(text) ?? [];
   if (name === 'nodes' && value.startsWith('id ')) return [name, 'id', value.slice(3)];
   const isPair =
-    isTellingParameter(name) || ((isRecordName(name) || isParameter(name)) && !value.includes(' '));
+    isRelevantParameter(name) || ((isRecordName(name) || isParameter(name)) && !value.includes(' '));
   return isPair ? [name, unquote(value)] : [text];
 }
 

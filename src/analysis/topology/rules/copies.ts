@@ -1,5 +1,5 @@
 // Which replica should copy which master, so that every master has one, in another zone if it can be.
-// Source: CLUSTER REPLICATE of 7.0.15, tried on real clusters. Boundary: plans moves; rulesReplicas.ts says what is wrong.
+// Source: CLUSTER REPLICATE of 7.0.15, tried on real clusters. Boundary: plans moves; replicas.ts says what is wrong.
 import type { Step } from '../findingsData';
 import { runs, voters } from './rules';
 import type { Server, Topology } from '../topology';

@@ -71,17 +71,17 @@ const states: Partial<Record<StateKind, StateText>> = {
 export const stage: StageTexts = {
   ...cluster,
   stage: 'The servers',
-  serverName: (node, figures) =>
+  serverName: (node, metrics) =>
     inWords(
       node,
       node.role === 'master' || node.master === null ? node.role : `replica of ${node.master}`,
       [],
-      [`offset ${figures.offset}`, lagOf(figures)],
+      [`offset ${metrics.offset}`, lagOf(metrics)],
     ),
   sentinel,
   role: (node, standing) =>
     inZone(node, standing === 'replica' ? 'replica' : standing === 'dead' ? 'master' : roles[standing]),
-  state: (kind, ...told) => states[kind]?.(...told) ?? [],
+  state: (kind, ...values) => states[kind]?.(...values) ?? [],
   segment: (_, owner, isServed) =>
     `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   idle: 'client',

@@ -75,16 +75,16 @@ const states: Partial<Record<StateKind, StateText>> = {
 export const stage: StageTexts = {
   ...cluster,
   stage: '서버',
-  serverName: (node, figures) =>
+  serverName: (node, metrics) =>
     inWords(
       node,
       node.role === 'master' || node.master === null ? role[node.role] : `${node.master}의 ${role.replica}`,
       [],
-      [`오프셋 ${figures.offset}`, lagOf(figures)],
+      [`오프셋 ${metrics.offset}`, lagOf(metrics)],
     ),
   sentinel,
   role: (node, standing) => inZone(node, standing === 'dead' ? role.master : roles[standing]),
-  state: (kind, ...told) => states[kind]?.(...told) ?? [],
+  state: (kind, ...values) => states[kind]?.(...values) ?? [],
   segment: (_, owner, isServed) =>
     `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   idle: '클라이언트',

@@ -6,15 +6,15 @@ import { runInNewContext } from 'node:vm';
 import { create } from '../../../engine';
 import type { Config, Simulation } from '../../../engine';
 import type { Instant } from '../../../engine/record';
-import { bridgeFigures, browserFigures } from './measured';
-import type { Figure } from './measured';
+import { measureBridge, measureBrowser } from './measured';
+import type { Measurement } from './measured';
 import type { Arguments } from '../options';
 import { growth, slowestSeek } from './rewind';
 import { storySeconds } from './tempo';
 
 type Report = (name: string, value: number, unit: string) => void;
 
-interface World {
+interface Benchmark {
   readonly name: string;
   readonly config: Readonly<Partial<Config>>;
   /** Virtual seconds that pass before measuring begins. */
@@ -26,7 +26,7 @@ interface World {
   readonly afterKill?: number;
 }
 
-const worlds: readonly World[] = [
+const worlds: readonly Benchmark[] = [
   { name: '6-nodes', config: { masters: 3, replicas: 1, rate: 100 }, warmUp: 20, stretch: 100, copies: 20 },
   { name: '100-nodes', config: { masters: 50, replicas: 1 }, warmUp: 20, stretch: 20 },
   {
@@ -109,7 +109,7 @@ function warmUpEngine(): void {
 }
 
 /** Measures several copies at once where one would be too small beside the noise of the heap. */
-function memoryOf({ config, warmUp, copies = 1 }: World): { simulation: Simulation; bytes: number } {
+function memoryOf({ config, warmUp, copies = 1 }: Benchmark): { simulation: Simulation; bytes: number } {
   const before = heldBytes();
   const all = Array.from({ length: copies }, () => {
     const simulation = create(config, SEED);
@@ -120,7 +120,7 @@ function memoryOf({ config, warmUp, copies = 1 }: World): { simulation: Simulati
   return { simulation: all[0] ?? create(config, SEED), bytes };
 }
 
-function measure(world: World, report: Report): void {
+function measure(world: Benchmark, report: Report): void {
   const { name, stretch, afterKill } = world;
   const { simulation, bytes } = memoryOf(world);
   report(`memory-${name}`, bytes / 1e6, 'MB');
@@ -156,8 +156,10 @@ function measureAlone(world: string): void {
 export function bench({ flags }: Arguments): number {
   const report: Report = (name, value, unit) => {
     const rounded = Number(value.toPrecision(4));
-    const figure: Figure = { name, value: rounded, unit };
-    process.stdout.write(flags.has('json') ? `${JSON.stringify(figure)}\n` : `${name} ${rounded} ${unit}\n`);
+    const measurement: Measurement = { name, value: rounded, unit };
+    process.stdout.write(
+      flags.has('json') ? `${JSON.stringify(measurement)}\n` : `${name} ${rounded} ${unit}\n`,
+    );
   };
   const only = process.env[ONLY];
   if (only !== undefined) {
@@ -173,8 +175,8 @@ export function bench({ flags }: Arguments): number {
   report('director-story-median', median(stories), 's');
   report('director-story-longest', Math.max(...stories), 's');
   for (const [what, measured] of [
-    ['bridge', bridgeFigures()],
-    ['page', browserFigures()],
+    ['bridge', measureBridge()],
+    ['page', measureBrowser()],
   ] as const) {
     if (typeof measured === 'string') process.stderr.write(`no figures of the ${what}: ${measured}\n`);
     else for (const { name, value, unit } of measured) report(name, value, unit);

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { startBridge, worldOf } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Figure } from './measured';
+import type { Measurement } from './measured';
 
 const KEYS = 1_200_000;
 const FEW = 200_000;
@@ -76,7 +76,7 @@ const client = `
 `;
 
 /** n1 has all keys. n2 has none: a server that is busy with KEYS answers nobody, as a real one, and all others do. */
-export async function besideFigures(): Promise<Figure[]> {
+export async function measureBridgeLatency(): Promise<Measurement[]> {
   const port = await freePorts();
   const world = worldOf({ masters: 1, replicas: 0, spares: 1, port, seed: 7 });
   const bridge = await startBridge({ ...world, host: '127.0.0.1', control: 0 });
@@ -99,7 +99,7 @@ export async function besideFigures(): Promise<Figure[]> {
     const late = await costUpTo(KEYS);
     await program(`tell(Promise.all(['RPUSH', 'SADD'].map((name) =>
       sayAll(${port}, 1, () => command([name, name, ...Array.from({ length: ${ELEMENTS} }, (_, i) => 'element:' + i)])))))`);
-    const beside = async (name: string, at: number, question: string): Promise<Figure[]> => {
+    const beside = async (name: string, at: number, question: string): Promise<Measurement[]> => {
       const waits = await program<number[]>(`tell(pings(${at}, () => ${question}))`);
       waits.sort((a, b) => a - b);
       return [
@@ -108,7 +108,7 @@ export async function besideFigures(): Promise<Figure[]> {
       ];
     };
     const keys = `Array.from({ length: ${ELEMENTS} }, (_, i) => 'key:' + i)`;
-    const figures = [
+    const measurements = [
       { name: `new-key-at-${FEW}`, value: early, unit: 'us' },
       { name: `new-key-at-${KEYS}`, value: late, unit: 'us' },
       ...(await beside('nothing', port, 'new Promise((done) => setTimeout(done, 3000))')),
@@ -126,8 +126,8 @@ export async function besideFigures(): Promise<Figure[]> {
       ['smembers', `['SMEMBERS', 'SADD']`],
       ['mget', `['MGET', '{a}', ...${keys}.map((key) => '{a}' + key)]`],
     ] as const)
-      figures.push(...(await beside(name, port + 1, `ask(${port}, ${argv})`)));
-    return figures;
+      measurements.push(...(await beside(name, port + 1, `ask(${port}, ${argv})`)));
+    return measurements;
   } finally {
     await bridge.close();
   }

@@ -1,14 +1,14 @@
 // How many commands a second go through the bridge, compared with a real server on the same machine at the same time;
-// and the figures of heldFigures.ts. Source: redis-benchmark, 50 clients, pipelines of 16. Boundary: a program of its
+// and the figures of bridgeResources.ts. Source: redis-benchmark, 50 clients, pipelines of 16. Boundary: a program of its
 // own, since a bridge needs the event loop.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { startBridge, worldOf } from '../../bridge';
-import { besideFigures } from './bridgeLatency';
+import { measureBridgeLatency } from './bridgeLatency';
 import { deafProgram, hundredNodes, thousandConnections } from './bridgeResources';
-import type { Figure } from './measured';
+import type { Measurement } from './measured';
 import { roundTrips } from './roundTrips';
 
 const REQUESTS = 300_000;
@@ -72,14 +72,14 @@ async function real(): Promise<ReadonlyMap<string, number>> {
   }
 }
 
-const rates = (where: string, measured: ReadonlyMap<string, number>): Figure[] =>
+const rates = (where: string, measured: ReadonlyMap<string, number>): Measurement[] =>
   [...measured].map(([test, value]) => ({
     name: `${where}-${test.toLowerCase()}`,
     value,
     unit: 'commands/s',
   }));
 
-async function loadFigures(): Promise<Figure[]> {
+async function measureLoad(): Promise<Measurement[]> {
   const missing = ['redis-server', 'redis-benchmark'].find(
     (name) => spawnSync(name, ['--version']).status !== 0,
   );
@@ -90,11 +90,11 @@ async function loadFigures(): Promise<Figure[]> {
 }
 
 for (const measure of [
-  loadFigures,
+  measureLoad,
   roundTrips,
   hundredNodes,
   thousandConnections,
   deafProgram,
-  besideFigures,
+  measureBridgeLatency,
 ])
-  for (const figure of await measure()) process.stdout.write(`${JSON.stringify(figure)}\n`);
+  for (const measurement of await measure()) process.stdout.write(`${JSON.stringify(measurement)}\n`);

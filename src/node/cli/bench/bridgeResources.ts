@@ -11,7 +11,7 @@ import { create } from '../../../engine';
 import type { Instant } from '../../../engine/record';
 import type { Bridge, ServeOptions } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Figure } from './measured';
+import type { Measurement } from './measured';
 
 const SETTLE_MS = 5000;
 const MEASURE_MS = 10_000;
@@ -61,7 +61,7 @@ function hundredNodesAlone(): number {
 }
 
 /** The share of a core, and how late the run was in 99 of 100 samples. */
-export async function hundredNodes(): Promise<Figure[]> {
+export async function hundredNodes(): Promise<Measurement[]> {
   const bridge = await start(HUNDRED, await freePorts(100));
   try {
     await sleep(SETTLE_MS);
@@ -93,7 +93,7 @@ async function program(text: string): Promise<ChildProcess> {
 }
 
 /** Memory for each of a thousand connections that have sent a request and stay open. */
-export async function thousandConnections(): Promise<Figure[]> {
+export async function thousandConnections(): Promise<Measurement[]> {
   const port = await freePorts();
   const bridge = await start({ deployment: 'standalone' }, port);
   try {
@@ -113,7 +113,7 @@ export async function thousandConnections(): Promise<Figure[]> {
 }
 
 /** The most memory that a client takes which asks for much and reads nothing, until it is disconnected. */
-export async function deafProgram(): Promise<Figure[]> {
+export async function deafProgram(): Promise<Measurement[]> {
   const port = await freePorts();
   const bridge = await start({ deployment: 'standalone' }, port);
   try {

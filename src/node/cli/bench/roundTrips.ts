@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { startBridge, worldOf } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Figure } from './measured';
+import type { Measurement } from './measured';
 
 const ROUNDS = 40; // for each server
 const ASKED = 500; // GETs in a round
@@ -38,7 +38,7 @@ const client = (ports: readonly number[]): string => `
   })();`;
 
 /** None without redis-server. */
-export async function roundTrips(): Promise<Figure[]> {
+export async function roundTrips(): Promise<Measurement[]> {
   if (spawnSync('redis-server', ['--version']).status !== 0) return [];
   const port = await freePorts();
   const real = port + 1;

@@ -1,5 +1,5 @@
 // The finished runs of a study while it goes on: printed in the order of their seeds, and kept in a file as they come.
-// Boundary: lines of JSON; studyFile.ts knows their form.
+// Boundary: lines of JSON; file.ts knows their form.
 import { UsageError } from '../options';
 import { append, headLine, readSaved, runLine } from './file';
 import { differenceOf, wantedIn } from './merge';

@@ -1,4 +1,4 @@
-// One connection to a live server: a command, then its reply. Boundary: real sockets; what is asked is for studyLive.ts.
+// One connection to a live server: a command, then its reply. Boundary: real sockets; what is asked is for live.ts.
 // The reply to AUTH may quote the password, so it is never shown.
 import { connect as connectPlain, isIP } from 'node:net';
 import type { Socket } from 'node:net';

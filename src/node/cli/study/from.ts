@@ -78,8 +78,8 @@ function isDecided(config: Config, lost: ReadonlySet<string>): boolean {
 const timeoutOf = (config: Config): number =>
   1000 * config[config.deployment === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds'];
 
-function zonesOf(topology: Topology, given: string | null): Zones {
-  const pattern = given ?? suggestPattern(topology);
+function zonesOf(topology: Topology, input: string | null): Zones {
+  const pattern = input ?? suggestPattern(topology);
   if (pattern === null) return {};
   const zones = zonesByPattern(topology, pattern);
   if (!zones || Object.keys(zones).length === 0)

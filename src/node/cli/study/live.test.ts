@@ -49,7 +49,7 @@ afterAll(() => held.bridge?.close());
 
 const address = (): string => held.bridge?.addresses()['n1'] ?? '';
 const ask = (url: string, ...words: readonly string[]): ReturnType<typeof readLive> =>
-  readLive(url, readOptions(['--from', url, ...words]).given);
+  readLive(url, readOptions(['--from', url, ...words]).args);
 
 test('the deployment and its settings, with the password in the address, behind --pass or in REDISCLI_AUTH', async () => {
   const inAddress = await ask(`redis://:${encodeURIComponent(PASSWORD)}@${address()}`);
@@ -102,13 +102,13 @@ test.each([
   ['redis://u:secret@10.0.0.1', ['redis://u:secret@10.0.0.2']],
   ['redis://u:secret@10.0.0.1', ['--password=secret']],
 ])('no message about %s %j has the password', (url, words) => {
-  const place = (): unknown => placeIn(url, readOptions(['--from', url, ...words]).given);
+  const place = (): unknown => placeIn(url, readOptions(['--from', url, ...words]).args);
   expect(place).toThrow(/^(?!.*(?:secret|sec%ret)).+$/s);
 });
 
 test('a place without a colon in front of @ has the password there, as redis-cli reads it', () => {
   const url = 'rediss://secret@[::1]/cache';
-  expect(placeIn(url, readOptions(['--from', url, '--insecure']).given)).toEqual({
+  expect(placeIn(url, readOptions(['--from', url, '--insecure']).args)).toEqual({
     host: '::1',
     port: 6379,
     user: null,

@@ -5,7 +5,7 @@ import type { Reply } from '../../../runs/rediscli';
 import { UsageError } from '../options';
 import { connectTo } from './connection';
 import type { Connection } from './connection';
-import type { Given } from './options';
+import type { Arguments } from './options';
 import { placeIn } from './place';
 
 /** What decides how a failover goes. Older servers know some of them by other names, and answer with nothing. */
@@ -27,8 +27,8 @@ export interface Printed {
   readonly text: string;
 }
 
-export async function readLive(url: string, given: Given): Promise<Printed> {
-  const place = placeIn(url, given);
+export async function readLive(url: string, args: Arguments): Promise<Printed> {
+  const place = placeIn(url, args);
   const connection = await connectTo(place);
   try {
     const mode = /^redis_mode:(\w+)/m.exec(textOf(await need(connection, ['INFO', 'server'])))?.[1];

@@ -11,14 +11,14 @@ const values: readonly string[] =
   'runs from-seed from lose zones threads keep shard pass user cacert encoding vary fail report'.split(' ');
 const repeated: readonly string[] = ['vary', 'fail'];
 
-export interface Given {
+export interface Arguments {
   readonly files: readonly string[];
   readonly flags: ReadonlySet<string>;
   readonly values: ReadonlyMap<string, readonly string[]>;
 }
 
 export interface StudyOptions {
-  readonly given: Given;
+  readonly args: Arguments;
   readonly runs: number;
   readonly firstSeed: number;
   readonly threads: number;
@@ -31,27 +31,28 @@ const RUNS = 1000;
 const MOST_RUNS = 1_000_000;
 const MOST_SHARDS = 10_000;
 
-export const valueOf = ({ values: all }: Given, name: string): string | null => all.get(name)?.[0] ?? null;
+export const valueOf = ({ values: all }: Arguments, name: string): string | null =>
+  all.get(name)?.[0] ?? null;
 
 export function readOptions(argv: readonly string[]): StudyOptions {
-  const given = split(argv);
+  const args = split(argv);
   const count = (name: string, usual: number, range: { min: number; max: number }): number =>
-    parseCount(name, valueOf(given, name) ?? String(usual), range);
+    parseCount(name, valueOf(args, name) ?? String(usual), range);
   const runs = count('runs', RUNS, { min: 1, max: MOST_RUNS });
   const firstSeed = count('from-seed', 1, { min: 0, max: MAX_SEED - runs + 1 });
-  refuseTogether(given);
+  refuseTogether(args);
   return {
-    given,
+    args,
     runs,
     firstSeed,
     threads: count('threads', availableParallelism(), { min: 1, max: 1000 }),
-    shard: shardOf(valueOf(given, 'shard')),
-    limits: (given.values.get('fail') ?? []).map(parseLimit),
-    print: given.flags.has('json') ? 'json' : given.flags.has('csv') ? 'csv' : 'table',
+    shard: shardOf(valueOf(args, 'shard')),
+    limits: (args.values.get('fail') ?? []).map(parseLimit),
+    print: args.flags.has('json') ? 'json' : args.flags.has('csv') ? 'csv' : 'table',
   };
 }
 
-function split(argv: readonly string[]): Given {
+function split(argv: readonly string[]): Arguments {
   const files: string[] = [];
   const found = { flags: new Set<string>(), values: new Map<string, string[]>() };
   for (let i = 0; i < argv.length; i++) {
@@ -83,7 +84,7 @@ const together: readonly (readonly [one: string, other: string, why: string])[] 
   ),
 ];
 
-function refuseTogether({ files, flags: set, values: all }: Given): void {
+function refuseTogether({ files, flags: set, values: all }: Arguments): void {
   const has = (name: string): boolean => set.has(name) || all.has(name);
   for (const [one, other, why] of together)
     if (has(one) && has(other)) throw new UsageError(`--${one} and --${other} cannot be used together${why}`);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../options';
 import { valueOf } from './options';
-import type { Given } from './options';
+import type { Arguments } from './options';
 
 export interface Place {
   readonly host: string;
@@ -19,21 +19,21 @@ export interface Place {
 const ADDRESS = /^(rediss?):\/\/(?:(.*)@)?(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?(?:\/([\w.-]*))?$/is;
 const PORT = 6379;
 
-export function placeIn(url: string, given: Given): Place {
+export function placeIn(url: string, args: Arguments): Place {
   const [, scheme = '', login, host = '', port = String(PORT), master = ''] = ADDRESS.exec(url) ?? [];
   if (host === '' || Number(port) < 1 || Number(port) > 65_535)
     throw new UsageError('--from takes a file, or an address such as redis://user:password@host:6379');
   const [user, password] = loginIn(login);
-  const isSecure = scheme.toLowerCase() === 'rediss' || given.flags.has('tls');
-  const cacert = valueOf(given, 'cacert');
-  const insecure = given.flags.has('insecure');
+  const isSecure = scheme.toLowerCase() === 'rediss' || args.flags.has('tls');
+  const cacert = valueOf(args, 'cacert');
+  const insecure = args.flags.has('insecure');
   if (!isSecure && (cacert !== null || insecure))
     throw new UsageError(`--${insecure ? 'insecure' : 'cacert'} needs --tls or rediss://`);
   return {
     host: host.replace(/^\[|\]$/g, ''),
     port: Number(port),
-    user: valueOf(given, 'user') ?? user,
-    password: valueOf(given, 'pass') ?? password ?? process.env['REDISCLI_AUTH'] ?? null,
+    user: valueOf(args, 'user') ?? user,
+    password: valueOf(args, 'pass') ?? password ?? process.env['REDISCLI_AUTH'] ?? null,
     tls: isSecure ? { ca: cacert === null ? null : certificateIn(cacert), insecure } : null,
     master: master === '' || /^\d+$/.test(master) ? null : master,
   };

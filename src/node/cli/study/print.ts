@@ -1,19 +1,19 @@
 // What a study prints in the end: a table for people, one for a spreadsheet, or a JSON line.
-// Boundary: texts only. study/figures.ts has the figures, studyFile.ts the line of each run.
-import type { Figure, Figures } from '../../../analysis/study/metrics';
-import { figuresOf } from '../../../analysis/study/metrics';
+// Boundary: texts only. study/metrics.ts has the figures, file.ts the line of each run.
+import type { Metric, Metrics } from '../../../analysis/study/metrics';
+import { metricsOf } from '../../../analysis/study/metrics';
 import type { Failure } from './limit';
 import type { Done, Study } from './plan';
 
 interface Row {
   readonly setting: string;
-  readonly figures: Figures;
+  readonly metrics: Metrics;
 }
 
 export const rowsOf = ({ blocks }: Study, done: readonly Done[]): readonly Row[] =>
   blocks.flatMap(({ setting }, block) => {
-    const figures = figuresOf(done.filter((one) => one.block === block));
-    return figures ? [{ setting, figures }] : [];
+    const metrics = metricsOf(done.filter((one) => one.block === block));
+    return metrics ? [{ setting, metrics }] : [];
   });
 
 const number = new Intl.NumberFormat('en');
@@ -39,17 +39,17 @@ export function printTable(study: Study, done: readonly Done[]): string {
     sizeOf(study, done),
     '',
     lineOf('', columns.slice(0, -1), 'seed'),
-    ...rows.flatMap(({ setting, figures }) => [...(setting === '' ? [] : [setting]), ...linesOf(figures)]),
+    ...rows.flatMap(({ setting, metrics }) => [...(setting === '' ? [] : [setting]), ...linesOf(metrics)]),
     '',
   ].join('\n');
 }
 
-function linesOf(figures: Figures): readonly string[] {
+function linesOf(metrics: Metrics): readonly string[] {
   return [
-    ...cellsOf(figures).map(([name, ...cells]) =>
+    ...cellsOf(metrics).map(([name, ...cells]) =>
       lineOf(`  ${name}`, cells.slice(0, -1), cells.at(-1) ?? ''),
     ),
-    ...endingsOf(figures).map(([name, text]) => `${`  ${name}`.padEnd(FIRST)}  ${text}`),
+    ...endingsOf(metrics).map(([name, text]) => `${`  ${name}`.padEnd(FIRST)}  ${text}`),
   ];
 }
 
@@ -57,10 +57,10 @@ function linesOf(figures: Figures): readonly string[] {
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
 /** Each figure with its name. */
-export function cellsOf({ outage, lost, agreement }: Figures): readonly (readonly [string, ...string[]])[] {
-  const cells = (name: string, figure: Figure, print: (value: number | null) => string) => {
-    const values = [figure.median, figure.low, figure.high, figure.worst].map(print);
-    return [name, ...values, figure.worst === 0 ? '' : String(figure.seed)] as const;
+export function cellsOf({ outage, lost, agreement }: Metrics): readonly (readonly [string, ...string[]])[] {
+  const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {
+    const values = [metric.median, metric.low, metric.high, metric.worst].map(print);
+    return [name, ...values, metric.worst === 0 ? '' : String(metric.seed)] as const;
   };
   return [
     cells('time without service', outage, seconds),
@@ -70,15 +70,15 @@ export function cellsOf({ outage, lost, agreement }: Figures): readonly (readonl
 }
 
 /** How runs ended, by name. */
-export const endingsOf = (figures: Figures): readonly (readonly [name: string, text: string])[] => [
-  ['elected', electedText(figures)],
-  ...(figures.stuck === 0 ? [] : [['without service at the end', runs(figures.stuck)] as const]),
+export const endingsOf = (metrics: Metrics): readonly (readonly [name: string, text: string])[] => [
+  ['elected', electedText(metrics)],
+  ...(metrics.stuck === 0 ? [] : [['without service at the end', runs(metrics.stuck)] as const]),
 ];
 
 const lineOf = (name: string, cells: readonly string[], seed: string): string =>
   `${name.padEnd(FIRST)}${cells.map((cell) => cell.padStart(OTHERS)).join('')}  ${seed.padStart(10)}`.trimEnd();
 
-function electedText({ elected, nobody }: Figures): string {
+function electedText({ elected, nobody }: Metrics): string {
   const servers = Object.entries(elected).map(([name, times]) => `${name} in ${runs(times)}`);
   return [...servers, ...(nobody === 0 ? [] : [`nobody in ${runs(nobody)}`])].join(', ');
 }
@@ -86,13 +86,13 @@ function electedText({ elected, nobody }: Figures): string {
 const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
 
 export function printCsv(study: Study, done: readonly Done[]): string {
-  const lines = rowsOf(study, done).flatMap(({ setting, figures }) => {
-    const { outage, lost, agreement, elected, nobody, stuck } = figures;
-    const line = (name: string, unit: string, { median, low, high, worst, seed }: Figure) => {
+  const lines = rowsOf(study, done).flatMap(({ setting, metrics }) => {
+    const { outage, lost, agreement, elected, nobody, stuck } = metrics;
+    const line = (name: string, unit: string, { median, low, high, worst, seed }: Metric) => {
       const values = [median, low, high, worst].map((value) =>
         value === null ? 'never' : unit === 's' ? value / 1_000_000 : value,
       );
-      return [setting, name, unit, ...values, seed, figures.runs];
+      return [setting, name, unit, ...values, seed, metrics.runs];
     };
     const runsWith = (name: string, times: number) => [setting, name, 'runs', '', '', '', '', '', times];
     return [
@@ -113,9 +113,9 @@ const quoted = (text: string): string => (/[",\r\n]/.test(text) ? `"${text.repla
 /** The last line of --json. Times are in microseconds; null stands for never. */
 export function printEnd(study: Study, done: readonly Done[], failure: Failure | null): string {
   const { firstSeed, runs: wanted } = study;
-  const blocks = rowsOf(study, done).map(({ setting, figures }) => ({
+  const blocks = rowsOf(study, done).map(({ setting, metrics }) => ({
     ...(setting !== '' && { setting }),
-    ...figures,
+    ...metrics,
   }));
   const failed = failure && {
     limit: failure.limit,

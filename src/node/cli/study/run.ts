@@ -1,5 +1,5 @@
 // One run of a study: a transcript under one seed, up to the instant after which nothing would change the figures any more.
-// Boundary: one run. studyThreads.ts shares them out, study/observe.ts measures.
+// Boundary: one run. threads.ts shares them out, study/observe.ts measures.
 import { create } from '../../../engine';
 import type { Config } from '../../../engine';
 import { observe, observed } from '../../../analysis/study/observe';

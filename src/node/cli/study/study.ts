@@ -27,34 +27,34 @@ const INTERRUPTED = 130;
 
 export async function study(argv: readonly string[]): Promise<number> {
   const options = readOptions(argv);
-  const { given, runs, firstSeed, shard, print } = options;
-  const report = valueOf(given, 'report');
+  const { args, runs, firstSeed, shard, print } = options;
+  const report = valueOf(args, 'report');
   if (report !== null) formOf(report);
-  if (given.flags.has('merge')) {
-    const merged = merge(given.files);
+  if (args.flags.has('merge')) {
+    const merged = merge(args.files);
     if (print === 'json') for (const one of merged.done) process.stdout.write(runLine(merged.study, one));
     return conclude(merged.study, merged.done, options);
   }
   const wanted: Study = { by: maker, blocks: await readBlocks(options), firstSeed, runs };
   if (shard) process.stdout.write(headLine(wanted, shard));
   const isPrinted = shard !== null || print === 'json';
-  const book = openBook(wanted, shard ?? WHOLE, { file: valueOf(given, 'keep'), isPrinted });
+  const book = openBook(wanted, shard ?? WHOLE, { file: valueOf(args, 'keep'), isPrinted });
   const isWhole = await carryOut(wanted, book, options.threads);
   const code = shard ? 0 : conclude(wanted, book.done(), options);
   return isWhole ? code : INTERRUPTED;
 }
 
-async function readBlocks({ given }: StudyOptions): Promise<Study['blocks']> {
-  const vary = given.values.get('vary') ?? [];
-  const from = valueOf(given, 'from');
-  const encoding = valueOf(given, 'encoding') ?? undefined;
+async function readBlocks({ args }: StudyOptions): Promise<Study['blocks']> {
+  const vary = args.values.get('vary') ?? [];
+  const from = valueOf(args, 'from');
+  const encoding = valueOf(args, 'encoding') ?? undefined;
   if (from === null) {
-    const { name, text } = textIn(given.files[0] ?? '-', encoding);
+    const { name, text } = textIn(args.files[0] ?? '-', encoding);
     return blocksOf(name, /^\s*\{/.test(text) ? savedRun(name, text) : text, vary);
   }
-  const { name, text } = /^rediss?:/i.test(from) ? await readLive(from, given) : textIn(from, encoding);
-  const lose = (valueOf(given, 'lose') ?? '').split(',').filter((word) => word !== '');
-  const { transcript, hints } = transcriptFrom({ name, text, lose, pattern: valueOf(given, 'zones') });
+  const { name, text } = /^rediss?:/i.test(from) ? await readLive(from, args) : textIn(from, encoding);
+  const lose = (valueOf(args, 'lose') ?? '').split(',').filter((word) => word !== '');
+  const { transcript, hints } = transcriptFrom({ name, text, lose, pattern: valueOf(args, 'zones') });
   for (const hint of hints) process.stderr.write(`hashslot: ${name}: ${hint}\n`);
   return blocksOf(name, transcript, vary);
 }
@@ -89,8 +89,8 @@ async function carryOut(wanted: Study, book: Book, threads: number): Promise<boo
 }
 
 /** Prints the result, and returns the exit code. */
-function conclude(wanted: Study, done: readonly Done[], { given, limits, print }: StudyOptions): number {
-  const report = valueOf(given, 'report');
+function conclude(wanted: Study, done: readonly Done[], { args, limits, print }: StudyOptions): number {
+  const report = valueOf(args, 'report');
   if (report !== null) saveReport(report, wanted, done);
   const failure = failureIn(wanted, limits, done);
   if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));

@@ -1,11 +1,11 @@
-// The ordeal of a cluster: faults, and in every other one people at work, with the operator's commands.
-// Boundary: pure, as ordeal.ts.
+// The fault plan of a cluster: faults, and in every other one people at work, with the operator's commands.
+// Boundary: pure, as faultPlan.ts.
 import type { Action, Instant, TimedAction } from '../../../engine/record';
 import { createScene, pick } from './faults';
 import type { Chance } from './faults';
 import { drawOperation } from './operations';
 import { QUIET_US, drawTimeline } from './faultPlan';
-import type { Ordeal } from './faultPlan';
+import type { FaultPlan } from './faultPlan';
 
 /** Directives that every redis.conf gets. */
 const drawParameters = (chance: Chance): Readonly<Record<string, string>> => ({
@@ -18,10 +18,10 @@ const drawParameters = (chance: Chance): Readonly<Record<string, string>> => ({
   'cluster-allow-replica-migration': pick(chance, ['yes', 'yes', 'no']) ?? 'yes',
 });
 
-/** A fix waits so long, which is enough after the worst ordeal. */
+/** A fix waits so long, which is enough after the worst fault plan. */
 const FIX_AFTER_US = 20_000_000;
 
-export function drawClusterOrdeal(seed: number, chance: Chance): Ordeal {
+export function drawClusterPlan(seed: number, chance: Chance): FaultPlan {
   const masters = 3 + chance(3);
   const replicas = 1 + chance(2);
   const nodeTimeoutMs = pick(chance, [1000, 2000, 5000]) ?? 2000;

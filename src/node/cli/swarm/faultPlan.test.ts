@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { isConfigError, parseConfig } from '../../../engine/config';
 import { printAction } from '../../../runs/transcript/actions';
-import { drawOrdeal } from './drawFaultPlan';
+import { drawFaultPlan } from './drawFaultPlan';
 
 const seeds = Array.from({ length: 50 }, (_, i) => i + 1);
 
-describe('an ordeal', () => {
+describe('a fault plan', () => {
   test('is drawn from its seed alone', () => {
-    expect(drawOrdeal(3)).toEqual(drawOrdeal(3));
-    expect(drawOrdeal(3).timeline).not.toEqual(drawOrdeal(4).timeline);
+    expect(drawFaultPlan(3)).toEqual(drawFaultPlan(3));
+    expect(drawFaultPlan(3).timeline).not.toEqual(drawFaultPlan(4).timeline);
   });
   test('has a world that the engine accepts, and faults in order within a minute', () => {
-    for (const { config, timeline, quietAt } of seeds.map(drawOrdeal)) {
+    for (const { config, timeline, quietAt } of seeds.map(drawFaultPlan)) {
       expect(isConfigError(parseConfig(config))).toBe(false);
       const instants = timeline.map(({ at }) => at);
       expect(instants).toEqual(instants.toSorted((a, b) => a - b));
@@ -21,7 +21,7 @@ describe('an ordeal', () => {
     }
   });
   test('leaves every process running and everything healed', () => {
-    for (const { timeline } of seeds.map(drawOrdeal)) {
+    for (const { timeline } of seeds.map(drawFaultPlan)) {
       const status = new Map<string, string>();
       for (const { action } of timeline) {
         if ('id' in action && action.id !== 'op') status.set(action.id, action.type);
@@ -34,7 +34,7 @@ describe('an ordeal', () => {
   });
   test('tells the operator to stop when the quiet begins, and to fix what was left open in it, and nothing else', () => {
     const people = seeds
-      .map(drawOrdeal)
+      .map(drawFaultPlan)
       .filter(({ config, peopleAtWork }) => peopleAtWork && !config.deployment);
     for (const { timeline, quietAt } of people) {
       const quiet = timeline.filter(({ at }) => at >= quietAt).map(({ action }) => action);
@@ -43,7 +43,7 @@ describe('an ordeal', () => {
     }
   });
   test('gives a cluster 10 node timeouts and a minute, servers two repl-timeouts and a minute, sentinels theirs on top', () => {
-    for (const { config, quietAt, deadline } of seeds.map(drawOrdeal)) {
+    for (const { config, quietAt, deadline } of seeds.map(drawFaultPlan)) {
       const { deployment = 'cluster', parameters } = config;
       const ms = (text: unknown): number => Number(text) * 1000;
       const servers = 2000 * ms(parameters?.['repl-timeout']);
@@ -58,7 +58,7 @@ describe('an ordeal', () => {
     }
   });
   test('without a cluster, says in the end which server each copies: all copy one master, some through others', () => {
-    const plans = seeds.map((seed) => drawOrdeal(6 * seed).plan);
+    const plans = seeds.map((seed) => drawFaultPlan(6 * seed).plan);
     for (const plan of plans) {
       const roots = plan.filter(([, master]) => master === null);
       expect(roots).toEqual([plan[0]]);
@@ -72,13 +72,13 @@ describe('an ordeal', () => {
   });
   test('draws every kind of fault and of work over the seeds', () => {
     const kinds = new Set(
-      seeds.flatMap((seed) => drawOrdeal(seed).timeline.map(({ action }) => action.type)),
+      seeds.flatMap((seed) => drawFaultPlan(seed).timeline.map(({ action }) => action.type)),
     );
     const faults = ['chaos', 'cut', 'disk', 'freeze', 'heal', 'kill', 'link', 'restart', 'thaw', 'unplug'];
     expect([...kinds].toSorted()).toEqual([...faults, 'command', 'operate', 'workload'].toSorted());
   });
   test('draws empty disks, segments sent twice, and sentinels that are made to forget or told otherwise', () => {
-    const lines = Array.from({ length: 300 }, (_, i) => drawOrdeal(i + 1)).flatMap(({ timeline }) =>
+    const lines = Array.from({ length: 300 }, (_, i) => drawFaultPlan(i + 1)).flatMap(({ timeline }) =>
       timeline.map(({ action }) => printAction(action)),
     );
     for (const what of [

@@ -5,7 +5,7 @@ import type { Action, ChaosAction, Instant, TimedAction } from '../../../engine/
 import { calm, drawFault } from './faults';
 import type { Scene } from './faults';
 
-export interface Ordeal {
+export interface FaultPlan {
   readonly config: Readonly<Partial<Config>>;
   readonly seed: number;
   /** Whether people give commands besides the faults. */
@@ -25,7 +25,7 @@ export const QUIET_US = 60_000_000;
 const CHAOS_EVERY = 5;
 const may: readonly ChaosAction[] = ['kill', 'restart', 'cut', 'heal', 'freeze', 'thaw', 'link', 'failover'];
 
-/** Chaos lasts until the quiet. Its faults are not known in advance, so endure.ts undoes them. */
+/** Chaos lasts until the quiet. Its faults are not known in advance, so runFaultPlan.ts undoes them. */
 export function withChaos(seed: number, timeline: readonly TimedAction[]): readonly TimedAction[] {
   if (seed % CHAOS_EVERY !== 0) return timeline;
   return [

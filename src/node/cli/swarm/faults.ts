@@ -4,7 +4,7 @@ import type { Action, Duration } from '../../../engine/record';
 
 export type Chance = (below: number) => number;
 
-/** Mulberry32: a random stream of the ordeal's own, apart from those of the engine. */
+/** Mulberry32: a random stream of the fault plan's own, apart from those of the engine. */
 export function chanceFrom(seed: number): Chance {
   let state = seed >>> 0;
   return (below) => {

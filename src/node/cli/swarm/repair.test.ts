@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../../../engine';
 import type { Action, Instant, TimedAction } from '../../../engine/record';
-import { aftercare } from './repair';
-import type { Ordeal } from './faultPlan';
+import { repair } from './repair';
+import type { FaultPlan } from './faultPlan';
 
 const second = (n: number): Instant => (n * 1_000_000) as Instant;
 
@@ -17,17 +17,17 @@ function quiet(spares: number, orders: readonly (readonly [number, Action])[]) {
     expect(simulation.act(action)).toBeNull();
   }
   const bounds = { quietAt: second(10), deadline: second(90) };
-  const ordeal: Ordeal = { config, seed: 7, peopleAtWork: true, timeline, ...bounds, plan: [] };
+  const faultPlan: FaultPlan = { config, seed: 7, peopleAtWork: true, timeline, ...bounds, plan: [] };
   const careAt = (n: number, done: readonly TimedAction[] = []) => {
     simulation.runUntil(second(n));
-    return aftercare(simulation, ordeal, done);
+    return repair(simulation, faultPlan, done);
   };
   return { simulation, careAt };
 }
 
 const command = (id: string, ...argv: string[]): Action => ({ type: 'command', id, argv });
 
-describe('after an ordeal a person', () => {
+describe('after a fault plan a person', () => {
   test('starts a node that crashes only now, once for each command to crash, and no other node', () => {
     const { careAt } = quiet(0, [
       [1, { type: 'freeze', id: 'n1' }],

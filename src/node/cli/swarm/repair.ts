@@ -1,10 +1,10 @@
-// What a person does in the quiet after an ordeal, because no server of 7.0 does it by itself: restart servers that crashed late,
+// What a person does in the quiet after a fault plan, because no server of 7.0 does it by itself: restart servers that crashed late,
 // give a replica of a replica its master back (SPEC S6), and without a cluster tell each server which master to copy.
-// Boundary: reads the run and proposes actions; endure.ts carries them out.
+// Boundary: reads the run and proposes actions; runFaultPlan.ts carries them out.
 import { subReplicas, whoCopiesWhom } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import type { Action, TimedAction } from '../../../engine/record';
-import type { Ordeal } from './faultPlan';
+import type { FaultPlan } from './faultPlan';
 
 /** A command that ends a server. A frozen, paused or cut-off server may have had it in its buffers until now. */
 const isLast = ({ action }: TimedAction, id: string): boolean =>
@@ -36,8 +36,8 @@ export function undone({ state, config }: Simulation): Action[] {
 }
 
 /** `done` are the actions so far. A server is restarted at most as often as a command has ended it. */
-export function aftercare(simulation: Simulation, ordeal: Ordeal, done: readonly TimedAction[]): Action[] {
-  const { quietAt, deadline, timeline } = ordeal;
+export function repair(simulation: Simulation, faultPlan: FaultPlan, done: readonly TimedAction[]): Action[] {
+  const { quietAt, deadline, timeline } = faultPlan;
   const { state, now } = simulation;
   const late = done.filter(({ at }) => at > quietAt);
   const ended = state.processes.filter(({ name, status }) => {
@@ -52,8 +52,8 @@ export function aftercare(simulation: Simulation, ordeal: Ordeal, done: readonly
       id,
       argv: ['CLUSTER', 'REPLICATE', master],
     })),
-    ...followPlan(simulation, ordeal),
-    ...(now < patience ? [] : makeMaster(simulation, ordeal)),
+    ...followPlan(simulation, faultPlan),
+    ...(now < patience ? [] : makeMaster(simulation, faultPlan)),
   ];
 }
 
@@ -64,7 +64,7 @@ const EVERY_US = 5_000_000;
  * refuses a sentinel's SLAVEOF, so it is aborted. Then every server that copies another master than planned is told the right
  * one, as often as it takes, since a restart makes it forget (R14).
  */
-function followPlan({ state, now, processes }: Simulation, { config, plan, quietAt }: Ordeal): Action[] {
+function followPlan({ state, now, processes }: Simulation, { config, plan, quietAt }: FaultPlan): Action[] {
   if ((config.deployment ?? 'cluster') === 'cluster' || (now - quietAt) % EVERY_US !== 0) return [];
   if (plan.length === 0 && now - quietAt > EVERY_US) return [];
   const planned = new Map(plan);
@@ -82,7 +82,7 @@ function followPlan({ state, now, processes }: Simulation, { config, plan, quiet
  * Q8. A person may have made a master a replica of itself, or of its own replica. Sentinels replace it only if its replicas have
  * been without it for less than ten times down-after by then. After that, no replica is ever good enough for them.
  */
-function makeMaster(simulation: Simulation, { config }: Ordeal): Action[] {
+function makeMaster(simulation: Simulation, { config }: FaultPlan): Action[] {
   if (config.deployment !== 'sentinel') return [];
   if (whoCopiesWhom(simulation.state).some(([, master]) => master === null)) return [];
   const follows = simulation.survey().sentinels[0]?.follows;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../../../engine';
 import type { Instant } from '../../../engine/record';
-import { endure, recovered } from './runFaultPlan';
+import { runFaultPlan, recovered } from './runFaultPlan';
 
 describe('the swarm', () => {
   const simulation = create({ masters: 3, replicas: 1, 'cluster-node-timeout': 1000 }, 7);
@@ -18,6 +18,6 @@ describe('the swarm', () => {
     expect(recoveredAt(20)).toBe(true);
   });
   test('passes a seed that recovers', () => {
-    expect(endure(3)).toBeNull();
+    expect(runFaultPlan(3)).toBeNull();
   });
 });

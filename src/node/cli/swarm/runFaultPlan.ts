@@ -4,9 +4,9 @@ import { converged, create, promises, refusalText, whatIsWrongAtRest, whoCopiesW
 import type { Simulation } from '../../../engine';
 import type { Action, Instant, Note, TimedAction } from '../../../engine/record';
 import { copyRun } from '../../../runs/transcript';
-import { aftercare, undone } from './repair';
-import { drawOrdeal } from './drawFaultPlan';
-import type { Ordeal } from './faultPlan';
+import { repair, undone } from './repair';
+import { drawFaultPlan } from './drawFaultPlan';
+import type { FaultPlan } from './faultPlan';
 
 export interface Failure {
   readonly seed: number;
@@ -17,7 +17,7 @@ export interface Failure {
 
 interface Run {
   readonly simulation: Simulation;
-  readonly ordeal: Ordeal;
+  readonly faultPlan: FaultPlan;
   readonly violations: string[];
   /** The drawn actions that were not refused, and what a person did afterwards. */
   readonly done: TimedAction[];
@@ -26,13 +26,13 @@ interface Run {
 const POLL_US = 1_000_000;
 
 /** null when the run recovered. An exception in the engine is a failure, too. */
-export function endure(seed: number): Failure | null {
-  const ordeal = drawOrdeal(seed);
+export function runFaultPlan(seed: number): Failure | null {
+  const faultPlan = drawFaultPlan(seed);
   const violations: string[] = [];
   const note = (made: Note) =>
     void (made.type === 'violation' && violations.push(`${made.rule}: ${made.detail}`));
-  const simulation = create(ordeal.config, seed, { listener: { note }, checkers: promises });
-  const run: Run = { simulation, ordeal, violations, done: [] };
+  const simulation = create(faultPlan.config, seed, { listener: { note }, checkers: promises });
+  const run: Run = { simulation, faultPlan, violations, done: [] };
   let why: string | null;
   try {
     why = suffer(run) ?? recover(run);
@@ -61,7 +61,7 @@ const broken = ({ violations }: Run): string | null => (violations.length > 0 ? 
 
 /** The minute of faults. */
 function suffer(run: Run): string | null {
-  for (const { at, action } of run.ordeal.timeline) {
+  for (const { at, action } of run.faultPlan.timeline) {
     run.simulation.runUntil(at);
     const wrong = carryOut(run, action) ?? broken(run);
     if (wrong !== null) return wrong;
@@ -72,24 +72,24 @@ function suffer(run: Run): string | null {
 
 /** The quiet after it. */
 function recover(run: Run): string | null {
-  const { simulation, ordeal } = run;
+  const { simulation, faultPlan } = run;
   let missing: true | string = '';
-  for (let at = ordeal.quietAt + POLL_US; at <= ordeal.deadline; at += POLL_US) {
+  for (let at = faultPlan.quietAt + POLL_US; at <= faultPlan.deadline; at += POLL_US) {
     simulation.runUntil(at as Instant);
     const wrong = broken(run);
     if (wrong !== null) return wrong;
-    missing = recovered(simulation, ordeal);
+    missing = recovered(simulation, faultPlan);
     if (missing === true) {
       const unsound = whatIsWrongAtRest(simulation.state);
       return unsound === true ? null : unsound;
     }
-    for (const action of aftercare(simulation, ordeal, run.done)) carryOut(run, action);
+    for (const action of repair(simulation, faultPlan, run.done)) carryOut(run, action);
   }
   return `not recovered: ${missing}`;
 }
 
 /** True when every process runs, the person's plan is followed and the world is at rest; else what is missing. */
-export function recovered({ state }: Simulation, { plan }: Pick<Ordeal, 'plan'>): true | string {
+export function recovered({ state }: Simulation, { plan }: Pick<FaultPlan, 'plan'>): true | string {
   const down = state.processes.find(({ status }) => status !== 'up');
   if (down) return `${down.name} is ${down.status}`;
   const copied = new Map(whoCopiesWhom(state));

@@ -1,10 +1,10 @@
-// The ordeal of a master, its replicas and the sentinels that watch them. People work at the servers and order failovers, but in
-// the end they do not help: the sentinels have to bring all servers together. Boundary: pure, as ordeal.ts.
+// The fault plan of a master, its replicas and the sentinels that watch them. People work at the servers and order failovers, but in
+// the end they do not help: the sentinels have to bring all servers together. Boundary: pure, as faultPlan.ts.
 import type { Action, Duration, Instant } from '../../../engine/record';
 import { createScene, pick } from './faults';
 import type { Chance, Scene } from './faults';
 import { QUIET_US, drawTimeline } from './faultPlan';
-import type { Ordeal } from './faultPlan';
+import type { FaultPlan } from './faultPlan';
 import { anyOf, ask, chores, drawServerParameters, moves, serversBoundUs } from './serversPlan';
 
 /** The commands that people send to sentinels. */
@@ -33,7 +33,7 @@ const BOOTED_US = 1_000_000;
 const named = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 
-export function drawSentinelOrdeal(seed: number, chance: Chance): Ordeal {
+export function drawSentinelPlan(seed: number, chance: Chance): FaultPlan {
   const replicas = 1 + chance(4);
   const sentinels = 3 + chance(3);
   const nodes = named('n', 1 + replicas);

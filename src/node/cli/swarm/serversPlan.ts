@@ -1,11 +1,11 @@
-// The ordeal of servers without a cluster: one alone, or a master with replicas and chains of them. No server fails over by
+// The fault plan of servers without a cluster: one alone, or a master with replicas and chains of them. No server fails over by
 // itself: people do it with REPLICAOF and FAILOVER, and in the end one of them says which master each server copies.
-// Boundary: pure, as ordeal.ts; the server says whether a command makes sense at its instant.
+// Boundary: pure, as faultPlan.ts; the server says whether a command makes sense at its instant.
 import type { Action, Duration, Instant } from '../../../engine/record';
 import { createScene, pick } from './faults';
 import type { Chance, Scene } from './faults';
 import { QUIET_US, drawTimeline } from './faultPlan';
-import type { Ordeal } from './faultPlan';
+import type { FaultPlan } from './faultPlan';
 
 const PORT = 7000;
 const addressOf = (name: string): readonly string[] => [
@@ -74,7 +74,7 @@ export const drawServerParameters = (
   'min-replicas-to-write': String(chance(2) * Math.min(1, replicas)),
 });
 
-export function drawServersOrdeal(seed: number, chance: Chance): Ordeal {
+export function drawServersPlan(seed: number, chance: Chance): FaultPlan {
   const replicas = seed % 4 === 0 ? 0 : 1 + chance(4);
   const scene = createScene(
     chance,
@@ -106,7 +106,7 @@ export function drawServersOrdeal(seed: number, chance: Chance): Ordeal {
 }
 
 /** One master. Every other server copies it, or one that comes earlier in the plan, which makes chains. */
-function drawPlan(scene: Scene): Ordeal['plan'] {
+function drawPlan(scene: Scene): FaultPlan['plan'] {
   const [master = 'n1', ...others] = shuffled(scene);
   const chained = scene.chance(2) === 0;
   return others.reduce<[string, string | null][]>(

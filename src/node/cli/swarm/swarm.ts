@@ -1,15 +1,15 @@
-// `hashslot swarm`: every seed draws a world and a minute of faults and of work, and must recover from them (endure.ts).
+// `hashslot swarm`: every seed draws a world and a minute of faults and of work, and must recover from them (runFaultPlan.ts).
 // Prints the transcript of each run that fails. Boundary: the seeds run in a thread of their own, so that a seed that
 // never ends can be named and given up.
 import { once } from 'node:events';
 import { Worker, parentPort } from 'node:worker_threads';
 import { create } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
-import { endure } from './runFaultPlan';
+import { runFaultPlan } from './runFaultPlan';
 import type { Failure } from './runFaultPlan';
 import { parseCount } from '../options';
 import type { Arguments } from '../options';
-import { drawOrdeal } from './drawFaultPlan';
+import { drawFaultPlan } from './drawFaultPlan';
 
 /** Wall time; on an idle machine a seed takes half a second. */
 const LIMIT_S = 120;
@@ -39,7 +39,7 @@ const startWorker = (): Worker => new Worker(new URL(import.meta.url));
 
 /** The thread's side: gets a seed, answers with its failure or null. */
 export function answerSeeds(): void {
-  parentPort?.on('message', (seed: number) => parentPort?.postMessage(endure(seed)));
+  parentPort?.on('message', (seed: number) => parentPort?.postMessage(runFaultPlan(seed)));
 }
 
 type Outcome = (Failure & { readonly endless?: boolean }) | null;
@@ -61,7 +61,7 @@ async function within(worker: Worker, seed: number, limit: number): Promise<Outc
 
 /** It is unknown where the run hangs, so the transcript contains every action that was drawn. */
 function endless(seed: number, why: string): Outcome {
-  const { config, timeline, deadline } = drawOrdeal(seed);
+  const { config, timeline, deadline } = drawFaultPlan(seed);
   const triple = { config: create(config, seed).config, seed, timeline, end: deadline };
   return { seed, why, transcript: copyRun(triple, `seed ${seed}: ${why}`), endless: true };
 }

@@ -1,4 +1,4 @@
-// Runs whose hashes are frozen: between them every room of the engine has its part. Source: the presets; what people do there.
+// Runs whose hashes are frozen: between them they use every folder of the engine. Source: the presets; what people do there.
 // Boundary: one is never changed, since links of it are out in the world; more are welcome.
 import { parseConfig } from '../../../engine/config';
 import type { Config } from '../../../engine/config';

@@ -1,7 +1,7 @@
 // Clusters at rest and what may be said of them, as the stage is handed them. For tests and for moments.ts.
 // Slots as `redis-cli --cluster create` rounds them; the figures are invented.
 import { flightStride, kindsByNumber } from '../flights';
-import { figureStride } from '../metrics';
+import { metricStride } from '../metrics';
 import { plainTexts } from './texts';
 import { isServer } from '../servers';
 import type {
@@ -170,11 +170,11 @@ export function flightsOf(sent: readonly Sent[], processes: readonly string[], a
   return flights;
 }
 
-function figuresFor(nodes: readonly NodeView[]): Float64Array {
-  const figures = new Float64Array((nodes.length + 2) * figureStride).fill(Number.NaN);
+function metricsFor(nodes: readonly NodeView[]): Float64Array {
+  const metrics = new Float64Array((nodes.length + 2) * metricStride).fill(Number.NaN);
   for (const { index, offset, lag, behind, keys } of nodes.filter(isServer))
-    figures.set([offset, lag ?? Number.NaN, keys, 0, behind ?? Number.NaN], index * figureStride);
-  return figures;
+    metrics.set([offset, lag ?? Number.NaN, keys, 0, behind ?? Number.NaN], index * metricStride);
+  return metrics;
 }
 
 export interface Told {
@@ -198,7 +198,7 @@ export function moment({ nodes, ring = ringOf(nodes), sent = [], exchange, notes
     nodes,
     ring,
     notes,
-    figures: figuresFor(nodes),
+    metrics: metricsFor(nodes),
     flights: flightsOf(sent, processes),
     exchanges: exchange ? [exchange] : [],
     selection: null,

@@ -3,7 +3,7 @@ import type { Scene } from '../shapes';
 
 const degrees = (angle: number) => `${Math.round((angle * 180) / Math.PI)}°`;
 
-export function told({
+export function sceneText({
   segments,
   spokes,
   nodes,

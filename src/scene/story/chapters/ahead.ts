@@ -41,7 +41,7 @@ const sentinelSteps = [
 ] as const;
 
 /** The chapter in which each step shows. */
-const toldBy: Partial<Record<Ahead, Chapter['telling']['type']>> = {
+const toldBy: Partial<Record<Ahead, Chapter['summary']['type']>> = {
   suspect: 'suspected',
   agree: 'failed',
   elect: 'election',
@@ -54,15 +54,15 @@ const toldBy: Partial<Record<Ahead, Chapter['telling']['type']>> = {
   clientsTold: 'told',
 };
 
-const isFault = ({ telling }: Chapter): boolean =>
-  telling.type === 'cut' ||
-  telling.type === 'ended' ||
-  (telling.type === 'action' && ['killed', 'unplugged', 'frozen'].includes(telling.did));
+const isFault = ({ summary }: Chapter): boolean =>
+  summary.type === 'cut' ||
+  summary.type === 'ended' ||
+  (summary.type === 'action' && ['killed', 'unplugged', 'frozen'].includes(summary.did));
 
 /** The steps after the last one that was taken since the fault. */
 function left<A extends Ahead>(steps: readonly A[], chapters: readonly Chapter[]): A[] {
   const since = chapters.slice(chapters.findLastIndex(isFault) + 1);
-  const taken = steps.findLastIndex((step) => since.some(({ telling }) => telling.type === toldBy[step]));
+  const taken = steps.findLastIndex((step) => since.some(({ summary }) => summary.type === toldBy[step]));
   return steps.slice(taken + 1);
 }
 
@@ -103,18 +103,18 @@ function inCluster(chapters: readonly Chapter[], { outlook }: Now): Coming {
 
 /** Whether a node runs and is not on the smaller side of a cut. */
 function reachedIn(chapters: readonly Chapter[]): (node: NodeView) => boolean {
-  const since = chapters.slice(chapters.findLastIndex(({ telling }) => telling.type === 'healed') + 1);
-  const apart = new Set(
-    since.flatMap(({ telling }) => (telling.type === 'cut' ? smallerSide(telling.from, telling.to) : [])),
+  const since = chapters.slice(chapters.findLastIndex(({ summary }) => summary.type === 'healed') + 1);
+  const isolated = new Set(
+    since.flatMap(({ summary }) => (summary.type === 'cut' ? smallerSide(summary.from, summary.to) : [])),
   );
-  return ({ name, process }) => process === 'up' && !apart.has(name);
+  return ({ name, process }) => process === 'up' && !isolated.has(name);
 }
 
 function bySentinels(chapters: readonly Chapter[], { nodes }: Now): Coming {
   const sentinels = nodes.filter(isSentinel);
   const master = nodes.find(hasSlots);
   const isUp = reachedIn(chapters);
-  if (!master || (isUp(master) && !chapters.some(({ telling }) => telling.type === 'missed'))) return nothing;
+  if (!master || (isUp(master) && !chapters.some(({ summary }) => summary.type === 'missed'))) return nothing;
   const steps = left(sentinelSteps, chapters);
   if (isUp(master)) return steps.length === 1 ? { ahead: steps, never: null } : nothing;
   const have = sentinels.filter(({ process }) => process === 'up').length;
@@ -154,13 +154,13 @@ function firstSteps({ run: { config, preset }, nodes }: Now): readonly Ahead[] {
 }
 
 /** Until an action, a world shows only what clients meet with. */
-const quiet: ReadonlySet<Chapter['telling']['type']> = new Set(['redirected', 'stale', 'did'] as const);
+const quiet: ReadonlySet<Chapter['summary']['type']> = new Set(['redirected', 'stale', 'did'] as const);
 export const hasBegun = (chapters: readonly Chapter[]): boolean =>
-  chapters.some(({ telling }) => !quiet.has(telling.type));
+  chapters.some(({ summary }) => !quiet.has(summary.type));
 
 export function comingOf(chapters: readonly Chapter[], now: Now): Coming {
   const { deployment } = now.run.config;
-  if (chapters.every(({ telling }) => telling.type === 'redirected'))
+  if (chapters.every(({ summary }) => summary.type === 'redirected'))
     return { ahead: firstSteps(now), never: null };
   if (deployment === 'cluster') return inCluster(chapters, now);
   return deployment === 'sentinel' ? bySentinels(chapters, now) : byHand(chapters, now);

@@ -1,9 +1,9 @@
 // A chapter of the story: notes that belong together, told in one sentence. Boundary: types only.
-import type { Telling, TellingType } from '../../../i18n/chapters';
+import type { ChapterSummary, SummaryType } from '../../../i18n/chapters';
 import type { Note } from '../../run';
 
 /** Facts that are not in the notes. */
-export interface World {
+export interface ChapterContext {
   /** The masters at the beginning of the run, and the master of each replica. */
   readonly masters: readonly string[];
   readonly follows: ReadonlyMap<string, string>;
@@ -13,7 +13,7 @@ export interface World {
 
 /** A chapter while its notes are gathered. */
 export interface Gathered {
-  readonly type: TellingType;
+  readonly type: SummaryType;
   /** The process that it is about. A note about another one begins a new chapter. */
   readonly about: string;
   readonly notes: Note[];
@@ -26,5 +26,5 @@ export interface Chapter {
   readonly key: string;
   readonly at: number;
   readonly notes: readonly Note[];
-  readonly telling: Telling;
+  readonly summary: ChapterSummary;
 }

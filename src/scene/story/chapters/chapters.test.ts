@@ -6,13 +6,13 @@ import { presetNames } from '../../../runs/share/presets';
 import type { Note } from '../../run';
 import { heal, kill, operate, play, restart, say } from '../testdata/played';
 import type { Played } from '../testdata/played';
-import { toldOf } from './text';
+import { chapterText } from './text';
 import { chaptersOf } from '.';
 import { comingOf } from './ahead';
 
 const chaptersIn = ({ notes, run }: Played) => chaptersOf(notes, run);
 const titles = (played: Played, texts = english): string[] =>
-  chaptersIn(played).map((chapter) => toldOf(chapter, texts).title);
+  chaptersIn(played).map((chapter) => chapterText(chapter, texts).title);
 
 function coming(played: Played): string[] {
   const { ahead, never } = comingOf(chaptersIn(played), played);
@@ -244,8 +244,8 @@ describe.each(presetNames)('%s, its master killed and brought back', (name) => {
     ['Korean', korean],
   ])('reads as sentences in %s', (_, texts) => {
     for (const chapter of story) {
-      const { title, line } = toldOf(chapter, texts);
-      if (chapter.telling.type !== 'did') expect(title).not.toBe('');
+      const { title, line } = chapterText(chapter, texts);
+      if (chapter.summary.type !== 'did') expect(title).not.toBe('');
       expect(`${title} ${line}`).not.toMatch(/undefined|null|NaN|\b1 \w+s\b(?! ago)/);
     }
   });

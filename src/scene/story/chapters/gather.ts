@@ -1,7 +1,7 @@
 // Gathers notes into chapters, in reading order. Pure.
-import type { TellingType } from '../../../i18n/chapters';
+import type { SummaryType } from '../../../i18n/chapters';
 import type { Note } from '../../run';
-import type { Gathered, World } from './chapter';
+import type { Gathered, ChapterContext } from './chapter';
 import { beginning, isSetUp, learn } from './known';
 import type { Known } from './known';
 import { placeOf } from './place';
@@ -12,7 +12,7 @@ const isTurn = ({ type, notes: [first] }: Gathered): boolean =>
   type === 'healed' || first?.type === 'restarted' || first?.type === 'thawed';
 
 /** Chapters that a note joins instead of beginning its own: the cluster is down because a node has failed. */
-const explains: Partial<Record<TellingType, readonly TellingType[]>> = {
+const explains: Partial<Record<SummaryType, readonly SummaryType[]>> = {
   uncovered: ['failed', 'promoted'],
   heardAgain: ['replaced'],
   master: ['chosen'],
@@ -20,7 +20,7 @@ const explains: Partial<Record<TellingType, readonly TellingType[]>> = {
   answered: ['asked'],
 };
 /** Notes join these chapters only if they are about the same process. */
-const personal: ReadonlySet<TellingType> = new Set<TellingType>(['replaced', 'asked']);
+const personal: ReadonlySet<SummaryType> = new Set<SummaryType>(['replaced', 'asked']);
 
 /** The latest chapter that a note can join. */
 function chapterFor(chapters: readonly Gathered[], { type, about }: Place): Gathered | null {
@@ -47,7 +47,7 @@ function sameAction(chapters: readonly Gathered[], { type, about }: Place, { at 
   return isSame && at - (last.notes.at(-1)?.at ?? 0) <= togetherUs ? last : null;
 }
 
-export function gather(notes: readonly Note[], world: World): readonly Gathered[] {
+export function gather(notes: readonly Note[], world: ChapterContext): readonly Gathered[] {
   const known = beginning(world);
   const chapters: Gathered[] = [];
   for (const note of notes) {

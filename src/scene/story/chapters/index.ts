@@ -1,16 +1,16 @@
 // The story in chapters, made from the notes of a run in reading order. Pure.
 import type { Note, RunInfo } from '../../run';
 import { scriptOf } from '../../offers/guide';
-import type { Chapter, World } from './chapter';
+import type { Chapter, ChapterContext } from './chapter';
 import { gather } from './gather';
-import { tellingOf } from './summarize';
+import { summarize } from './summarize';
 
 export type { Chapter } from './chapter';
 
 type Run = Pick<RunInfo, 'config' | 'preset'>;
 
 /** The engine names all masters first, then the replicas of each master in turn. */
-export function worldOf({ config, preset }: Run): World {
+export function worldOf({ config, preset }: Run): ChapterContext {
   const { deployment, masters: count, replicas } = config;
   const masters = Array.from({ length: deployment === 'cluster' ? count : 1 }, (_, index) => `n${index + 1}`);
   const follows = masters.flatMap((master, index) =>
@@ -25,11 +25,11 @@ export function worldOf({ config, preset }: Run): World {
 export function chaptersOf(notes: readonly Note[], run: Run): readonly Chapter[] {
   const world = worldOf(run);
   return gather(notes, world).flatMap((gathered) => {
-    const telling = tellingOf(gathered, world);
+    const summary = summarize(gathered, world);
     const [first] = gathered.notes;
-    if (!telling || !first) return [];
+    if (!summary || !first) return [];
     // The chapter of an election also has the wait before it, but its time is that of the election.
     const { at } = gathered.notes.find(({ type }) => type === 'electionStarted') ?? first;
-    return [{ key: `${gathered.type} ${first.n}`, at, notes: gathered.notes, telling }];
+    return [{ key: `${gathered.type} ${first.n}`, at, notes: gathered.notes, summary }];
   });
 }

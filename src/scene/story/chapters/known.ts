@@ -1,13 +1,13 @@
 // What is known after each note: which processes are out of reach, which have slots, which master each replica follows.
 // Boundary: learns from notes only, one after the other.
 import type { Note } from '../../run';
-import type { World } from './chapter';
+import type { ChapterContext } from './chapter';
 
 export interface Known {
   /** Dead or frozen. */
   readonly stopped: Set<string>;
   /** On the smaller side of a cut. */
-  readonly apart: Set<string>;
+  readonly isolated: Set<string>;
   /** Masters with slots. */
   readonly masters: Set<string>;
   /** Replica -> master. */
@@ -23,9 +23,9 @@ export interface Known {
   readonly scripted: ReadonlySet<number>;
 }
 
-export const beginning = ({ masters, follows, scripted }: World): Known => ({
+export const beginning = ({ masters, follows, scripted }: ChapterContext): Known => ({
   stopped: new Set(),
-  apart: new Set(),
+  isolated: new Set(),
   masters: new Set(masters),
   follows: new Map(follows),
   successors: new Set(),
@@ -41,7 +41,7 @@ const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] a
 export const isSetUp = ({ setUp, scripted }: Known, { type, at, causes }: Note): boolean =>
   (settings.has(type) && scripted.has(at)) || causes.some((cause) => setUp.has(cause));
 
-export const isCalm = ({ stopped, apart }: Known): boolean => stopped.size === 0 && apart.size === 0;
+export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
 
 /** The side that a cut shuts off: the smaller one. */
 export const smallerSide = (from: readonly string[], to: readonly string[]): readonly string[] =>
@@ -56,7 +56,7 @@ function takeOver({ masters, follows, successors }: Known, name: string): void {
 }
 
 export function learn(known: Known, note: Note): void {
-  const { stopped, apart, masters, follows, asked } = known;
+  const { stopped, isolated, masters, follows, asked } = known;
   switch (note.type) {
     case 'killed':
     case 'unplugged':
@@ -70,12 +70,12 @@ export function learn(known: Known, note: Note): void {
       stopped.delete(note.process);
       return;
     case 'cut':
-      for (const name of smallerSide(note.from, note.to)) apart.add(name);
+      for (const name of smallerSide(note.from, note.to)) isolated.add(name);
       known.touched = true;
       return;
     case 'healed':
-      if (note.from.length === 0) apart.clear();
-      else for (const name of smallerSide(note.from, note.to)) apart.delete(name);
+      if (note.from.length === 0) isolated.clear();
+      else for (const name of smallerSide(note.from, note.to)) isolated.delete(name);
       return;
     case 'command':
       asked.add(note.n);

@@ -1,7 +1,7 @@
 // The chapter of each note: its kind, and the process that it is about. Null is for routine, which is in no chapter.
 // The compiler asks for the place of every new type of note.
 import type { NoteOf } from '../../../i18n/catalogue';
-import type { TellingType } from '../../../i18n/chapters';
+import type { SummaryType } from '../../../i18n/chapters';
 import type { ActionNote } from '../../../engine/record';
 import type { Note, NoteType } from '../../run';
 import { isCalm } from './known';
@@ -9,14 +9,14 @@ import type { Known } from './known';
 import { isClientName } from '../../../engine/names';
 
 export interface Place {
-  readonly type: TellingType;
+  readonly type: SummaryType;
   readonly about: string;
   /** It joins a chapter, but never begins one. */
   readonly joins?: true;
 }
 
-const opens = (type: TellingType, about = ''): Place => ({ type, about });
-const joins = (type: TellingType, about = ''): Place => ({ type, about, joins: true });
+const opens = (type: SummaryType, about = ''): Place => ({ type, about });
+const joins = (type: SummaryType, about = ''): Place => ({ type, about, joins: true });
 
 /** All redirects of a person's command are told; those of a workload only if they matter to the story. */
 function redirectPlace(note: Note & { readonly to: string }, known: Known): Place | null {
@@ -34,8 +34,8 @@ const actionOf = (note: Note, { scripted }: Known): string =>
 /** All replicas of a master take part in the same election. */
 const electionOf = (candidate: string, { follows }: Known): string => follows.get(candidate) ?? candidate;
 
-function pfailPlace({ process, about }: Note & { readonly about: string }, { apart }: Known): Place {
-  return apart.has(process) && !apart.has(about) ? opens('minority') : opens('suspected', about);
+function pfailPlace({ process, about }: Note & { readonly about: string }, { isolated }: Known): Place {
+  return isolated.has(process) && !isolated.has(about) ? opens('minority') : opens('suspected', about);
 }
 
 type Places = {

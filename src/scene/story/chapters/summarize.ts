@@ -1,9 +1,9 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
 import { keySlot } from '../../../engine';
-import type { By, Telling, TellingOf, TellingType } from '../../../i18n/chapters';
+import type { By, ChapterSummary, SummaryOf, SummaryType } from '../../../i18n/chapters';
 import { commandText, replyText } from '../../../i18n/wire';
 import type { Note, NoteType } from '../../run';
-import type { Gathered, World } from './chapter';
+import type { Gathered, ChapterContext } from './chapter';
 import { inOrder, isClientName } from '../../../engine/names';
 
 type NoteOf<K extends NoteType> = Extract<Note, { readonly type: K }>;
@@ -15,12 +15,15 @@ const has = ({ notes }: Gathered, type: NoteType): boolean => notes.some((note) 
 const distinct = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
 const first = ({ notes }: Gathered): Note => notes[0] as Note;
 
-const byWhom = (note: Note, { scripted }: World): By =>
+const byWhom = (note: Note, { scripted }: ChapterContext): By =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
 
-type Tell<K extends TellingType> = (chapter: Gathered, world: World) => Omit<TellingOf<K>, 'type'> | null;
+type Summarize<K extends SummaryType> = (
+  chapter: Gathered,
+  world: ChapterContext,
+) => Omit<SummaryOf<K>, 'type'> | null;
 
-const action: Tell<'action'> = (chapter, world) => {
+const action: Summarize<'action'> = (chapter, world) => {
   const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   if (!note) return null;
   const did = note.type === 'restarted' && note.disk === 'empty' ? 'emptied' : note.type;
@@ -28,7 +31,7 @@ const action: Tell<'action'> = (chapter, world) => {
 };
 
 /** The masters that suspect it, by their own notes and by the reports of others. */
-const suspected: Tell<'suspected'> = (chapter) => {
+const suspected: Summarize<'suspected'> = (chapter) => {
   const held = all(chapter, 'pfail');
   const back = new Set(all(chapter, 'pfailCleared').map(({ process }) => process));
   const reported = all(chapter, 'failureReported').map(({ by }) => by);
@@ -40,13 +43,13 @@ const suspected: Tell<'suspected'> = (chapter) => {
   };
 };
 
-const failed: Tell<'failed'> = (chapter) => ({
+const failed: Summarize<'failed'> = (chapter) => ({
   node: chapter.about,
   have: Math.floor(chapter.masters.size / 2) + 1,
   masters: chapter.masters.size,
 });
 
-const election: Tell<'election'> = (chapter) => {
+const election: Summarize<'election'> = (chapter) => {
   const started = all(chapter, 'electionStarted').at(-1);
   const scheduled = all(chapter, 'electionScheduled').toSorted((a, b) => a.delay - b.delay)[0];
   const node = (started ?? scheduled)?.process ?? chapter.about;
@@ -71,7 +74,7 @@ const election: Tell<'election'> = (chapter) => {
   };
 };
 
-const lead: Tell<'lead'> = (chapter) => {
+const lead: Summarize<'lead'> = (chapter) => {
   const heard = all(chapter, 'leaderVoteReceived');
   const voters = all(chapter, '+vote-for-leader').filter((vote) => vote.for === chapter.about);
   const yes = distinct([...voters.map(({ process }) => process), ...heard.map(({ from }) => from)]);
@@ -88,7 +91,7 @@ const lead: Tell<'lead'> = (chapter) => {
 };
 
 /** The page gets only some notes of a reshard, so the slots cannot be counted here. */
-const moved: Tell<'moved'> = (chapter) => {
+const moved: Summarize<'moved'> = (chapter) => {
   const opened = all(chapter, 'slotOpened');
   const assigned = all(chapter, 'slotsAssigned').map(({ owner }) => owner);
   const from = opened.filter(({ how }) => how === 'migrating').map(({ process }) => process);
@@ -100,7 +103,7 @@ const moved: Tell<'moved'> = (chapter) => {
   };
 };
 
-const asked: Tell<'asked'> = (chapter) => {
+const asked: Summarize<'asked'> = (chapter) => {
   const note = first(chapter);
   if (note.type !== 'command') return null;
   const [verb = '', key] = note.argv;
@@ -114,12 +117,12 @@ const asked: Tell<'asked'> = (chapter) => {
   };
 };
 
-const redirected: Tell<'redirected'> = (chapter) => {
+const redirected: Summarize<'redirected'> = (chapter) => {
   const note = all(chapter, 'redirected')[0];
   return note ? { by: note.process, to: note.to, how: note.how, slot: note.slot } : null;
 };
 
-const followed: Tell<'followed'> = (chapter) => {
+const followed: Summarize<'followed'> = (chapter) => {
   const found = all(chapter, 'foundMaster')[0];
   const told = all(chapter, 'redirected')[0];
   const went = all(chapter, 'redirectFollowed')[0];
@@ -127,7 +130,7 @@ const followed: Tell<'followed'> = (chapter) => {
   return { client, by: found?.from ?? told?.process ?? null, to: chapter.about };
 };
 
-const tellers: { readonly [K in TellingType]: Tell<K> } = {
+const summarizers: { readonly [K in SummaryType]: Summarize<K> } = {
   action,
   suspected,
   failed,
@@ -247,8 +250,8 @@ const tellers: { readonly [K in TellingType]: Tell<K> } = {
 };
 
 /** The table has a function for each type, but the compiler cannot follow that. */
-export function tellingOf(chapter: Gathered, world: World): Telling | null {
+export function summarize(chapter: Gathered, world: ChapterContext): ChapterSummary | null {
   const { type } = chapter;
-  const told = (tellers[type] as Tell<typeof type>)(chapter, world);
-  return told && ({ type, ...told } as Telling);
+  const told = (summarizers[type] as Summarize<typeof type>)(chapter, world);
+  return told && ({ type, ...told } as ChapterSummary);
 }

@@ -1,16 +1,19 @@
 // The words of a chapter. Pure.
-import type { ChapterTexts, Telling } from '../../../i18n/chapters';
+import type { ChapterTexts, ChapterSummary } from '../../../i18n/chapters';
 
-export interface Told {
+export interface ChapterText {
   readonly title: string;
   readonly line: string;
 }
 
 /** The table has texts for each type of chapter, but the compiler cannot follow that. */
-export function toldOf({ telling }: { readonly telling: Telling }, { tellings }: ChapterTexts): Told {
-  const { title, line } = tellings[telling.type] as {
-    readonly title: (of: Telling) => string;
-    readonly line?: (of: Telling) => string;
+export function chapterText(
+  { summary }: { readonly summary: ChapterSummary },
+  { summaries }: ChapterTexts,
+): ChapterText {
+  const { title, line } = summaries[summary.type] as {
+    readonly title: (of: ChapterSummary) => string;
+    readonly line?: (of: ChapterSummary) => string;
   };
-  return { title: title(telling), line: line?.(telling) ?? '' };
+  return { title: title(summary), line: line?.(summary) ?? '' };
 }

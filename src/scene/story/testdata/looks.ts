@@ -2,11 +2,11 @@
 import { create } from '../../../engine';
 import type { Action, Instant, Note } from '../../../engine';
 import type { Catalogue } from '../../../i18n';
-import { isTold } from '../../../worker/story';
+import { isShown } from '../../../worker/story';
 import { createStrip, markNote } from '../../../worker/strip';
 import { eyes } from '../eyes';
 import type { Look } from '../eyes';
-import { tell } from '../headline';
+import { headlineOf } from '../headline';
 
 export interface Played {
   readonly config?: object;
@@ -21,13 +21,13 @@ const EVERY = 0.2;
 const micros = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
 
 export function* play({ config, seed = 7, acts = [], until }: Played): Generator<Look> {
-  const told = new Map<string, number>();
+  const sentence = new Map<string, number>();
   const strip = createStrip();
   const notes: Note[] = [];
   const listener = {
     note(note: Note): void {
       markNote(strip, note);
-      if (isTold(note, told)) notes.push(note);
+      if (isShown(note, sentence)) notes.push(note);
     },
   };
   const simulation = create({ rate: 20, 'cluster-node-timeout': 1000, ...config }, seed, { listener });
@@ -55,8 +55,8 @@ export function pageOf(played: Played, languages: readonly Catalogue[]): string 
   let last = '';
   for (const known of play(played)) {
     const text = languages
-      .map((words) => tell(known, words))
-      .flatMap((told) => [told?.headline, `  ${told?.line}`])
+      .map((words) => headlineOf(known, words))
+      .flatMap((sentence) => [sentence?.headline, `  ${sentence?.line}`])
       .join('\n         ');
     const wording = text.replaceAll(/\d[\d.,]*/g, '#'); // a figure that grows is no other sentence
     if (wording !== last) lines.push(`${(known.at / 1_000_000).toFixed(3).padStart(6)}   ${text}`);

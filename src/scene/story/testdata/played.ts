@@ -4,7 +4,7 @@ import type { Action, Instant, Note } from '../../../engine/record';
 import type { Outlook, NodeView, RunInfo } from '../../run';
 import { presetNamed } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
-import { isTold } from '../../../worker/story';
+import { isShown } from '../../../worker/story';
 
 export interface Played {
   readonly run: Pick<RunInfo, 'config' | 'preset'>;
@@ -27,7 +27,7 @@ export function begin(name: PresetName): Playing {
   if (!preset) throw new Error(`there is no preset ${name}`);
   const notes: Note[] = [];
   const before = new Map<string, number>();
-  const note = (heard: Note): void => void (isTold(heard, before) && notes.push(heard));
+  const note = (heard: Note): void => void (isShown(heard, before) && notes.push(heard));
   const simulation = create(preset.config, preset.seed, { listener: { note } });
   const script = [...preset.timeline];
   return {

@@ -3,13 +3,13 @@
 import { useMemo } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';
 import { Notices } from '../../ui/Trouble';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
 import { possible, readAllowed } from '../../../scene/offers/allowed';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
-import { useWorld } from './useOfferContext';
+import { useOfferContext } from './useOfferContext';
 
 interface Props {
   readonly layout: Layout;
@@ -19,7 +19,7 @@ interface Props {
 }
 
 export function AllowedActions({ layout, lines, pressed }: Props) {
-  const servers = useHere((state) => state.run?.config.servers);
+  const servers = useRunState((state) => state.run?.config.servers);
   const { allowed, wrong } = useMemo(
     () =>
       readAllowed(
@@ -29,11 +29,11 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
     [lines, servers],
   );
   const words = useWords();
-  const world = useWorld();
-  const now = possible(allowed, world);
+  const context = useOfferContext();
+  const now = possible(allowed, context);
   const atPressed = now.filter(({ node }) => node === pressed);
   const shown = atPressed.length > 0 ? atPressed : now.slice(0, 1);
-  const place = shown[0]?.node ?? world.nodes[0]?.name;
+  const place = shown[0]?.node ?? context.nodes[0]?.name;
   if (wrong.length > 0) return <Notices fallen={wrong} />;
   if (shown.length === 0 || place === undefined) return null;
   return (

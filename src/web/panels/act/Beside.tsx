@@ -1,4 +1,4 @@
-// A box beside a node of the scene. view/spot.ts finds its place.
+// A box beside a node of the scene. diagram/spot.ts finds its place.
 import { useLayoutEffect, useRef } from 'react';
 import type { HTMLAttributes } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';

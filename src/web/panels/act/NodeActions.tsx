@@ -6,18 +6,18 @@ import { Beside } from './Beside';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
 import { placeOf, promptIn } from '../../../scene/offers/prompt';
-import { useWorld } from './useOfferContext';
+import { useOfferContext } from './useOfferContext';
 
 function Prompt({ layout }: { readonly layout: Layout }) {
   const { offers: texts } = useWords();
-  const world = useWorld();
+  const context = useOfferContext();
   const notes = useStore((state) => state.notes);
   const preset = useStore(({ run }) => run?.preset ?? null);
   const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
-  const offer = promptIn(world, { notes, preset });
+  const offer = promptIn(context, { notes, preset });
   if (!offer || isAsked) return null;
   return (
-    <Beside layout={layout} node={placeOf(offer, world)} className="prompt">
+    <Beside layout={layout} node={placeOf(offer, context)} className="prompt">
       <button type="button" className="primary danger" onClick={() => carryOut(offer)}>
         {texts.names[offer.kind](offer)}
       </button>

@@ -4,8 +4,14 @@ import { controls, panelOf, useStore } from '../../store';
 import type { NodeView, State } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../scene/diagram/servers';
-import { doubtOf, standingOf, stateOf, watchOf, worldOf as standingsIn } from '../../../scene/diagram/status';
-import { useHere } from '../../ui/runStores';
+import {
+  doubtOf,
+  standingOf,
+  stateOf,
+  watchOf,
+  statusContextOf as standingsIn,
+} from '../../../scene/diagram/status';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
@@ -13,8 +19,8 @@ import { MenuKeys } from './MenuKeys';
 import { isGrave } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 import { mostWanted, offersFor } from '../../../scene/offers/offers';
-import { useWorld } from './useOfferContext';
-import { apartIn } from '../../../scene/offers/context';
+import { useOfferContext } from './useOfferContext';
+import { isolatedIn } from '../../../scene/offers/context';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
 const narrow = 560;
@@ -31,7 +37,7 @@ function lineAbout({ node, notes, nodes }: About, texts: StageTexts): string {
     const [state] = kind === 'up' ? [] : (texts.sentinel?.state(kind, node) ?? []);
     return state ?? texts.sentinel?.role(node) ?? '';
   }
-  const standings = standingsIn(nodes, new Set(apartIn(notes, nodes)));
+  const standings = standingsIn(nodes, new Set(isolatedIn(notes, nodes)));
   const doubt = doubtOf(node, standings);
   const kind = stateOf(node, node, doubt, standings);
   const [state] = kind === 'up' ? [] : texts.state(kind, node, { ...node, doubt });
@@ -52,9 +58,9 @@ interface Props {
 
 export function NodeMenu({ layout, node, close }: Props) {
   const { offers: texts, stage, slotless } = useWords();
-  const world = useWorld();
-  const told = world.deployment === 'cluster' ? stage : slotless.stage;
-  const line = useHere(({ notes, nodes }) => lineAbout({ node, notes, nodes }, told));
+  const context = useOfferContext();
+  const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
+  const line = useRunState(({ notes, nodes }) => lineAbout({ node, notes, nodes }, stageTexts));
   const isBroad = layout.width < narrow;
   const showAll = () => {
     controls.show('details');
@@ -66,7 +72,7 @@ export function NodeMenu({ layout, node, close }: Props) {
         <strong>{node.name}</strong> {line}
       </p>
       <MenuKeys name={texts.menu(node.name)} node={node.name} close={close}>
-        {mostWanted(offersFor(node, world), isBroad ? rowFor(layout.width) : 4).map((offer) => (
+        {mostWanted(offersFor(node, context), isBroad ? rowFor(layout.width) : 4).map((offer) => (
           <button
             key={offer.kind}
             type="button"

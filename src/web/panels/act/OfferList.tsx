@@ -11,7 +11,7 @@ import { isGrave, isIn } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 import { offersFor, offersForAll } from '../../../scene/offers/offers';
 import { WaitForm } from './WaitForm';
-import { useWorld } from './useOfferContext';
+import { useOfferContext } from './useOfferContext';
 import { isZoneName } from '../../../engine/names';
 
 const keyOf = ({ who, whom, amount }: Offer): string => `${who} ${whom} ${amount}`;
@@ -63,8 +63,8 @@ const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 
 /** The offers for a node, or for the whole world if none is given. */
 export function Offers({ node = null }: { readonly node?: NodeView | null }) {
   const { offers: texts } = useWords();
-  const world = useWorld();
-  const offers = node ? offersFor(node, world) : offersForAll(world);
+  const context = useOfferContext();
+  const offers = node ? offersFor(node, context) : offersForAll(context);
   return offerGroups.map((group) => {
     const kinds = kindsOf(offers.filter((offer) => isIn(group, offer)));
     if (kinds.length === 0) return null;

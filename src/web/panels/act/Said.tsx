@@ -8,7 +8,7 @@ import { controls } from '../../store';
 import type { SaidLine } from '../../store';
 import { copy } from '../../ui/clipboard';
 import { useLook } from '../../ui/look';
-import { useRoom } from '../../ui/runStores';
+import { useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 type Texts = SlotlessLabels['said'];
@@ -37,10 +37,10 @@ function textOf(line: SaidLine, { ended }: Texts): string {
 }
 
 function CopyButton({ texts }: { readonly texts: Texts }) {
-  const room = useRoom();
+  const stores = useRunStores();
   const [copied, setCopied] = useState<boolean | null>(null);
   const press = async () => {
-    const page = await controls.look(room, { kind: 'said', count: ALL });
+    const page = await controls.look(stores, { kind: 'said', count: ALL });
     setCopied(await copy((page?.lines ?? []).map((line) => textOf(line, texts)).join('\n')));
     setTimeout(() => setCopied(null), COPIED_MS);
   };

@@ -1,12 +1,15 @@
 // The world from which a panel makes offers. It stays the same object until something changes on which offers depend.
 import { useMemo } from 'react';
-import { useHere } from '../../ui/runStores';
-import type { World } from '../../../scene/offers/offer';
-import { apartIn, worldOf } from '../../../scene/offers/context';
+import { useRunState } from '../../ui/runStores';
+import type { OfferContext } from '../../../scene/offers/offer';
+import { isolatedIn, offerContextOf } from '../../../scene/offers/context';
 
-export function useWorld(): World {
-  const nodes = useHere((state) => state.nodes);
-  const run = useHere((state) => state.run);
-  const apart = useHere(({ notes }) => apartIn(notes).join(' '));
-  return useMemo(() => worldOf({ nodes, run }, apart === '' ? [] : apart.split(' ')), [nodes, run, apart]);
+export function useOfferContext(): OfferContext {
+  const nodes = useRunState((state) => state.nodes);
+  const run = useRunState((state) => state.run);
+  const isolated = useRunState(({ notes }) => isolatedIn(notes).join(' '));
+  return useMemo(
+    () => offerContextOf({ nodes, run }, isolated === '' ? [] : isolated.split(' ')),
+    [nodes, run, isolated],
+  );
 }

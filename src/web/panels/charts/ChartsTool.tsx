@@ -1,7 +1,7 @@
 // The run over time: requests, errors, and how far replicas are behind. A click goes to that instant.
 // Boundary: study/series.ts counts, view/lines.ts draws.
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { FiguresTexts } from '../../../i18n';
+import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
 import type { Sample } from '../../../analysis/study/series';
 import { drawLine } from '../../view/lines';
@@ -38,7 +38,7 @@ function useSamples(): readonly Sample[] | null {
 }
 
 interface ChartProps {
-  readonly texts: FiguresTexts;
+  readonly texts: ChartTexts;
   readonly kind: Kind;
   readonly samples: readonly Sample[];
 }
@@ -64,8 +64,8 @@ function Chart({ texts, kind, samples }: ChartProps) {
   );
 }
 
-export function FiguresTool() {
-  const texts = useWords().figures;
+export function ChartsTool() {
+  const texts = useWords().charts;
   const samples = useSamples();
   return (
     <div className="column figures">

@@ -3,35 +3,41 @@ import { useCallback } from 'react';
 import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
 import { beside, controls, front, useStateOf } from '../../store';
-import type { Live, Room } from '../../store';
+import type { Live, RunStores } from '../../store';
 import { LiveText } from '../../ui/live';
-import { InRoom } from '../../ui/runStores';
+import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { figureText, figures } from '../story/Counters';
+import { metricText, metrics } from '../story/Counters';
 import { differenceText, usePair } from '../time/compared';
 import { failoverTime } from '../time/failover';
 import { standAt } from '../time/moves';
 import { Letter, useWorldName } from './names';
 
-const rooms = [front, beside] as const;
+const bothStores = [front, beside] as const;
 
-export function Figure({ of, room }: { readonly of: (typeof figures)[number]; readonly room: Room }) {
+export function Metric({
+  of,
+  stores,
+}: {
+  readonly of: (typeof metrics)[number];
+  readonly stores: RunStores;
+}) {
   const words = useWords();
-  const read = useCallback(({ totals }: Live) => figureText(words, totals, of), [words, of]);
+  const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [words, of]);
   return (
     <td className="figure">
-      <InRoom value={room}>
+      <RunStoresContext value={stores}>
         <LiveText read={read} />
-      </InRoom>
+      </RunStoresContext>
     </td>
   );
 }
 
 /** How long the first failover took; of two branches, the first one after they parted. */
-function Failover({ room, from }: { readonly room: Room; readonly from: number }) {
+function Failover({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
   const words = useWords();
   const texts = words.time;
-  const time = useStateOf(room, ({ notes }) => failoverTime(notes, from));
+  const time = useStateOf(stores, ({ notes }) => failoverTime(notes, from));
   return <td className="figure">{time === null ? texts.noFailover : words.length(time)}</td>;
 }
 
@@ -47,7 +53,7 @@ function FirstDifference() {
   );
 }
 
-export function AllFigures({ texts }: { readonly texts: CompareTexts }) {
+export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
   const { counters } = useWords().labels;
   const time = useWords().time;
   const parting = usePair()?.parting ?? 0;
@@ -56,21 +62,21 @@ export function AllFigures({ texts }: { readonly texts: CompareTexts }) {
     <>
       <p className="muted">{texts.running}</p>
       <ul className="compare-worlds">
-        {rooms.map((room, at) => (
+        {bothStores.map((stores, at) => (
           <li key={at}>
-            <Letter of={room} /> {names[at]}
+            <Letter of={stores} /> {names[at]}
           </li>
         ))}
       </ul>
-      <table className="compare-figures" aria-label={texts.figures}>
+      <table className="compare-figures" aria-label={texts.metrics}>
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">{texts.figure}</span>
+              <span className="unseen">{texts.metric}</span>
             </th>
-            {rooms.map((room, at) => (
+            {bothStores.map((stores, at) => (
               <th key={at} scope="col" className="figure">
-                <Letter of={room} />
+                <Letter of={stores} />
               </th>
             ))}
           </tr>
@@ -78,15 +84,15 @@ export function AllFigures({ texts }: { readonly texts: CompareTexts }) {
         <tbody>
           <tr data-figure="failover">
             <th scope="row">{time.failover}</th>
-            {rooms.map((room, at) => (
-              <Failover key={at} room={room} from={parting} />
+            {bothStores.map((stores, at) => (
+              <Failover key={at} stores={stores} from={parting} />
             ))}
           </tr>
-          {figures.map((of) => (
+          {metrics.map((of) => (
             <tr key={of} data-figure={of}>
               <th scope="row">{counters[of]}</th>
-              {rooms.map((room, at) => (
-                <Figure key={at} of={of} room={room} />
+              {bothStores.map((stores, at) => (
+                <Metric key={at} of={of} stores={stores} />
               ))}
             </tr>
           ))}

@@ -13,7 +13,7 @@ import { controls, useStore } from '../../store';
 import type { Opening, RunInfo } from '../../store';
 import { Fold } from '../../ui/Fold';
 import { useWords } from '../../ui/words';
-import { AllFigures } from './AllMetrics';
+import { AllMetrics } from './AllMetrics';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
@@ -114,7 +114,7 @@ export function CompareTool() {
   if (!run) return null;
   return (
     <div className="column">
-      {comparing ? <AllFigures texts={texts} /> : <Choice texts={texts} run={run} />}
+      {comparing ? <AllMetrics texts={texts} /> : <Choice texts={texts} run={run} />}
     </div>
   );
 }

@@ -1,47 +1,47 @@
 // A second world beside the page's own: its scene, the names of both, three figures of both, and the choice of whose
 // story is shown.
 import { beside, controls, front } from '../../store';
-import type { Room } from '../../store';
-import { InRoom } from '../../ui/runStores';
+import type { RunStores } from '../../store';
+import { RunStoresContext } from '../../ui/runStores';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { Figure } from './AllMetrics';
+import { Metric } from './AllMetrics';
 import { Letter, useWorldName } from './names';
 
-const rooms = [front, beside] as const;
+const bothStores = [front, beside] as const;
 
 /** The name of the page's own world, shown only while there are two. */
 export function FrontName() {
-  return <WorldName room={front} />;
+  return <WorldName stores={front} />;
 }
 
-function WorldName({ room }: { readonly room: Room }) {
+function WorldName({ stores }: { readonly stores: RunStores }) {
   return (
     <h2 className="world-name">
-      <Letter of={room} /> {useWorldName(room)}
+      <Letter of={stores} /> {useWorldName(stores)}
     </h2>
   );
 }
 
 export function OtherScene() {
   return (
-    <InRoom value={beside}>
+    <RunStoresContext value={beside}>
       <section className="other-pane" aria-label={useWorldName(beside)}>
-        <Scene fallen={[]} name={<WorldName room={beside} />} acts={false} />
+        <Scene fallen={[]} name={<WorldName stores={beside} />} acts={false} />
       </section>
-    </InRoom>
+    </RunStoresContext>
   );
 }
 
 const shown = ['unserved', 'errors', 'lost'] as const;
 
 /** Replaces the three figures of one world. */
-export function FiguresOfBoth() {
+export function MetricsOfBoth() {
   const { counters } = useWords().labels;
   const texts = useWords().compare;
   return (
     <div className="both">
-      <table aria-label={texts.figures}>
+      <table aria-label={texts.metrics}>
         <thead>
           <tr>
             <th scope="col">
@@ -55,13 +55,13 @@ export function FiguresOfBoth() {
           </tr>
         </thead>
         <tbody>
-          {rooms.map((room, at) => (
+          {bothStores.map((stores, at) => (
             <tr key={at}>
               <th scope="row">
-                <Letter of={room} />
+                <Letter of={stores} />
               </th>
               {shown.map((of) => (
-                <Figure key={of} of={of} room={room} />
+                <Metric key={of} of={of} stores={stores} />
               ))}
             </tr>
           ))}
@@ -74,15 +74,21 @@ export function FiguresOfBoth() {
   );
 }
 
-export function WhoseStory({ room, choose }: { readonly room: Room; readonly choose: (room: Room) => void }) {
+export function WhoseStory({
+  stores,
+  choose,
+}: {
+  readonly stores: RunStores;
+  readonly choose: (stores: RunStores) => void;
+}) {
   const texts = useWords().compare;
   const names = [useWorldName(front), useWorldName(beside)];
   return (
     <fieldset className="whose">
       <legend className="unseen">{texts.whose}</legend>
-      {rooms.map((each, at) => (
-        <label key={at} data-chosen={each === room}>
-          <input type="radio" name="whose" checked={each === room} onChange={() => choose(each)} />
+      {bothStores.map((each, at) => (
+        <label key={at} data-chosen={each === stores}>
+          <input type="radio" name="whose" checked={each === stores} onChange={() => choose(each)} />
           <Letter of={each} /> {names[at]}
         </label>
       ))}

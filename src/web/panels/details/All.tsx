@@ -2,7 +2,7 @@
 import { controls } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
-import { useHere, useLiveHere } from '../../ui/runStores';
+import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { BeliefsPart } from './Beliefs';
 import { NodeTable } from './NodeTable';
@@ -11,7 +11,7 @@ import { WirePart } from './WireSection';
 
 function Clients() {
   const { details: texts, number, labels } = useWords();
-  const clients = useLiveHere((live) => live.clients);
+  const clients = useRunLive((live) => live.clients);
   if (clients.length === 0) return null;
   return (
     <table aria-label={texts.clients}>
@@ -44,7 +44,7 @@ function Clients() {
 }
 
 export function All() {
-  const deployment = useHere((state) => state.run?.config.deployment);
+  const deployment = useRunState((state) => state.run?.config.deployment);
   const believe = deployment === 'cluster' || deployment === 'sentinel';
   return (
     <>

@@ -2,7 +2,7 @@
 import { useCallback, useState } from 'react';
 import { controls } from '../../store';
 import { readPicked } from '../../../scene/diagram/picked';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useEscape } from '../../ui/useEscape';
 import { useWords } from '../../ui/words';
 
@@ -43,7 +43,7 @@ function useTrail(selection: string): readonly string[] {
 export function Back({ selection }: { readonly selection: string }) {
   const { all } = useWords().details;
   const to = useTrail(selection).at(-1) ?? null;
-  const isSeen = useHere((state) => state.as !== null); // that view ends first
+  const isSeen = useRunState((state) => state.as !== null); // that view ends first
   const step = useCallback(() => controls.select(to), [to]);
   useEscape(to !== null && !isSeen ? step : null);
   if (selection === '') return null;

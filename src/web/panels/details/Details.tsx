@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
 import { readPicked, readSlots } from '../../../scene/diagram/picked';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { All } from './All';
 import { Back } from './Back';
 import { OneClient } from './OneClient';
@@ -12,10 +12,12 @@ import { OneNode } from './OneNode';
 import { OneStretch } from './OneStretch';
 
 export function Details() {
-  const node = useHere((state) => nodeByName(state, state.selection));
-  const run = useHere((state) => state.run?.number);
-  const selection = useHere((state) => state.selection) ?? '';
-  const isClient = useHere((state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection));
+  const node = useRunState((state) => nodeByName(state, state.selection));
+  const run = useRunState((state) => state.run?.number);
+  const selection = useRunState((state) => state.selection) ?? '';
+  const isClient = useRunState(
+    (state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection),
+  );
   const picked = readPicked(selection);
   const slots = readSlots(selection);
   const key = `${run} ${selection}`;

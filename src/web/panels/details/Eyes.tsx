@@ -2,9 +2,9 @@
 // Boundary: asks for the beliefs while it is shown; the stage draws what the store has.
 import { useEffect, useRef } from 'react';
 import { controls } from '../../store';
-import type { Room } from '../../store';
+import type { RunStores } from '../../store';
 import { useLook } from '../../ui/look';
-import { useHere, useRoom } from '../../ui/runStores';
+import { useRunState, useRunStores } from '../../ui/runStores';
 import { asBelieved } from './believed';
 import { useDisputes } from './disputes';
 import { useWords } from '../../ui/words';
@@ -12,25 +12,25 @@ import { useWords } from '../../ui/words';
 const LOOK_EVERY_MS = 200;
 
 /** Puts the beliefs into the store, if they have changed. */
-function useBelief(as: string, room: Room): void {
+function useBelief(as: string, stores: RunStores): void {
   const beliefs = useLook({ kind: 'beliefs', as }, LOOK_EVERY_MS);
-  const run = useHere((state) => state.run);
+  const run = useRunState((state) => state.run);
   const shown = useRef('');
   useEffect(() => {
     if (!beliefs || !run) return;
     const { at: _, ...held } = beliefs;
     const text = JSON.stringify(held);
-    if (text === shown.current && room.state.getState().belief) return;
+    if (text === shown.current && stores.state.getState().belief) return;
     shown.current = text;
-    controls.believe({ belief: asBelieved(beliefs, run.processes.length) }, room);
-  }, [beliefs, room, run]);
-  useEffect(() => () => controls.believe({ belief: null }, room), [room]);
+    controls.believe({ belief: asBelieved(beliefs, run.processes.length) }, stores);
+  }, [beliefs, stores, run]);
+  useEffect(() => () => controls.believe({ belief: null }, stores), [stores]);
 }
 
 function Chip({ as }: { readonly as: string }) {
-  const room = useRoom();
+  const stores = useRunStores();
   const texts = useWords().details.beliefs;
-  useBelief(as, room);
+  useBelief(as, stores);
   const disputes = useDisputes();
   return (
     <div className="eyes" data-as={as}>
@@ -38,7 +38,7 @@ function Chip({ as }: { readonly as: string }) {
         <strong>{texts.asSeen(as)}</strong>
         {disputes && disputes.disputes.length > 0 && <span> · {texts.differ(disputes.disputes.length)}</span>}
       </p>
-      <button type="button" onClick={() => controls.seeAs(null, room)}>
+      <button type="button" onClick={() => controls.seeAs(null, stores)}>
         {texts.leave} <kbd>Esc</kbd>
       </button>
     </div>
@@ -46,6 +46,6 @@ function Chip({ as }: { readonly as: string }) {
 }
 
 export function Eyes() {
-  const as = useHere((state) => state.as);
+  const as = useRunState((state) => state.as);
   return as === null ? null : <Chip key={as} as={as} />;
 }

@@ -8,7 +8,7 @@ import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
 import { isServer } from '../../../scene/diagram/servers';
 import { keysIn, lagText, memoryIn, offsetIn } from './metrics';
 import { LatestText } from '../../ui/live';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { Changing } from './changed';
@@ -75,7 +75,7 @@ function WatchFacts({ watch }: { readonly watch: SentinelView }) {
 
 const MB = 1024 * 1024;
 
-function useFigures(node: ServerView) {
+function useMetrics(node: ServerView) {
   const words = useWords();
   const { facts } = words.details;
   return {
@@ -88,8 +88,8 @@ function useFigures(node: ServerView) {
 
 function ServerFacts({ node }: { readonly node: ServerView }) {
   const { facts: labels, slots } = useWords().details;
-  const { keys, lag } = useFigures(node);
-  const nodes = useHere((state) => state.nodes);
+  const { keys, lag } = useMetrics(node);
+  const nodes = useRunState((state) => state.nodes);
   const replicas = nodes.flatMap((other) =>
     other.role === 'replica' && other.master === node.name ? other.name : [],
   );
@@ -172,8 +172,8 @@ function ClusterFacts({ node }: { readonly node: ServerView }) {
 function ReplicationFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
   const { facts: labels } = words.details;
-  const { offset, memory } = useFigures(node);
-  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
+  const { offset, memory } = useMetrics(node);
+  const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
   const link = node.linkUp ? labels.linkUp : labels.linkDown;
   return (
     <>

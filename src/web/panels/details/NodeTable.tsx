@@ -4,12 +4,12 @@ import { controls } from '../../store';
 import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
 import { hasSlots, isSentinel, isServer } from '../../../scene/diagram/servers';
 import { LatestText } from '../../ui/live';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { lagText, offsetIn } from './metrics';
 
-const useSlotted = (): boolean => useHere((state) => state.run?.config.deployment === 'cluster');
+const useSlotted = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
 
 const heldBy = ({ verdicts, tilt }: SentinelView): string =>
   [
@@ -17,7 +17,7 @@ const heldBy = ({ verdicts, tilt }: SentinelView): string =>
     ...(tilt ? ['TILT'] : []),
   ].join(', ') || '–';
 
-function Figures({ node }: { readonly node: ServerView }) {
+function Metrics({ node }: { readonly node: ServerView }) {
   const words = useWords();
   const { facts } = words.details;
   const offset = useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [words, node]);
@@ -53,7 +53,7 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
       <td className="details-widest">{node.address}</td>
       {isServer(node) && slotted && <td className="details-wide figure">{node.configEpoch}</td>}
       {isServer(node) ? (
-        <Figures node={node} />
+        <Metrics node={node} />
       ) : (
         <>
           <td className="details-wide figure">–</td>
@@ -68,7 +68,7 @@ export function NodeTable() {
   const { slotless } = useWords();
   const { facts: names, table } = useWords().details;
   const slotted = useSlotted();
-  const nodes = useHere((state) => state.nodes);
+  const nodes = useRunState((state) => state.nodes);
   return (
     <table aria-label={table.caption}>
       <thead>

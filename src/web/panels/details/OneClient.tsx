@@ -1,7 +1,7 @@
 // The details of a client: what it has met with, and its own slot table.
 import { slotsText } from '../../../i18n';
 import { useLook } from '../../ui/look';
-import { useHere, useLiveHere } from '../../ui/runStores';
+import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { LinksPart } from './OneLink';
 import { Section } from './Section';
@@ -34,8 +34,8 @@ function SlotTable({ name }: { readonly name: string }) {
 export function OneClient({ name }: { readonly name: string }) {
   const words = useWords();
   const { says, client: texts } = words.details;
-  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
-  const client = useLiveHere(({ clients }) => clients.find((each) => each.name === name));
+  const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
+  const client = useRunLive(({ clients }) => clients.find((each) => each.name === name));
   if (!client) return null;
   const { requests, redirects, errors, errorsBy, master } = client;
   const facts: readonly (readonly [string, string])[] = [

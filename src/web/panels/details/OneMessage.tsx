@@ -7,7 +7,7 @@ import { linkName, messageName } from '../../../scene/diagram/picked';
 import { readable } from '../../../i18n/wire';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
-import { useLiveHere } from '../../ui/runStores';
+import { useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { Fields, Tampering } from './Packet';
 
@@ -47,7 +47,7 @@ export function OneMessage(props: Props) {
   const words = useWords();
   const { says, raw, change, wire: texts, link: linkTexts } = words.details;
   const { message, isThere, at, lastAt } = useMessage(props);
-  const now = useLiveHere((live) => live.at);
+  const now = useRunLive((live) => live.at);
   const isAhead = now < (lastAt ?? arrivesAt); // later it has arrived, or was removed
   const where = isThere
     ? texts.arrives(words.length(Math.max(0, arrivesAt - (at ?? now))))

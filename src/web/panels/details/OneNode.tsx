@@ -3,7 +3,7 @@ import type { NodeView } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
 import { part } from '../../ui/part';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { BeliefsPart } from './Beliefs';
 import { Disk } from './DiskSection';
 import { Keys } from './KeysSection';
@@ -14,7 +14,7 @@ import { Section } from './Section';
 import { SeeAs } from './SeeAs';
 import { Settings } from './SettingsSection';
 import { Stream } from './StreamSection';
-import { toldOf } from './summary';
+import { summaryOf } from './summary';
 import { Watched } from './WatchedSection';
 import { WirePart } from './WireSection';
 import { useWords } from '../../ui/words';
@@ -45,14 +45,14 @@ function ServerSections({ name, slotted }: { readonly name: string; readonly slo
 
 export function OneNode({ node }: { readonly node: NodeView }) {
   const { says } = useWords().details;
-  const nodes = useHere((state) => state.nodes);
-  const slotted = useHere((state) => state.run?.config.deployment === 'cluster');
+  const nodes = useRunState((state) => state.nodes);
+  const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
   const { name, role } = node;
   const isSentinel = role === 'sentinel';
   const believes = slotted || isSentinel;
   return (
     <>
-      <h2>{says.node(toldOf(node, nodes, slotted))}</h2>
+      <h2>{says.node(summaryOf(node, nodes, slotted))}</h2>
       <NodeFacts node={node} />
       <Said />
       {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}

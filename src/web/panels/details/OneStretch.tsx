@@ -3,7 +3,7 @@ import { slotsText } from '../../../i18n';
 import { controls } from '../../store';
 import type { SlotMap } from '../../store';
 import { useLook } from '../../ui/look';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 const SLOTS = 16_384;
@@ -21,10 +21,10 @@ function keysIn({ keys }: SlotMap, [first, last]: readonly [number, number]): nu
 export function OneStretch({ slots }: { readonly slots: readonly [first: number, last: number] }) {
   const { says, slots: texts } = useWords().details;
   const { number } = useWords();
-  const segment = useHere(({ ring }) =>
+  const segment = useRunState(({ ring }) =>
     ring.find(({ first, last }) => first <= slots[0] && last >= slots[0]),
   );
-  const replicas = useHere(({ nodes }) =>
+  const replicas = useRunState(({ nodes }) =>
     nodes
       .flatMap((node) =>
         node.role === 'replica' && node.master !== null && node.master === segment?.owner ? node.name : [],

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { Question } from '../../store';
 import { useLook } from '../../ui/look';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useBefore } from './changed';
 import { Scrolling } from './Scrolling';
 import { useWords } from '../../ui/words';
@@ -28,7 +28,7 @@ export function ReportLines({ name, which }: { readonly name: string; readonly w
   const texts = useWords().details;
   const text = useLook({ kind: 'report', name, which })?.text;
   const before = useBefore(text);
-  const nodes = useHere((state) => state.nodes);
+  const nodes = useRunState((state) => state.nodes);
   const names = useMemo(() => new Map(nodes.map((node) => [node.id, node.name])), [nodes]);
   const old = useMemo(
     () => new Map(linesOf(before ?? '').map((line) => parted(line, which))),

@@ -8,7 +8,7 @@ import type { SeenSetting } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { quoteText } from '../../../runs/transcript/words';
 import { useLook } from '../../ui/look';
-import { useRoom } from '../../ui/runStores';
+import { useRunStores } from '../../ui/runStores';
 import { useBefore } from './changed';
 import { useWords } from '../../ui/words';
 
@@ -61,7 +61,7 @@ interface RowProps {
 }
 
 function Row({ node, row, runs }: RowProps) {
-  const room = useRoom();
+  const stores = useRunStores();
   const { settings: texts, was } = useWords().details;
   const { parameter, usual, inFile, fixed, words } = row;
   const value = readable(row.value);
@@ -71,7 +71,7 @@ function Row({ node, row, runs }: RowProps) {
   const id = `setting-${parameter}`;
   const commit = async (typed: string) => {
     const given = toBytes(typed);
-    const objection = await controls.look(room, { kind: 'objection', name: node, parameter, value: given });
+    const objection = await controls.look(stores, { kind: 'objection', name: node, parameter, value: given });
     setError(objection?.error ?? null);
     if (!objection || objection.error !== null) return;
     controls.command(node, ['CONFIG', 'SET', parameter, given]);

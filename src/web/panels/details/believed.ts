@@ -1,17 +1,17 @@
 // The scene as one process believes it to be: its beliefs, the messages that it sends or gets, and no cuts, since no
 // process sees them.
 import type { Belief, Beliefs, Note } from '../../store';
-import { FIGURE_STRIDE, FLIGHT_STRIDE } from '../../../worker/protocol';
+import { METRIC_STRIDE, FLIGHT_STRIDE } from '../../../worker/protocol';
 
 const noNotes: readonly Note[] = [];
 
 export function asBelieved(beliefs: Beliefs, processes: number): Belief {
   const { as, index, nodes: servers, sentinels, ring } = beliefs;
   const nodes = [...servers, ...sentinels].sort((a, b) => a.index - b.index);
-  const figures = new Float64Array(processes * FIGURE_STRIDE).fill(NaN);
+  const metrics = new Float64Array(processes * METRIC_STRIDE).fill(NaN);
   for (const { index: at, offset, keys } of servers) {
-    figures[at * FIGURE_STRIDE] = offset;
-    figures[at * FIGURE_STRIDE + 2] = keys;
+    metrics[at * METRIC_STRIDE] = offset;
+    metrics[at * METRIC_STRIDE + 2] = keys;
   }
   return ({ flights, exchanges }) => {
     const own: number[] = [];
@@ -21,7 +21,7 @@ export function asBelieved(beliefs: Beliefs, processes: number): Belief {
     return {
       nodes,
       ring,
-      figures,
+      metrics,
       flights: Float64Array.from(own),
       exchanges: exchanges.filter(({ client, hops }) => client === as || hops.some(({ to }) => to === as)),
       notes: noNotes,

@@ -1,7 +1,7 @@
 // Marks values that have changed since the latest note of the story, and says what they were before.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 interface Kept<T> {
@@ -17,7 +17,7 @@ const YOUNG_MS = 1500;
 
 /** The value before the latest note; or the value itself, if there was no note. Values are compared by identity. */
 export function useBefore<T>(value: T): T {
-  const note = useHere(({ notes }) => notes.at(-1)?.n ?? 0);
+  const note = useRunState(({ notes }) => notes.at(-1)?.n ?? 0);
   const [kept, setKept] = useState<Kept<T>>({ note, before: value, now: value, young: false });
   const { young } = kept;
   useEffect(() => {

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { controls } from '../../store';
 import type { AnswerTo } from '../../store';
 import { useLook } from '../../ui/look';
-import { useRoom } from '../../ui/runStores';
+import { useRunStores } from '../../ui/runStores';
 import { hasSeat } from '../../../engine/names';
 
 type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
@@ -12,13 +12,13 @@ type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
 const LOOK_EVERY_MS = 300;
 
 export function useDisputes(): Disputes | null {
-  const room = useRoom();
+  const stores = useRunStores();
   const seen = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);
   const names = [...new Set(seen?.disputes.map(({ about }) => about))].filter(hasSeat);
   const disputed = names.join(' ');
   useEffect(() => {
-    controls.believe({ disputed: disputed === '' ? [] : disputed.split(' ') }, room);
-    return () => controls.believe({ disputed: [] }, room);
-  }, [disputed, room]);
+    controls.believe({ disputed: disputed === '' ? [] : disputed.split(' ') }, stores);
+    return () => controls.believe({ disputed: [] }, stores);
+  }, [disputed, stores]);
   return seen;
 }

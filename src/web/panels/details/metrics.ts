@@ -2,18 +2,18 @@
 import { tenths } from '../../../i18n';
 import type { Catalogue, DetailsTexts } from '../../../i18n';
 import type { NodeView, Latest, ServerView } from '../../store';
-import { FIGURE_STRIDE } from '../../../worker/protocol';
+import { METRIC_STRIDE } from '../../../worker/protocol';
 
-export const offsetIn = ({ figures }: Latest, { index, offset }: ServerView): number =>
-  figures[index * FIGURE_STRIDE] ?? offset;
+export const offsetIn = ({ metrics }: Latest, { index, offset }: ServerView): number =>
+  metrics[index * METRIC_STRIDE] ?? offset;
 
 /** Bytes behind its master; NaN if unknown. */
-const lagIn = ({ figures }: Latest, { index }: NodeView): number =>
-  figures[index * FIGURE_STRIDE + 1] ?? Number.NaN;
+const lagIn = ({ metrics }: Latest, { index }: NodeView): number =>
+  metrics[index * METRIC_STRIDE + 1] ?? Number.NaN;
 
 /** Age of the oldest acknowledged write that it lacks, µs; NaN if unknown. */
-const behindIn = ({ figures }: Latest, { index }: NodeView): number =>
-  figures[index * FIGURE_STRIDE + 4] ?? Number.NaN;
+const behindIn = ({ metrics }: Latest, { index }: NodeView): number =>
+  metrics[index * METRIC_STRIDE + 4] ?? Number.NaN;
 
 /** How far it is behind, in bytes and in time. */
 export function lagText(
@@ -31,12 +31,12 @@ export function lagText(
   return parts.join(' · ') || '–';
 }
 
-export const keysIn = ({ figures }: Latest, { index }: NodeView): number =>
-  figures[index * FIGURE_STRIDE + 2] ?? Number.NaN;
+export const keysIn = ({ metrics }: Latest, { index }: NodeView): number =>
+  metrics[index * METRIC_STRIDE + 2] ?? Number.NaN;
 
 /** The memory of a server in bytes, or the sum of all. */
-export const memoryIn = ({ figures, nodes }: Latest, only?: NodeView): number =>
+export const memoryIn = ({ metrics, nodes }: Latest, only?: NodeView): number =>
   (only ? [only] : nodes).reduce((sum, { index }) => {
-    const bytes = figures[index * FIGURE_STRIDE + 3] ?? Number.NaN;
+    const bytes = metrics[index * METRIC_STRIDE + 3] ?? Number.NaN;
     return Number.isNaN(bytes) ? sum : sum + bytes;
   }, 0);

@@ -1,7 +1,7 @@
 // The first sentence about a node says what matters most.
 import { expect, test } from 'vitest';
 import type { ServerView } from '../../store';
-import { toldOf } from './summary';
+import { summaryOf } from './summary';
 import { loadCatalogue } from '../../../i18n';
 
 const usual = {
@@ -35,7 +35,7 @@ test.each([
   [node({ knows: 1 }), [], 'n1 knows no other node'],
 ])('%#', async (about, others, sentence) => {
   const { says } = (await loadCatalogue('en')).details;
-  expect(says.node(toldOf(about, [about, ...others], true))).toBe(sentence);
+  expect(says.node(summaryOf(about, [about, ...others], true))).toBe(sentence);
 });
 
 test.each([
@@ -44,5 +44,5 @@ test.each([
   [node({ ...n4, chosen: true }), 'n4 is chosen to take over'],
 ])('outside a cluster nobody speaks of slots or votes: %#', async (about, sentence) => {
   const { says } = (await loadCatalogue('en')).details;
-  expect(says.node(toldOf(about, [about], false))).toBe(sentence);
+  expect(says.node(summaryOf(about, [about], false))).toBe(sentence);
 });

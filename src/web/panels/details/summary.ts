@@ -1,13 +1,13 @@
 // The first sentence about a node, as a value; i18n has the words. Pure.
 import { slotsText } from '../../../i18n';
-import type { NodeTold } from '../../../i18n/details';
+import type { NodeSummary } from '../../../i18n/details';
 import type { NodeView, ServerView } from '../../store';
 
 const rangesOf = (slots: ServerView['slots']): string =>
   slotsText(slots.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(','));
 
 /** For a master that is gone: what has become of its role. */
-function gone(node: ServerView, nodes: readonly NodeView[], slotted: boolean): NodeTold {
+function gone(node: ServerView, nodes: readonly NodeView[], slotted: boolean): NodeSummary {
   const { name, shard, slots } = node;
   const successor = nodes.find(
     (other) => other !== node && other.role === 'master' && other.shard === shard && other.slots.length > 0,
@@ -20,7 +20,7 @@ function gone(node: ServerView, nodes: readonly NodeView[], slotted: boolean): N
   };
 }
 
-function ofReplica({ name, master, linkUp, copying, election, chosen }: ServerView): NodeTold {
+function ofReplica({ name, master, linkUp, copying, election, chosen }: ServerView): NodeSummary {
   if (election?.phase === 'waitingVotes')
     return { type: 'asksVotes', name, votes: election.votes, needed: election.needed };
   if (election) return { type: 'willAsk', name };
@@ -29,7 +29,7 @@ function ofReplica({ name, master, linkUp, copying, election, chosen }: ServerVi
   return { type: linkUp ? 'follows' : 'lostMaster', name, master: master ?? '' };
 }
 
-export function toldOf(node: NodeView, nodes: readonly NodeView[], slotted: boolean): NodeTold {
+export function summaryOf(node: NodeView, nodes: readonly NodeView[], slotted: boolean): NodeSummary {
   const { name, process } = node;
   if (process === 'dead')
     return node.role === 'master'

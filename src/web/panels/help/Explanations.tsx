@@ -61,10 +61,10 @@ function Times({ title, text, head, groups }: Reading['fidelity']['times']) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(([name, ...figures]) => (
+            {rows.map(([name, ...metrics]) => (
               <tr key={name}>
                 <th scope="row">{name}</th>
-                {figures.map((figure, index) => (
+                {metrics.map((figure, index) => (
                   <td key={whose[index]} className="figure">
                     {figure}
                   </td>

@@ -5,24 +5,24 @@ import { Goal } from './Goal';
 import { showOneWay } from './moves';
 import { Prose } from './Prose';
 import { note } from './stepState';
-import type { Sitting } from './stepState';
+import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
 interface Props {
   readonly challenge: Wanted;
   readonly place: LessonPlace;
-  readonly sitting: Sitting;
+  readonly stepState: StepState;
 }
 
-export function Challenge({ challenge: { goal, hints, solution }, place, sitting }: Props) {
+export function Challenge({ challenge: { goal, hints, solution }, place, stepState }: Props) {
   const texts = useWords().learn;
-  const { isShown, isReached } = sitting;
-  const isMore = sitting.hints < hints.length;
+  const { isShown, isReached } = stepState;
+  const isMore = stepState.hints < hints.length;
   return (
     <>
-      <Goal goal={goal} place={place} sitting={sitting} />
+      <Goal goal={goal} place={place} stepState={stepState} />
       <div className="hints" aria-live="polite">
-        <Prose text={hints.slice(0, sitting.hints)} />
+        <Prose text={hints.slice(0, stepState.hints)} />
         {isShown && (
           <>
             <h3>{texts.oneWay}</h3>
@@ -34,7 +34,7 @@ export function Challenge({ challenge: { goal, hints, solution }, place, sitting
         <button
           type="button"
           className="soft"
-          onClick={() => (isMore ? note(place, { hints: sitting.hints + 1 }) : void showOneWay(place))}
+          onClick={() => (isMore ? note(place, { hints: stepState.hints + 1 }) : void showOneWay(place))}
         >
           {isMore ? texts.hint : texts.showOneWay}
         </button>

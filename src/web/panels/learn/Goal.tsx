@@ -7,13 +7,13 @@ import { useLook } from '../../ui/look';
 import { hasActed } from '../time/acted';
 import { done } from './moves';
 import { note } from './stepState';
-import type { Sitting } from './stepState';
+import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
 interface Props {
   readonly goal: Challenge['goal'];
   readonly place: LessonPlace;
-  readonly sitting: Sitting;
+  readonly stepState: StepState;
 }
 
 /** Time stands still until the student does something. */
@@ -27,7 +27,7 @@ function useFirstAct(): boolean {
   return acted;
 }
 
-export function Goal({ goal, place, sitting: { isReached, isShown } }: Props) {
+export function Goal({ goal, place, stepState: { isReached, isShown } }: Props) {
   const texts = useWords().learn;
   const acted = useFirstAct();
   const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });

@@ -12,7 +12,7 @@ import { stopsOf } from './lessons';
 import type { Stop } from './lessons';
 import { goTo, isWanted, trouble, tryFreely } from './moves';
 import type { After } from './Next';
-import { useSitting } from './stepState';
+import { useStepState } from './stepState';
 import { Step } from './Step';
 import { useLesson } from './useLesson';
 import { useClicker } from './useClicker';
@@ -94,7 +94,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   const stop = stops[place.step - 1];
   const title = useReadingOn(place);
   const after = afterOf(place, stops, lessons);
-  const { phase } = useSitting(place);
+  const { phase } = useStepState(place);
   useClicker(place, stop ?? null, after);
   useTitle(lesson.title);
   if (!stop) return null;

@@ -2,7 +2,7 @@
 import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
 import { done, goTo, run } from './moves';
-import type { Sitting } from './stepState';
+import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
 /** Null after the last lesson. */
@@ -26,10 +26,10 @@ export function goOn(place: LessonPlace, after: After): void {
 interface Props {
   readonly place: LessonPlace;
   readonly after: After;
-  readonly sitting: Sitting;
+  readonly stepState: StepState;
 }
 
-export function Next({ place, after, sitting: { phase, isReached, isShown } }: Props) {
+export function Next({ place, after, stepState: { phase, isReached, isShown } }: Props) {
   const texts = useWords().learn;
   const isLast = after?.type !== 'step';
   const isOwn = isReached && !isShown;

@@ -3,16 +3,16 @@ import type { Question as Asked } from '../../../lessons/lesson';
 import type { LessonPlace } from '../../store';
 import { Line } from './Prose';
 import { note } from './stepState';
-import type { Sitting } from './stepState';
+import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
 interface Props {
   readonly question: Asked;
   readonly place: LessonPlace;
-  readonly sitting: Sitting;
+  readonly stepState: StepState;
 }
 
-export function Question({ question, place, sitting: { chosen, phase, isOther } }: Props) {
+export function Question({ question, place, stepState: { chosen, phase, isOther } }: Props) {
   const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
   return (

@@ -10,8 +10,8 @@ import { Next } from './Next';
 import type { After } from './Next';
 import { Prose } from './Prose';
 import { Question } from './Question';
-import { useSitting } from './stepState';
-import type { Sitting } from './stepState';
+import { useStepState } from './stepState';
+import type { StepState } from './stepState';
 import { useMissed } from './useLesson';
 
 const Handing = part(() => import('./class').then((parts) => parts.Handing));
@@ -26,8 +26,8 @@ interface Props {
 function Do({
   stop: { step },
   place,
-  sitting: { phase, chosen },
-}: Omit<Props, 'after'> & { sitting: Sitting }) {
+  stepState: { phase, chosen },
+}: Omit<Props, 'after'> & { stepState: StepState }) {
   const texts = useWords().learn;
   const isPlaying = phase === 'playing';
   if (!step.does || (step.question && chosen === null)) return null;
@@ -51,20 +51,20 @@ function Do({
 }
 
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
-function Answer({ stop, place, sitting }: Omit<Props, 'after'> & { sitting: Sitting }) {
+function Answer({ stop, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
   const { length, learn: texts } = useWords();
   const missed = useMissed(stop, place);
-  const isSaid = !stop.step.question || sitting.isOther; // else the lesson means it: nobody is promoted
+  const isSaid = !stop.step.question || stepState.isOther; // else the lesson means it: nobody is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const { activeElement } = document;
     if (activeElement === document.body || activeElement?.closest('#panel')) answer.current?.focus();
   }, []);
-  const chosen = sitting.chosen === null ? undefined : stop.step.question?.answers[sitting.chosen];
+  const chosen = stepState.chosen === null ? undefined : stop.step.question?.answers[stepState.chosen];
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
-      {sitting.isOther && <p className="refused">{texts.other}</p>}
-      {chosen && !sitting.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
+      {stepState.isOther && <p className="refused">{texts.other}</p>}
+      {chosen && !stepState.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
       {isSaid &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
@@ -77,19 +77,19 @@ function Answer({ stop, place, sitting }: Omit<Props, 'after'> & { sitting: Sitt
 }
 
 export function Step({ stop, place, after }: Props) {
-  const sitting = useSitting(place);
+  const stepState = useStepState(place);
   const { text, question, does, because, challenge } = stop.step;
-  const isAnswered = sitting.phase === 'answered';
-  const isOver = challenge ? sitting.isReached : !does || isAnswered;
+  const isAnswered = stepState.phase === 'answered';
+  const isOver = challenge ? stepState.isReached : !does || isAnswered;
   return (
     <>
       <Prose text={challenge ? [...text, ...because] : text} />
-      {question && <Question question={question} place={place} sitting={sitting} />}
-      {challenge && <Challenge challenge={challenge} place={place} sitting={sitting} />}
-      {!challenge && !isAnswered && <Do stop={stop} place={place} sitting={sitting} />}
-      {!challenge && isAnswered && <Answer stop={stop} place={place} sitting={sitting} />}
-      {isOver && <Next place={place} after={after} sitting={sitting} />}
-      {challenge && sitting.isReached && !sitting.isShown && <Handing place={place} />}
+      {question && <Question question={question} place={place} stepState={stepState} />}
+      {challenge && <Challenge challenge={challenge} place={place} stepState={stepState} />}
+      {!challenge && !isAnswered && <Do stop={stop} place={place} stepState={stepState} />}
+      {!challenge && isAnswered && <Answer stop={stop} place={place} stepState={stepState} />}
+      {isOver && <Next place={place} after={after} stepState={stepState} />}
+      {challenge && stepState.isReached && !stepState.isShown && <Handing place={place} />}
     </>
   );
 }

@@ -5,22 +5,22 @@ import type { LessonPlace } from '../../store';
 import { Goal } from './Goal';
 import { stopsOf } from './lessons';
 import { backToTask } from './moves';
-import { useSitting } from './stepState';
+import { useStepState } from './stepState';
 import { useLesson } from './useLesson';
 import { useWords } from '../../ui/words';
 
 function Shown({ place }: { readonly place: LessonPlace }) {
   const texts = useWords().learn;
-  const sitting = useSitting(place);
+  const stepState = useStepState(place);
   const lesson = useLesson(place.id)?.lesson;
   const stop = lesson && !isRefusal(lesson) ? stopsOf(lesson)[place.step - 1] : undefined;
   const { isFree } = place;
   return (
     <aside className="task">
       {!isFree && stop?.step.challenge && (
-        <Goal goal={stop.step.challenge.goal} place={place} sitting={sitting} />
+        <Goal goal={stop.step.challenge.goal} place={place} stepState={stepState} />
       )}
-      {!isFree && sitting.isReached && (
+      {!isFree && stepState.isReached && (
         <p className="over" role="status">
           {texts.reached}
         </p>

@@ -12,13 +12,13 @@ import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
 
 /** Lessons that came with a link, by that link. */
-const brought = new Map<string, Lesson>();
-export const remember = (link: string, lesson: Lesson): void => void brought.set(link, lesson);
+const ownLessons = new Map<string, Lesson>();
+export const remember = (link: string, lesson: Lesson): void => void ownLessons.set(link, lesson);
 
 /** Null when there is none of that name. */
 export async function findLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
   if (!isLessonLink(id)) return builtInLessons(language).get(id) ?? null;
-  const known = brought.get(id);
+  const known = ownLessons.get(id);
   if (known) return known;
   const text = await readLessonLink(id);
   if (isRefusal(text)) return text;

@@ -14,7 +14,7 @@ import type { Stop } from './lessons';
 import { solutionOf, stretchOf } from './playing';
 import type { Moment, Stretch } from './playing';
 import { markDone } from './progress';
-import { note, sittingAt } from './stepState';
+import { note, stepStateAt } from './stepState';
 
 /** Long enough to see the calm before something happens. */
 const LEAD_US = 300_000;
@@ -52,7 +52,7 @@ export async function goTo(place: LessonPlace): Promise<void> {
   if (wanted.place !== place || !opening) return;
   waiting.stop();
   note(place, { phase: 'asked', isShown: false });
-  controls.retell(opening);
+  controls.replaceTimeline(opening);
   const next = await stopAt({ ...place, step: place.step + 1 });
   if (next) void stretchOf(next, place); // it will be needed soon
 }
@@ -76,7 +76,7 @@ async function answer(place: LessonPlace, { step }: Stop): Promise<void> {
 }
 
 function play(place: LessonPlace, { begin, end }: Stretch): void {
-  controls.retell({ ...end, from: Math.max(0, begin.from - LEAD_US), lesson: place }, end.from);
+  controls.replaceTimeline({ ...end, from: Math.max(0, begin.from - LEAD_US), lesson: place }, end.from);
 }
 
 const isSame = (a: LessonPlace, b: LessonPlace | null): boolean => a.id === b?.id && a.step === b.step;
@@ -106,7 +106,7 @@ function whenOver({ end }: Stretch, place: LessonPlace, over: () => void): void 
 export async function toEnd(place: LessonPlace): Promise<void> {
   const stop = await stopAt(place);
   const stretch = stop && (await stretchOf(stop, place));
-  if (stretch && !isMistake(stretch)) controls.retell({ ...stretch.end, lesson: place });
+  if (stretch && !isMistake(stretch)) controls.replaceTimeline({ ...stretch.end, lesson: place });
 }
 
 export const done = ({ id, step }: LessonPlace): void => {
@@ -132,9 +132,9 @@ export function tryFreely(place: LessonPlace): void {
   const at = frames.current()?.at;
   const lesson = { ...place, isFree: true };
   waiting.stop();
-  if (opened && at !== undefined && sittingAt(place).phase === 'playing') {
+  if (opened && at !== undefined && stepStateAt(place).phase === 'playing') {
     const timeline = opened.world.timeline.filter((action) => action.at <= at);
-    controls.retell({ ...opened.world, timeline, from: at, lesson });
+    controls.replaceTimeline({ ...opened.world, timeline, from: at, lesson });
   } else controls.nameLesson(lesson);
   controls.play(); // else nothing would follow from what the student does
 }
@@ -145,7 +145,7 @@ export async function backToTask(place: LessonPlace): Promise<void> {
   const stop = await stopAt(here);
   const stretch = stop && (await stretchOf(stop, here));
   if (!stretch || isMistake(stretch)) return;
-  const isAnswered = sittingAt(here).phase === 'answered';
+  const isAnswered = stepStateAt(here).phase === 'answered';
   if (!isAnswered) note(here, { phase: 'asked' });
-  controls.retell({ ...(isAnswered ? stretch.end : startOf(stop, stretch)), lesson: here });
+  controls.replaceTimeline({ ...(isAnswered ? stretch.end : startOf(stop, stretch)), lesson: here });
 }

@@ -3,7 +3,7 @@
 import { createStore, useStore } from 'zustand';
 import type { LessonPlace } from '../../store';
 
-export interface Sitting {
+export interface StepState {
   readonly phase: 'asked' | 'playing' | 'answered';
   /** The number of the answer that was chosen. */
   readonly chosen: number | null;
@@ -15,7 +15,7 @@ export interface Sitting {
   readonly isOther: boolean;
 }
 
-const fresh: Sitting = {
+const fresh: StepState = {
   phase: 'asked',
   chosen: null,
   hints: 0,
@@ -27,7 +27,7 @@ const fresh: Sitting = {
 const KEY = 'hashslot.predictions';
 
 /** The numbers of chosen answers, by step. */
-export function readPredictions(text: string | null): ReadonlyMap<string, Sitting> {
+export function readPredictions(text: string | null): ReadonlyMap<string, StepState> {
   try {
     const kept: unknown = JSON.parse(text ?? '{}');
     const numbers = Object.entries(kept ?? {}).filter((entry): entry is [string, number] =>
@@ -39,7 +39,7 @@ export function readPredictions(text: string | null): ReadonlyMap<string, Sittin
   }
 }
 
-function load(): ReadonlyMap<string, Sitting> {
+function load(): ReadonlyMap<string, StepState> {
   try {
     return readPredictions(sessionStorage.getItem(KEY));
   } catch {
@@ -47,8 +47,8 @@ function load(): ReadonlyMap<string, Sitting> {
   }
 }
 
-function keep(sittings: ReadonlyMap<string, Sitting>): void {
-  const chosen = [...sittings].flatMap(([key, one]) => (one.chosen === null ? [] : [[key, one.chosen]]));
+function keep(states: ReadonlyMap<string, StepState>): void {
+  const chosen = [...states].flatMap(([key, one]) => (one.chosen === null ? [] : [[key, one.chosen]]));
   try {
     sessionStorage.setItem(KEY, JSON.stringify(Object.fromEntries(chosen)));
   } catch {
@@ -56,14 +56,14 @@ function keep(sittings: ReadonlyMap<string, Sitting>): void {
   }
 }
 
-const all = createStore<ReadonlyMap<string, Sitting>>(() => load());
+const all = createStore<ReadonlyMap<string, StepState>>(() => load());
 const keyOf = ({ id, step, seed }: LessonPlace): string => `${id} ${step} ${seed}`;
 
-export const sittingAt = (place: LessonPlace): Sitting => all.getState().get(keyOf(place)) ?? fresh;
-export const useSitting = (place: LessonPlace): Sitting => useStore(all).get(keyOf(place)) ?? fresh;
+export const stepStateAt = (place: LessonPlace): StepState => all.getState().get(keyOf(place)) ?? fresh;
+export const useStepState = (place: LessonPlace): StepState => useStore(all).get(keyOf(place)) ?? fresh;
 
-export function note(place: LessonPlace, change: Partial<Sitting>): void {
-  const sittings = new Map(all.getState()).set(keyOf(place), { ...sittingAt(place), ...change });
-  all.setState(sittings, true);
-  if (change.chosen !== undefined) keep(sittings);
+export function note(place: LessonPlace, change: Partial<StepState>): void {
+  const states = new Map(all.getState()).set(keyOf(place), { ...stepStateAt(place), ...change });
+  all.setState(states, true);
+  if (change.chosen !== undefined) keep(states);
 }

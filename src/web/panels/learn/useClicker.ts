@@ -7,10 +7,10 @@ import type { Stop } from './lessons';
 import { goTo, run, toEnd } from './moves';
 import { goOn } from './Next';
 import type { After } from './Next';
-import { note, sittingAt } from './stepState';
+import { note, stepStateAt } from './stepState';
 
 function forward(place: LessonPlace, { step }: Stop, after: After): void {
-  const { phase, hints } = sittingAt(place);
+  const { phase, hints } = stepStateAt(place);
   if (step.challenge && hints < step.challenge.hints.length) note(place, { hints: hints + 1 });
   else if (!step.challenge && step.does && phase === 'asked') void run(place);
   else if (phase === 'playing') void toEnd(place);

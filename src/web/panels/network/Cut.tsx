@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { NetworkTexts } from '../../../i18n';
 import type { NodeView } from '../../store';
-import { useWorld } from '../act/useOfferContext';
+import { useOfferContext } from '../act/useOfferContext';
 import { Fold } from '../../ui/Fold';
 import { cutOf, filled, healOf } from './cuts';
 import type { Sides } from './cuts';
@@ -143,7 +143,7 @@ export function Cut({ texts, nodes, names }: Props) {
   const [sides, choose] = useState(none);
   const [onto, fill] = useState<'a' | 'b' | null>(null);
   const picking = usePicking({ sides, names, onto: onto ?? 'a', choose });
-  const isApart = useWorld().apart.size > 0;
+  const isApart = useOfferContext().isolated.size > 0;
   const isWhole = onto === null || sides.b.length > 0;
   const [cut, heal] = isWhole ? [cutOf(sides), healOf(sides)] : [null, null];
   return (

@@ -1,6 +1,6 @@
 // The network tool: cuts first; then single links, traffic, chaos and nodes, all folded.
 import { Fold } from '../../ui/Fold';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { Chaos } from './Chaos';
 import { Cut } from './Cut';
 import { Link } from './Link';
@@ -12,8 +12,8 @@ import { useWords } from '../../ui/words';
 
 export function NetworkTool() {
   const texts = useWords().network;
-  const nodes = useHere((state) => state.nodes);
-  const run = useHere((state) => state.run);
+  const nodes = useRunState((state) => state.nodes);
+  const run = useRunState((state) => state.run);
   if (!run) return null;
   const { config, processes } = run;
   const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isWorkloadName(name));

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { QueryProblem } from '../../../runs/share/query';
 import type { Layout } from '../../../scene/diagram/layout';
 import { Sentence } from '../story/Sentence';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { Missing } from '../../ui/Missing';
 import { AllowedActions } from '../act/AllowedActions';
 import { ShareNotices } from '../share/ShareNotices';
@@ -31,8 +31,8 @@ export function Scene({ fallen, name, acts = true, looks = true }: Props) {
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
   const onPress = useCallback((name: string | null) => press((old) => (old === name ? null : name)), []);
-  const isMissing = useHere(({ problem }) => problem?.kind === 'missing');
-  const isSeen = useHere(({ as }) => as !== null);
+  const isMissing = useRunState(({ problem }) => problem?.kind === 'missing');
+  const isSeen = useRunState(({ as }) => as !== null);
   return (
     <div className="scene">
       {name}

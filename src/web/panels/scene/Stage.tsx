@@ -2,11 +2,11 @@
 import { useEffect, useRef } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls } from '../../store';
-import type { Latest, Room, State } from '../../store';
+import type { Latest, RunStores, State } from '../../store';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
-import { useHere, useRoom } from '../../ui/runStores';
+import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { lookAt } from '../details/lookAt';
 
@@ -15,7 +15,7 @@ const calmer = matchMedia('(prefers-reduced-motion: reduce)');
 export const isReduced = (motion: State['settings']['motion']): boolean =>
   motion === 'reduced' || (motion === 'auto' && calmer.matches);
 
-function inputFrom({ state }: Room, latest: Latest, texts: StageTexts, generation: number): StageInput {
+function inputFrom({ state }: RunStores, latest: Latest, texts: StageTexts, generation: number): StageInput {
   const { run, notes, nodes, ring, selection, highlight, settings, belief, disputed } = state.getState();
   const { heartbeats, theme, motion } = settings;
   return {
@@ -43,8 +43,8 @@ interface Props {
 
 export function Stage({ looks, onLayout, onPress }: Props) {
   const words = useWords();
-  const room = useRoom();
-  const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const stores = useRunStores();
+  const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   const texts = slotted ? words.stage : words.slotless.stage;
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -57,11 +57,11 @@ export function Stage({ looks, onLayout, onPress }: Props) {
       onLayout,
       ...(looks && { onMessage: lookAt }),
     });
-    const { frames, state } = room;
+    const { frames, state } = stores;
     let generation = 0;
     const stop = frames.subscribe((latest) => {
       if (latest.reset) generation++;
-      diagram.update(inputFrom(room, latest, texts, generation));
+      diagram.update(inputFrom(stores, latest, texts, generation));
     });
     const stopChoices = state.subscribe((now, before) => {
       const latest = frames.current();
@@ -72,13 +72,13 @@ export function Stage({ looks, onLayout, onPress }: Props) {
         now.disputed === before.disputed &&
         now.settings === before.settings;
       if (now.as !== before.as) generation++; // moving messages belong to another process's view
-      if (latest && !same) diagram.update(inputFrom(room, latest, texts, generation));
+      if (latest && !same) diagram.update(inputFrom(stores, latest, texts, generation));
     });
     return () => {
       stop();
       stopChoices();
       diagram.destroy();
     };
-  }, [texts, room, looks, onLayout, onPress]);
+  }, [texts, stores, looks, onLayout, onPress]);
   return <div ref={place} className="stage" />;
 }

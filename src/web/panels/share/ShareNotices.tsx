@@ -4,7 +4,7 @@ import { controls, useStore } from '../../store';
 import type { ShareTexts } from '../../../i18n';
 import type { Shared } from '../../store';
 import { Notice } from '../../ui/Notice';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 /** Null when there is nothing to say. */
@@ -26,8 +26,8 @@ function bannerOf(
 
 export function ShareNotices() {
   const texts = useWords().share;
-  const shared = useHere((state) => state.shared);
-  const problem = useHere((state) => state.problem);
+  const shared = useRunState((state) => state.shared);
+  const problem = useRunState((state) => state.problem);
   const banner = shared && bannerOf(shared, texts);
   return (
     <>

@@ -2,7 +2,7 @@
 // a comparison and the like change the present one; and Back and Forward open what the address says.
 import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
 import { printLink } from '../../../runs/share/codec';
-import type { World } from '../../../runs/share/compared';
+import type { RunStart } from '../../../runs/share/compared';
 import { nameless } from '../../../runs/share/nameless';
 import { presetNamed } from '../../../runs/share/presets';
 import { isLessonLink, parseQuery, printQuery } from '../../../runs/share/query';
@@ -17,8 +17,8 @@ type Opened = State['opened'];
 /** What was opened because the address says so. */
 const followed: { opened: Opened } = { opened: null };
 
-/** Opens what the address says. `room` is how many runs the page has room for. */
-export async function follow(room: 'one' | 'two'): Promise<void> {
+/** Opens what the address says. `panes` is how many runs the page has room for. */
+export async function follow(panes: 'one' | 'two'): Promise<void> {
   const { href, search, hash } = location;
   const query = parseQuery(search);
   const link = hash.slice(1);
@@ -27,18 +27,18 @@ export async function follow(room: 'one' | 'two'): Promise<void> {
   const arrival = isLink(hash) ? await arrive(hash.slice(1), query) : null;
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
-  const { opening, beside, ...pace } = arrival?.start ?? (await startOf(query, room));
+  const { opening, beside, ...pace } = arrival?.start ?? (await startOf(query, panes));
   if (location.href !== href) return; // the person has gone on meanwhile
   dress(query);
   const { playing = true, speed = 1, director = true } = pace;
-  controls.openAt({ playing, speed, director }, opening, room === 'two' ? beside : null);
+  controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   followed.opened = useStore.getState().opened;
   arrival?.follow();
 }
 
 /** A saved run goes on where it was left; its address names the world in which it began. */
-function worldOf({ branches, ...opening }: Opening): World {
-  const world = opening as World;
+function runStartOf({ branches, ...opening }: Opening): RunStart {
+  const world = opening as RunStart;
   if (!branches) return world;
   const timeline = (branches.all[0]?.own ?? []).slice(0, branches.given);
   return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
@@ -54,15 +54,15 @@ function stepNames({ id, step, seed }: LessonPlace): readonly [string, string] {
 function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
   if (before.lesson || world.lesson)
     return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
-  return !isSameWorld(worldOf(before), worldOf(world));
+  return !isSameWorld(runStartOf(before), runStartOf(world));
 }
 
 /** The query that names what was opened, and the link. */
 async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly [string, string]> {
   if (world.lesson) return stepNames(world.lesson);
   const { strip, branches, playing, speed, director, settings } = useStore.getState();
-  const first = worldOf(world);
-  const second = other && worldOf(other);
+  const first = runStartOf(world);
+  const second = other && runStartOf(other);
   const done = second ? strip.actions.slice(branches.given) : []; // both worlds of a comparison begin with them
   const front = { ...first, timeline: [...first.timeline, ...done] };
   const query = queryOf(front, second);

@@ -1,7 +1,7 @@
 // Opens what people bring: a link, a file, a transcript. A shared run goes to its instant, its hash is compared there, and then it
 // plays, if it was shared so. A transcript plays from its beginning. Boundary: a refusal is a value, and changes nothing on the page.
 import { readLink } from '../../../runs/share/codec';
-import { isMeant, readBrought, wrongLine } from '../../../runs/share/detectFormat';
+import { isMeant, detectFormat, wrongLine } from '../../../runs/share/detectFormat';
 import { idleAction } from '../../../runs/share/idle';
 import { isLessonLink } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
@@ -58,28 +58,28 @@ export async function openFile(file: File): Promise<void> {
   if (file.size > limits.fileBytes) return refuse(file.name, { why: 'tooLarge', limit: limits.fileBytes });
   const bytes = await file.arrayBuffer().catch(() => null);
   if (bytes === null) return refuse(file.name, { why: 'unreadable' });
-  return openBrought(file.name, new Uint8Array(bytes));
+  return openBytes(file.name, new Uint8Array(bytes));
 }
 
 /** Opens a text that was pasted beside all fields, if it is meant for the page. */
 export async function openPasted(text: string): Promise<void> {
-  if (isMeant(text)) await openBrought('', new TextEncoder().encode(text));
+  if (isMeant(text)) await openBytes('', new TextEncoder().encode(text));
 }
 
 /** `name` is that of the file, or empty. */
-async function openBrought(name: string, bytes: Uint8Array): Promise<void> {
-  const brought = await readBrought(bytes);
-  if (isRefusal(brought)) return refuse(name, brought);
-  if ('script' in brought) return openScript(name, brought.script);
-  if ('report' in brought) return openReport(brought.report);
-  if ('lesson' in brought) {
+async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
+  const detected = await detectFormat(bytes);
+  if (isRefusal(detected)) return refuse(name, detected);
+  if ('script' in detected) return openScript(name, detected.script);
+  if ('report' in detected) return openReport(detected.report);
+  if ('lesson' in detected) {
     if (!lessons.load) return;
-    const refusal = await (await later(lessons.load, sayMissing)).open(brought.lesson);
+    const refusal = await (await later(lessons.load, sayMissing)).open(detected.lesson);
     return refusal ? refuse(name, refusal) : undefined;
   }
-  const { opening, beside: other, ...pace } = startOf(brought.run);
+  const { opening, beside: other, ...pace } = startOf(detected.run);
   controls.openAt(pace, opening, other);
-  follow(brought.run, 'file');
+  follow(detected.run, 'file');
 }
 
 /** What cannot be read stands in the panel with the reason. */

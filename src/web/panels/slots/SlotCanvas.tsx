@@ -1,7 +1,7 @@
 // The map of slots, on which a person can drag. The table beside it has the same content.
 import { useEffect, useRef } from 'react';
 import type { PointerEvent } from 'react';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { carried, dragged } from './cells';
 import type { Drag, Mapped } from './cells';
 import { SIDE, paint } from './paint';
@@ -32,7 +32,7 @@ export function SlotCanvas({ map, marked, chosen, label, onPoint, onDrag }: Prop
   const canvas = useRef<HTMLCanvasElement>(null);
   /** Where the drag began, and the last slot of the same master under it; or the slots that it carries. */
   const drag = useRef<{ readonly start: number; last: number; readonly carries: Drag | null } | null>(null);
-  const theme = useHere((state) => state.settings.theme);
+  const theme = useRunState((state) => state.settings.theme);
   useEffect(() => {
     const show = () => canvas.current && paint(canvas.current, map.cells, marked);
     show();

@@ -6,7 +6,7 @@ import { controls } from '../../store';
 import type { SlotMap } from '../../store';
 import { isServer } from '../../../scene/diagram/servers';
 import { useLook } from '../../ui/look';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { mapped, meant, moveArgv } from './cells';
 import type { Drag, Mapped } from './cells';
@@ -130,7 +130,7 @@ function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts 
 
 function Body({ seen, texts }: BodyProps) {
   const words = useWords();
-  const nodes = useHere((state) => state.nodes);
+  const nodes = useRunState((state) => state.nodes);
   const map = useMemo(() => mapped(seen, nodes.filter(isServer)), [seen, nodes]);
   const { chosen, setChosen, sent, move, onDrag } = useMoving();
   const [pointed, setPointed] = useState<number | null>(null);
@@ -159,7 +159,7 @@ function Body({ seen, texts }: BodyProps) {
 
 export function SlotsTool() {
   const texts = useWords().slots;
-  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const seen = useLook(slotted ? { kind: 'slots' } : null, LOOK_EVERY_MS);
   if (!seen) return null;
   return (

@@ -5,14 +5,14 @@ import type { Catalogue } from '../../../i18n';
 import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
-import { useHere, useLiveHere } from '../../ui/runStores';
+import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 /** All counters, in the order in which two runs are compared. */
-export const figures = ['requests', 'redirects', 'errors', 'unserved', 'acknowledged', 'lost'] as const;
-type Figure = (typeof figures)[number] | 'atRisk';
+export const metrics = ['requests', 'redirects', 'errors', 'unserved', 'acknowledged', 'lost'] as const;
+type Metric = (typeof metrics)[number] | 'atRisk';
 
-const totalOf: Readonly<Record<Figure, keyof Totals>> = {
+const totalOf: Readonly<Record<Metric, keyof Totals>> = {
   requests: 'requests',
   redirects: 'redirects',
   errors: 'errors',
@@ -26,19 +26,19 @@ const totalOf: Readonly<Record<Figure, keyof Totals>> = {
 const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
-export const figureText = (words: Catalogue, totals: Totals, of: Figure): string =>
+export const metricText = (words: Catalogue, totals: Totals, of: Metric): string =>
   of === 'unserved'
     ? words.length(Math.round(totals.unserved / 1000) * 1000) // no figure of a run is read in µs
     : words.number(totals[totalOf[of]]);
 
 interface CounterProps {
-  readonly of: Figure;
+  readonly of: Metric;
   readonly children: ReactNode;
 }
 
 function Counter({ of, children }: CounterProps) {
   const words = useWords();
-  const read = useCallback(({ totals }: Live) => figureText(words, totals, of), [of, words]);
+  const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [of, words]);
   return (
     <div className="counter" data-figure={of}>
       <dt>{children}</dt>
@@ -52,8 +52,8 @@ function Counter({ of, children }: CounterProps) {
 /** Opens the list of all acknowledged writes, with what became of each. */
 function Writes() {
   const { labels } = useWords();
-  const fate = useLiveHere(({ totals }) => fateIn(totals));
-  const isBad = useLiveHere(({ totals }) => totals.writesLost > 0);
+  const fate = useRunLive(({ totals }) => fateIn(totals));
+  const isBad = useRunLive(({ totals }) => totals.writesLost > 0);
   return (
     <Counter of={fate}>
       <button type="button" data-bad={isBad} onClick={() => controls.show('writes')}>
@@ -66,7 +66,7 @@ function Writes() {
 export function Counters() {
   const { labels, slotless } = useWords();
   const { counters } = labels;
-  const slotted = useHere(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   return (
     <dl className="counters" aria-label={counters.name}>
       <Counter of="unserved">{slotted ? counters.unserved : slotless.labels.withoutMaster}</Counter>

@@ -1,16 +1,16 @@
 // The next suggestions, below the story, as soon as it has come to rest.
 import { carryOut } from '../act/carryOut';
 import { nextOffers } from '../../../scene/offers/next';
-import { useWorld } from '../act/useOfferContext';
-import { useHere } from '../../ui/runStores';
+import { useOfferContext } from '../act/useOfferContext';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
 import { hasBegun, isAtRest } from '../../../scene/story/chapters/ahead';
 import type { Coming } from '../../../scene/story/chapters/ahead';
 
-const isAct = ({ telling }: Chapter): boolean =>
-  'by' in telling && telling.by === 'you' && ['action', 'cut', 'healed'].includes(telling.type);
+const isAct = ({ summary }: Chapter): boolean =>
+  'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);
 
 export function NextActions({
   chapters,
@@ -20,12 +20,12 @@ export function NextActions({
   readonly coming: Coming;
 }) {
   const { offers, chapters: texts } = useWords();
-  const world = useWorld();
-  const preset = useHere(({ run }) => run?.preset ?? null);
+  const context = useOfferContext();
+  const preset = useRunState(({ run }) => run?.preset ?? null);
   const taken = chapters.filter(isAct).length;
   const isResting = hasBegun(chapters) && isAtRest(coming);
   if (!isResting) return null;
-  const next = nextOffers(world, preset, taken);
+  const next = nextOffers(context, preset, taken);
   return (
     <div className="next-acts">
       {next.map((offer, index) => (

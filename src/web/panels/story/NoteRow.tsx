@@ -4,11 +4,12 @@ import { noteText, plain, stamp } from '../../../i18n';
 import { whoOf } from '../../../i18n/who';
 import { noteByNumber } from '../../store';
 import { part } from '../../ui/part';
-import { useRoom } from '../../ui/runStores';
+import { useRunStores } from '../../ui/runStores';
 import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { endsHere, isHindered, showParticipants } from '../../../scene/story/rows';
+import { endsHere, isHindered } from '../../../scene/story/rows';
 import type { Row } from '../../../scene/story/rows';
+import { showParticipants } from './highlight';
 
 const Why = part(() => import('./why').then((parts) => parts.Why));
 
@@ -20,7 +21,7 @@ export const NoteRow = memo(function NoteRow({
   chosen: boolean;
 }) {
   const words = useWords();
-  const room = useRoom();
+  const stores = useRunStores();
   const [asked, setAsked] = useState(false);
   const answer = useId();
   const who = whoOf(words, note);
@@ -35,7 +36,7 @@ export const NoteRow = memo(function NoteRow({
         aria-pressed={chosen}
         aria-label={`${stamp(note.at)} ${whole}`}
         title={words.labels.story.whoTookPart}
-        onClick={() => showParticipants(room, note, (n) => noteByNumber(room.state.getState(), n))}
+        onClick={() => showParticipants(stores, note, (n) => noteByNumber(stores.state.getState(), n))}
       >
         {stamp(note.at)}
       </button>

@@ -2,14 +2,14 @@
 import { useState } from 'react';
 import type { Note } from '../../store';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
-import { useHere, useLiveHere } from '../../ui/runStores';
+import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { atRiskIn, justFrom, lossesNow, lostOf, noLosses } from '../../../scene/story/since';
-import { tell } from '../../../scene/story/headline';
-import type { Told } from '../../../scene/story/headline';
+import { headlineOf } from '../../../scene/story/headline';
+import type { Headline } from '../../../scene/story/headline';
 
 function useLostSince(notes: readonly Note[]): number | null {
-  const total = useLiveHere(({ totals }) => totals.writesLost);
+  const total = useRunLive(({ totals }) => totals.writesLost);
   const [before, setBefore] = useState(noLosses);
   const now = lossesNow(before, notes, total);
   if (now !== before) setBefore(now);
@@ -17,30 +17,30 @@ function useLostSince(notes: readonly Note[]): number | null {
 }
 
 /** Null while there is nothing to say. */
-function useTold(): Told | null {
+function useHeadline(): Headline | null {
   const words = useWords();
-  const run = useHere((state) => state.run);
-  const nodes = useHere((state) => state.nodes);
-  const ring = useHere((state) => state.ring);
-  const outlook = useHere((state) => state.outlook);
-  const notes = useHere((state) => state.notes);
-  const strip = useHere((state) => state.strip);
+  const run = useRunState((state) => state.run);
+  const nodes = useRunState((state) => state.nodes);
+  const ring = useRunState((state) => state.ring);
+  const outlook = useRunState((state) => state.outlook);
+  const notes = useRunState((state) => state.notes);
+  const strip = useRunState((state) => state.strip);
   const lost = useLostSince(notes);
-  const atRisk = useLiveHere(({ totals }) => atRiskIn(totals));
-  const now = useLiveHere(({ at }) => justFrom(notes, at));
+  const atRisk = useRunLive(({ totals }) => atRiskIn(totals));
+  const now = useRunLive(({ at }) => justFrom(notes, at));
   if (nodes.length === 0 || !run) return null;
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
   const known = { run, nodes: servers, sentinels, ring, outlook, notes, strip, lost, atRisk, justFrom: now };
-  return tell(known, words);
+  return headlineOf(known, words);
 }
 
 export function Sentence() {
   const { labels } = useWords();
-  const told = useTold();
+  const sentence = useHeadline();
   return (
     <div className="sentence">
-      <p className="headline">{told?.headline ?? labels.page.loading}</p>{' '}
-      <p className="quiet">{told?.line}</p>
+      <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}
+      <p className="quiet">{sentence?.line}</p>
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { ChapterTexts } from '../../../i18n/chapters';
 import { noteText, plain } from '../../../i18n';
 import { whoOf } from '../../../i18n/who';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { presetNamed } from '../../../runs/share/presets';
 import { standAt } from '../time/moves';
@@ -12,8 +12,8 @@ import { hasBegun } from '../../../scene/story/chapters/ahead';
 import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
 import { rowsOf } from '../../../scene/story/rows';
-import { toneOfTelling } from '../../../scene/story/tone';
-import { toldOf } from '../../../scene/story/chapters/text';
+import { toneOfSummary } from '../../../scene/story/tone';
+import { chapterText } from '../../../scene/story/chapters/text';
 import { useChapters, useComing } from './useChapters';
 import { useFollowing } from './useFollowing';
 
@@ -21,10 +21,10 @@ import { useFollowing } from './useFollowing';
 const mostNamed = 5;
 
 /** The nodes that have voted and those that have not, while votes are coming in. */
-function Votes({ telling }: Pick<Chapter, 'telling'>) {
+function Votes({ summary }: Pick<Chapter, 'summary'>) {
   const texts = useWords().chapters;
-  if (telling.type !== 'election' || telling.step !== 'asks') return null;
-  const { yes, unanswered, need } = telling;
+  if (summary.type !== 'election' || summary.step !== 'asks') return null;
+  const { yes, unanswered, need } = summary;
   if (yes.length + unanswered.length > mostNamed) return <p>{texts.votes(yes.length, need)}</p>;
   return (
     <ul className="votes">
@@ -41,7 +41,7 @@ function Votes({ telling }: Pick<Chapter, 'telling'>) {
 }
 
 function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
-  const highlight = useHere((state) => state.highlight);
+  const highlight = useRunState((state) => state.highlight);
   return (
     <ol className="notes">
       {rowsOf(notes).map((row) => (
@@ -60,15 +60,15 @@ interface ChapterProps {
 function ChapterItem({ chapter, texts, isLast }: ChapterProps) {
   const words = useWords();
   const [open, setOpen] = useState(false);
-  const { telling, notes, at } = chapter;
-  const told = toldOf(chapter, texts);
+  const { summary, notes, at } = chapter;
+  const text = chapterText(chapter, texts);
   const [note] = notes;
-  const isOwn = telling.type !== 'did' || !note;
-  const title = isOwn ? told.title : words.whole(whoOf(words, note), plain(noteText(words, note)));
+  const isOwn = summary.type !== 'did' || !note;
+  const title = isOwn ? text.title : words.whole(whoOf(words, note), plain(noteText(words, note)));
   return (
     <li
-      className={`chapter hs-tone-${toneOfTelling(telling)}`}
-      data-chapter={telling.type}
+      className={`chapter hs-tone-${toneOfSummary(summary)}`}
+      data-chapter={summary.type}
       data-last={isLast}
     >
       <button type="button" className="chapter-title" aria-expanded={open} onClick={() => setOpen(!open)}>
@@ -77,8 +77,8 @@ function ChapterItem({ chapter, texts, isLast }: ChapterProps) {
       <button type="button" className="chapter-time" onClick={() => standAt(at)}>
         {texts.at(at)}
       </button>
-      {told.line !== '' && <p>{told.line}</p>}
-      <Votes telling={telling} />
+      {text.line !== '' && <p>{text.line}</p>}
+      <Votes summary={summary} />
       {open && <Notes chapter={chapter} />}
     </li>
   );
@@ -87,7 +87,7 @@ function ChapterItem({ chapter, texts, isLast }: ChapterProps) {
 /** The first MOVED of a new client shows how a cluster works. Once there is more to tell, it is no part of the story. */
 function withoutGreeting(chapters: readonly Chapter[]): readonly Chapter[] {
   const [first] = chapters;
-  const isGreeting = first?.telling.type === 'redirected' && first.notes[0]?.causes.length === 0; // no person asked
+  const isGreeting = first?.summary.type === 'redirected' && first.notes[0]?.causes.length === 0; // no person asked
   return isGreeting && hasBegun(chapters) ? chapters.slice(1) : chapters;
 }
 
@@ -95,15 +95,15 @@ export function Story() {
   const { labels, chapters: texts } = useWords();
   const chapters = useChapters();
   const coming = useComing(chapters);
-  const deployment = useHere(({ run }) => run?.config.deployment ?? 'cluster');
-  const preset = useHere(({ run }) => run?.preset ?? null);
+  const deployment = useRunState(({ run }) => run?.config.deployment ?? 'cluster');
+  const preset = useRunState(({ run }) => run?.preset ?? null);
   const story = useFollowing();
   if (!coming) return <div ref={story} />;
   const { ahead, never } = coming;
   const named = presetNamed(preset ?? '')?.name;
   const start = (named && texts.openings[named]) ?? texts.start[deployment];
   const isOpening = !hasBegun(chapters);
-  const told = never && texts.never[never.why](never);
+  const text = never && texts.never[never.why](never);
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
@@ -127,10 +127,10 @@ export function Story() {
             <span className="chapter-title">{texts.ahead[step]}</span>
           </li>
         ))}
-        {told && (
+        {text && (
           <li className="chapter hs-tone-failed" data-never={never.why}>
-            <strong className="chapter-title">{told.title}</strong>
-            <p>{told.line}</p>
+            <strong className="chapter-title">{text.title}</strong>
+            <p>{text.line}</p>
           </li>
         )}
       </ol>

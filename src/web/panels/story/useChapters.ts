@@ -1,21 +1,21 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { chaptersOf } from '../../../scene/story/chapters';
 import type { Chapter } from '../../../scene/story/chapters';
 import { comingOf } from '../../../scene/story/chapters/ahead';
 import type { Coming } from '../../../scene/story/chapters/ahead';
 
 export function useChapters(): readonly Chapter[] {
-  const run = useHere((state) => state.run);
-  const notes = useHere((state) => state.notes);
+  const run = useRunState((state) => state.run);
+  const notes = useRunState((state) => state.notes);
   return useMemo(() => (run ? chaptersOf(notes, run) : []), [notes, run]);
 }
 
 export function useComing(chapters: readonly Chapter[]): Coming | null {
-  const run = useHere((state) => state.run);
-  const nodes = useHere((state) => state.nodes);
-  const outlook = useHere((state) => state.outlook);
+  const run = useRunState((state) => state.run);
+  const nodes = useRunState((state) => state.nodes);
+  const outlook = useRunState((state) => state.outlook);
   return useMemo(
     () => (run && nodes.length > 0 ? comingOf(chapters, { run, nodes, outlook }) : null),
     [chapters, run, nodes, outlook],

@@ -6,7 +6,7 @@ import type { TerminalTexts } from '../../../i18n';
 import type { Screen } from '../../../runs/rediscli';
 import { controls } from '../../store';
 import { isOpenedByHand } from '../../ui/focus';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { TerminalScreen } from './TerminalScreen';
 
 import { useWindows } from './useWindows';
@@ -77,7 +77,7 @@ function Tabs({ of, texts }: Props) {
 
 /** The process to which the first line will connect. */
 function Connection({ of: { targets, target, wish, setWish }, texts }: Props) {
-  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     <>
       <label>
@@ -162,7 +162,7 @@ const worthTrying = {
 
 /** Suggestions for the first line. */
 function Suggestions({ of: { target, type }, texts }: Props) {
-  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+  const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const lines = worthTrying[slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers'];
   return (
     <p className="terminal-try">
@@ -197,7 +197,7 @@ interface WindowProps extends Props {
 function Window({ of, screen, isNew, texts }: WindowProps) {
   const { name } = screen;
   const { generation, names, type } = of;
-  const playing = useHere((state) => state.playing);
+  const playing = useRunState((state) => state.playing);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const interrupt = () => {
     if (!isClientName(name) && !of.isWaiting) controls.interrupt(name);

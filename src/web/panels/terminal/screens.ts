@@ -7,7 +7,7 @@ import { withDocuments } from '../../../runs/commandDocs';
 import { showNotes } from '../../../runs/rediscli';
 import type { Screen, Screens, Texts } from '../../../runs/rediscli';
 import { controls } from '../../store';
-import type { Latest, Room } from '../../store';
+import type { Latest, RunStores } from '../../store';
 
 const [ofServers, ofSentinels] = [readCommandHelp(), readCommandHelp('sentinel')];
 const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
@@ -27,7 +27,7 @@ export interface Seen {
 const nothing: Seen = { screens: [], generation: 0 };
 
 /** Asks one question at a time, and again if something has happened meanwhile. */
-export function useScreens(room: Room): Seen {
+export function useScreens(stores: RunStores): Seen {
   const [seen, setSeen] = useState(nothing);
   useEffect(() => {
     let screens: Screens = new Map();
@@ -40,7 +40,7 @@ export function useScreens(room: Room): Seen {
     const ask = async (): Promise<void> => {
       asking = true;
       due = false;
-      const answer = await controls.look(room, { kind: 'screen', after });
+      const answer = await controls.look(stores, { kind: 'screen', after });
       asking = false;
       if (!wanted) return;
       // After a jump in time, an answer from before it is out of date.
@@ -57,17 +57,17 @@ export function useScreens(room: Room): Seen {
     };
     const onFrame = ({ run, at, reset }: Latest): void => {
       if (reset) after = 0;
-      const now = `${run} ${at} ${room.state.getState().strip.actions.length}`;
+      const now = `${run} ${at} ${stores.state.getState().strip.actions.length}`;
       if (now === moment && !reset) return;
       moment = now;
       due = true;
       if (!asking) void ask();
     };
-    const stop = room.frames.subscribe(onFrame);
+    const stop = stores.frames.subscribe(onFrame);
     return () => {
       wanted = false;
       stop();
     };
-  }, [room]);
+  }, [stores]);
   return seen;
 }

@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
 import { controls } from '../../store';
-import { useHere, useRoom } from '../../ui/runStores';
+import { useRunState, useRunStores } from '../../ui/runStores';
 import { useScreens } from './screens';
 import { namesOf, nextName, openingLine, targetsOf, unopened, usualTarget } from './windows';
 
@@ -15,10 +15,10 @@ interface Wish {
 }
 
 export function useWindows() {
-  const room = useRoom();
-  const { screens: sessions, generation } = useScreens(room);
-  const nodes = useHere((state) => state.nodes);
-  const selected = useHere((state) => state.selection);
+  const stores = useRunStores();
+  const { screens: sessions, generation } = useScreens(stores);
+  const nodes = useRunState((state) => state.nodes);
+  const selected = useRunState((state) => state.selection);
   const [wish, setWish] = useState<Wish>({ target: null, follows: false });
   const [chosen, setChosen] = useState<string | null>(null);
   const [clients, setClients] = useState<readonly string[]>([]);

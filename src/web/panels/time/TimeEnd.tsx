@@ -2,14 +2,14 @@
 import { useLive, useStore } from '../../store';
 import { PopoverButton } from '../../ui/PopoverButton';
 import { hasActed } from './acted';
-import { useBarRoom } from './barSize';
+import { useBarSize } from './barSize';
 import { TimeMenu } from './TimeMenu';
 import { isLong } from './view';
 import { useView } from './window';
 import { useWords } from '../../ui/words';
 
 export function TimeEnd() {
-  const room = useBarRoom();
+  const size = useBarSize();
   const texts = useWords().time;
   const acted = useStore(hasActed);
   const playing = useStore((state) => state.playing);
@@ -17,9 +17,9 @@ export function TimeEnd() {
   const isLongRun = useLive(({ end }) => isLong(end));
   const { whole } = useView();
   return (
-    <div className="time-end" data-of-use={room !== 'wide' || acted || !playing || isLongRun || !whole}>
+    <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
       <PopoverButton
-        {...(room === 'small' && { name: texts.moreOfTime })}
+        {...(size === 'small' && { name: texts.moreOfTime })}
         label={versions > 1 ? texts.versions(versions) : texts.more}
       >
         <TimeMenu />

@@ -11,7 +11,7 @@ import { exactText } from '../../ui/clock';
 import { Events } from './Events';
 import { stepTo } from './moves';
 import { Director, Speed } from './Pace';
-import { useBarRoom } from './barSize';
+import { useBarSize } from './barSize';
 import { otherChances, restart } from './runs';
 import { isLong } from './view';
 import { useView, zoom } from './window';
@@ -122,11 +122,11 @@ function Zoom() {
 
 export function TimeMenu() {
   const { transport } = useWords().labels;
-  const room = useBarRoom();
+  const size = useBarSize();
   const versions = useStore(({ branches }) => branches.all.length);
   return (
     <div className="time-menu">
-      {room !== 'wide' && (
+      {size !== 'wide' && (
         <div>
           <Director />
           <Row name={transport.speed}>
@@ -134,7 +134,7 @@ export function TimeMenu() {
           </Row>
         </div>
       )}
-      {room === 'small' && (
+      {size === 'small' && (
         <Row name={transport.events}>
           <Events />
         </Row>

@@ -67,7 +67,7 @@ function place({ head, known, ahead }: Moving, at: number, end: number, width: n
 }
 
 /** Sets the slider's value for screen readers. They read every change, so it is set only while the run is paused. */
-function tell(slider: HTMLElement, speech: Speech, { at, end, playing }: Latest, width: number): void {
+function labelSlider(slider: HTMLElement, speech: Speech, { at, end, playing }: Latest, width: number): void {
   const ms = (us: number): string => String(Math.round(us / 1000));
   slider.setAttribute('aria-valuemax', ms(end));
   slider.setAttribute('aria-valuenow', ms(at));
@@ -109,7 +109,7 @@ export function Track() {
       frames.subscribe((latest) => {
         follow(latest.at, latest.end);
         place(moving, drag.current?.at ?? latest.at, latest.end, width);
-        if (element) tell(element, { words, texts }, latest, width);
+        if (element) labelSlider(element, { words, texts }, latest, width);
       }),
     [element, texts, words, width, view, drag, moving],
   );

@@ -6,7 +6,7 @@ import { useWords } from '../../ui/words';
 import { clockText } from '../../ui/clock';
 import { Events } from './Events';
 import { Pace } from './Pace';
-import { useBarRoom } from './barSize';
+import { useBarSize } from './barSize';
 import { TimeEnd } from './TimeEnd';
 import { Track } from './Track';
 
@@ -32,7 +32,7 @@ const clockOf = ({ at }: Latest): string => clockText(at);
 /** `framed`: in a figure there is only play, and the track if its author wants it. */
 export function Transport({ framed }: { readonly framed?: 'full' | 'play' }) {
   const { transport } = useWords().labels;
-  const room = useBarRoom();
+  const size = useBarSize();
   if (framed)
     return (
       <section className="transport" aria-label={transport.name}>
@@ -43,10 +43,10 @@ export function Transport({ framed }: { readonly framed?: 'full' | 'play' }) {
   return (
     <section className="transport" aria-label={transport.name}>
       <PlayButton />
-      {room !== 'small' && <Events />}
+      {size !== 'small' && <Events />}
       <LatestText read={clockOf} className="clock" />
       <Track />
-      {room === 'wide' && <Pace />}
+      {size === 'wide' && <Pace />}
       <TimeEnd />
     </section>
   );

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react';
 
 /** `small`: play, track, clock. `middle`: also the buttons for events. */
-type BarRoom = 'small' | 'middle' | 'wide';
+type BarSize = 'small' | 'middle' | 'wide';
 
 const small = '(max-width: 640px)';
 const middle = '(max-width: 1100px)';
@@ -13,7 +13,7 @@ const subscribe = (listener: () => void): (() => void) => {
   return () => lists.forEach((list) => list.removeEventListener('change', listener));
 };
 
-const read = (): BarRoom =>
+const read = (): BarSize =>
   matchMedia(small).matches ? 'small' : matchMedia(middle).matches ? 'middle' : 'wide';
 
-export const useBarRoom = (): BarRoom => useSyncExternalStore(subscribe, read);
+export const useBarSize = (): BarSize => useSyncExternalStore(subscribe, read);

@@ -10,29 +10,29 @@ interface Tab {
 
 type Holding = Map<string, string>;
 
-/** `room` is how many characters fit; null: the browser forbids the storage. */
-const storageOver = (held: Holding, room: number | null) => ({
+/** `quota` is how many characters fit; null: the browser forbids the storage. */
+const storageOver = (held: Holding, quota: number | null) => ({
   getItem: (key: string) => held.get(key) ?? null,
   setItem(key: string, text: string) {
-    if (text.length > (room ?? 0)) throw new DOMException('full', 'QuotaExceededError');
+    if (text.length > (quota ?? 0)) throw new DOMException('full', 'QuotaExceededError');
     held.set(key, text);
   },
   removeItem: (key: string) => held.delete(key),
 });
 
-interface Room {
+interface Quota {
   readonly ofTab?: number | null;
   readonly ofAll?: number | null;
 }
 
-function openBrowser({ ofTab = 1000, ofAll = 1000 }: Room = {}) {
+function openBrowser({ ofTab = 1000, ofAll = 1000 }: Quota = {}) {
   const all: Holding = new Map();
   const openTab = (own: Holding = new Map()): Tab => ({
     in(act) {
       const places = { sessionStorage: [own, ofTab], localStorage: [all, ofAll] } as const;
-      for (const [name, [held, room]] of Object.entries(places))
-        if (room === null) vi.stubGlobal(name, undefined);
-        else vi.stubGlobal(name, storageOver(held, room));
+      for (const [name, [held, quota]] of Object.entries(places))
+        if (quota === null) vi.stubGlobal(name, undefined);
+        else vi.stubGlobal(name, storageOver(held, quota));
       return act();
     },
     duplicate: () => openTab(new Map(own)),
@@ -79,15 +79,15 @@ test('what is discarded is not offered again, and the run of another tab stays',
   expect([b, openTab()].map(offered)).toEqual([undefined, undefined]);
 });
 
-test.each<[string, Room, string | undefined]>([
+test.each<[string, Quota, string | undefined]>([
   ['the storage of tabs is full', { ofTab: 9 }, 'n1 killed, n2 killed'],
   ['the storage of tabs is forbidden', { ofTab: null }, 'n1 killed, n2 killed'],
   ['the storage of all is full', { ofAll: 9 }, 'n1 killed, n2 killed'],
   ['the storage of all is forbidden', { ofAll: null }, 'n1 killed, n2 killed'],
   ['both are full', { ofTab: 9, ofAll: 9 }, 'n1 killed'],
   ['both are forbidden', { ofTab: null, ofAll: null }, undefined],
-])('where %s, the tab finds the newest run that fits', (_, room, found) => {
-  const tab = openBrowser(room).openTab();
+])('where %s, the tab finds the newest run that fits', (_, quota, found) => {
+  const tab = openBrowser(quota).openTab();
   keep(tab, 'n1 killed');
   const isKept = keep(tab, 'n1 killed, n2 killed');
   expect(offered(tab)).toBe(found);

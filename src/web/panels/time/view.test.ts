@@ -9,9 +9,9 @@ const end = 90_000_000;
 describe('the window of the timeline', () => {
   test('zooms from the whole run to one cron tick and back', () => {
     let view = wholeOf(end);
-    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 0.5, around: 12_345_678, end });
+    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 0.5, anchor: 12_345_678, end });
     expect(view.span).toBe(100_000);
-    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 2, around: 12_345_678, end });
+    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 2, anchor: 12_345_678, end });
     expect(view).toEqual(wholeOf(end));
   });
 
@@ -20,17 +20,17 @@ describe('the window of the timeline', () => {
       fc.property(
         fc.integer({ min: 30_000_000, max: 60_000_000 }),
         fc.double({ min: 0.3, max: 0.9, noNaN: true }),
-        (around, factor) => {
-          const before = zoomed(wholeOf(end), { factor: 0.4, around: 45_000_000, end });
-          const after = zoomed(before, { factor, around, end });
-          expect(xOf(after, around, 1000)).toBeCloseTo(xOf(before, around, 1000), 0);
+        (anchor, factor) => {
+          const before = zoomed(wholeOf(end), { factor: 0.4, anchor: 45_000_000, end });
+          const after = zoomed(before, { factor, anchor, end });
+          expect(xOf(after, anchor, 1000)).toBeCloseTo(xOf(before, anchor, 1000), 0);
         },
       ),
     );
   });
 
   test('goes along with a playhead that leaves it, and stays the same object otherwise', () => {
-    const view = zoomed(wholeOf(end), { factor: 0.01, around: 10_000_000, end });
+    const view = zoomed(wholeOf(end), { factor: 0.01, anchor: 10_000_000, end });
     expect(followed(view, 10_000_000, end)).toBe(view);
     const next = followed(view, 80_000_000, end);
     expect(next.span).toBe(view.span);
@@ -41,7 +41,7 @@ describe('the window of the timeline', () => {
   });
 
   test('never leaves the run', () => {
-    const view = zoomed(wholeOf(end), { factor: 0.1, around: 0, end });
+    const view = zoomed(wholeOf(end), { factor: 0.1, anchor: 0, end });
     expect(panned(view, -1e9, end).from).toBe(0);
     const last = panned(view, 1e9, end);
     expect(last.from + last.span).toBe(spanFor(end));

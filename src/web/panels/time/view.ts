@@ -27,12 +27,12 @@ export const wholeOf = (end: number): View => ({ from: 0, span: spanFor(end), wh
 /** Zooms in (factor < 1) or out, while the instant `around` keeps its place. */
 export function zoomed(
   view: View,
-  { factor, around, end }: Readonly<Record<string, number>> & { factor: number; around: number; end: number },
+  { factor, anchor, end }: Readonly<Record<string, number>> & { factor: number; anchor: number; end: number },
 ): View {
   const span = Math.max(NARROWEST_US, view.span * factor);
   if (span >= spanFor(end)) return wholeOf(end);
-  const share = Math.min(1, Math.max(0, (around - view.from) / view.span));
-  return within({ from: around - share * span, span, whole: false }, end);
+  const share = Math.min(1, Math.max(0, (anchor - view.from) / view.span));
+  return within({ from: anchor - share * span, span, whole: false }, end);
 }
 
 export const panned = (view: View, by: number, end: number): View =>

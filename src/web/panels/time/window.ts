@@ -13,8 +13,8 @@ export const viewNow = view.getState;
 const timeNow = (): { at: number; end: number } => frames.current() ?? { at: 0, end: 0 };
 
 /** Zooms around the playhead, if no instant is given. */
-export function zoom(factor: number, around = timeNow().at): void {
-  view.setState(zoomed(view.getState(), { factor, around, end: timeNow().end }), true);
+export function zoom(factor: number, anchor = timeNow().at): void {
+  view.setState(zoomed(view.getState(), { factor, anchor, end: timeNow().end }), true);
 }
 
 export const pan = (by: number): void => view.setState(panned(view.getState(), by, timeNow().end), true);

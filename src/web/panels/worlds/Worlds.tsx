@@ -11,7 +11,7 @@ import { deployed } from './deployed';
 /** Closes the dialog by the element itself, so that the focus returns. */
 const leave = (from: Element): void => from.closest('dialog')?.close();
 
-function World({ deployment }: { readonly deployment: Deployment }) {
+function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
   const { labels, slotless } = useWords();
   const running = useStore((state) => state.run?.config.deployment);
   const chosen = useStore((state) => state.run?.preset);
@@ -61,7 +61,7 @@ export function WorldsDialog() {
       <p className="muted">{slotless.labels.keeps}</p>
       <div className="worlds">
         {deployments.map((deployment) => (
-          <World key={deployment} deployment={deployment} />
+          <WorldChoice key={deployment} deployment={deployment} />
         ))}
       </div>
       <button type="button" onClick={() => open('form')}>

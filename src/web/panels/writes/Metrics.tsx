@@ -5,18 +5,18 @@ import type { WritesTexts } from '../../../i18n';
 import type { Live, Latest, Totals } from '../../store';
 import { memoryIn } from '../details/metrics';
 import { LiveText, LatestText } from '../../ui/live';
-import { useHere } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 
 const MB = 1024 * 1024;
 
-interface FigureProps {
+interface MetricProps {
   readonly of: keyof Totals;
   readonly children: ReactNode;
 }
 
-function Figure({ of, children }: FigureProps) {
+function Metric({ of, children }: MetricProps) {
   const { number } = useWords();
   const read = useCallback(({ totals }: Live) => number(totals[of]), [of, number]);
   return (
@@ -32,7 +32,7 @@ function Figure({ of, children }: FigureProps) {
 /** The memory of all copies of the data together. Without slots, each copy has everything. */
 function Memory() {
   const { slotless, number } = useWords();
-  const copies = useHere(
+  const copies = useRunState(
     ({ nodes }) => nodes.filter(({ role, process }) => role !== 'sentinel' && process !== 'dead').length,
   );
   const read = useCallback((latest: Latest) => `${number(memoryIn(latest) / MB)} MB`, [number]);
@@ -46,19 +46,19 @@ function Memory() {
   );
 }
 
-export function Figures({ texts: { figures } }: { readonly texts: WritesTexts }) {
-  const slotted = useHere(({ run }) => run?.config.deployment === 'cluster');
+export function Metrics({ texts: { metrics } }: { readonly texts: WritesTexts }) {
+  const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     <dl className="writes-figures">
-      <Figure of="writesAcknowledged">
-        <TermButton id="acknowledged">{figures.acknowledged}</TermButton>
-      </Figure>
-      <Figure of="writesLost">{figures.lost}</Figure>
-      <Figure of="requests">{figures.requests}</Figure>
+      <Metric of="writesAcknowledged">
+        <TermButton id="acknowledged">{metrics.acknowledged}</TermButton>
+      </Metric>
+      <Metric of="writesLost">{metrics.lost}</Metric>
+      <Metric of="requests">{metrics.requests}</Metric>
       {slotted ? (
-        <Figure of="redirects">
-          <TermButton id="moved">{figures.redirects}</TermButton>
-        </Figure>
+        <Metric of="redirects">
+          <TermButton id="moved">{metrics.redirects}</TermButton>
+        </Metric>
       ) : (
         <Memory />
       )}

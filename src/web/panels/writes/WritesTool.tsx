@@ -3,30 +3,30 @@ import { useState } from 'react';
 import type { WritesTexts } from '../../../i18n';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import { controls } from '../../store';
-import type { LedgerPage, Room } from '../../store';
+import type { LedgerPage, RunStores } from '../../store';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
-import { useLiveHere, useRoom } from '../../ui/runStores';
+import { useRunLive, useRunStores } from '../../ui/runStores';
 import { saveFile } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
-import { Figures } from './Metrics';
+import { Metrics } from './Metrics';
 import { Rows } from './Rows';
 
 const SHOWN = 100;
 const LOOK_EVERY_MS = 1000;
 const ALL = 1_000_000;
 
-async function saveAll(room: Room): Promise<void> {
-  const page = await controls.look(room, { kind: 'ledger', count: ALL, lostOnly: false });
-  const seed = room.state.getState().run?.seed ?? 0;
+async function saveAll(stores: RunStores): Promise<void> {
+  const page = await controls.look(stores, { kind: 'ledger', count: ALL, lostOnly: false });
+  const seed = stores.state.getState().run?.seed ?? 0;
   if (page) saveFile(`hashslot-ledger-seed-${seed}.csv`, 'text/csv', ledgerCsv(page.rows));
 }
 
 /** The sentence with the most important fact. */
 function Verdict({ texts }: { readonly texts: WritesTexts }) {
-  const lost = useLiveHere(({ totals }) => totals.writesLost);
-  const acknowledged = useLiveHere(({ totals }) => totals.writesAcknowledged);
-  const atRisk = useLiveHere(({ totals }) => totals.writesAtRisk);
+  const lost = useRunLive(({ totals }) => totals.writesLost);
+  const acknowledged = useRunLive(({ totals }) => totals.writesAcknowledged);
+  const atRisk = useRunLive(({ totals }) => totals.writesAtRisk);
   const verdict = lost > 0 ? 'lost' : atRisk > 0 ? 'atRisk' : acknowledged > 0 ? 'safe' : 'none';
   const said = { lost, atRisk, safe: acknowledged, none: 0 }[verdict];
   return (
@@ -76,17 +76,17 @@ function List({ texts }: { readonly texts: WritesTexts }) {
 
 export function WritesTool() {
   const texts = useWords().writes;
-  const room = useRoom();
+  const stores = useRunStores();
   const page = useLook({ kind: 'ledger', count: 0, lostOnly: false }, LOOK_EVERY_MS);
   return (
     <div className="column">
       <Verdict texts={texts} />
-      <Figures texts={texts} />
+      <Metrics texts={texts} />
       {page && <Places totals={page.totals} texts={texts} />}
       <Fold id="writes list" name={texts.list}>
         {() => <List texts={texts} />}
       </Fold>
-      <button type="button" onClick={() => void saveAll(room)}>
+      <button type="button" onClick={() => void saveAll(stores)}>
         {texts.save}
       </button>
     </div>

@@ -3,7 +3,7 @@ import { isRefusal } from '../../../../runs/share/refusal';
 import type { LessonPlace } from '../../../store';
 import { stopsOf } from '../lessons';
 import { goTo } from '../moves';
-import { sittingAt } from '../stepState';
+import { stepStateAt } from '../stepState';
 import { useLesson } from '../useLesson';
 import { HandIn } from './HandIn';
 
@@ -13,7 +13,7 @@ export function Handing({ place }: { readonly place: LessonPlace }) {
   const stops = stopsOf(lesson);
   const part = stops[place.step - 1]?.part;
   const said = stops.flatMap(({ step }, i) =>
-    step.question ? [sittingAt({ ...place, step: i + 1 }).chosen] : [],
+    step.question ? [stepStateAt({ ...place, step: i + 1 }).chosen] : [],
   );
   return (
     <HandIn

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { WhyTexts } from '../../../../i18n';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
-import { useRoom } from '../../../ui/runStores';
+import { useRunStores } from '../../../ui/runStores';
 import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
 import { Step } from './Step';
@@ -61,15 +61,15 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
 
 export function Why({ note }: { readonly note: Note }) {
   const texts = useWords().why;
-  const room = useRoom();
+  const stores = useRunStores();
   const [seen, setSeen] = useState<Seen | null>(null);
   useEffect(() => {
     let wanted = true;
-    void controls.look(room, { kind: 'why', note: note.n }).then((answer) => wanted && setSeen(answer));
+    void controls.look(stores, { kind: 'why', note: note.n }).then((answer) => wanted && setSeen(answer));
     return () => {
       wanted = false;
     };
-  }, [room, note]);
+  }, [stores, note]);
   if (!seen) return null;
   return (
     <div className="why">
