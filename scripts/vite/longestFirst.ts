@@ -9,7 +9,7 @@ import { root } from '../install.mjs';
 const longest = [
   'src/runs/transcript/transcripts.test.ts',
   'src/lessons/lessons.test.ts',
-  'src/api/package.test.ts',
+  'src/api/package.long.test.ts',
   'src/node/cli/main.test.ts',
   'src/node/cli/study/study.test.ts',
   'src/worker/tempo.test.ts',

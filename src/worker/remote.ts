@@ -61,3 +61,24 @@ function remoteOver(worker: WorkerLike): Remote {
     close: () => worker.terminate(),
   };
 }
+
+/** An engine that takes messages before it has started, and gets them in order. The caller reports a failed start. */
+export function buffered(starting: Promise<Remote>): Remote {
+  let started: Remote | null = null;
+  const waiting: ((remote: Remote) => void)[] = [];
+  const whenStarted = (use: (remote: Remote) => void): void =>
+    started ? use(started) : void waiting.push(use);
+  const flush = (remote: Remote): void => {
+    started = remote;
+    for (const use of waiting.splice(0)) use(remote);
+  };
+  starting.then(flush, () => undefined);
+  return {
+    get place() {
+      return started?.place ?? 'worker';
+    },
+    send: (message) => whenStarted((remote) => remote.send(message)),
+    listen: (listener) => whenStarted((remote) => remote.listen(listener)),
+    close: () => whenStarted((remote) => remote.close()),
+  };
+}

@@ -7,6 +7,7 @@ import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { atNextTry, controls, sayMissing, useStore } from '../store';
 import { reviveWhenLost } from '../store/reviving';
+import { buffered } from '../../worker/remote';
 import { startEngine } from '../../worker/start';
 import { follow as followAddress } from '../panels/share/address';
 import { arrive } from '../panels/share/opening';
@@ -23,12 +24,8 @@ export interface Opened {
   readonly query: Query;
 }
 
-/** Starts with the page. An error is reported where a run waits for it. */
-export const engine = startEngine();
-engine.then(
-  (remote) => reviveWhenLost(remote, startEngine),
-  () => undefined,
-);
+const engine = startEngine();
+engine.catch(() => undefined); // `begin` reports it
 
 /** Resolves as soon as there are texts to show; the engine follows. */
 export async function openFrom(
@@ -41,7 +38,10 @@ export async function openFrom(
     if (isOtherAddress()) void followAddress(panes);
   });
   const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
-  if (!arrival) void begin(startOf(query, panes)).then(() => showLessons(query));
+  if (!arrival)
+    void startOf(query, panes)
+      .then(begin)
+      .then(() => showLessons(query));
   dress(query);
   followTheme();
   const { lang } = useStore.getState().settings;
@@ -51,7 +51,8 @@ export async function openFrom(
   if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
   if (arrived) {
     const { start, follow } = arrived;
-    void begin(panes === 'one' ? { ...start, beside: null } : start).then(follow);
+    begin(panes === 'one' ? { ...start, beside: null } : start);
+    follow();
   }
   return { first, fallen: query.problems, refusal: null, query };
 }
@@ -74,8 +75,11 @@ function followTheme(): void {
   useStore.subscribe(show);
 }
 
-const begin = (start: FirstRun | Promise<FirstRun>): Promise<void> =>
-  Promise.all([engine, start]).then(([remote, first]) => controls.start({ remote, ...first }), noEngine);
+/** Opens the first run at once, so that what a person does while the engine is loading counts. */
+export function begin(first: FirstRun): void {
+  controls.start({ remote: buffered(engine), ...first });
+  engine.then((remote) => reviveWhenLost(remote, startEngine), noEngine);
+}
 
 function noEngine(reason: unknown): void {
   const isMissing = reason instanceof TypeError; // what browsers say of a script that did not arrive

@@ -7,7 +7,7 @@ import { controls, useStore } from '../store';
 import { arrive } from '../panels/share/opening';
 import { dress, isLink, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
-import { engine } from './open';
+import { begin } from './open';
 import type { Opened } from './open';
 
 type Address = Pick<Location, 'search' | 'hash'>;
@@ -22,7 +22,7 @@ export async function reopen({ search, hash }: Address, { first }: Opened): Prom
   else {
     const arrived = isLink(hash) ? await arrive(hash.slice(1), query) : null;
     if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
-    await begin(arrived?.start ?? (await startOf(query, 'one')));
+    show(arrived?.start ?? (await startOf(query, 'one')));
     arrived?.follow();
   }
   return { first, fallen: query.problems, refusal: null, query };
@@ -40,9 +40,8 @@ function keep(before: Query, { t, speed }: Query): void {
 }
 
 /** The engine has no run yet if the first address was refused. */
-async function begin({ opening, ...pace }: FirstRun): Promise<void> {
-  const remote = await engine;
+function show({ opening, ...pace }: FirstRun): void {
   const { opened, speed, director } = useStore.getState();
-  if (opened === null) controls.start({ remote, opening, ...pace, beside: null });
+  if (opened === null) begin({ opening, ...pace, beside: null });
   else controls.openAt({ playing: true, speed, director, ...pace }, opening);
 }
