@@ -103,6 +103,9 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed'],
   d3: ['scene', 'export', 'web/view'],
   zustand: ['web/store', 'web/panels'],
+  'mdast-util-from-markdown': ['lessons'],
+  mdast: ['lessons'],
+  sirv: ['node/cli'],
   'node:': node,
 };
 
