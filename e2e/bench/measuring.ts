@@ -1,13 +1,13 @@
-// What the measurements have in common: figures go as JSON lines to the file named in HASHSLOT_FIGURES, or are printed; memory is
+// What the measurements have in common: results go as JSON lines to the file named in HASHSLOT_MEASUREMENTS, or are printed; memory is
 // what the heaps of the page and of its worker hold once garbage is collected.
 import { appendFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
 export function report(name: string, value: number, unit: string): void {
-  const figure = { name, value: Number(value.toPrecision(4)), unit };
-  const file = process.env.HASHSLOT_FIGURES;
-  if (file) appendFileSync(file, `${JSON.stringify(figure)}\n`);
-  else console.log(figure.name, figure.value, figure.unit);
+  const measurement = { name, value: Number(value.toPrecision(4)), unit };
+  const file = process.env.HASHSLOT_MEASUREMENTS;
+  if (file) appendFileSync(file, `${JSON.stringify(measurement)}\n`);
+  else console.log(measurement.name, measurement.value, measurement.unit);
 }
 
 export const quantile = (values: readonly number[], share: number): number =>

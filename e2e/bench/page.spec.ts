@@ -1,64 +1,14 @@
-// What is promised of the page, measured on the built site: start, memory, frames, React commits, and the engine's rate
-// in the worker. Figures go as JSON lines to the file named in HASHSLOT_FIGURES; `npm run bench` prints them.
+// What is promised of the page, measured on the built site: memory, frames, React commits, and the engine's rate
+// in the worker. Results go as JSON lines to the file named in HASHSLOT_MEASUREMENTS; `npm run bench` prints them.
 import type { Page } from '@playwright/test';
 import { parseConfig } from '../../src/engine/config';
 import { expect, openPage, test } from '../browser/fixtures';
 import { heapsOf, quantile, report } from './measuring';
+import { SEED, fixedRuns } from '../../src/node/cli/bench/runs';
+import type { FixedRun } from '../../src/node/cli/bench/runs';
+import type { FromWorker } from '../../src/worker/protocol';
 
 const MEASURE_MS = 5000;
-const TICK_MS = 16;
-
-const STARTS = 9;
-
-/**
- * Runs on the page. When a cluster ran, and when the scripts were in that the page cannot begin without: what it asks for on
- * demand meanwhile, and the worker's own, which it starts itself, are part of the way and not of the wait for it.
- */
-function startOf(): { running: number; scripts: number } {
-  const loaded = performance
-    .getEntriesByType('resource')
-    .filter(({ name }) => /\/(?:index|shared)-[^/]*js$/.test(name))
-    .map((entry) => (entry as PerformanceResourceTiming).responseEnd);
-  const running = performance.getEntriesByName('running')[0]?.startTime ?? NaN;
-  return { running, scripts: Math.max(...loaded) };
-}
-
-test('the start', async ({ page }) => {
-  await page.addInitScript(() => {
-    const seen = new MutationObserver(() => {
-      if (document.querySelectorAll('[data-node][data-role]').length < 6) return;
-      seen.disconnect();
-      performance.mark('running');
-    });
-    seen.observe(document, {
-      subtree: true,
-      childList: true,
-      attributes: true,
-      attributeFilter: ['data-role'],
-    });
-  });
-  const starts: { running: number; scripts: number }[] = [];
-  for (let times = 0; times < STARTS; times++) {
-    await openPage(page);
-    starts.push(await page.evaluate(startOf));
-  }
-  report(
-    'page-running-after-load',
-    quantile(
-      starts.map(({ running }) => running),
-      0.5,
-    ),
-    'ms',
-  );
-  report(
-    'page-running-after-scripts',
-    quantile(
-      starts.map(({ running, scripts }) => running - scripts),
-      0.5,
-    ),
-    'ms',
-  );
-});
 
 test('frames and memory with traffic', async ({ page }) => {
   await openPage(page);
@@ -109,68 +59,42 @@ const commits = (page: Page): Promise<number> =>
 
 // ── The engine in the worker ───────────────────────────────────────────────────────────────────────────────────
 
-const large = { replicas: 1, 'cluster-node-timeout': 15_000 };
-const worlds = [
-  { name: '6-nodes', config: { masters: 3, replicas: 1, rate: 100 }, warmUp: 20 },
-  { name: '100-nodes', config: { masters: 50, replicas: 1 }, warmUp: 10 },
-  { name: '300-nodes', config: { masters: 150, ...large }, warmUp: 10 },
-  { name: '1000-nodes', config: { masters: 500, ...large }, warmUp: 5 },
-  { name: '1000-nodes-after-kill', config: { masters: 500, ...large }, warmUp: 5, afterKill: 30 },
-];
-
-for (const { name, config, warmUp, afterKill } of worlds) {
-  test(`the worker's rate: ${name}`, async ({ page }) => {
-    await openPage(page);
-    await page.keyboard.press('Space'); // the page's own run rests
-    report(
-      `worker-rate-${name}`,
-      await workerRate(page, { config: parseConfig(config), warmUp, afterKill }),
-      'simulated-s/s',
-    );
+for (const run of fixedRuns) {
+  test(`the worker's rate: ${run.name}`, async ({ page }) => {
+    await openPage(page, '?autoplay=no');
+    const rates: number[] = [];
+    while (rates.length < 5) rates.push(await workerRate(page, run));
+    report(`worker-rate-${run.name}`, quantile(rates, 0.5), 'simulated-s/s');
   });
 }
 
-/** Simulated seconds per wall second of a second worker that is told to hurry far ahead, or through a while after a kill. */
-function workerRate(
-  page: Page,
-  world: { config: object; warmUp: number; afterKill?: number | undefined },
-): Promise<number> {
+/** Simulated seconds a second of a new worker, from opening the run until it shows the last instant. */
+function workerRate(page: Page, { config, seconds, kills }: FixedRun): Promise<number> {
+  const timeline = kills ? [{ at: 0, action: { type: 'kill', id: 'n1' } }] : [];
+  const open = {
+    type: 'open',
+    run: 1,
+    config: parseConfig(config),
+    seed: SEED,
+    timeline,
+    from: seconds * 1e6,
+  };
   return page.evaluate(
-    async ({ config, warmUp, afterKill, measureMs, tickMs }) => {
-      const script = performance
-        .getEntriesByType('resource')
-        .find(({ name }) => /\/worker\/[^/]+\.js$/.test(name));
-      const worker = new Worker(script?.name ?? '', { type: 'module' });
-      const send = worker.postMessage.bind(worker);
-      const next = (wanted: string) =>
-        new Promise<{ frame?: { at: number } }>((done) => {
-          worker.onmessage = ({ data }: MessageEvent<{ type: string; frame?: { at: number } }>) => {
-            if (data.type === wanted) done(data);
-          };
-        });
-      const tick = async () => {
-        const answer = next('frame');
-        send({ type: 'tick', run: 1, elapsed: tickMs });
-        return (await answer).frame?.at ?? NaN;
-      };
-      await next('ready');
-      const opened = next('opened');
-      send({ type: 'open', run: 1, config, seed: 7, timeline: [], from: warmUp * 1e6 });
-      await opened;
-      let at = await tick();
-      while (at < warmUp * 1e6) at = await tick();
-      const from = at;
-      if (afterKill) send({ type: 'act', run: 1, action: { type: 'kill', id: 'n1' } });
-      const began = performance.now();
-      send({ type: 'seek', run: 1, at: 1e12 });
-      const isOver = () =>
-        afterKill ? at >= from + afterKill * 1e6 : performance.now() - began >= measureMs;
-      while (!isOver()) at = await tick();
-      const elapsed = performance.now() - began;
-      worker.terminate();
-      return (at - from) / 1000 / elapsed;
-    },
-    { ...world, measureMs: MEASURE_MS, tickMs: TICK_MS },
+    ({ url, open }) =>
+      new Promise<number>((done) => {
+        const worker = new Worker(url);
+        let began = 0;
+        worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+          if (data.type === 'ready') {
+            if (began === 0) worker.postMessage(open);
+            began ||= performance.now();
+          } else if (data.type === 'frame' && data.frame.at >= open.from) {
+            done(open.from / 1000 / (performance.now() - began));
+            worker.terminate();
+          } else worker.postMessage({ type: 'tick', run: 1, elapsed: 16 });
+        };
+      }),
+    { url: page.workers()[0]?.url() ?? '', open },
   );
 }
 
@@ -205,7 +129,7 @@ test('the rate of a page that shows a thousand nodes, after a kill', async ({ pa
         }
       };
     },
-    { masters: 500, rate: 0, ...large },
+    { masters: 500, rate: 0, replicas: 1, 'cluster-node-timeout': 15_000 },
   );
   await openPage(page, '?speed=100');
   const rate = await page.evaluate(async (seconds) => {

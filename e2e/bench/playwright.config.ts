@@ -1,4 +1,4 @@
-// How the figures of the page are measured: the same Chromium as the journeys, one page at a time, nothing beside it.
+// How the page is measured: the same Chromium as the journeys, one page at a time, nothing beside it.
 import { defineConfig } from '@playwright/test';
 import journeys from '../playwright.config';
 

@@ -1,6 +1,7 @@
 // A first visit: how much it downloads, and what happens while the engine is still on its way.
 import { gzipSync } from 'node:zlib';
 import { expect, firstFrame, node, openPage, test } from './fixtures';
+import { slowLink } from './slowLink';
 
 /** A guard against accidents, such as a second copy of the engine. Raise it when a wanted feature needs more. */
 const MOST_GZIP_BYTES = 600_000;
@@ -41,3 +42,19 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   expect(page.workers()).toHaveLength(1);
   expect(engines).toHaveLength(1);
 });
+
+test(
+  'at 400 kbit/s the page starts in a worker, and fetches each file once',
+  { tag: '@long' },
+  async ({ context, site }) => {
+    const link = await slowLink(site, 400_000);
+    const page = await context.newPage();
+    await page.goto(link.url);
+    await firstFrame(page);
+    link.close();
+    const paths = link.sent.map(({ path }) => path);
+    expect(page.workers()).toHaveLength(1);
+    expect(paths).toEqual([...new Set(paths)]);
+    expect(paths.join()).not.toContain('onPage');
+  },
+);

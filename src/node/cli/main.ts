@@ -107,7 +107,9 @@ async function main(argv: readonly string[]): Promise<number> {
       parseArguments(rest, { files: 0, flags: [], values: [] });
       return open();
     case 'bench':
-      return bench(parseArguments(rest, { files: 0, flags: ['json'], values: [] }));
+      return bench({
+        json: parseArguments(rest, { files: 0, flags: ['json'], values: [] }).flags.has('json'),
+      });
     default:
       throw new UsageError(`there is no command ${command}; see hashslot --help`);
   }

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { startBridge, worldOf } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Measurement } from './measured';
+import type { Measurement } from './external';
 
 const KEYS = 1_200_000;
 const FEW = 200_000;

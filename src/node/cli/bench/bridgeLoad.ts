@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { startBridge, worldOf } from '../../bridge';
 import { measureBridgeLatency } from './bridgeLatency';
 import { deafProgram, hundredNodes, thousandConnections } from './bridgeResources';
-import type { Measurement } from './measured';
+import type { Measurement } from './external';
 import { roundTrips } from './roundTrips';
 
 const REQUESTS = 300_000;

@@ -11,7 +11,7 @@ import { create } from '../../../engine';
 import type { Instant } from '../../../engine/record';
 import type { Bridge, ServeOptions } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Measurement } from './measured';
+import type { Measurement } from './external';
 
 const SETTLE_MS = 5000;
 const MEASURE_MS = 10_000;

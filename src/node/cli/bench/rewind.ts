@@ -1,9 +1,10 @@
 // How long it takes to show any instant of the last ten virtual minutes again, as the worker does, and how much a run grows over
-// an hour. Boundary: calls the host itself; watch and heap are handed in.
+// an hour. Boundary: calls the host itself.
 import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
+import { elapsedMs, heldBytes } from './measure';
 
 const RUN = 1;
 const TEN_MINUTES_US = 600_000_000;
@@ -31,20 +32,15 @@ function connect(config: Readonly<Partial<Config>>) {
 }
 
 /** The longest of many jumps within ten minutes, in ms. */
-export function slowestSeek(config: Readonly<Partial<Config>>, startWatch: () => () => number): number {
+export function slowestSeek(config: Readonly<Partial<Config>>): number {
   const { goTo } = connect(config);
   goTo(TEN_MINUTES_US);
-  let slowest = 0;
-  for (let i = 1; i <= SEEKS; i++) {
-    const passed = startWatch();
-    goTo((i * 377_123_457) % TEN_MINUTES_US);
-    slowest = Math.max(slowest, passed());
-  }
-  return slowest;
+  const instants = Array.from({ length: SEEKS }, (_, i) => ((i + 1) * 377_123_457) % TEN_MINUTES_US);
+  return Math.max(...instants.map((at) => elapsedMs(() => goTo(at))));
 }
 
 /** The memory that the worker holds after an hour, as a multiple of that after ten minutes. */
-export function growth(config: Readonly<Partial<Config>>, heldBytes: () => number): number {
+export function growth(config: Readonly<Partial<Config>>): number {
   const { goTo, host } = connect(config);
   goTo(TEN_MINUTES_US);
   const before = heldBytes();

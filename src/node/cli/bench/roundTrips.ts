@@ -4,13 +4,13 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { startBridge, worldOf } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
-import type { Measurement } from './measured';
+import type { Measurement } from './external';
 
 const ROUNDS = 40; // for each server
 const ASKED = 500; // GETs in a round
 const WARM_UP = 10; // rounds that do not count
 
-/** Prints the median of the fastest round for each port, in µs. The others show how busy the machine was. */
+/** Prints the median of all rounds for each port, in µs. */
 const client = (ports: readonly number[]): string => `
   const { connect } = require('node:net');
   const median = (list) => list.sort((a, b) => a - b)[list.length >> 1];
@@ -33,7 +33,7 @@ const client = (ports: readonly number[]): string => `
         const wait = await round(socket);
         if (i >= ${WARM_UP}) medians[at].push(wait);
       }
-    console.log(JSON.stringify(medians.map((list) => Math.min(...list))));
+    console.log(JSON.stringify(medians.map((list) => list.sort((a, b) => a - b)[list.length >> 1])));
     process.exit();
   })();`;
 

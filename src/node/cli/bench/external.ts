@@ -1,5 +1,5 @@
-// Figures from programs of their own: e2e/bench measures the built page in Chromium, bridgeLoad.ts the bridge.
-// Boundary: runs them. If something is missing, it returns the reason in place of figures.
+// Measurements by programs of their own: e2e/bench measures the built page in Chromium, bridgeLoad.ts the bridge.
+// Boundary: runs them. If something is missing, it returns the reason instead.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,9 +24,11 @@ const readMeasurements = (lines: string): readonly Measurement[] =>
     .split('\n')
     .map((line) => JSON.parse(line) as Measurement);
 
-/** The bridge's figures, and beside them those of a real server; or the reason why there are none. */
+/** The bridge's measurements, and beside them those of a real server; or the reason why there are none. */
 export function measureBridge(): readonly Measurement[] | string {
   const words = ['scripts/run-ts.mjs', 'src/node/cli/bench/bridgeLoad.ts'];
+  if (!words.every((file) => existsSync(join(rootFolder(), file))))
+    return 'that needs a checkout of Hashslot';
   const { status, stdout, stderr } = spawnSync(process.execPath, words, {
     cwd: rootFolder(),
     encoding: 'utf8',
@@ -36,18 +38,19 @@ export function measureBridge(): readonly Measurement[] | string {
   return status === 0 ? readMeasurements(stdout) : stderr.trim();
 }
 
-/** The figures, or the reason why there are none. */
+/** The measurements, or the reason why there are none. */
 export function measureBrowser(): readonly Measurement[] | string {
   const root = rootFolder();
-  if (!existsSync(join(root, PLAYWRIGHT))) return `${PLAYWRIGHT} is not installed`;
+  if (!existsSync(join(root, CONFIG))) return 'that needs a checkout of Hashslot';
   if (!existsSync(join(root, 'dist/index.html'))) return 'the page is not built yet: npm run build';
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-'));
-  const file = join(folder, 'figures.jsonl');
+  const file = join(folder, 'measurements.jsonl');
   try {
     const program = [PLAYWRIGHT, 'test', '--config', CONFIG, '--reporter', 'line'];
-    const env = { ...process.env, HASHSLOT_FIGURES: file };
-    const { stdout } = spawnSync(process.execPath, program, { cwd: root, env, encoding: 'utf8' });
+    const env = { ...process.env, HASHSLOT_MEASUREMENTS: file };
+    const { status, stdout } = spawnSync(process.execPath, program, { cwd: root, env, encoding: 'utf8' });
     if (!existsSync(file)) return stdout.trim() || 'Chromium measured nothing';
+    if (status !== 0) process.stderr.write(stdout); // some measurements are missing
     return readMeasurements(readFileSync(file, 'utf8'));
   } finally {
     rmSync(folder, { recursive: true });
