@@ -1,17 +1,39 @@
 // Finds the Chromium for the browser tests, or installs one if the system's package manager may be used.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { delimiter, join } from 'node:path';
 import { aptInstall, mayInstall } from './apt.mjs';
 
 /** Draws the same pages without a browser around them, with half the work. */
 const shell = '/usr/bin/chromium-headless-shell';
 
+const { PATH = '', PROGRAMFILES, 'PROGRAMFILES(X86)': PROGRAMFILES_X86, LOCALAPPDATA } = process.env;
+
+/**
+ * @param {readonly (string | undefined)[]} folders
+ * @param {readonly string[]} names
+ */
+const within = (folders, names) =>
+  names.flatMap((name) => folders.flatMap((folder) => (folder ? join(folder, name) : [])));
+
+/** Chromium, Chrome and Edge on Linux, macOS and Windows, for all users or for one. */
 const usualPlaces = [
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
+  ...within(PATH.split(delimiter), [
+    'chromium',
+    'chromium-browser',
+    'google-chrome',
+    'google-chrome-stable',
+    'microsoft-edge',
+  ]),
+  ...within(
+    ['/Applications', join(homedir(), 'Applications')],
+    ['Google Chrome', 'Chromium', 'Microsoft Edge'].map((name) => `${name}.app/Contents/MacOS/${name}`),
+  ),
+  ...within(
+    [PROGRAMFILES, PROGRAMFILES_X86, LOCALAPPDATA],
+    ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'],
+  ),
 ];
 
 const shellPackage = 'chromium-headless-shell';
@@ -19,7 +41,7 @@ const shellPackage = 'chromium-headless-shell';
 const fontPackage = 'fonts-noto-cjk';
 
 export const howToInstall =
-  `${process.env.CHROMIUM ? 'the variable CHROMIUM names no file' : 'no Chromium found'}: ` +
+  `${process.env.CHROMIUM ? 'the variable CHROMIUM names no file' : 'no Chromium, Chrome or Edge found'}: ` +
   `install one (Debian: apt-get install ${shellPackage} ${fontPackage}; anywhere: ` +
   'npx playwright install chromium) or name one in the variable CHROMIUM';
 

@@ -13,7 +13,7 @@ const staleAfterMs = 3_600_000; // by then, no program is still loading from it
 /** One hash over path, size and modification time of every source file. */
 export function fingerprint() {
   const hash = createHash('sha256').update(process.version);
-  for (const folder of ['src', 'scripts', 'e2e/redis']) {
+  for (const folder of ['src', 'scripts', 'e2e']) {
     const found = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' });
     const files = found.filter((file) => !file.endsWith('.txt'));
     for (const name of [folder, ...files.map((file) => join(folder, file))].sort()) {

@@ -1,11 +1,10 @@
-// `npm test`: installs what is missing, runs every check and every runner even after a failure, and ends with one
-// line that sums them. `npm test -- types unit` runs only the steps named.
-import { spawn } from 'node:child_process';
-import { readFileSync, rmSync, mkdirSync } from 'node:fs';
+// `npm test` and `npm run test:long`: runs every step, also after a failure, and ends with one line that sums them.
+// `npm test -- types unit` runs only the steps named. `--sum` prints the sum of the last quick and the last long tests.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findOrInstallChromium, howToInstall } from './chromium.mjs';
 import { ensureInstalled, root } from './install.mjs';
-import { installRedis } from './redis.mjs';
 import {
   closingLine,
   fromPlaywright,
@@ -16,212 +15,147 @@ import {
   sum,
   verdict,
 } from './tally.mjs';
+import { NEEDS_LINUX, NEEDS_REDIS, findRedis, isLinux } from './redis.mjs';
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
+/** @typedef {Record<string, () => Tally | Promise<Tally>>} Steps */
 
 const reports = join(root, 'node_modules/.cache/hashslot/reports');
-const program = {
-  tsc: 'node_modules/typescript/bin/tsc',
-  oxlint: 'node_modules/oxlint/bin/oxlint',
-  prettier: 'node_modules/prettier/bin/prettier.cjs',
-  vitest: 'node_modules/vitest/vitest.mjs',
-  playwright: 'node_modules/@playwright/test/cli.js',
-  build: 'scripts/build.mjs',
-  oracle: 'scripts/run-ts.mjs',
-};
+const report = join(reports, `step-${process.pid}.json`);
 
 /**
- * Who gets a core first. Whatever has a clock of its own (real servers, the bridge, the browser) may not wait for steps that only
- * compute. `leftOver` takes what all others leave.
- */
-const priorities = { clock: 0, computes: 10, leftOver: 19 };
-
-/** @typedef {{ readonly code: number | null; readonly output: string }} Ended */
-
-/**
- * Prints the output as it comes, or holds it until the end: of two steps at a time, only one may print.
- * @param {keyof typeof program} name
+ * Runs a script with this Node, so that no shell and no .cmd file is needed. Returns its exit code.
  * @param {readonly string[]} args
- * @param {{ priority: keyof typeof priorities, env?: NodeJS.ProcessEnv, isHeld?: boolean }} how
- * @returns {Promise<Ended>}
+ * @param {NodeJS.ProcessEnv} [env]
  */
-function run(name, args, { priority, env = {}, isHeld = false }) {
-  const nice = ['nice', '-n', `${priorities[priority]}`];
-  const [command = '', ...words] = [
-    ...(process.platform === 'win32' ? [] : nice),
-    process.execPath,
-    join(root, program[name]),
-    ...args,
-  ];
-  const child = spawn(command, words, {
-    cwd: root,
-    stdio: isHeld ? ['ignore', 'pipe', 'pipe'] : 'inherit',
-    env: { ...process.env, ...env },
-  });
-  let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (bytes) => (output += bytes));
-  return new Promise((resolve) => {
-    child.on('error', (error) => resolve({ code: null, output: `${error}\n` }));
-    child.on('close', (code) => resolve({ code, output }));
-  });
-}
+const node = (args, env) =>
+  spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...env } }).status;
 
-/** @param {boolean} ok */
-const check = (ok) => (ok ? onePassed : oneFailed);
+/** @param {string[]} args a program that counts as one test */
+const check = (...args) => (node(args) === 0 ? onePassed : oneFailed);
 
 /**
- * @template T
+ * @template Report
  * @param {string} file
- * @param {(report: T) => Tally} count
+ * @param {(report: Report) => Tally} [count]
+ * @returns {Tally | null}
  */
-function counted(file, count) {
+function readTally(file, count) {
   try {
-    return count(JSON.parse(readFileSync(file, 'utf8')));
+    const found = JSON.parse(readFileSync(file, 'utf8'));
+    return count ? count(found) : found;
   } catch {
     return null;
   }
 }
 
-async function types() {
-  const both = [
-    ['-p', '.'],
-    ['-p', 'src/engine'],
-  ].map((args) => run('tsc', args, { priority: 'computes' }));
-  return check((await Promise.all(both)).every(({ code }) => code === 0));
+/** @param {string} project */
+function vitest(project) {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const code = node(['node_modules/vitest/vitest.mjs', 'run', '--project', project, ...reporters]);
+  return verdict(readTally(report, fromVitest), code);
 }
 
-async function lint() {
-  const args = ['--type-aware', '--deny-warnings'];
-  return check((await run('oxlint', args, { priority: 'computes' })).code === 0);
+/** @param {string[]} args */
+function oracle(...args) {
+  const code = node(['scripts/run-ts.mjs', 'e2e/redis/main.ts', ...args, '--quiet', '--report', report]);
+  return verdict(readTally(report), code);
 }
 
-async function unit() {
-  const file = join(reports, 'vitest.json');
-  const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const { code } = await run('vitest', args, { priority: 'computes' });
-  return verdict(counted(file, fromVitest), code);
+/** @param {string} reason */
+function skip(reason) {
+  console.log(`skipped: ${reason}`);
+  return oneSkipped;
 }
 
-const oracleReport = join(reports, 'oracle.json');
-const bridgeReport = join(reports, 'bridge.json');
+let isBuilt = true;
 
-/** A few scenarios of each kind are also run over TCP: only a few, since they run in real time. */
-const overBridge =
-  'redirects strings multi resp3 scan pubsub operator operator-create operator-mended operator-uncovered sentinel-commands'.split(
-    ' ',
-  );
-
-/**
- * @param {string} report
- * @param {readonly string[]} args
- */
-const runOracle = (report, args) =>
-  run('oracle', ['e2e/redis/main.ts', ...args, '--quiet', '--report', report], {
-    priority: 'clock',
-    isHeld: true,
-  });
-
-/**
- * @param {string} report
- * @param {Ended | undefined} ended
- */
-function told(report, ended) {
-  process.stdout.write(ended?.output ?? '');
-  return verdict(
-    counted(report, (/** @type {Tally} */ tally) => tally),
-    ended?.code ?? null,
-  );
+function build() {
+  isBuilt = node(['scripts/build.mjs']) === 0;
+  return isBuilt ? onePassed : oneFailed;
 }
 
-let built = true;
-
-async function build() {
-  built = (await run('build', [], { priority: 'computes' })).code === 0;
-  return check(built);
-}
-
-async function browser() {
-  if (!built) {
-    console.log('not run: there is no build to look at');
-    return oneFailed;
-  }
+/** @param {'--grep' | '--grep-invert'} which tests with the tag for long ones, or without it */
+async function playwright(which) {
+  if (!isBuilt) return skip('the build has failed');
   const chromium = await findOrInstallChromium();
-  if (!chromium) {
-    console.log(howToInstall);
-    return process.env.CI ? oneFailed : oneSkipped;
-  }
-  const file = join(reports, 'playwright.json');
-  const args = ['test', '--config', 'e2e/playwright.config.ts', '--reporter=list,json'];
-  const env = { CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
-  const { code } = await run('playwright', args, { priority: 'clock', env });
-  return verdict(counted(file, fromPlaywright), code);
+  if (!chromium && process.env.CI) throw new Error(howToInstall);
+  if (!chromium) return skip(howToInstall);
+  const args = ['test', '--config', 'e2e/playwright.config.ts', '--reporter=list,json', which, '@long'];
+  const env = { CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+  const code = node(['node_modules/@playwright/test/cli.js', ...args], env);
+  return verdict(readTally(report, fromPlaywright), code);
 }
 
-/**
- * Begun before all steps, to run beside them. Real servers mostly wait, and so does the bridge, which follows them. In the oracle,
- * each scenario is a test, and says itself whether it asked a running server or its recording.
- * @type {{ oracle?: Promise<Ended>, bridge?: Promise<Ended>, format?: Promise<Ended> }}
- */
-const beside = {};
-
-async function format() {
-  const ended = await beside.format;
-  process.stdout.write(ended?.output ?? '');
-  return check(ended?.code === 0);
-}
-
-/** @type {Record<string, () => Tally | Promise<Tally>>} */
-const steps = {
-  types,
-  lint,
+/** @type {Steps} */
+const quick = {
+  types: () =>
+    sum(['.', 'src/engine'].map((project) => check('node_modules/typescript/bin/tsc', '-p', project))),
+  lint: () => check('node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'),
+  format: () =>
+    check('node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'),
   build,
-  unit,
-  oracle: async () => told(oracleReport, await beside.oracle),
-  bridge: async () => told(bridgeReport, await beside.bridge),
-  browser,
-  format,
+  unit: () => vitest('unit'),
+  recordings: () => oracle('--recorded'),
+  browser: () => playwright('--grep-invert'),
 };
 
-const asked = process.argv.slice(2);
-const unknown = asked.filter((name) => !(name in steps));
-if (unknown.length > 0) {
-  console.error(`no step named ${unknown.join(', ')}; there are ${Object.keys(steps).join(', ')}`);
-  process.exit(2);
-}
+/** A fixed sample, since they run in real time. `npm run oracle -- --bridge` runs all. */
+const overBridge =
+  'redirects strings multi resp3 scan pubsub operator operator-create operator-mended operator-uncovered sentinel-commands';
 
-ensureInstalled();
-rmSync(reports, { recursive: true, force: true });
-mkdirSync(reports, { recursive: true });
+/** @type {Steps} */
+const long = {
+  build,
+  oracle: () => (findRedis() ? oracle('--live') : skip(NEEDS_REDIS)),
+  bridge: () => (isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX)),
+  integration: () => vitest('long'),
+  browser: () => playwright('--grep'),
+};
 
-const isAsked = (/** @type {string} */ name) => asked.length === 0 || asked.includes(name);
-if (process.env.CI && (isAsked('oracle') || isAsked('bridge'))) installRedis();
-if (isAsked('oracle')) beside.oracle = runOracle(oracleReport, []);
-if (isAsked('bridge'))
-  beside.bridge = Promise.resolve(beside.oracle).then(() =>
-    runOracle(bridgeReport, ['--bridge', ...overBridge]),
-  );
-if (isAsked('format')) {
-  const args = ['--check', '--cache', '--log-level', 'warn', '.'];
-  beside.format = run('prettier', args, { priority: 'leftOver', isHeld: true });
-}
-
-/** @type {Tally[]} */
-const tallies = [];
-for (const [name, step] of Object.entries(steps)) {
-  if (!isAsked(name)) continue;
+/**
+ * @param {string} name
+ * @param {Steps[string]} step
+ */
+async function runStep(name, step) {
   console.log(`\n── ${name} ──`);
   const began = Date.now();
+  let tally = oneFailed;
   try {
-    tallies.push(await step());
+    tally = await step();
   } catch (error) {
     console.error(error);
-    tallies.push(oneFailed);
   }
-  const last = tallies.at(-1);
-  const seconds = Math.round((Date.now() - began) / 1000);
-  if (last) console.log(`${name}: ${closingLine(last)} (${seconds} s)`);
+  rmSync(report, { force: true });
+  console.log(`${name}: ${closingLine(tally)} (${Math.round((Date.now() - began) / 1000)} s)`);
+  return tally;
 }
 
-const total = sum(tallies);
+/** @param {string} size */
+const totalFile = (size) => join(reports, `${size}.json`);
+
+/** @param {string[]} args */
+async function runSteps(args) {
+  const size = args.includes('--long') ? 'long' : 'quick';
+  const steps = { quick, long }[size];
+  const names = args.filter((name) => name !== '--long');
+  const unknown = names.filter((name) => !Object.hasOwn(steps, name));
+  if (unknown.length > 0) {
+    console.error(`no step named ${unknown.join(', ')}; there are ${Object.keys(steps).join(', ')}`);
+    process.exit(2);
+  }
+  ensureInstalled();
+  mkdirSync(reports, { recursive: true });
+  rmSync(totalFile(size), { force: true });
+  const tallies = [];
+  for (const [name, step] of Object.entries(steps))
+    if (names.length === 0 || names.includes(name)) tallies.push(await runStep(name, step));
+  writeFileSync(totalFile(size), JSON.stringify(sum(tallies)));
+  return sum(tallies);
+}
+
+const total = process.argv.includes('--sum')
+  ? sum(['quick', 'long'].map((size) => readTally(totalFile(size)) ?? oneFailed))
+  : await runSteps(process.argv.slice(2));
 process.exitCode = total.failed > 0 ? 1 : 0;
 console.log(`\n${closingLine(total)}`);

@@ -36,7 +36,7 @@ test('what was done is done in the other world, too: only one of them comes back
   await expect(page.locator('.counters')).toBeVisible();
 });
 
-test('a pair that says much is one click away: a cut-off master takes writes, or refuses them', async ({
+test('a pair that says much is one click away: a cut-off master takes writes, or refuses them @long', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');

@@ -7,7 +7,7 @@ import { isMistake } from '../../src/runs/transcript';
 import { expect, openPage, test } from './fixtures';
 
 for (const name of ['failover', 'slots', 'lost'])
-  test(`${name}, by clicks`, async ({ page }) => {
+  test(`${name}, by clicks @long`, async ({ page }) => {
     const lesson = parseLesson(readFileSync(join(root, `src/lessons/en/${name}.md`), 'utf8'));
     if (isMistake(lesson)) throw new Error(lesson.message);
     const press = (label: string) =>

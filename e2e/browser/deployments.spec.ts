@@ -179,7 +179,7 @@ async function violations(page: Page): Promise<readonly string[]> {
   return found;
 }
 
-test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
+test('nothing keeps people out of chooser, form and commands in any theme @long', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 's1').click();
   await button(page, 'More').click();

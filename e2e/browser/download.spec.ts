@@ -43,18 +43,17 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   expect(engines).toHaveLength(1);
 });
 
-test(
-  'at 400 kbit/s the page starts in a worker, and fetches each file once',
-  { tag: '@long' },
-  async ({ context, site }) => {
-    const link = await slowLink(site, 400_000);
-    const page = await context.newPage();
-    await page.goto(link.url);
-    await firstFrame(page);
-    link.close();
-    const paths = link.sent.map(({ path }) => path);
-    expect(page.workers()).toHaveLength(1);
-    expect(paths).toEqual([...new Set(paths)]);
-    expect(paths.join()).not.toContain('onPage');
-  },
-);
+test('at 400 kbit/s the page starts in a worker, and fetches each file once @long', async ({
+  context,
+  site,
+}) => {
+  const link = await slowLink(site, 400_000);
+  const page = await context.newPage();
+  await page.goto(link.url);
+  await firstFrame(page);
+  link.close();
+  const paths = link.sent.map(({ path }) => path);
+  expect(page.workers()).toHaveLength(1);
+  expect(paths).toEqual([...new Set(paths)]);
+  expect(paths.join()).not.toContain('onPage');
+});

@@ -66,7 +66,7 @@ test('kill two of three masters: nobody can be elected, the cluster is down, and
   await expect(node(page, 'n5')).toHaveAttribute('data-role', 'replica');
 });
 
-test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards', async ({
+test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards @long', async ({
   page,
 }) => {
   const sentence = page.locator('.sentence');

@@ -120,7 +120,7 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await expect(page.getByText('That was the lesson.')).toBeVisible();
 });
 
-test('a student tries something else and comes back to the very same task', async ({ page }) => {
+test('a student tries something else and comes back to the very same task @long', async ({ page }) => {
   await openLesson(page, 2);
   await page.getByLabel('Speed').selectOption('1');
   await page.getByRole('radio').first().check();
@@ -210,7 +210,7 @@ test('anybody’s lesson opens when it is dropped; one with a wrong line is refu
   await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
 });
 
-test('an unknown lesson or step is answered in its place', async ({ page }) => {
+test('an unknown lesson or step is answered in its place @long', async ({ page }) => {
   await openPage(page, '?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');
   await page.getByRole('link', { name: 'Acknowledged, then lost' }).click();

@@ -45,7 +45,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
 
-  test('dialogs', async ({ page, complaints }) => {
+  test('dialogs @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -65,7 +65,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('answers and details', async ({ page, complaints }) => {
+  test('answers and details @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await button(page, 'Kill n1').click();
     await jumpTo(page, 'n4 becomes master');
@@ -92,7 +92,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('tools', async ({ page, complaints }) => {
+  test('tools @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -117,7 +117,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('lessons', async ({ page, complaints }) => {
+  test('lessons @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -129,7 +129,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('a language', async ({ page, complaints }) => {
+  test('a language @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -145,7 +145,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
   });
 });
 
-test('the table of a class that did not arrive comes with a reload', async ({ page, complaints }) => {
+test('the table of a class that did not arrive comes with a reload @long', async ({ page, complaints }) => {
   await page.route(/assets\/class-/, (route) => route.fulfill({ status: 404 }));
   await openPage(page, `${world}&class`);
   await expect(missing(page)).toBeVisible();
@@ -155,7 +155,7 @@ test('the table of a class that did not arrive comes with a reload', async ({ pa
   complaints.splice(0);
 });
 
-test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
+test('an engine that did not arrive is asked for again @long', async ({ page, complaints }) => {
   await page.route(/assets\/onPage-/, (route) => route.fulfill({ status: 404 }));
   await page.goto(`${world}&worker=off`);
   await expect(missing(page)).toBeVisible();
@@ -185,7 +185,10 @@ test('without a network a click says so; with it, the next one opens', async ({
   complaints.splice(0);
 });
 
-test('after a new deployment a reload is offered, and the run is not lost', async ({ page, complaints }) => {
+test('after a new deployment a reload is offered, and the run is not lost @long', async ({
+  page,
+  complaints,
+}) => {
   await openPage(page, `${world}&lang=ko`);
   await expect(button(page, '더 보기')).toBeVisible();
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));

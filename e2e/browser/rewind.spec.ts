@@ -154,7 +154,7 @@ test('seeing it again, starting over and another seed throw nothing away', async
   await expect(button(page, '2 versions')).toBeVisible();
 });
 
-test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody', async ({
+test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody @long', async ({
   page,
 }) => {
   await failedOver(page);

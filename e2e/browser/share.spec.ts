@@ -95,7 +95,7 @@ test('a link opened in another browser is the same run to the bit, standing wher
   await other.context().close();
 });
 
-test('two worlds that are compared are handed on together, and stand where they stood', async ({
+test('two worlds that are compared are handed on together, and stand where they stood @long', async ({
   page,
   browser,
 }) => {
@@ -138,7 +138,7 @@ test('all of it goes by keyboard, and is told to whoever listens', async ({ page
   await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeFocused();
 });
 
-test('it opens as it was looked at, and plays only if it is to', async ({ page }) => {
+test('it opens as it was looked at, and plays only if it is to @long', async ({ page }) => {
   await page.goto(await addressOf());
   await expect(page.getByRole('tab', { name: 'Details' })).toHaveAttribute('aria-selected', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('aria-pressed', 'true');
@@ -173,7 +173,7 @@ test('a link is refused in words, markup in it stays text, and the page says wha
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a link that is too long for comfort says so, with its length, and a file is offered', async ({
+test('a link that is too long for comfort says so, with its length, and a file is offered @long', async ({
   page,
 }) => {
   const timeline = Array.from({ length: 400 }, (_, i) => ({

@@ -62,7 +62,7 @@ test('in Korean, and what is no output of Redis says so and stays in its field',
   await expect(loss(page, '존 a 장애')).toContainText('중단됩니다');
 });
 
-test('INFO of a cluster has findings, and its losses ask for CLUSTER NODES', async ({ page }) => {
+test('INFO of a cluster has findings, and its losses ask for CLUSTER NODES @long', async ({ page }) => {
   await openPage(page, '?autoplay=no');
   const info = 'role:master\nconnected_slaves:0\ncluster_enabled:1';
   await show(page, `${info}\nappendonly\nno\nsave\n\n`, ['Your cluster', 'Show my cluster']);
@@ -74,7 +74,7 @@ test('INFO of a cluster has findings, and its losses ask for CLUSTER NODES', asy
   await expect(loss(page, 'Lose zone a')).toContainText('Down until enough masters return');
 });
 
-test('a huge text is answered at once, and a line that cannot be read does not stop the others', async ({
+test('a huge text is answered at once, and a line that cannot be read does not stop the others @long', async ({
   page,
 }) => {
   await openPage(page, '?autoplay=no');

@@ -1,6 +1,6 @@
 // One real redis-server process on loopback, or a sentinel: its folder, its configuration, its signals.
 // Boundary: started and stopped here only, by process; nothing outlives this program.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -19,15 +19,7 @@ export interface Server {
   child: ChildProcess | null;
 }
 
-/** The version that is simulated; a later one answers differently. */
-const VERSION = /\bv=7\.0\.\d+\b/;
-
-/** The program's name, or null where there is none of that version. */
-export function findRedis(): string | null {
-  const program = process.env['REDIS_SERVER'] ?? 'redis-server';
-  const { status, stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
-  return process.platform === 'linux' && status === 0 && VERSION.test(stdout) ? program : null;
-}
+export { findRedis } from '../../scripts/redis.mjs';
 
 const running = new Set<ChildProcess>();
 process.on('exit', () => {

@@ -1,4 +1,4 @@
-// What compose.yaml says, and that no text from outside can change its shape. e2e/redis/home.test.ts starts it with real servers.
+// What compose.yaml says, and that no text from outside can change its shape. e2e/redis/home.long.test.ts starts it with real servers.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { create } from '../engine';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { judge } from '../../src/analysis/study/losses';
 import { quantile, summarise } from '../../src/analysis/study/summary';
 import { runTrial } from '../../src/analysis/study/trial';
@@ -18,6 +18,7 @@ import { readSetting } from './setting';
 import { endOfLog, linesSince } from './timing/log';
 import { prefer } from './timing/prefer';
 import { steps, timesOf } from './timing/steps';
+import { withRedis } from './needs';
 
 const program = findRedis();
 const TIMEOUT_MS = 2000;
@@ -81,22 +82,18 @@ async function lived(
 }
 
 // The median of seven is outside the range once in two hundred times, even if both sides are alike to the millisecond.
-test.skipIf(program === null)(
-  'a real zone is back within the simulated range',
-  { timeout: 120_000, retry: 1 },
-  async () => {
-    const all = await Promise.all(Array.from({ length: CLUSTERS }, (_, i) => lived(program ?? '', i + 1)));
-    const { config, lost } = all[0]?.likeness ?? { config: null, lost: [] };
-    if (!config) throw new Error('no cluster');
-    expect(lost).toHaveLength(2);
-    expect(judge(config, new Set(lost)).rule).toBe('open');
-    const outcomes = Array.from({ length: SEEDS }, (_, seed) => runTrial({ config, lost }, seed));
-    const outage = summarise(outcomes)?.outage;
-    const median = quantile(
-      all.map(({ took }) => took).toSorted((a, b) => a - b),
-      0.5,
-    );
-    expect(median).toBeGreaterThanOrEqual((outage?.low ?? Infinity) / 1000);
-    expect(median).toBeLessThanOrEqual((outage?.high ?? 0) / 1000);
-  },
-);
+withRedis.test('a real zone is back within the simulated range', { timeout: 120_000, retry: 1 }, async () => {
+  const all = await Promise.all(Array.from({ length: CLUSTERS }, (_, i) => lived(program ?? '', i + 1)));
+  const { config, lost } = all[0]?.likeness ?? { config: null, lost: [] };
+  if (!config) throw new Error('no cluster');
+  expect(lost).toHaveLength(2);
+  expect(judge(config, new Set(lost)).rule).toBe('open');
+  const outcomes = Array.from({ length: SEEDS }, (_, seed) => runTrial({ config, lost }, seed));
+  const outage = summarise(outcomes)?.outage;
+  const median = quantile(
+    all.map(({ took }) => took).toSorted((a, b) => a - b),
+    0.5,
+  );
+  expect(median).toBeGreaterThanOrEqual((outage?.low ?? Infinity) / 1000);
+  expect(median).toBeLessThanOrEqual((outage?.high ?? 0) / 1000);
+});

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect } from 'vitest';
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Bridge } from '../../src/node/bridge';
 import { freePorts } from '../../src/node/bridge/testdata/testing';
@@ -11,6 +11,7 @@ import { formatReply } from '../../src/runs/rediscli';
 import { isUp, replyOf, until } from './formation';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
+import { withRedis } from './needs';
 
 const program = findRedis();
 const ip = '127.0.0.1';
@@ -56,7 +57,7 @@ const writes = [
   `HSET table ${Array.from({ length: 600 }, (_, i) => `f${i} ${i}`).join(' ')}`,
 ];
 
-test.skipIf(program === null)('[C84] has the same keys', { timeout: 60_000 }, async () => {
+withRedis.test('[C84] has the same keys', async () => {
   const replica = started.replica as Server;
   const master = { ip, port: replica.port - 10 };
   const say = async (to: Pick<Server, 'ip' | 'port'>, line: string): Promise<string> =>

@@ -4,13 +4,14 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { startBridge, worldOf } from '../../src/node/bridge';
 import { form } from './formation';
 import { hasRedisCli, operatorReply } from './operator';
 import { claimPlace } from './place';
 import { findRedis, kill } from './server';
 import { readSetting } from './setting';
+import { withRedis } from './needs';
 
 const CLUSTER = 'cluster masters=3 replicas=0 seed=7';
 const ALONE = 'standalone seed=8';
@@ -108,7 +109,7 @@ async function overBridges(): Promise<string[]> {
 
 const program = hasRedisCli() ? findRedis() : null;
 
-test.skipIf(program === null)('a person at redis-cli sees the same', { timeout: 60_000 }, async () => {
+withRedis.test('a person at redis-cli sees the same', async () => {
   const [real, bridged] = await Promise.all([onRealServers(program ?? ''), overBridges()]);
   expect(bridged).toEqual(real);
   expect(real.filter((line) => line.endsWith(': OK')).length).toBeGreaterThan(8);

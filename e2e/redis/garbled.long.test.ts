@@ -11,6 +11,7 @@ import { startBridge, worldOf } from '../../src/node/bridge';
 import { freePorts } from '../../src/node/bridge/testdata/testing';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
+import { withRedis } from './needs';
 
 const program = findRedis();
 const long = (text: string): string => text.repeat(70_000);
@@ -86,7 +87,7 @@ function sayTo(port: number, text: string): Promise<string> {
   });
 }
 
-describe.skipIf(program === null)('what is no command', () => {
+withRedis.describe('what is no command', () => {
   let real: Server;
   let bridge: Bridge;
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-garbled-'));

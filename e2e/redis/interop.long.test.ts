@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Bridge } from '../../src/node/bridge';
 import { replayed } from '../../src/node/bridge/testdata/testing';
@@ -17,6 +17,7 @@ import { claimPlace } from './place';
 import type { Place } from './place';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
+import { withRedis } from './needs';
 
 const program = findRedis();
 if (program === null) console.log('interop: skipped, there is no redis-server 7.0');
@@ -134,7 +135,7 @@ async function askedAt(port: number): Promise<Asked> {
 const noted = <T extends Note['type']>(type: T): Extract<Note, { type: T }>[] =>
   notes.filter((note): note is Extract<Note, { type: T }> => note.type === type);
 
-describe.skipIf(program === null)('a simulated node among real servers', () => {
+withRedis.describe('a simulated node among real servers', () => {
   beforeAll(async () => {
     place = await claimPlace();
     folder = mkdtempSync(join(tmpdir(), 'hashslot-interop-'));

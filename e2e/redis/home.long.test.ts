@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { create } from '../../src/engine';
 import type { Instant } from '../../src/engine';
 import type { Config } from '../../src/engine/config';
@@ -20,6 +20,7 @@ import { hasRedisCli } from './operator';
 import { claimPlace } from './place';
 import { createSentinel, createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
+import { withRedis } from './needs';
 
 const program = hasRedisCli() ? findRedis() : null;
 const PATIENCE_MS = 60_000;
@@ -95,7 +96,7 @@ function rolesIn(reply: Reply | null, firstPort: number) {
     .toSorted((a, b) => (a.server ?? 0) - (b.server ?? 0));
 }
 
-test.skipIf(program === null)('a cluster has the same masters, replicas, slots and epochs', async () => {
+withRedis.test('a cluster has the same masters, replicas, slots and epochs', async () => {
   const config = worldOf(
     'cluster cluster-node-timeout=3s cluster-require-full-coverage=no',
     'server a epoch=7 slots=0-99,200-5460,16000',
@@ -138,7 +139,7 @@ function watchIn(reply: Reply | null): readonly (string | null)[] {
   return told.map((name) => texts[texts.indexOf(name) + 1] ?? null);
 }
 
-test.skipIf(program === null)('sentinels watch the same master with the same settings', async () => {
+withRedis.test('sentinels watch the same master with the same settings', async () => {
   const config = worldOf(
     'sentinel replicas=2 sentinels=3 quorum=3 down-after-milliseconds=7s failover-timeout=90s',
   );

@@ -4,12 +4,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Bridge } from '../../src/node/bridge';
 import { freePorts, replayed } from '../../src/node/bridge/testdata/testing';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
+import { withRedis } from './needs';
 
 const program = findRedis();
 const ip = '127.0.0.1';
@@ -116,7 +117,7 @@ const sessions: readonly (readonly [what: string, ...lines: readonly string[]])[
   ],
 ];
 
-describe.skipIf(program === null)('MIGRATE to a real server', () => {
+withRedis.describe('MIGRATE to a real server', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-migrated-'));
   const servers: Server[] = [];
   let bridge: Bridge;

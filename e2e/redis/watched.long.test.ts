@@ -6,13 +6,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import { createSentinel } from 'redis';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Bridge } from '../../src/node/bridge';
 import { bridgeOnFreePorts } from '../../src/node/bridge/testdata/testing';
 import type { Note } from '../../src/engine/record';
 import { claimPlace } from './place';
 import type { Place } from './place';
+import { onLinux } from './needs';
 
 const ignore = (): void => {};
 
@@ -34,7 +35,7 @@ const noted = (bridge: Bridge, fits: (note: Note) => boolean): Promise<Note> =>
     });
   });
 
-describe.skipIf(process.platform !== 'linux')('a master that is watched', () => {
+onLinux.describe('a master that is watched', () => {
   let place: Place;
   let bridge: Bridge;
   beforeAll(async () => {

@@ -1,0 +1,25 @@
+// Skips a test or a group where it cannot run, and says why.
+import { describe, test } from 'vitest';
+import type { TestOptions } from 'vitest';
+import { NEEDS_LINUX, NEEDS_REDIS, findRedis, isLinux } from '../../scripts/redis.mjs';
+
+type Body = () => void | Promise<void>;
+
+interface Runner {
+  (name: string, body: Body, timeout?: number): void;
+  (name: string, options: TestOptions, body: Body): void;
+}
+
+type Runners = Readonly<Record<'describe' | 'test', Runner>>;
+
+function needing(isThere: boolean, need: string): Runners {
+  const skipped = (name: string): void =>
+    test(name, ({ skip }) => {
+      console.log(`skipped: ${need}`);
+      skip(need);
+    });
+  return isThere ? { describe, test } : { describe: skipped, test: skipped };
+}
+
+export const onLinux = needing(isLinux, NEEDS_LINUX);
+export const withRedis = needing(findRedis() !== null, NEEDS_REDIS);

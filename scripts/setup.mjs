@@ -1,0 +1,8 @@
+// Installs what all tests need, for continuous integration. System packages are installed only for root on Debian.
+import { findOrInstallChromium } from './chromium.mjs';
+import { ensureInstalled } from './install.mjs';
+import { installRedis } from './redis.mjs';
+
+ensureInstalled();
+await findOrInstallChromium();
+installRedis();
