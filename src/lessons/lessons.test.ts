@@ -1,34 +1,17 @@
-// Every lesson is lived through: what is asked happens, and goals can be reached. Its translation does the same.
-import { readFileSync, readdirSync } from 'node:fs';
+// Every lesson holds, and each translation does the same. lessons.long.test.ts tries more seeds.
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { beforeAll, expect, test } from 'vitest';
-import { bundled } from '../../scripts/run-ts.mjs';
-import { describeMistake, isMistake } from '../runs/transcript';
-import type * as Checks from './check';
+import { describe, expect, test } from 'vitest';
+import { languageCodes } from '../runs/share/languages';
+import { checkLesson } from './check';
+import { builtInLessons } from './known';
 import type { Lesson } from './lesson';
-import { parseLesson } from './parse';
+import { lessonNames } from './order';
 
-const SEEDS = 40;
-
-/** From a bundle, in which these thousands of runs take two thirds of the time: vitest looks up what is imported at each use. */
-let checkLesson: typeof Checks.checkLesson;
-beforeAll(async () => {
-  const { href } = pathToFileURL(await bundled('src/lessons/check.ts'));
-  ({ checkLesson } = (await import(/* @vite-ignore */ href)) as typeof Checks);
-}, 60_000);
-
-const filesIn = (language: string): readonly string[] =>
-  readdirSync(join(import.meta.dirname, language)).filter((file) => file.endsWith('.md'));
-
-function read(language: string, file: string): Lesson {
-  const lesson = parseLesson(readFileSync(join(import.meta.dirname, language, file), 'utf8'));
-  if (isMistake(lesson)) throw new Error(`${language}/${file}: ${describeMistake(lesson)}`);
-  return lesson;
-}
+const originals = [...builtInLessons('en')];
 
 /** What happens in a lesson, without its words. */
-const happenings = ({ minutes, parts }: Lesson): object => ({
+const behaviourOf = ({ minutes, parts }: Lesson): object => ({
   minutes,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
@@ -42,15 +25,18 @@ const happenings = ({ minutes, parts }: Lesson): object => ({
   })),
 });
 
-test.for(filesIn('en'))('%s holds under 40 seeds', { timeout: 120_000 }, (file) => {
-  const lesson = read('en', file);
-  for (let seed = 1; seed <= SEEDS; seed++) expect(checkLesson(lesson, seed)).toEqual([]);
+test.for(originals)('%s holds under seed 7', ([, lesson]) => {
+  expect(checkLesson(lesson, 7)).toEqual([]);
 });
 
-test('each lesson exists in each language', () => {
-  expect(filesIn('ko')).toEqual(filesIn('en'));
+test.for(languageCodes)('the folder %s has the lessons of the course and no others', (language) => {
+  const files = readdirSync(join(import.meta.dirname, language)).filter((file) => file.endsWith('.md'));
+  expect(files.toSorted()).toEqual(lessonNames.map((name) => `${name}.md`).toSorted());
 });
 
-test.for(filesIn('ko'))('%s does the same in Korean', (file) => {
-  expect(happenings(read('ko', file))).toEqual(happenings(read('en', file)));
+describe.for(languageCodes.filter((code) => code !== 'en'))('in %s', (language) => {
+  test.for(originals)('%s does the same as in English', ([name, original]) => {
+    const translation = builtInLessons(language).get(name);
+    expect(translation && behaviourOf(translation)).toEqual(behaviourOf(original));
+  });
 });

@@ -1,7 +1,7 @@
 // What `hashslot lesson` prints about right and wrong lessons, and its exit code.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { lesson } from './lesson';
 import { parseArguments } from './options';
@@ -17,7 +17,7 @@ function check(text: string, seeds = '1..2'): { code: number; out: string; err: 
   vi.spyOn(process.stdout, 'write').mockImplementation((words) => Boolean((said.out += String(words))));
   vi.spyOn(process.stderr, 'write').mockImplementation((words) => Boolean((said.err += String(words))));
   const code = lesson(parseArguments([file, '--seeds', seeds], { files: 1, flags: [], values: ['seeds'] }));
-  const plain = (words: string): string => words.replaceAll(`${folder}/`, '');
+  const plain = (words: string): string => words.replaceAll(folder + sep, '');
   return { code, out: plain(said.out), err: plain(said.err) };
 }
 
