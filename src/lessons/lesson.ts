@@ -7,6 +7,8 @@ export interface Lesson {
   readonly minutes: number;
   /** What the lesson is about, in a sentence or two: the text before the first world. */
   readonly summary: string;
+  /** The lines that define links, such as `[spec]: https://…`. Any text of the lesson may use them. */
+  readonly definitions: string;
   /** Each begins again from its world. The first one has no title of its own. */
   readonly parts: readonly Part[];
 }
@@ -22,11 +24,11 @@ export interface Part {
 export interface Step {
   /** The line on which it begins, from 1. */
   readonly line: number;
-  /** Paragraphs, as written: with `code` and **bold**. */
+  /** Passages of Markdown, as written. markdown.ts reads them. */
   readonly text: readonly string[];
   readonly question: Question | null;
   readonly does: Doing | null;
-  /** Paragraphs that are shown once the scene has answered. */
+  /** Passages that are shown once the scene has answered. */
   readonly because: readonly string[];
   readonly challenge: Challenge | null;
 }
@@ -59,7 +61,7 @@ export interface Challenge {
 export interface WrittenFact {
   readonly text: string;
   readonly fact: Fact;
-  /** Where it stands in the file, from 1. */
+  /** Its position in the file, from 1. */
   readonly line: number;
   readonly column: number;
 }

@@ -8,6 +8,7 @@ import { blanks, spellings } from '../runs/transcript/testdata/spellings';
 import { quantities, quantitiesOfServers, states } from '../engine/survey/facts';
 import { checkLesson } from './check';
 import type { Lesson } from './lesson';
+import { parseBlocks } from './markdown';
 import { LONGEST, parseLesson } from './parse';
 
 const LOST = readFileSync(join(import.meta.dirname, 'en/lost.md'), 'utf8');
@@ -18,11 +19,17 @@ const lessonOf = (text: string): Lesson => {
   return lesson;
 };
 
-/** A lesson without the places at which its pieces stand. */
+const isProse = (key: string): boolean => ['summary', 'text', 'because'].includes(key);
+
+/** A lesson as it is shown, without positions. */
 const contentOf = (text: string): unknown =>
   JSON.parse(
     JSON.stringify(lessonOf(text), (key, value: unknown) =>
-      key === 'line' || key === 'column' ? undefined : value,
+      key === 'line' || key === 'column'
+        ? undefined
+        : isProse(key)
+          ? parseBlocks([value as string | string[]].flat())
+          : value,
     ),
   );
 
@@ -33,7 +40,7 @@ describe('a wrong lesson is refused with its place', () => {
   test.each<[what: string, text: string, place: string, message: string]>([
     ['nothing', '', '1:1', 'expected a title: # Acknowledged, then lost (8 minutes)'],
     ['no length', '# Lost', '1:7', 'expected a title, and its length at the end: (8 minutes)'],
-    ['no blank behind #', '#Lost (5 minutes)', '1:1', 'expected # and a blank before the title'],
+    ['no space after #', '#Lost (5 minutes)', '1:1', 'expected # and a space before the title'],
     ['two titles', '# A (1 min)\n# B (1 min)', '2:1', 'a lesson has one title; ## begins a part'],
     ['no world', '# Lost (5 minutes)\n\nText', '1:1', 'expected a world: a block that begins with ```world'],
     ['a part without one', '# A (1 min)\n\n## B', '3:1', 'expected a world: a block that begins with'],
@@ -47,18 +54,29 @@ describe('a wrong lesson is refused with its place', () => {
       '7:1',
       'this block has no end',
     ],
-    ['an unknown block', `${START}\`\`\`js\nkill n1\n\`\`\``, '7:1', 'expected world, do, goal or solution'],
+    [
+      'a misspelled block',
+      `${START}\`\`\`wrold\nkill n1\n\`\`\``,
+      '7:1',
+      'expected world, do, goal or solution',
+    ],
+    ['a misspelled do', `${START}~~~od Kill n1\nkill n1\n~~~`, '7:1', 'expected world, do, goal or solution'],
     ['a wrong action', `${START}\`\`\`do\nkil n1\n\`\`\``, '8:1', 'expected'],
     ['a second block', `${START}\`\`\`do\n\`\`\`\n\`\`\`do\n\`\`\``, '9:1', 'a step has one do block'],
-    ['an answer without a question', `${START}- nothing`, '7:1', 'expected a question before its answers'],
+    [
+      'an answer without a question',
+      `${START}- nothing {lost = 0}`,
+      '7:1',
+      'expected a question before its answers',
+    ],
     ['a second question', `${START}? One?\n? Two?`, '8:1', 'a step has one question'],
     [
       'a question too late',
       `${START}\`\`\`do\nheal\n\`\`\`\n? Why?`,
       '10:1',
-      'a question stands before its do',
+      'a question comes before its do',
     ],
-    ['an answer too late', `${START}${QUESTION}- late`, '14:1', 'answers stand before the do block'],
+    ['an answer too late', `${START}${QUESTION}- late {n1 dead}`, '14:1', 'answers come before the do block'],
     [
       'no right answer',
       `${START}? Why?\n- so\n\`\`\`do\nheal\n\`\`\``,
@@ -83,7 +101,7 @@ describe('a wrong lesson is refused with its place', () => {
     ['a goal without a solution', `${START}\`\`\`goal\nlost = 0\n\`\`\``, '7:1', 'a goal needs a solution'],
     ['a wrong goal', `${START}\`\`\`goal\nn1 dead, n4 king\n\`\`\``, '8:13', 'expected dead, frozen, up'],
     ['a hint without a goal', `${START}hint: Heal it.`, '7:1', 'hints and a solution need a goal'],
-    ['an open remark', `${START}<!-- to do`, '7:1', 'this remark has no end: expected -->'],
+    ['an open comment', `${START}<!-- to do`, '7:1', 'this comment has no end: expected -->'],
     ['far too much', 'x'.repeat(LONGEST + 1), '1:1', `expected a lesson of at most ${LONGEST} characters`],
   ])('%s', (_, text, place, message) => {
     const mistake = parseLesson(text);
@@ -109,10 +127,10 @@ describe('the same lesson, written or saved in another way', () => {
     'blank lines with blanks': (text) => text.replaceAll(/^$/gm, '  \t'),
     'long lines wrapped': (text) => {
       const wrap = (words: string): string => words.replaceAll(/ (?=\S+ \S+$|\{)/gm, '\n  ');
-      const isProse = (some: string): boolean => !/^[#`]|^```/.test(some);
+      const isText = (some: string): boolean => !/^[#`]|^```/.test(some);
       return text
         .split(/(^```[^]*?^```$|^#.*$)/m)
-        .map((some) => (isProse(some) ? wrap(some) : some))
+        .map((some) => (isText(some) ? wrap(some) : some))
         .join('');
     },
     'tildes for blocks': (text) => text.replaceAll('```', '~~~'),
@@ -121,7 +139,7 @@ describe('the same lesson, written or saved in another way', () => {
     'blocks moved in': (text) => text.replaceAll(/^(?=```)/gm, '  '),
     'headings closed': (text) => text.replaceAll(/^(##?) (.*)$/gm, '$1 $2 $1'),
     'settings of a site above it': (text) => `---\ntitle: Lost\n---\n\n${text}`,
-    'a remark of its writer': (text) => text.replace('\n\n---', '\n\n<!-- ask\n\nAda -->\n\n---'),
+    'a comment of its writer': (text) => text.replace('\n\n---', '\n\n<!-- ask\n\nAda -->\n\n---'),
     'results of hashslot run': (text) =>
       text.replace(/(?<=^kill n1\n.*within=60s\n)/m, '----\n1.000ms n1 killed\n'),
   };
@@ -203,7 +221,7 @@ describe('whatever the text', () => {
     expect(refused).toBeGreaterThan(300);
   });
 
-  test.each(['x\n', '(1 ', '```do\n```\n', '## x\n'])(
+  test.each(['x\n', '(1 ', '```do\n```\n', '## x\n', '- x\n', '> ', '[a]: b', 'hint: ', '~~~\n'])(
     'a megabyte of %j takes no longer than three seconds',
     (scrap) => {
       const text = (START + scrap.repeat(LONGEST / scrap.length)).slice(0, LONGEST);

@@ -1,17 +1,18 @@
-// Reads a lesson: Markdown with a few signs of its own. A wrong line is a Mistake with its number. Source: docs/lessons.md.
+// Reads a lesson: Markdown with a few markers of its own. A wrong line is a Mistake with its number. Source: docs/lessons.md.
 import { isMistake, linesOf } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
 import { parseFact, plainFact } from './facts';
-import type { Answer, Block, Challenge, Doing, Lesson, Part, Question, Step, WrittenFact } from './lesson';
-import { WrongLine, piecesOf, placeOf } from './lines';
-import type { Fenced, Line } from './lines';
+import type { Answer, Block, Challenge, Lesson, Part, Question, Step, WrittenFact } from './lesson';
+import { definitionsIn } from './markdown';
+import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline';
+import type { Segment } from './outline';
 import { scriptOfBlocks } from './script';
 
 type Open<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
 type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
   question: (Omit<Question, 'answers'> & { readonly answers: Answer[] }) | null;
-  goal: readonly WrittenFact[];
+  goal: WrittenFact[];
   hints: string[];
   solution: Block | null;
 };
@@ -22,13 +23,22 @@ interface OpenPart {
   readonly steps: OpenStep[];
 }
 
-interface Reading {
+interface Draft {
   title: string;
   minutes: number;
   readonly summary: string[];
   readonly parts: OpenPart[];
-  /** The paragraphs to which the next text belongs. */
+  /** The passages to which the next prose belongs. */
   into: string[];
+  /** The passage that the previous segment left open: the last one of `into`. */
+  open: Passage | null;
+}
+
+interface Passage {
+  readonly into: string[];
+  /** Of its first line. */
+  readonly indent: number;
+  readonly nextLine: number;
 }
 
 /** Four hundred times as long as a long lesson. */
@@ -42,28 +52,28 @@ export function parseLesson(text: string): Lesson | Mistake {
   if (text.length > LONGEST)
     return { line: 1, column: 1, message: `expected a lesson of at most ${LONGEST} characters` };
   const summary: string[] = [];
-  const reading: Reading = { title: '', minutes: 0, summary, parts: [], into: summary };
+  const draft: Draft = { title: '', minutes: 0, summary, parts: [], into: summary, open: null };
   try {
-    for (const piece of piecesOf(linesOf(text.replaceAll(NO_WIDTH, ' ')))) {
-      const step = reading.parts.at(-1)?.steps.at(-1);
-      if (step?.line === UNKNOWN) step.line = piece.line;
-      if (piece.kind === 'block') readBlock(reading, piece);
-      else readSigned(reading, piece);
+    const lines = linesOf(text.replaceAll(NO_WIDTH, ' '));
+    for (const segment of segmentsOf(lines)) {
+      const step = draft.parts.at(-1)?.steps.at(-1);
+      if (step?.line === UNKNOWN && segment.marker !== 'comment') step.line = segment.line;
+      readWithPosition(draft, segment);
     }
-    return finish(reading);
+    return finish(draft, definitionsIn(lines.join('\n')));
   } catch (wrong) {
     if (wrong instanceof WrongLine) return wrong.mistake;
     throw wrong;
   }
 }
 
-function readSigned(reading: Reading, line: Line): void {
+function readWithPosition(draft: Draft, segment: Segment): void {
   try {
-    readLine(reading, line);
+    readSegment(draft, segment);
   } catch (wrong) {
     if (!(wrong instanceof Wrong)) throw wrong;
-    const place = placeOf(line, wrong.column);
-    throw new WrongLine(place.line, place.column, wrong.message);
+    const { line, column } = positionOf(segment, wrong.column);
+    throw new WrongLine(line, column, wrong.message);
   }
 }
 
@@ -81,82 +91,134 @@ const emptyStep = (line: number): OpenStep => ({
   solution: null,
 });
 
-function beginStep(reading: Reading, line: number): void {
+function beginStep(draft: Draft, line: number): void {
   const step = emptyStep(line);
-  partOf(reading, '---').steps.push(step);
-  reading.into = step.text;
+  partOf(draft, '---').steps.push(step);
+  draft.into = step.text;
 }
 
-function partOf({ parts }: Reading, sign: string): OpenPart {
+function partOf({ parts }: Draft, marker: string): OpenPart {
   const part = parts.at(-1);
-  if (!part) throw new Wrong(1, `expected a world before ${sign}: a block that begins with \`\`\`world`);
+  if (!part) throw new Wrong(1, `expected a world before ${marker}: a block that begins with \`\`\`world`);
   return part;
 }
 
-function stepOf(reading: Reading, sign: string): OpenStep {
-  const step = partOf(reading, sign).steps.at(-1);
-  if (!step) throw new Wrong(1, `expected a step before ${sign}`);
+function stepOf(draft: Draft, marker: string): OpenStep {
+  const step = partOf(draft, marker).steps.at(-1);
+  if (!step) throw new Wrong(1, `expected a step before ${marker}`);
   return step;
 }
 
-function readLine(reading: Reading, line: Line): void {
-  const words = line.text.slice(line.begin);
-  switch (line.sign) {
+function readSegment(draft: Draft, segment: Segment): void {
+  const { marker, text, begin, line, lines } = segment;
+  const words = text.slice(begin);
+  const { open } = draft;
+  draft.open = null;
+  switch (marker) {
     case 'title':
-      return readTitle(reading, words, line.begin);
+      return readTitle(draft, words, begin);
     case 'part':
-      reading.parts.push({ title: withoutEnd(words), line: line.line, world: null, steps: [] });
-      return beginStep(reading, line.line);
+      draft.parts.push({ title: withoutEnd(words), line, world: null, steps: [] });
+      return beginStep(draft, line);
     case 'rule':
-      return beginStep(reading, UNKNOWN);
+      return beginStep(draft, UNKNOWN);
     case 'question':
-      return ask(stepOf(reading, '?'), words);
-    case 'answer':
-      return answer(stepOf(reading, 'an answer'), line);
-    case 'hint':
-      return void stepOf(reading, 'hint:').hints.push(...words.split(/(?<!\s)\s+hint:\s*/i));
+      return ask(stepOf(draft, '?'), words);
+    case 'hint': {
+      const { hints } = stepOf(draft, 'hint:');
+      for (const hint of words.split(/(?<!\s)\s+hint:\s*/i)) hints.push(hint);
+      draft.open = { into: hints, indent: indentOf(lines[0]), nextLine: line + lines.length };
+      return;
+    }
+    case 'comment': {
+      const rest = text.slice(text.indexOf('-->') + '-->'.length);
+      if (rest === '') draft.open = open;
+      else draft.into.push(COMMENT + rest);
+      return;
+    }
+    case 'bullet':
     case 'number':
-      if (isAsking(reading)) return answer(stepOf(reading, 'an answer'), line);
-      return void reading.into.push(line.text);
-    case 'text':
-      if (/^#+[^\s#]|^###/.test(line.text))
-        throw new Wrong(1, 'expected # and a blank before the title, or ## and a blank before a part');
-      return void reading.into.push(line.text);
+      if (isAsking(draft) || (marker === 'bullet' && ANSWER.test(words)))
+        return answer(stepOf(draft, 'an answer'), segment);
+      break;
+    case 'fence': {
+      const [, , name = '', label = ''] = FENCE.exec(text.slice(0, begin)) ?? [];
+      if (isBlockName(name.toLowerCase(), label)) return readBlock(draft, segment, name.toLowerCase(), label);
+      break;
+    }
+    default:
+      if (/^#+[^\s#]|^###/.test(text))
+        throw new Wrong(1, 'expected # and a space before the title, or ## and a space before a part');
   }
+  addProse(draft, segment, open);
 }
 
-function isAsking({ parts }: Reading): boolean {
+/** Stays before the text that follows a comment on its line. Such a line alone makes no step. */
+const COMMENT = '<!---->';
+
+/** A list item that ends with a fact is a misplaced answer. A hash tag such as {user} is no fact. */
+const ANSWER = /\{\s*(?:[ns]\d+ |[\w-]+ *[=!<>])[^{}]*\}$/;
+
+const indentOf = (line = ''): number => line.length - line.trimStart().length;
+
+/** A blank line ends a hint. Other passages go on until the next marker. */
+function addProse(draft: Draft, { marker, line, lines }: Segment, open: Passage | null): void {
+  const isAdjacent = open?.nextLine === line;
+  const continued = isAdjacent || open?.into === draft.into ? open : null;
+  const { into, indent } = continued ?? { into: draft.into, indent: indentOf(lines[0]) };
+  const text = lines.map((each) => each.slice(Math.min(indent, indentOf(each)))).join('\n');
+  const before = continued ? `${into.pop()}${isAdjacent ? '\n' : '\n\n'}` : '';
+  const isItem = marker === 'bullet' || marker === 'number'; // word processors have their own bullets and spaces
+  into.push(before + (isItem ? text.replace(/(?<=\S)\s/, ' ').replace(/^(\s*)•/, '$1-') : text));
+  draft.open = { into, indent, nextLine: line + lines.length };
+}
+
+/** Also with a typo, which must not pass as a code block. Many languages are one letter from `do`, but have no label. */
+function isBlockName(name: string, label: string): boolean {
+  if (name === 'do') return true;
+  const typos = shortened(name.slice(0, 20));
+  return blockNames.some(
+    (known) =>
+      (known !== 'do' || /^[^={]+$/.test(label)) && shortened(known).some((each) => typos.includes(each)),
+  );
+}
+
+/** The word without each of its letters in turn, and whole. */
+const shortened = (word: string): readonly string[] =>
+  Array.from({ length: word.length + 1 }, (_, i) => word.slice(0, i) + word.slice(i + 1));
+
+function isAsking({ parts }: Draft): boolean {
   const step = parts.at(-1)?.steps.at(-1);
   return step?.question != null && step.does === null;
 }
 
-/** A heading may end with the sign with which it begins. */
+/** A heading may end with # signs. */
 const withoutEnd = (text: string): string => text.replace(/(?<!\s)\s+#+$/, '');
 
-function readTitle(reading: Reading, text: string, begin: number): void {
-  if (reading.title !== '') throw new Wrong(1, 'a lesson has one title; ## begins a part');
+function readTitle(draft: Draft, text: string, begin: number): void {
+  if (draft.title !== '') throw new Wrong(1, 'a lesson has one title; ## begins a part');
   const words = withoutEnd(text);
   const length = /[(（]\s*(\d{1,3})\s*(?:minutes?|min|분)\s*[)）]$/i.exec(words);
   const title = words.slice(0, length?.index ?? 0).trimEnd();
   if (title === '')
     throw new Wrong(begin + words.length + 1, 'expected a title, and its length at the end: (8 minutes)');
-  reading.title = title;
-  reading.minutes = Number(length?.[1]);
+  draft.title = title;
+  draft.minutes = Number(length?.[1]);
 }
 
 function ask(step: OpenStep, text: string): void {
   if (step.question) throw new Wrong(1, 'a step has one question; --- begins another step');
-  if (step.does) throw new Wrong(1, 'a question stands before its do block');
+  if (step.does) throw new Wrong(1, 'a question comes before its do block');
   step.question = { text, answers: [] };
 }
 
-/** Editors make another sign of the list, or a box, of the star. */
+/** Editors turn the star into another bullet, or into a checkbox. */
 const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
 
-function answer({ question, does }: OpenStep, line: Line): void {
+function answer({ question, does }: OpenStep, segment: Segment): void {
   if (!question) throw new Wrong(1, 'expected a question before its answers: a line that begins with ?');
-  if (does) throw new Wrong(1, 'answers stand before the do block');
-  const { text, begin } = line;
+  if (does) throw new Wrong(1, 'answers come before the do block');
+  const { text, begin } = segment;
   const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
   const isRight = mark !== '';
   const fact = /\{([^{}]*)\}$/.exec(text);
@@ -168,11 +230,11 @@ function answer({ question, does }: OpenStep, line: Line): void {
   question.answers.push({
     text: words.trimEnd(),
     isRight,
-    fact: fact && writtenFact(fact[1] ?? '', fact.index + 1, (column) => placeOf(line, column)),
+    fact: fact && writtenFact(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)),
   });
 }
 
-/** `before` is how many characters stand before the fact. */
+/** `before` is how many characters come before the fact. */
 function writtenFact(
   text: string,
   before: number,
@@ -186,40 +248,37 @@ function writtenFact(
   }
 }
 
-function readBlock(reading: Reading, { line, name, label, block: written }: Fenced): void {
-  try {
-    const block = { ...written, lines: withEnd(written.lines) };
-    if (name === 'world') return readWorld(reading, block);
-    const step = stepOf(reading, `\`\`\`${name}`);
-    if (name === 'do') {
-      if (step.does) throw new Wrong(1, 'a step has one do block; --- begins another step');
-      step.does = { ...block, label: label || null } satisfies Doing;
-      reading.into = step.because;
-    } else if (name === 'goal') step.goal = readGoal(written);
-    else if (name === 'solution') step.solution = block;
-    else throw new Wrong(1, `expected world, do, goal or solution behind \`\`\`, not ${name || 'nothing'}`);
-  } catch (wrong) {
-    throw wrong instanceof Wrong ? new WrongLine(line, wrong.column, wrong.message) : wrong;
-  }
+function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: string): void {
+  if (!blockNames.includes(name))
+    throw new Wrong(1, `expected world, do, goal or solution after \`\`\`, not ${name}`);
+  const block = { line: line + 1, lines: withEnd(lines.slice(1, -1).map((each) => each.trimEnd())) };
+  if (name === 'world') return readWorld(draft, block);
+  const step = stepOf(draft, `\`\`\`${name}`);
+  if (name === 'do') {
+    if (step.does) throw new Wrong(1, 'a step has one do block; --- begins another step');
+    step.does = { ...block, label: label || null };
+    draft.into = step.because;
+  } else if (name === 'goal') for (const fact of readGoal(block)) step.goal.push(fact);
+  else step.solution = block;
 }
 
 /** What `hashslot run` has written into a block ends with it. */
 const withEnd = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => line.trimEnd() === '----') ? [...lines, ''] : lines;
 
-function readWorld(reading: Reading, block: Block): void {
-  const part = reading.parts.at(-1);
+function readWorld(draft: Draft, block: Block): void {
+  const part = draft.parts.at(-1);
   if (part && (part.world || part.steps.length > 1 || part.steps[0]?.does))
     throw new Wrong(1, 'a part begins with its world; ## begins another part');
   if (part) {
     part.world = block;
     return;
   }
-  reading.parts.push({ title: null, line: block.line, world: block, steps: [] });
-  beginStep(reading, UNKNOWN);
+  draft.parts.push({ title: null, line: block.line, world: block, steps: [] });
+  beginStep(draft, UNKNOWN);
 }
 
-/** Facts stand on lines of their own, or with commas between them; a comma may also stand in a number. */
+/** Facts are on lines of their own, or with commas between them; a comma may also be in a number. */
 function readGoal({ line, lines }: Block): readonly WrittenFact[] {
   return lines.flatMap((text, i) =>
     [...text.matchAll(/(?:[^,]|,(?=\d{3}))+/g)].flatMap((match) => {
@@ -233,14 +292,14 @@ function readGoal({ line, lines }: Block): readonly WrittenFact[] {
   );
 }
 
-function finish({ title, minutes, summary, parts }: Reading): Lesson {
+function finish({ title, minutes, summary, parts }: Draft, definitions: string): Lesson {
   if (title === '') throw wrongAt(1, 'expected a title: # Acknowledged, then lost (8 minutes)');
   let world: Block | null = null;
   const read: Part[] = [];
   for (const part of parts) {
     world = part.world ?? world;
     if (world === null) throw wrongAt(part.line, 'expected a world: a block that begins with ```world');
-    read.push({ title: part.title, world, steps: part.steps.filter(isMeant).map(finishStep) });
+    read.push({ title: part.title, world, steps: part.steps.filter(hasContent).map(finishStep) });
     if (part.world) check(part.world, []);
   }
   if (read.length === 0) throw wrongAt(1, 'expected a world: a block that begins with ```world');
@@ -248,13 +307,17 @@ function finish({ title, minutes, summary, parts }: Reading): Lesson {
     if (does) check(does);
     if (challenge) check(challenge.solution);
   }
-  return { title, minutes, summary: summary.join(' '), parts: read };
+  return { title, minutes, summary: summary.join('\n\n'), definitions, parts: read };
 }
 
 const wrongAt = (line: number, message: string): WrongLine => new WrongLine(line, 1, message);
 
-const isMeant = ({ text, question, does, goal, hints, solution }: OpenStep): boolean =>
-  text.length + goal.length + hints.length > 0 || question !== null || does !== null || solution !== null;
+const hasContent = ({ text, question, does, goal, hints, solution }: OpenStep): boolean =>
+  text.some((each) => !each.startsWith(COMMENT)) ||
+  goal.length + hints.length > 0 ||
+  question !== null ||
+  does !== null ||
+  solution !== null;
 
 function finishStep({ goal, hints, solution, ...step }: OpenStep): Step {
   const { line, question, does } = step;

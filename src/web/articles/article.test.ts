@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../lessons/parse';
 import { isMistake } from '../../runs/transcript';
-import { articlePage, inline } from './article';
+import { articlePage, blocksHtml } from './article';
 import type { Article, Figure } from './article';
 import { contentsPage } from './contents';
 import type { Site } from './frame';
@@ -40,7 +40,12 @@ run for=1s
 
 That is <why>.
 
+3. See [slots].
+4. [Quoted](./a"b 'c"d')
+
 ## Your turn
+
+[slots]: ?lesson=slots
 
 \`\`\`goal
 n1 dead
@@ -78,8 +83,8 @@ const page = articlePage(article, unknown);
 const linksIn = (html: string) => [...html.matchAll(/(?:href|src)="([^"]+)"/g)].map(([, address]) => address);
 
 test('text stays text, and code and bold words are marked', () => {
-  expect(inline('`**a**` **b <i>** & `c`')).toBe(
-    '<code>**a**</code> <strong>b &lt;i&gt;</strong> &amp; <code>c</code>',
+  expect(blocksHtml(['`**a**` **b <i>** & `c`'], {})).toBe(
+    '<p><code>**a**</code> <strong>b &lt;i&gt;</strong> &amp; <code>c</code></p>',
   );
   expect(page).toContain(
     '<title>A &lt;b&gt;master&lt;/b&gt; &amp; &quot;its&quot; replica · Hashslot</title>',
@@ -95,6 +100,12 @@ test('the story is told in its order: question, what is done, picture, why', () 
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(places).not.toContain(-1);
   expect(page).toContain('<summary>Show the answer</summary><p>n4 <code>new</code></p></details>');
+});
+
+test('lists and links are formatted, and relative links start at the root of the site', () => {
+  expect(page).toContain('<ol start="3"><li>See <a href="../../?lesson=slots">slots</a>.</li>');
+  expect(page).toContain('<a href="../.././a&quot;b" title="c&quot;d">Quoted</a>');
+  expect(page).not.toContain('[slots]');
 });
 
 test('headings are in order, and there is one title', () => {

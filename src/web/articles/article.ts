@@ -1,7 +1,9 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
-import type { Answer, Block, Challenge, Doing, Lesson, Question, Step } from '../../lessons/lesson';
+import type { Block, Challenge, Doing, Lesson, Question, Step } from '../../lessons/lesson';
+import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
+import type { Links, Markup } from '../../lessons/markdown';
 import { escaped } from '../../scene/draw/sheet';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
@@ -12,7 +14,7 @@ import type { Picture } from './picture';
 export interface Figure extends Picture {
   /** The number of the step in the whole lesson, from 1. Its files are named after it. */
   readonly step: number;
-  /** The run as it stands behind # in a link, and the instant at which the figure pauses, if it does. */
+  /** The run as it is written after # in a link, and the instant at which the figure pauses, if it does. */
   readonly run: string;
   readonly until: string | null;
 }
@@ -36,22 +38,23 @@ export interface Article {
   readonly next: Named | null;
 }
 
-/** Text of a lesson, which may contain `code` and **bold** words. */
-export const inline = (text: string): string =>
-  escaped(text)
-    .split(/(`[^`]+`)/)
-    .map((part, i) =>
-      i % 2 === 1
-        ? `<code>${part.slice(1, -1)}</code>`
-        : part.replaceAll(/\*\*([^*]+)\*\*/g, '<strong>$1</strong>'),
-    )
-    .join('');
+function htmlOf(node: Markup): string {
+  if (typeof node === 'string') return escaped(node);
+  const { tag, attributes, children } = node;
+  const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
+  return tag === 'br' ? '<br />' : `<${tag}${pairs.join('')}>${children.map(htmlOf).join('')}</${tag}>`;
+}
 
-/** The same where no markup can stand, such as in a title. */
-const plain = (text: string): string => text.replaceAll(/`|\*\*/g, '');
+export const blocksHtml = (texts: readonly string[], links: Links): string =>
+  parseBlocks(texts, links).map(htmlOf).join('\n');
+const lineHtml = (text: string, links: Links): string =>
+  parseLines([text], links).flat().map(htmlOf).join('');
 
-const paragraphs = (texts: readonly string[]): string =>
-  texts.map((text) => `<p>${inline(text)}</p>`).join('\n');
+const linksOf = ({ language, name, lesson: { definitions } }: Article): Links => ({
+  definitions,
+  root: pathTo(folderOf(language, name), ''),
+});
+
 const transcript = ({ lines }: Block): string =>
   `<pre><code>${escaped(lines.join('\n').trim())}</code></pre>`;
 const folded = (summary: string, content: string): string =>
@@ -70,64 +73,71 @@ export function lessonAddress({ language, name }: Pick<Article, 'language' | 'na
 export function articlePage(article: Article, site: Site): string {
   const { language, name, lesson, place, count } = article;
   const words = article.texts;
+  const links = linksOf(article);
   let step = 0;
   const parts = lesson.parts.map(({ title, steps }) => {
-    const heading = title === null ? '' : `<h2>${inline(title)}</h2>\n`;
+    const heading = title === null ? '' : `<h2>${lineHtml(title, links)}</h2>\n`;
     return `<section>\n${heading}${steps.map((each) => stepOf(each, (step += 1), article)).join('\n')}\n</section>`;
   });
   const main = [
     `<p class="quiet">${words.place(place, count)} · ${words.minutes(lesson.minutes)}</p>`,
-    `<h1>${inline(lesson.title)}</h1>`,
-    `<p class="lead">${inline(lesson.summary)}</p>`,
+    `<h1>${lineHtml(lesson.title, links)}</h1>`,
+    blocksHtml([lesson.summary], links).replaceAll(/^<p>/gm, '<p class="lead">'),
     `<p><a class="button" href="${lessonAddress(article)}">${words.start}</a></p>`,
     ...parts,
     neighbours(article, words),
   ];
-  const description = plain(lesson.summary);
+  const description = plainText(lesson.summary, links);
   return framed(
-    { language, texts: words, name, title: plain(lesson.title), description, main: main.join('\n') },
+    { language, texts: words, name, title: plainText(lesson.title), description, main: main.join('\n') },
     site,
   );
 }
 
 function stepOf({ text, question, does, because, challenge }: Step, step: number, article: Article): string {
   const words = article.texts;
+  const links = linksOf(article);
   const figure = article.figures.find((each) => each.step === step);
   return [
     '<div class="step">',
-    paragraphs(text),
-    question ? asked(question, words) : '',
-    does ? done(does, words) : '',
+    blocksHtml(text, links),
+    question ? questionHtml(question, words, links) : '',
+    does ? doBlockHtml(does, words, links) : '',
     figure ? figureOf(figure, article) : '',
-    paragraphs(because),
-    challenge ? challenged(challenge, lessonAddress(article, step), words) : '',
+    blocksHtml(because, links),
+    challenge ? challengeHtml(challenge, lessonAddress(article, step), words, links) : '',
     '</div>',
   ]
     .filter((line) => line !== '')
     .join('\n');
 }
 
-function asked({ text, answers }: Question, words: ArticleTexts): string {
-  const items = answers.map((answer: Answer) => `<li>${inline(answer.text)}</li>`).join('');
+function questionHtml({ text, answers }: Question, words: ArticleTexts, links: Links): string {
+  const items = answers.map((answer) => `<li>${lineHtml(answer.text, links)}</li>`).join('');
   const right = answers.find(({ isRight }) => isRight)?.text ?? '';
-  return `<p class="question">${inline(text)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${inline(right)}</p>`)}`;
+  return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${lineHtml(right, links)}</p>`)}`;
 }
 
-const done = (does: Doing, words: ArticleTexts): string =>
-  `<div class="done"><p>${inline(does.label ?? words.goOn)}</p>${transcript(does)}</div>`;
+const doBlockHtml = (does: Doing, words: ArticleTexts, links: Links): string =>
+  `<div class="done"><p>${lineHtml(does.label ?? words.goOn, links)}</p>${transcript(does)}</div>`;
 
-function challenged({ goal, hints, solution }: Challenge, address: string, words: ArticleTexts): string {
+function challengeHtml(
+  { goal, hints, solution }: Challenge,
+  address: string,
+  words: ArticleTexts,
+  links: Links,
+): string {
   const facts = goal.map(({ text }) => `<li><code>${escaped(text)}</code></li>`).join('');
   return [
     `<p class="question">${words.goal}</p>`,
     `<ul>${facts}</ul>`,
-    ...hints.map((hint, i) => folded(words.hint(i + 1), `<p>${inline(hint)}</p>`)),
+    ...hints.map((hint, i) => folded(words.hint(i + 1), blocksHtml([hint], links))),
     folded(words.solution, transcript(solution)),
     `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
 }
 
-/** Everything stands where the live figure has it, so that nothing moves when that comes. */
+/** Everything is where the live figure has it, so that nothing moves when that comes. */
 function figureOf({ step, run, until, headline, line, seen }: Figure, article: Article): string {
   const { language } = article;
   const { width, height } = wideSize;
@@ -147,7 +157,7 @@ function figureOf({ step, run, until, headline, line, seen }: Figure, article: A
 function neighbours({ language, before, next }: Article, words: ArticleTexts): string {
   const link = (to: Named | null, rel: string, word: string): string =>
     to
-      ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${inline(to.title)}</a>`
+      ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${escaped(plainText(to.title))}</a>`
       : '';
   const links = `${link(before, 'prev', words.before)}${link(next, 'next', words.next)}`;
   return links && `<nav class="neighbours" lang="${language}">${links}</nav>`;

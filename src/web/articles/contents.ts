@@ -1,7 +1,9 @@
 // The table of contents: every lesson with its title, length and summary. Pure.
 import type { Article } from './article';
-import { inline } from './article';
-import { framed } from './frame';
+import { blocksHtml } from './article';
+import { plainText } from '../../lessons/markdown';
+import { escaped } from '../../scene/draw/sheet';
+import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
 import type { Catalogue } from '../../i18n';
 
@@ -12,9 +14,10 @@ export function contentsPage(
   entries: readonly Entry[],
   site: Site,
 ): string {
+  const root = pathTo(folderOf(language, null), '');
   const items = entries.map(
-    ({ name, lesson: { title, minutes, summary } }) =>
-      `<li><h2><a href="${name}/">${inline(title)}</a></h2><p class="quiet">${texts.minutes(minutes)}</p><p>${inline(summary)}</p></li>`,
+    ({ name, lesson: { title, minutes, summary, definitions } }) =>
+      `<li><h2><a href="${name}/">${escaped(plainText(title))}</a></h2><p class="quiet">${texts.minutes(minutes)}</p>${blocksHtml([summary], { definitions, root })}</li>`,
   );
   const main = `<h1>${texts.lessons}</h1>\n<p class="lead">${texts.about}</p>\n<ol class="contents">\n${items.join('\n')}\n</ol>`;
   return framed({ language, texts, name: null, title: texts.lessons, description: texts.about, main }, site);

@@ -1,12 +1,13 @@
 // The table of contents: what each lesson is about, how long it takes, and how far one has got.
 import type { MouseEvent } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
+import { parseBlocks, plainText } from '../../../lessons/markdown';
 import { parseQuery } from '../../../runs/share/query';
 import { useDialogs } from '../../ui/dialogs';
 import { stopsOf } from './lessons';
 import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
-import { Line } from './Prose';
+import { render } from './Prose';
 import { useProgress } from './progress';
 import { useWords } from '../../ui/words';
 import { builtInLessons } from '../../../lessons/known';
@@ -30,12 +31,10 @@ function Entry({ id, lesson, done }: EntryProps) {
   return (
     <li data-done={done >= all}>
       <a href={`?lesson=${id}${step > 1 ? `&step=${step}` : ''}`} onClick={open}>
-        {lesson.title}
+        {plainText(lesson.title)}
       </a>
       <span className="muted">{done >= all ? `✓ ${texts.finished}` : texts.minutes(lesson.minutes)}</span>
-      <p>
-        <Line text={lesson.summary} />
-      </p>
+      <div className="prose">{render(parseBlocks([lesson.summary], lesson))}</div>
       {done > 0 && done < all && <p className="muted">{texts.halfway(done, all)}</p>}
     </li>
   );

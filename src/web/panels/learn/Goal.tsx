@@ -45,8 +45,8 @@ export function Goal({ goal, place, stepState: { isReached, isShown } }: Props) 
     <section className="goal" aria-label={texts.goal}>
       <h3>{texts.goal}</h3>
       <ul>
-        {goal.map(({ text, fact }, i) => (
-          <li key={text} data-holds={holds[i]}>
+        {goal.map(({ fact }, i) => (
+          <li key={i} data-holds={holds[i]}>
             {texts.fact(fact)} <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>
           </li>
         ))}

@@ -1,6 +1,7 @@
 // A lesson in the place of the story: one step at a time, beside the scene that answers.
 import { useEffect, useMemo, useRef } from 'react';
 import type { Lesson as Read } from '../../../lessons/lesson';
+import { parseLines, plainText } from '../../../lessons/markdown';
 import { parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
@@ -12,6 +13,7 @@ import { stopsOf } from './lessons';
 import type { Stop } from './lessons';
 import { goTo, isWanted, trouble, tryFreely } from './moves';
 import type { After } from './Next';
+import { Definitions, render } from './Prose';
 import { useStepState } from './stepState';
 import { Step } from './Step';
 import { useLesson } from './useLesson';
@@ -27,7 +29,7 @@ function afterOf(
   const all = [...lessons];
   const [next, lesson] = all[all.findIndex(([name]) => name === id) + 1] ?? [];
   return next !== undefined && lesson && lessons.has(id)
-    ? { type: 'lesson', id: next, title: lesson.title }
+    ? { type: 'lesson', id: next, title: plainText(lesson.title) }
     : null;
 }
 
@@ -96,21 +98,23 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   const after = afterOf(place, stops, lessons);
   const { phase } = useStepState(place);
   useClicker(place, stop ?? null, after);
-  useTitle(lesson.title);
+  useTitle(plainText(lesson.title));
   if (!stop) return null;
   const asked = parseQuery(location.search).step ?? 1;
   return (
     <article className="lesson">
       <Bars step={place.step} of={stops.length} />
       <h2 id="tool-name" ref={title} tabIndex={-1}>
-        {stop.part.title ?? lesson.title}
+        {render(parseLines([stop.part.title ?? lesson.title], lesson).flat())}
       </h2>
       <p className="unseen" role="status">
         {phase === 'playing' ? texts.watch : texts.step(place.step, stops.length)}
       </p>
       {asked > stops.length && <p className="refused">{texts.noStep(asked, stops.length)}</p>}
       {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
-      <Step key={place.step} stop={stop} place={place} after={after} />
+      <Definitions value={lesson.definitions}>
+        <Step key={place.step} stop={stop} place={place} after={after} />
+      </Definitions>
       <Foot place={place} of={stops.length} isTask={stop.step.challenge !== null} />
     </article>
   );

@@ -1,28 +1,38 @@
-// Paragraphs of a lesson. A word that the glossary has is a button that explains it.
-import { useMemo } from 'react';
-import type { TermId } from '../../../i18n';
-import { TermButton } from '../../ui/Term';
-import { piecesOf, termsOf } from './terms';
-import type { Piece } from './terms';
+// The Markdown of a lesson as elements. A word that the glossary has is a button that explains it.
+import { createContext, createElement, use, useMemo } from 'react';
+import type { ReactNode } from 'react';
+import type { TermId, Text } from '../../../i18n';
+import { parseBlocks } from '../../../lessons/markdown';
+import type { Markup } from '../../../lessons/markdown';
+import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
+import { markTerms, termsOf } from './terms';
 
-const shown = (piece: Piece, key: number) => {
-  if (typeof piece === 'string') return piece;
-  if ('code' in piece) return <code key={key}>{piece.code}</code>;
-  if ('bold' in piece) return <strong key={key}>{piece.bold}</strong>;
-  return (
-    <TermButton key={key} id={piece.term}>
-      {piece.word}
-    </TermButton>
-  );
-};
+/** The link definitions of the open lesson. */
+export const Definitions = createContext('');
 
-/** Text without explanations, such as an answer. */
-export const Line = ({ text }: { readonly text: string }) => piecesOf(text, null, new Set()).map(shown);
+/** A link opens beside the lesson, so the run is not lost. */
+const newTab = { target: '_blank', rel: 'noreferrer' };
+const withoutTerms = new Set(['a', 'code', 'strong']);
+
+export function render(nodes: readonly Markup[], mark?: (text: string) => Text): ReactNode {
+  return nodes.map((node, key) => {
+    if (typeof node === 'string') return mark ? <Words key={key} text={mark(node)} /> : node;
+    const { tag, attributes, children } = node;
+    const content = tag === 'br' ? null : render(children, withoutTerms.has(tag) ? undefined : mark);
+    return createElement(tag, { key, ...attributes, ...(tag === 'a' && newTab) }, content);
+  });
+}
 
 export function Prose({ text }: { readonly text: readonly string[] }) {
   const glossary = useWords().reading.glossary;
+  const definitions = use(Definitions);
   const terms = useMemo(() => termsOf(glossary), [glossary]);
+  const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);
   const known = new Set<TermId>();
-  return text.map((paragraph) => <p key={paragraph}>{piecesOf(paragraph, terms, known).map(shown)}</p>);
+  return (
+    blocks.length > 0 && (
+      <div className="prose">{render(blocks, (each) => markTerms(each, terms, known))}</div>
+    )
+  );
 }

@@ -1,7 +1,9 @@
 // The prediction: answers to choose from, and afterwards which of them happened.
+import { use, useMemo } from 'react';
+import { parseLines } from '../../../lessons/markdown';
 import type { Question as Asked } from '../../../lessons/lesson';
 import type { LessonPlace } from '../../store';
-import { Line } from './Prose';
+import { Definitions, render } from './Prose';
 import { note } from './stepState';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
@@ -15,13 +17,16 @@ interface Props {
 export function Question({ question, place, stepState: { chosen, phase, isOther } }: Props) {
   const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
+  const definitions = use(Definitions);
+  const [legend, ...labels] = useMemo(() => {
+    const lines = [question, ...question.answers].map(({ text }) => text);
+    return parseLines(lines, { definitions }).map((nodes) => render(nodes));
+  }, [question, definitions]);
   return (
     <fieldset className="question" disabled={phase !== 'asked'}>
-      <legend>
-        <Line text={question.text} />
-      </legend>
-      {question.answers.map(({ text, isRight }, i) => (
-        <label key={text} data-right={isAnswered && isRight} data-chosen={chosen === i}>
+      <legend>{legend}</legend>
+      {question.answers.map(({ isRight }, i) => (
+        <label key={i} data-right={isAnswered && isRight} data-chosen={chosen === i}>
           <input
             type="radio"
             name="prediction"
@@ -29,7 +34,7 @@ export function Question({ question, place, stepState: { chosen, phase, isOther 
             onChange={() => note(place, { chosen: i })}
           />
           <span>
-            <Line text={text} />
+            {labels[i]}
             {isAnswered && isRight && <small>✓ {texts.marks.right}</small>}
             {isAnswered && !isRight && chosen === i && <small>{texts.marks.yours}</small>}
           </span>

@@ -1,5 +1,6 @@
 // One step of a lesson: what there is to see, a prediction, the button that has the scene answer, and then why.
 import { useEffect, useRef } from 'react';
+import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { part } from '../../ui/part';
 import { useWords } from '../../ui/words';
@@ -39,7 +40,7 @@ function Do({
         aria-disabled={isPlaying}
         onClick={() => isPlaying || void run(place)}
       >
-        {step.does.label ?? texts.run}
+        {plainText(step.does.label ?? texts.run)}
       </button>
       {isPlaying && (
         <button type="button" className="quiet" onClick={() => void toEnd(place)}>

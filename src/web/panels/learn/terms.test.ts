@@ -1,23 +1,13 @@
-// What a lesson says, in pieces, and how far a student got, as the browser keeps it.
+// Glossary terms in a lesson, and how far a student got, as the browser keeps it.
 import { expect, test } from 'vitest';
 import { readProgress } from './progress';
 import { readPredictions } from './stepState';
-import { piecesOf, termsOf } from './terms';
+import { markTerms, termsOf } from './terms';
 import { loadCatalogue } from '../../../i18n';
-
-test('code and bold words are marked, and all other signs are text', () => {
-  expect(piecesOf('n1 says `OK` **at once**: <b>2 * 3</b>', null, new Set())).toEqual([
-    'n1 says ',
-    { code: 'OK' },
-    ' ',
-    { bold: 'at once' },
-    ': <b>2 * 3</b>',
-  ]);
-});
 
 test('a word is explained at its first place, also in the plural; a sign in capitals only as it is written', async () => {
   const terms = termsOf((await loadCatalogue('en')).reading.glossary);
-  expect(piecesOf('Two Replicas fail. A replica may fail: FAIL.', terms, new Set())).toEqual([
+  expect(markTerms('Two Replicas fail. A replica may fail: FAIL.', terms, new Set())).toEqual([
     'Two ',
     { term: 'replica', word: 'Replica' },
     's fail. A replica may fail: ',
@@ -28,7 +18,7 @@ test('a word is explained at its first place, also in the plural; a sign in capi
 
 test('Korean words are explained in front of their particles', async () => {
   const terms = termsOf((await loadCatalogue('ko')).reading.glossary);
-  expect(piecesOf('n4가 마스터가 됐습니다.', terms, new Set())).toContainEqual({
+  expect(markTerms('n4가 마스터가 됐습니다.', terms, new Set())).toContainEqual({
     term: 'master',
     word: '마스터',
   });
