@@ -1,4 +1,4 @@
-// Lives through a lesson and says where it does not hold: an answer whose fact is wrong, or a goal that the solution misses.
+// Runs a lesson and says where it does not hold: an answer whose fact is wrong, or a goal that the solution misses.
 // Source: docs/lessons.md. Boundary: for tests and the command line; the page plays a lesson in its worker.
 import { create } from '../engine';
 import type { Fact, Simulation } from '../engine';
@@ -20,7 +20,7 @@ export function checkLesson({ parts }: Lesson, seed: number): readonly Complaint
   return found.map((mistake) => ({ ...mistake, seed }));
 }
 
-/** How many steps to live through: all of them, and before that up to each challenge, whose solution no later step knows. */
+/** How many steps to run: all of them, and before that up to each challenge, whose solution no later step knows. */
 const runsOf = ({ steps }: Part): readonly number[] => [
   ...steps.slice(0, -1).flatMap(({ challenge }, i) => (challenge ? [i + 1] : [])),
   steps.length,

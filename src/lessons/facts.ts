@@ -37,7 +37,7 @@ function tokensOf(text: string): readonly Token[] {
   return tokens.filter(({ text: word }, i) => i !== 1 || word !== 'is');
 }
 
-/** The fact as this page writes it, with one blank between its words. */
+/** The fact as this page writes it, with one space between its words. */
 export const plainFact = (text: string): string =>
   tokensOf(text)
     .map((token) => token.text)

@@ -4,7 +4,7 @@ import { printLink } from '../runs/share/codec';
 import type { SharedRun } from '../runs/share/run';
 
 export interface Task {
-  /** The name of a lesson of the page; OWN for one that somebody brought. */
+  /** The name of a lesson of the page; OWN for one from a link or a file. */
   readonly lesson: string;
   /** From 1. */
   readonly part: number;

@@ -27,7 +27,7 @@ export interface Step {
   /** Passages of Markdown, as written. markdown.ts reads them. */
   readonly text: readonly string[];
   readonly question: Question | null;
-  readonly does: Doing | null;
+  readonly does: DoBlock | null;
   /** Passages that are shown once the scene has answered. */
   readonly because: readonly string[];
   readonly challenge: Challenge | null;
@@ -46,7 +46,7 @@ export interface Answer {
 }
 
 /** What the button does, and what it says; null: the page finds words. */
-export interface Doing extends Block {
+export interface DoBlock extends Block {
   readonly label: string | null;
 }
 

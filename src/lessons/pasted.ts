@@ -1,5 +1,5 @@
 // The links of a class in a text as a teacher has it: a list, a mail, a table with names, Markdown, HTML. Lines that a mail program
-// has broken are mended. Boundary: finds the links and what stands beside them; verdict.ts reads them.
+// has broken are rejoined. Boundary: finds the links and what is beside them; verdict.ts reads them.
 import { linesOf } from '../runs/transcript';
 import { readTask } from './handedIn';
 import type { Task } from './handedIn';
@@ -7,7 +7,7 @@ import type { Task } from './handedIn';
 export interface Pasted {
   /** The line of the text, from 1. */
   readonly line: number;
-  /** What stood beside the link, or on the line above it: a name, a time. */
+  /** What was beside the link, or on the line above it: a name, a time. */
   readonly beside: string;
   readonly task: Task | null;
   /** The run, as codec.ts reads it. */
@@ -26,7 +26,7 @@ const DOT = '(?:\\.|%(?:25)*2e)';
 const LINK = new RegExp(`(?:#|%(?:25)*23)([dj]\\d{1,3}${COLON}([0-9a-z]{0,6})(?:${DOT}([\\w-]*))?)`, 'i');
 const HANDED = '[?&](?:handed)(?:=|%(?:25)*3d)';
 const WITHIN = '[^\\s"\'<>()[\\]|,;]';
-/** A word with a link in it, and with what a program has added behind the payload. */
+/** A word with a link in it, and with what a program has added after the payload. */
 const ADDRESS = new RegExp(
   `(?<!${WITHIN})${WITHIN}*(?:${LINK.source}(?:&${WITHIN}*)?|${HANDED}${WITHIN}*)`,
   'gi',
@@ -35,7 +35,7 @@ const ADDRESS = new RegExp(
 const BROKEN_HEAD = /[?&](?:handed|said)(?:=|%(?:25)*3d)[^\s#]*$/i;
 
 export function linksIn(text: string): readonly Pasted[] {
-  const rows = mended(linesOf(plain(text)).map((line, i) => ({ line: i + 1, text: line })));
+  const rows = rejoinLines(linesOf(plain(text)).map((line, i) => ({ line: i + 1, text: line })));
   return rows.flatMap(({ line, text: row }, i) => {
     const found = new Map([...row.matchAll(ADDRESS)].map((match) => [match[1] ?? 'd1:', match[0]]));
     if (found.size === 0) return [];
@@ -71,7 +71,7 @@ function decoded(text: string): string | null {
 }
 
 /** A payload says how long it is, so its next lines are known by their length. */
-function mended(rows: readonly Row[]): readonly Row[] {
+function rejoinLines(rows: readonly Row[]): readonly Row[] {
   const all: Row[] = [];
   for (let i = 0; i < rows.length; i++) {
     const row = { ...(rows[i] as Row) };

@@ -23,15 +23,15 @@ type Answer<T extends FromWorker['type']> = Extract<FromWorker, { type: T }>;
 
 /** One question at a time. A panic of the engine is thrown. */
 export function engineOver(remote: Remote): Engine {
-  let hear: (message: FromWorker) => void = () => undefined;
+  let onMessage: (message: FromWorker) => void = () => undefined;
   let runs = 0;
-  remote.listen((message) => hear(message));
+  remote.listen((message) => onMessage(message));
 
   const ask = <T extends FromWorker['type']>(message: ToWorker, type: T): Promise<Answer<T>> =>
     new Promise((resolve, reject) => {
-      hear = (said) => {
-        if (said.type === type) resolve(said as Answer<T>);
-        else if (said.type === 'panic') reject(new Error(said.error));
+      onMessage = (reply) => {
+        if (reply.type === type) resolve(reply as Answer<T>);
+        else if (reply.type === 'panic') reject(new Error(reply.error));
       };
       remote.send(message);
     });

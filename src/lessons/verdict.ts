@@ -78,7 +78,7 @@ export const LONGEST_US = 3_600_000_000;
 /** One row for each link, as soon as it has been replayed. */
 export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGenerator<Row> {
   const usual = usualTask(pasted);
-  const engine = remembering(course.engine);
+  const engine = memoized(course.engine);
   const earlier: Earlier[] = [];
   for (const [i, { line, beside, task, link }] of pasted.entries()) {
     const row = i + 1;
@@ -94,7 +94,7 @@ export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGe
 }
 
 /** Many runs of a class may begin in the same way. */
-function remembering(engine: Engine): Engine {
+function memoized(engine: Engine): Engine {
   const known = new Map<string, ReturnType<Engine['carryOut']>>();
   return {
     ...engine,
@@ -135,7 +135,7 @@ async function judgeRun({ row, run, task, earlier, isUsual }: Submission, course
   try {
     const played = await play(part, run, course.engine);
     const { own, remarks } = played;
-    const others = likeOthers(run, own, earlier, part);
+    const others = duplicateRemarks(run, own, earlier, part);
     earlier.push({ row, run, own });
     const { numbers } = course;
     const isOnList = !numbers || (run.seed >= numbers.first && run.seed <= numbers.last);
@@ -168,7 +168,7 @@ interface Played {
 async function play(part: Part, run: SharedRun, engine: Engine): Promise<Played> {
   const { end, task } = await beginningOf(part, run, engine);
   const done = run.timeline.filter(({ at }) => at <= run.at);
-  const isWorld = isSameWorld(worldOf(run), worldOf(end));
+  const isWorld = isSameWorld(onlyConfig(run), onlyConfig(end));
   const common = end.timeline.findIndex((action, i) => !isSameAction(action, done[i]));
   const begins = common < 0;
   const { hash, holds } = await engine.replay(run, task?.goal.map(({ fact }) => fact) ?? []);
@@ -184,7 +184,7 @@ async function play(part: Part, run: SharedRun, engine: Engine): Promise<Played>
   };
 }
 
-const worldOf = ({ config }: Pick<Triple, 'config'>) => ({
+const onlyConfig = ({ config }: Pick<Triple, 'config'>) => ({
   config,
   seed: 0,
   preset: null,
@@ -225,18 +225,18 @@ function predictionsIn({ parts }: Lesson, { said }: Task): Judged['predictions']
 /**
  * Time stands still until a student does something, so first actions come at the same instant. Later ones do so only in a copy.
  */
-function likeOthers(
+function duplicateRemarks(
   run: SharedRun,
   own: readonly TimedAction[],
   earlier: readonly Earlier[],
   { world }: Part,
 ): readonly Remark[] {
-  const deeds = JSON.stringify(own);
+  const actions = JSON.stringify(own);
   const isSignificant = new Set(own.map(({ at }) => at)).size > 1;
   const copied = earlier.find(
     (other) =>
       own.length > 0 &&
-      JSON.stringify(other.own) === deeds &&
+      JSON.stringify(other.own) === actions &&
       (isSignificant || (other.run.seed === run.seed && other.run.at === run.at)),
   );
   if (copied) return [{ kind: 'copied', row: copied.row }];

@@ -1,7 +1,7 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
-import type { Block, Challenge, Doing, Lesson, Question, Step } from '../../lessons/lesson';
+import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
 import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
 import type { Links, Markup } from '../../lessons/markdown';
 import { escaped } from '../../scene/draw/sheet';
@@ -118,7 +118,7 @@ function questionHtml({ text, answers }: Question, words: ArticleTexts, links: L
   return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${lineHtml(right, links)}</p>`)}`;
 }
 
-const doBlockHtml = (does: Doing, words: ArticleTexts, links: Links): string =>
+const doBlockHtml = (does: DoBlock, words: ArticleTexts, links: Links): string =>
   `<div class="done"><p>${lineHtml(does.label ?? words.goOn, links)}</p>${transcript(does)}</div>`;
 
 function challengeHtml(

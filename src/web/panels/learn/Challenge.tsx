@@ -4,7 +4,7 @@ import type { LessonPlace } from '../../store';
 import { Goal } from './Goal';
 import { showOneWay } from './moves';
 import { Prose } from './Prose';
-import { note } from './stepState';
+import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
@@ -34,7 +34,9 @@ export function Challenge({ challenge: { goal, hints, solution }, place, stepSta
         <button
           type="button"
           className="soft"
-          onClick={() => (isMore ? note(place, { hints: stepState.hints + 1 }) : void showOneWay(place))}
+          onClick={() =>
+            isMore ? updateStepState(place, { hints: stepState.hints + 1 }) : void showOneWay(place)
+          }
         >
           {isMore ? texts.hint : texts.showOneWay}
         </button>

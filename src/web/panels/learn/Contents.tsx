@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, plainText } from '../../../lessons/markdown';
 import { parseQuery } from '../../../runs/share/query';
 import { useDialogs } from '../../ui/dialogs';
-import { stopsOf } from './lessons';
+import { stepsOf } from './lessons';
 import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
 import { render } from './Prose';
@@ -21,7 +21,7 @@ interface EntryProps {
 
 function Entry({ id, lesson, done }: EntryProps) {
   const texts = useWords().learn;
-  const all = stopsOf(lesson).length;
+  const all = stepsOf(lesson).length;
   const step = done < all ? done + 1 : 1;
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own

@@ -6,7 +6,7 @@ import type { LessonPlace } from '../../store';
 import { useLook } from '../../ui/look';
 import { hasActed } from '../time/acted';
 import { done } from './moves';
-import { note } from './stepState';
+import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
@@ -36,10 +36,10 @@ export function Goal({ goal, place, stepState: { isReached, isShown } }: Props) 
   useEffect(() => {
     if (isShown) return; // the student did not do it
     if (acted && isAll && !isReached) {
-      note(place, { isReached: true });
+      updateStepState(place, { isReached: true });
       done(place);
     }
-    if (!acted && isReached) note(place, { isReached: false }); // the task has begun again
+    if (!acted && isReached) updateStepState(place, { isReached: false }); // the task has begun again
   }, [acted, isAll, isReached, isShown, place]);
   return (
     <section className="goal" aria-label={texts.goal}>

@@ -9,9 +9,9 @@ import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
-import { stopsOf } from './lessons';
-import type { Stop } from './lessons';
-import { goTo, isWanted, trouble, tryFreely } from './moves';
+import { stepsOf } from './lessons';
+import type { LocatedStep } from './lessons';
+import { goTo, isWanted, playbackError, tryFreely } from './moves';
 import type { After } from './Next';
 import { Definitions, render } from './Prose';
 import { useStepState } from './stepState';
@@ -22,10 +22,10 @@ import { builtInLessons } from '../../../lessons/known';
 
 function afterOf(
   { id, step }: LessonPlace,
-  stops: readonly Stop[],
+  steps: readonly LocatedStep[],
   lessons: ReadonlyMap<string, Read>,
 ): After {
-  if (step < stops.length) return { type: 'step' };
+  if (step < steps.length) return { type: 'step' };
   const all = [...lessons];
   const [next, lesson] = all[all.findIndex(([name]) => name === id) + 1] ?? [];
   return next !== undefined && lesson && lessons.has(id)
@@ -42,7 +42,7 @@ const Bars = ({ step, of }: { readonly step: number; readonly of: number }) => (
 );
 
 /** The step has changed, and the button that was pressed is gone: reading goes on at the title. */
-function useReadingOn(place: LessonPlace) {
+function useTitleFocus(place: LessonPlace) {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     const { activeElement } = document;
@@ -91,31 +91,31 @@ function useTitle(title: string): void {
 function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
   const { learn: texts, language } = useWords();
   const lessons = builtInLessons(language);
-  const wrong = useValue(trouble);
-  const stops = useMemo(() => stopsOf(lesson), [lesson]);
-  const stop = stops[place.step - 1];
-  const title = useReadingOn(place);
-  const after = afterOf(place, stops, lessons);
+  const wrong = useValue(playbackError);
+  const steps = useMemo(() => stepsOf(lesson), [lesson]);
+  const located = steps[place.step - 1];
+  const title = useTitleFocus(place);
+  const after = afterOf(place, steps, lessons);
   const { phase } = useStepState(place);
-  useClicker(place, stop ?? null, after);
+  useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
-  if (!stop) return null;
+  if (!located) return null;
   const asked = parseQuery(location.search).step ?? 1;
   return (
     <article className="lesson">
-      <Bars step={place.step} of={stops.length} />
+      <Bars step={place.step} of={steps.length} />
       <h2 id="tool-name" ref={title} tabIndex={-1}>
-        {render(parseLines([stop.part.title ?? lesson.title], lesson).flat())}
+        {render(parseLines([located.part.title ?? lesson.title], lesson).flat())}
       </h2>
       <p className="unseen" role="status">
-        {phase === 'playing' ? texts.watch : texts.step(place.step, stops.length)}
+        {phase === 'playing' ? texts.watch : texts.step(place.step, steps.length)}
       </p>
-      {asked > stops.length && <p className="refused">{texts.noStep(asked, stops.length)}</p>}
+      {asked > steps.length && <p className="refused">{texts.noStep(asked, steps.length)}</p>}
       {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
       <Definitions value={lesson.definitions}>
-        <Step key={place.step} stop={stop} place={place} after={after} />
+        <Step key={place.step} located={located} place={place} after={after} />
       </Definitions>
-      <Foot place={place} of={stops.length} isTask={stop.step.challenge !== null} />
+      <Foot place={place} of={steps.length} isTask={located.step.challenge !== null} />
     </article>
   );
 }

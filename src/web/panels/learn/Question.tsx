@@ -4,7 +4,7 @@ import { parseLines } from '../../../lessons/markdown';
 import type { Question as Asked } from '../../../lessons/lesson';
 import type { LessonPlace } from '../../store';
 import { Definitions, render } from './Prose';
-import { note } from './stepState';
+import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
 
@@ -31,7 +31,7 @@ export function Question({ question, place, stepState: { chosen, phase, isOther 
             type="radio"
             name="prediction"
             checked={chosen === i}
-            onChange={() => note(place, { chosen: i })}
+            onChange={() => updateStepState(place, { chosen: i })}
           />
           <span>
             {labels[i]}

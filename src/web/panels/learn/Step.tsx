@@ -5,7 +5,7 @@ import type { LessonPlace } from '../../store';
 import { part } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
-import type { Stop } from './lessons';
+import type { LocatedStep } from './lessons';
 import { run, toEnd } from './moves';
 import { Next } from './Next';
 import type { After } from './Next';
@@ -15,17 +15,17 @@ import { useStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useMissed } from './useLesson';
 
-const Handing = part(() => import('./class').then((parts) => parts.Handing));
+const HandInStep = part(() => import('./class').then((parts) => parts.HandInStep));
 
 interface Props {
-  readonly stop: Stop;
+  readonly located: LocatedStep;
   readonly place: LessonPlace;
   readonly after: After;
 }
 
 /** It appears with a prediction, and stays while the scene answers. */
 function Do({
-  stop: { step },
+  located: { step },
   place,
   stepState: { phase, chosen },
 }: Omit<Props, 'after'> & { stepState: StepState }) {
@@ -52,34 +52,34 @@ function Do({
 }
 
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
-function Answer({ stop, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
+function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
   const { length, learn: texts } = useWords();
-  const missed = useMissed(stop, place);
-  const isSaid = !stop.step.question || stepState.isOther; // else the lesson means it: nobody is promoted
+  const missed = useMissed(located, place);
+  const showsMissed = !located.step.question || stepState.isOther; // else the lesson means it: nobody is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const { activeElement } = document;
     if (activeElement === document.body || activeElement?.closest('#panel')) answer.current?.focus();
   }, []);
-  const chosen = stepState.chosen === null ? undefined : stop.step.question?.answers[stepState.chosen];
+  const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
       {stepState.isOther && <p className="refused">{texts.other}</p>}
       {chosen && !stepState.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
-      {isSaid &&
+      {showsMissed &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
             {texts.missed(note, length(within))}
           </p>
         ))}
-      <Prose text={stop.step.because} />
+      <Prose text={located.step.because} />
     </div>
   );
 }
 
-export function Step({ stop, place, after }: Props) {
+export function Step({ located, place, after }: Props) {
   const stepState = useStepState(place);
-  const { text, question, does, because, challenge } = stop.step;
+  const { text, question, does, because, challenge } = located.step;
   const isAnswered = stepState.phase === 'answered';
   const isOver = challenge ? stepState.isReached : !does || isAnswered;
   return (
@@ -87,10 +87,10 @@ export function Step({ stop, place, after }: Props) {
       <Prose text={challenge ? [...text, ...because] : text} />
       {question && <Question question={question} place={place} stepState={stepState} />}
       {challenge && <Challenge challenge={challenge} place={place} stepState={stepState} />}
-      {!challenge && !isAnswered && <Do stop={stop} place={place} stepState={stepState} />}
-      {!challenge && isAnswered && <Answer stop={stop} place={place} stepState={stepState} />}
+      {!challenge && !isAnswered && <Do located={located} place={place} stepState={stepState} />}
+      {!challenge && isAnswered && <Answer located={located} place={place} stepState={stepState} />}
       {isOver && <Next place={place} after={after} stepState={stepState} />}
-      {challenge && stepState.isReached && !stepState.isShown && <Handing place={place} />}
+      {challenge && stepState.isReached && !stepState.isShown && <HandInStep place={place} />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { Goal } from './Goal';
-import { stopsOf } from './lessons';
+import { stepsOf } from './lessons';
 import { backToTask } from './moves';
 import { useStepState } from './stepState';
 import { useLesson } from './useLesson';
@@ -13,12 +13,12 @@ function Shown({ place }: { readonly place: LessonPlace }) {
   const texts = useWords().learn;
   const stepState = useStepState(place);
   const lesson = useLesson(place.id)?.lesson;
-  const stop = lesson && !isRefusal(lesson) ? stopsOf(lesson)[place.step - 1] : undefined;
+  const located = lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined;
   const { isFree } = place;
   return (
     <aside className="task">
-      {!isFree && stop?.step.challenge && (
-        <Goal goal={stop.step.challenge.goal} place={place} stepState={stepState} />
+      {!isFree && located?.step.challenge && (
+        <Goal goal={located.step.challenge.goal} place={place} stepState={stepState} />
       )}
       {!isFree && stepState.isReached && (
         <p className="over" role="status">

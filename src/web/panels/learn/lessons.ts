@@ -1,4 +1,4 @@
-// The lessons that the page has, and the one that somebody brought in a link or a file. Boundary: reads them; opens no run.
+// The lessons that the page has, and those from a link or a file. Boundary: reads them; opens no run.
 import type { Language } from '../../../i18n';
 import { builtInLessons } from '../../../lessons/known';
 import type { Lesson, Part, Step } from '../../../lessons/lesson';
@@ -27,7 +27,7 @@ export async function findLesson(id: string, language: Language): Promise<Lesson
   return lesson;
 }
 
-/** A lesson that somebody brought. */
+/** A lesson from a link or a file. */
 export function readLesson(text: string): Lesson | ShareRefusal {
   const lesson = parseLesson(text);
   return isMistake(lesson) ? wrongLineOf(text, lesson) : lesson;
@@ -37,12 +37,12 @@ export const wrongLineOf = (text: string, mistake: Mistake): ShareRefusal =>
   wrongLine(text.split(/\r?\n/)[mistake.line - 1] ?? '', mistake);
 
 /** A step with its part, and its place in it. */
-export interface Stop {
+export interface LocatedStep {
   readonly part: Part;
   readonly index: number;
   readonly step: Step;
 }
 
 /** All steps of a lesson, one after the other. */
-export const stopsOf = ({ parts }: Lesson): readonly Stop[] =>
+export const stepsOf = ({ parts }: Lesson): readonly LocatedStep[] =>
   parts.flatMap((part) => part.steps.map((step, index) => ({ part, index, step })));

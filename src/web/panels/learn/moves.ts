@@ -9,35 +9,35 @@ import { controls, front, frames, useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { createStore } from 'zustand';
 import { standAt } from '../time/moves';
-import { findLesson, stopsOf } from './lessons';
-import type { Stop } from './lessons';
-import { solutionOf, stretchOf } from './playing';
-import type { Moment, Stretch } from './playing';
+import { findLesson, stepsOf } from './lessons';
+import type { LocatedStep } from './lessons';
+import { solutionOf, rangeOf } from './playing';
+import type { Moment, TimeRange } from './playing';
 import { markDone } from './progress';
-import { note, stepStateAt } from './stepState';
+import { updateStepState, stepStateAt } from './stepState';
 
 /** Long enough to see the calm before something happens. */
 const LEAD_US = 300_000;
 
 /** A line of a lesson that cannot be carried out. */
-export const trouble = createStore<Mistake | null>(() => null);
+export const playbackError = createStore<Mistake | null>(() => null);
 
 export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
-export async function stopAt({ id, step }: LessonPlace): Promise<Stop | null> {
+export async function stepAt({ id, step }: LessonPlace): Promise<LocatedStep | null> {
   const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
-  return lesson && !isRefusal(lesson) ? (stopsOf(lesson)[step - 1] ?? null) : null;
+  return lesson && !isRefusal(lesson) ? (stepsOf(lesson)[step - 1] ?? null) : null;
 }
 
 /** A task begins when its own lines have been carried out. */
-const startOf = ({ step }: Stop, { begin, end }: Stretch): Moment => (step.challenge ? end : begin);
+const startOf = ({ step }: LocatedStep, { begin, end }: TimeRange): Moment => (step.challenge ? end : begin);
 
 /** The run at the beginning of a step; null when there is no such step. */
 export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
-  const stop = await stopAt(place);
-  const stretch = stop && (await stretchOf(stop, place));
-  trouble.setState(stretch && isMistake(stretch) ? stretch : null, true);
-  return !stretch || isMistake(stretch) ? null : { ...startOf(stop, stretch), lesson: place };
+  const located = await stepAt(place);
+  const range = located && (await rangeOf(located, place));
+  playbackError.setState(range && isMistake(range) ? range : null, true);
+  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson: place };
 }
 
 /** The latest place that was asked for: an earlier one may arrive later. */
@@ -50,63 +50,63 @@ export async function goTo(place: LessonPlace): Promise<void> {
   wanted.place = place;
   const opening = await beginningOf(place);
   if (wanted.place !== place || !opening) return;
-  waiting.stop();
-  note(place, { phase: 'asked', isShown: false });
+  waiting.cancel();
+  updateStepState(place, { phase: 'asked', isShown: false });
   controls.replaceTimeline(opening);
-  const next = await stopAt({ ...place, step: place.step + 1 });
-  if (next) void stretchOf(next, place); // it will be needed soon
+  const next = await stepAt({ ...place, step: place.step + 1 });
+  if (next) void rangeOf(next, place); // it will be needed soon
 }
 
 /** Has the scene answer: plays to the instant where the step ends. */
 export async function run(place: LessonPlace): Promise<void> {
-  const stop = await stopAt(place);
-  const stretch = stop && (await stretchOf(stop, place));
-  if (!stretch || isMistake(stretch)) return;
-  play(place, stretch);
-  note(place, { phase: 'playing' });
-  whenOver(stretch, place, () => void answer(place, stop));
+  const located = await stepAt(place);
+  const range = located && (await rangeOf(located, place));
+  if (!range || isMistake(range)) return;
+  play(place, range);
+  updateStepState(place, { phase: 'playing' });
+  whenOver(range, place, () => void answer(place, located));
 }
 
 /** The run has the last word on which answer is right. */
-async function answer(place: LessonPlace, { step }: Stop): Promise<void> {
+async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> {
   const right = step.question?.answers.find(({ isRight }) => isRight)?.fact;
   const seen = right ? await controls.look(front, { kind: 'facts', facts: [right.fact] }) : null;
-  note(place, { phase: 'answered', isOther: seen?.facts[0]?.holds === false });
+  updateStepState(place, { phase: 'answered', isOther: seen?.facts[0]?.holds === false });
   done(place);
 }
 
-function play(place: LessonPlace, { begin, end }: Stretch): void {
+function play(place: LessonPlace, { begin, end }: TimeRange): void {
   controls.replaceTimeline({ ...end, from: Math.max(0, begin.from - LEAD_US), lesson: place }, end.from);
 }
 
 const isSame = (a: LessonPlace, b: LessonPlace | null): boolean => a.id === b?.id && a.step === b.step;
 
 /** Ends the wait for an answer of the scene that the student does not want any more. */
-const waiting: { stop: () => void } = { stop: () => undefined };
+const waiting: { cancel: () => void } = { cancel: () => undefined };
 
 /** Calls back when the run stands at the end, unless the student goes elsewhere before. */
-function whenOver({ end }: Stretch, place: LessonPlace, over: () => void): void {
+function whenOver({ end }: TimeRange, place: LessonPlace, over: () => void): void {
   let hasBegun = false;
   let isKnown = false; // the frame before the jump
-  waiting.stop();
-  const stop = frames.subscribe(({ at, playing, reset }) => {
+  waiting.cancel();
+  const unsubscribe = frames.subscribe(({ at, playing, reset }) => {
     if (!isKnown) return;
     hasBegun ||= reset || at < end.from;
     if (hasBegun && playing && at > end.from) standAt(end.from); // a person went on, or the engine began anew
     const isOver = hasBegun && !playing && at >= end.from;
     if (!isOver && isSame(place, placeNow())) return;
-    queueMicrotask(stop);
+    queueMicrotask(unsubscribe);
     if (isOver) over();
   });
-  waiting.stop = stop;
+  waiting.cancel = unsubscribe;
   isKnown = true;
 }
 
 /** To the end of what the scene is answering. */
 export async function toEnd(place: LessonPlace): Promise<void> {
-  const stop = await stopAt(place);
-  const stretch = stop && (await stretchOf(stop, place));
-  if (stretch && !isMistake(stretch)) controls.replaceTimeline({ ...stretch.end, lesson: place });
+  const located = await stepAt(place);
+  const range = located && (await rangeOf(located, place));
+  if (range && !isMistake(range)) controls.replaceTimeline({ ...range.end, lesson: place });
 }
 
 export const done = ({ id, step }: LessonPlace): void => {
@@ -115,13 +115,13 @@ export const done = ({ id, step }: LessonPlace): void => {
 
 /** Plays one way to the goal, from where the task begins. */
 export async function showOneWay(place: LessonPlace): Promise<void> {
-  const stop = await stopAt(place);
-  const stretch = stop && (await solutionOf(stop, place));
-  if (!stretch || isMistake(stretch)) return;
-  note(place, { isShown: true });
-  play(place, stretch);
-  whenOver(stretch, place, () => {
-    note(place, { isReached: true });
+  const located = await stepAt(place);
+  const range = located && (await solutionOf(located, place));
+  if (!range || isMistake(range)) return;
+  updateStepState(place, { isShown: true });
+  play(place, range);
+  whenOver(range, place, () => {
+    updateStepState(place, { isReached: true });
     done(place);
   });
 }
@@ -131,7 +131,7 @@ export function tryFreely(place: LessonPlace): void {
   const { opened } = useStore.getState();
   const at = frames.current()?.at;
   const lesson = { ...place, isFree: true };
-  waiting.stop();
+  waiting.cancel();
   if (opened && at !== undefined && stepStateAt(place).phase === 'playing') {
     const timeline = opened.world.timeline.filter((action) => action.at <= at);
     controls.replaceTimeline({ ...opened.world, timeline, from: at, lesson });
@@ -142,10 +142,10 @@ export function tryFreely(place: LessonPlace): void {
 /** To the state in which the task was left. */
 export async function backToTask(place: LessonPlace): Promise<void> {
   const here = { ...place, isFree: false };
-  const stop = await stopAt(here);
-  const stretch = stop && (await stretchOf(stop, here));
-  if (!stretch || isMistake(stretch)) return;
+  const located = await stepAt(here);
+  const range = located && (await rangeOf(located, here));
+  if (!range || isMistake(range)) return;
   const isAnswered = stepStateAt(here).phase === 'answered';
-  if (!isAnswered) note(here, { phase: 'asked' });
-  controls.replaceTimeline({ ...(isAnswered ? stretch.end : startOf(stop, stretch)), lesson: here });
+  if (!isAnswered) updateStepState(here, { phase: 'asked' });
+  controls.replaceTimeline({ ...(isAnswered ? range.end : startOf(located, range)), lesson: here });
 }

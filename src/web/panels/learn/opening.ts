@@ -9,11 +9,11 @@ import { isMistake } from '../../../runs/transcript';
 import { languageFor } from '../../../i18n';
 import { useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
-import { findLesson, readLesson, remember, stopsOf, wrongLineOf } from './lessons';
+import { findLesson, readLesson, remember, stepsOf, wrongLineOf } from './lessons';
 import type { Lesson } from '../../../lessons/lesson';
-import { beginningOf, goTo, trouble } from './moves';
+import { beginningOf, goTo, playbackError } from './moves';
 import { firstOf } from './Next';
-import { stretchOf } from './playing';
+import { rangeOf } from './playing';
 
 /** A step that the lesson does not have counts as the first. */
 async function placeOf(
@@ -23,7 +23,7 @@ async function placeOf(
   const id = isLessonLink(link) ? link : (name ?? '');
   const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
   if (!lesson || isRefusal(lesson)) return lesson;
-  const isThere = step !== null && step <= stopsOf(lesson).length;
+  const isThere = step !== null && step <= stepsOf(lesson).length;
   return { ...firstOf(id, seed), step: isThere ? step : 1 };
 }
 
@@ -31,7 +31,7 @@ export async function begin(query: Query, link: string): Promise<Opening | Share
   const place = await placeOf(query, link);
   if (!place || isRefusal(place)) return place;
   const opening = await beginningOf(place);
-  const wrong = trouble.getState();
+  const wrong = playbackError.getState();
   return opening ?? (wrong && wrongLine('', wrong));
 }
 
@@ -44,14 +44,14 @@ export async function follow(query: Query, link: string): Promise<boolean> {
 
 /** Every part is carried out once, so a line that the engine refuses is found before the present run is left. */
 async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
-  for (const stop of stopsOf(lesson).filter(({ index }) => index === 0)) {
-    const stretch = await stretchOf(stop, { seed: null });
-    if (isMistake(stretch)) return wrongLineOf(text, stretch);
+  for (const located of stepsOf(lesson).filter(({ index }) => index === 0)) {
+    const range = await rangeOf(located, { seed: null });
+    if (isMistake(range)) return wrongLineOf(text, range);
   }
   return null;
 }
 
-/** Opens a text that somebody brought. Its address contains it. */
+/** Opens a dropped or pasted text. Its address contains it. */
 export async function open(text: string): Promise<ShareRefusal | null> {
   const lesson = readLesson(text);
   if (isRefusal(lesson)) return lesson;

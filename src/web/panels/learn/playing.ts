@@ -9,37 +9,37 @@ import { later, sayMissing } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { onPage, sceneOf } from '../share/config';
 import type { CarriedOut } from '../../../worker/protocol';
-import type { Stop } from './lessons';
+import type { LocatedStep } from './lessons';
 import { carryOutScript } from '../../../worker/background';
 
 type Played = Exclude<CarriedOut, { readonly mistake: Mistake }>;
 
-const carried = new Map<string, Promise<CarriedOut>>();
+const results = new Map<string, Promise<CarriedOut>>();
 
 /** Parts with the same world share its configuration, so that going from one to the other is a jump in time. */
-const worlds = new Map<string, Config>();
+const configs = new Map<string, Config>();
 
-function worldOf(given: Config): Config {
-  const config = onPage(given);
+function sharedConfig(written: Config): Config {
+  const config = onPage(written);
   const key = JSON.stringify(config);
-  const known = worlds.get(key) ?? config;
-  worlds.set(key, known);
+  const known = configs.get(key) ?? config;
+  configs.set(key, known);
   return known;
 }
 
 /** A lesson and its translation are the same run, so the lines are the key. */
 function carryOut(script: Script): Promise<CarriedOut> {
   const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
-  const known = carried.get(key);
+  const known = results.get(key);
   if (known) return known;
-  const carrying = later(async () => {
+  const result = later(async () => {
     const done = await carryOutScript(script);
     return 'mistake' in done
       ? done
-      : { ...done, triple: { ...done.triple, config: worldOf(done.triple.config) } };
+      : { ...done, triple: { ...done.triple, config: sharedConfig(done.triple.config) } };
   }, sayMissing);
-  carried.set(key, carrying);
-  return carrying;
+  results.set(key, result);
+  return result;
 }
 
 async function play(part: Part, upto: Upto): Promise<Played | Mistake> {
@@ -65,7 +65,7 @@ function momentAfter({ triple, instants, acted }: Played, lines: number): Moment
   };
 }
 
-export interface Stretch {
+export interface TimeRange {
   readonly begin: Moment;
   readonly end: Moment;
   /** Notes for which it waited in vain. */
@@ -75,10 +75,10 @@ export interface Stretch {
 const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<Upto, 'seed'> => (seed === null ? {} : { seed });
 
 /** What the button of a step does. */
-export async function stretchOf(
-  { part, index }: Stop,
+export async function rangeOf(
+  { part, index }: LocatedStep,
   place: Pick<LessonPlace, 'seed'>,
-): Promise<Stretch | Mistake> {
+): Promise<TimeRange | Mistake> {
   const played = await play(part, { steps: part.steps.length, ...seedOf(place) });
   if (isMistake(played)) return played;
   const [from = 0, to = from] = beginnings(part).slice(index);
@@ -88,9 +88,9 @@ export async function stretchOf(
 
 /** One way to reach the goal of a step. */
 export async function solutionOf(
-  { part, index }: Stop,
+  { part, index }: LocatedStep,
   place: Pick<LessonPlace, 'seed'>,
-): Promise<Stretch | Mistake> {
+): Promise<TimeRange | Mistake> {
   const played = await play(part, { steps: index + 1, solved: true, ...seedOf(place) });
   if (isMistake(played)) return played;
   const begin = momentAfter(played, beginnings(part)[index + 1] ?? 0);

@@ -62,7 +62,7 @@ const keyOf = ({ id, step, seed }: LessonPlace): string => `${id} ${step} ${seed
 export const stepStateAt = (place: LessonPlace): StepState => all.getState().get(keyOf(place)) ?? fresh;
 export const useStepState = (place: LessonPlace): StepState => useStore(all).get(keyOf(place)) ?? fresh;
 
-export function note(place: LessonPlace, change: Partial<StepState>): void {
+export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const states = new Map(all.getState()).set(keyOf(place), { ...stepStateAt(place), ...change });
   all.setState(states, true);
   if (change.chosen !== undefined) keep(states);

@@ -7,9 +7,9 @@ import { useWords } from '../../ui/words';
 import { isMistake } from '../../../runs/transcript';
 import type { LessonPlace } from '../../store';
 import { findLesson } from './lessons';
-import type { Stop } from './lessons';
-import { stretchOf } from './playing';
-import type { Stretch } from './playing';
+import type { LocatedStep } from './lessons';
+import { rangeOf } from './playing';
+import type { TimeRange } from './playing';
 
 interface Found {
   readonly id: string;
@@ -25,8 +25,8 @@ export function useLesson(id: string): Found | null {
 }
 
 /** Notes for which a step waited in vain. */
-export function useMissed(stop: Stop, { seed }: LessonPlace): Stretch['missed'] {
-  const find = useCallback(() => stretchOf(stop, { seed }), [stop, seed]);
-  const stretch = useLater(find).value;
-  return stretch && !isMistake(stretch) ? stretch.missed : [];
+export function useMissed(located: LocatedStep, { seed }: LessonPlace): TimeRange['missed'] {
+  const find = useCallback(() => rangeOf(located, { seed }), [located, seed]);
+  const range = useLater(find).value;
+  return range && !isMistake(range) ? range.missed : [];
 }

@@ -84,9 +84,9 @@ function numbersIn(text: string) {
 
 function Judged({ texts }: { readonly texts: ClassTexts }) {
   const [text, setText] = useState('');
-  const [given, setGiven] = useState('');
+  const [rangeText, setRangeText] = useState('');
   const links = useMemo(() => linksIn(text), [text]);
-  const numbers = useMemo(() => numbersIn(given), [given]);
+  const numbers = useMemo(() => numbersIn(rangeText), [rangeText]);
   const { rows, hasFailed } = useVerdicts(links, numbers ?? null);
   const help = useId();
   const { handed } = texts;
@@ -108,10 +108,10 @@ function Judged({ texts }: { readonly texts: ClassTexts }) {
           <input
             size={10}
             autoComplete="off"
-            value={given}
+            value={rangeText}
             aria-describedby={help}
             aria-invalid={numbers === undefined}
-            onChange={(event) => setGiven(event.target.value)}
+            onChange={(event) => setRangeText(event.target.value)}
           />
         </label>
         <p id={help} className={numbers === undefined ? 'refused' : 'muted'}>
