@@ -1,0 +1,58 @@
+// Every link, anchor, npm script and path that the documentation names exists, and the manual needs no source file.
+import { readFileSync, readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { scripts } from '../../package.json';
+import { brokenReferences } from './links';
+
+describe('the references of', () => {
+  const within = (folder: string): string[] =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
+      (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+    );
+  const paths = [
+    ...readdirSync('.'),
+    ...['.ci', '.github', 'docs', 'e2e', 'public', 'scripts', 'src'].flatMap(within),
+  ];
+  const project = {
+    paths,
+    scripts: Object.keys(scripts),
+    read: (path: string) => readFileSync(path, 'utf8'),
+  };
+
+  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+)\.md$/.test(path)))('%s are valid', (page) => {
+    expect(brokenReferences(page, project)).toEqual([]);
+  });
+});
+
+describe('the check', () => {
+  const check = (page: string, text: string): string[] =>
+    brokenReferences(page, {
+      scripts: ['test:long'],
+      paths: [page, 'docs/b.md', 'src/en', 'src/en/a.ts', 'src/SPEC.md'],
+      read: (path) =>
+        path === page ? text : '# The `redis.conf` file\n## Keys\n## Keys\n```\n# comment\n```',
+    });
+
+  test.each([
+    ['[b](B.md)', 'docs/B.md does not exist'],
+    ['| ![b](b.png) |', 'docs/b.png does not exist'],
+    ['[b]: c.md', 'docs/c.md does not exist'],
+    ['[b](b.md#comment)', 'docs/b.md has no heading #comment'],
+    ['[b](#keys)', 'docs/a.md has no heading #keys'],
+    ['```\nnpm run --silent long\n```', 'there is no script long'],
+    ['`src/{en,ko}/a.ts`', 'src/{en,ko}/a.ts does not exist'],
+    ['`src/en/*.css`', 'src/en/*.css does not exist'],
+    ['[a](../src/en/a.ts)', 'src/en/a.ts is a source file'],
+    ['`cat src/en/a.ts`', 'src/en/a.ts is a source file'],
+  ])('rejects %j', (text, problem) => {
+    expect(check('docs/a.md', `# A\n\n${text}`)).toEqual([`docs/a.md:3: ${problem}`]);
+  });
+
+  test.each([
+    ['docs/a.md', '[b](b.md#the-redisconf-file) [b](b.md#keys-1) [c](https://your.site/c.md) `[d](d.md)`'],
+    ['docs/a.md', '[the rules](../src/SPEC.md) `npm run test:long`'],
+    ['CONTRIBUTING.md', '[a](src/en/a.ts) `src/en/` `src/en/NAME.ts` `src/**/*.ts`'],
+  ])('accepts in %s: %s', (page, text) => {
+    expect(check(page, text)).toEqual([]);
+  });
+});

@@ -1,0 +1,236 @@
+// An example of each type of note, with all its fields, in the groups of docs/notes.md. The page's English sentence about the
+// example is its description. The compiler asks for each new type and field.
+import type { NoteType } from '../../src/engine/record';
+import { OK, bulk, push } from '../../src/engine/server/reply';
+import type { NoteOf } from '../../src/i18n/catalogue';
+
+type Own<T extends NoteType> = Required<Omit<NoteOf<T>, 'type' | 'n' | 'at' | 'process' | 'causes'>>;
+
+/** Without `by=chaos`, which the page explains once. */
+export type FieldsOf<T extends NoteType> = {
+  readonly [K in keyof Own<T> as Own<T>[K] extends 'chaos' ? never : K]: Own<T>[K] extends number
+    ? number
+    : Own<T>[K];
+};
+
+export type Examples = { readonly [T in NoteType]: readonly [process: string, fields: FieldsOf<T>] };
+
+const [about, master, slots, key, address] = ['n1', 'n1', '0-5460', 'foo', '127.0.0.1:7009'];
+const [epoch, offset, slot, socket, needed, quorum, keys, bytes] = [7, 420, 12_182, 1, 2, 2, 50, 900];
+const argv = ['SET', key, 'bar'];
+const reply = OK;
+
+const actions = {
+  killed: ['n1', {}],
+  unplugged: ['n1', {}],
+  restarted: ['n1', { disk: 'empty', address }],
+  frozen: ['n1', {}],
+  thawed: ['n1', {}],
+  cut: ['-', { from: ['n1'], to: ['n2', 'n3'], oneWay: false }],
+  healed: ['-', { from: ['n1'], to: ['n2'] }],
+  linkChanged: ['-', { from: 'n1', to: 'n2', latency: 5000, jitter: 1000, loss: 0.1, duplicate: 0.01 }],
+  cpuChanged: ['n1', { commandTime: 2000, elementsPerMs: 1000 }],
+  diskStalled: ['n1', { stall: 3_000_000 }],
+  tampered: ['-', { how: 'delay', kind: 'ping', from: 'n1', to: 'n2', delay: 1_000_000 }],
+  chaosChanged: ['-', { rate: 6, may: ['kill', 'restart'] }],
+  added: ['n7', {}],
+  workloadChanged: ['w1', { rate: 100, keys, reads: 0.8, distribution: 'zipf' }],
+  command: ['c1', { argv }],
+} as const;
+
+const failover = {
+  pfail: ['n2', { about, silence: 5_000_000 }],
+  pfailCleared: ['n2', { about }],
+  failureReported: ['n2', { about, by: 'n3', reports: 2, needed }],
+  fail: ['n2', { about, by: 'quorum' }],
+  failCleared: ['n2', { about }],
+  electionScheduled: ['n4', { delay: 700_000, rank: 0, offset }],
+  electionPostponed: ['n4', { delay: 1_000_000, rank: 1 }],
+  electionRefused: ['n4', { why: 'dataTooOld', age: 45_000_000, limit: 30_000_000 }],
+  electionStarted: ['n4', { epoch, needed }],
+  electionExpired: ['n4', { epoch, votes: 1, needed }],
+  voted: ['n2', { for: 'n4', epoch }],
+  voteRefused: ['n2', { for: 'n4', why: 'alreadyVoted', epoch }],
+  voteCounted: ['n4', { from: 'n2', votes: 1, needed }],
+  promoted: ['n4', { epoch, slots }],
+  demoted: ['n1', { master: 'n4' }],
+  slotsUpdated: ['n2', { owner: 'n4', slots, epoch }],
+  updateSent: ['n2', { to: 'n1', owner: 'n4', epoch }],
+  clusterDown: ['n2', { why: 'uncovered' }],
+  clusterUp: ['n2', {}],
+  manualFailoverStarted: ['n4', { master, how: 'FAILOVER' }],
+  writesPaused: ['n1', { for: 'n4' }],
+  manualFailoverReady: ['n4', { offset }],
+  manualFailoverTimedOut: ['n4', {}],
+  writesResumed: ['n1', {}],
+} as const;
+
+const members = {
+  meetStarted: ['n1', { address }],
+  met: ['n1', { with: 'n7' }],
+  handshakeFailed: ['n1', { address }],
+  nodeLearned: ['n2', { about: 'n7', from: 'n1' }],
+  addressUpdated: ['n2', { about, address }],
+  forgotten: ['n2', { about }],
+  nodeReset: ['n1', { how: 'soft' }],
+  replicates: ['n7', { master, why: 'told' }],
+  replicaMigrated: ['n7', { master, from: 'n2' }],
+  slotsAssigned: ['n1', { owner: 'n1', slots }],
+  slotsReleased: ['n1', { slots }],
+  slotsFound: ['n1', { how: 'taken', slots }],
+  slotOpened: ['n3', { slot, how: 'migrating', with: 'n2' }],
+  slotClosed: ['n3', { slot, owner: 'n3' }],
+  keyMigrated: ['n3', { key, to: 'n2', copy: false }],
+  migrationFailed: ['n3', { to: 'n2', error: 'BUSYKEY Target key name already exists.' }],
+  keysDeleted: ['n1', { slots: '0-99', keys }],
+  redirected: ['n1', { slot, to: 'n3', how: 'MOVED' }],
+  epochCollision: ['n1', { with: 'n2', epoch }],
+  epochBumped: ['n2', { epoch, why: 'SETSLOT' }],
+  configEpochSet: ['n7', { epoch }],
+} as const;
+
+const servers = {
+  replicaLinkUp: ['n2', { master, offset }],
+  replicaLinkDown: ['n2', { master }],
+  fullResync: ['n2', { master, offset, bytes }],
+  partialResync: ['n2', { master, offset }],
+  outputLimitReached: ['n1', { replica: 'n2', waiting: 70_000, limit: 65_536, seconds: 0 }],
+  replicasCounted: ['n1', { replicas: 1, offset }],
+  failoverStarted: ['n1', {}],
+  failoverAborted: ['n1', {}],
+  becameReplica: ['n2', { master }],
+  becameMaster: ['n2', {}],
+  saved: ['n1', { keys, bytes }],
+  aofRewritten: ['n1', { keys, bytes }],
+  loaded: ['n1', { from: 'rdb', keys }],
+  exited: ['n1', { how: 'shutdown' }],
+} as const;
+
+const ofMaster = ['s1', { about }] as const;
+const ofChosen = ['s1', { about: 'n2' }] as const;
+const ofReplica = ['s1', { about: 'n3' }] as const;
+const ofSentinel = ['s1', { about: 's2' }] as const;
+
+const sentinels = {
+  '+monitor': ['s1', { about, quorum }],
+  '-monitor': ofMaster,
+  '+reset-master': ofMaster,
+  '+sdown': ofMaster,
+  '-sdown': ofMaster,
+  downReported: ['s1', { about, by: 's2', count: 2, quorum }],
+  '+odown': ['s1', { about, count: 2, quorum }],
+  '-odown': ofMaster,
+  '+new-epoch': ['s1', { epoch }],
+  '+try-failover': ['s1', { about, epoch }],
+  '+vote-for-leader': ['s2', { for: 's1', epoch }],
+  leaderVoteReceived: ['s1', { from: 's2', for: 's1', votes: 2, needed }],
+  '+elected-leader': ['s1', { about, epoch }],
+  '+failover-state-select-slave': ofMaster,
+  '+selected-slave': ofChosen,
+  '+failover-state-send-slaveof-noone': ofChosen,
+  '+failover-state-wait-promotion': ofChosen,
+  '+promoted-slave': ['s1', { about: 'n2', epoch }],
+  '+failover-state-reconf-slaves': ofMaster,
+  '+slave-reconf-sent': ofReplica,
+  '+slave-reconf-inprog': ofReplica,
+  '+slave-reconf-done': ofReplica,
+  '-slave-reconf-sent-timeout': ofReplica,
+  '+slave-reconf-sent-be': ofReplica,
+  '+failover-end': ofMaster,
+  '+failover-end-for-timeout': ofMaster,
+  '-failover-abort-not-elected': ofMaster,
+  '-failover-abort-no-good-slave': ofMaster,
+  '-failover-abort-slave-timeout': ofMaster,
+  '+switch-master': ['s1', { from: 'n1', to: 'n2' }],
+  '+config-update-from': ['s2', { about: 's1', epoch }],
+  '+slave': ofReplica,
+  '+sentinel': ofSentinel,
+  '+reboot': ofMaster,
+  '+role-change': ['s1', { about, role: 'slave' }],
+  '-role-change': ['s1', { about, role: 'master' }],
+  '+convert-to-slave': ofMaster,
+  '+fix-slave-config': ofReplica,
+  '+sentinel-address-switch': ofSentinel,
+  '+sentinel-invalid-addr': ofSentinel,
+  '+sentinel-address-update': ofSentinel,
+  '+tilt': ['s1', {}],
+  '-tilt': ['s1', {}],
+  '+set': ['s1', { about, option: 'quorum', value: '3' }],
+  simulatedFailure: ['s1', {}],
+  confRefused: [
+    's1',
+    {
+      line: 'sentinel known-replica mymaster 127.0.0.1 7001',
+      why: 'Duplicate hostname and port for replica.',
+    },
+  ],
+} as const;
+
+const clients = {
+  reply: ['c1', { from: 'n3', reply }],
+  pushed: ['c1', { from: 'n3', reply: push(['message', 'news', 'hello'].map(bulk)) }],
+  clientTimeout: ['c1', { to: 'n1' }],
+  clientRefused: ['c1', { to: 'n1' }],
+  clientDisconnected: ['c1', { to: 'n1' }],
+  clientError: ['c1', { from: 'n2', error: 'CLUSTERDOWN The cluster is down' }],
+  redirectFollowed: ['c1', { slot, to: 'n3', how: 'MOVED' }],
+  gaveUp: ['c1', { why: 'timeout', after: 3 }],
+  slotTableUpdated: ['c1', { from: 'n2', changed: 5461 }],
+  foundMaster: ['c1', { master, from: 's1' }],
+  staleRead: ['w1', { from: 'n3', key: 'user:7', behind: 800_000 }],
+  writeAcknowledged: ['c1', { by: 'n3', key, offset }],
+} as const;
+
+const checks = {
+  writeLost: ['n3', { why: 'unreplicated', by: 'n3', key, offset }],
+  violation: ['-', { rule: 'P1', detail: '...' }],
+} as const;
+
+const terminals = {
+  typed: ['t1', { line: 'SET foo bar' }],
+  prompted: ['t1', { prompt: '127.0.0.1:7002> ' }],
+  answered: ['t1', { argv, reply, output: 'raw' }],
+  printed: ['t1', { text: 'Error: Server closed the connection' }],
+  hungUp: ['t1', {}],
+  operatorSaid: ['op', { text: '[OK] All 16384 slots covered.' }],
+  operatorDone: ['op', { ok: true }],
+} as const;
+
+const connections = {
+  socketOpened: ['clients', { socket, to: 'n3' }],
+  socketSaid: ['clients', { socket, argv }],
+  socketReply: ['clients', { socket, from: 'n3', reply }],
+  socketCopied: ['clients', { socket, from: 'n3', text: 'REDIS0010' }],
+  socketGarbled: ['clients', { socket, error: 'ERR Protocol error: invalid bulk length' }],
+  socketEnded: ['clients', { socket }],
+  socketClosed: ['clients', { socket, by: 'n3', how: 'closed' }],
+  busDeed: ['outside', { does: 'open', socket, to: 'n1', from: '127.0.0.1', kind: '' }],
+  busSought: ['outside', { socket: 2, ip: '127.0.0.1', port: 17_100 }],
+  busHeard: ['outside', { socket, by: 'n1', kind: 'pong', packet: '' }],
+  busRefused: ['outside', { socket, wrong: 'version' }],
+  busClosed: ['outside', { socket, how: 'closed' }],
+} as const;
+
+export const groups = {
+  actions,
+  failover,
+  members,
+  servers,
+  sentinels,
+  clients,
+  checks,
+  terminals,
+  connections,
+};
+
+export const examples: Examples = {
+  ...actions,
+  ...failover,
+  ...members,
+  ...servers,
+  ...sentinels,
+  ...clients,
+  ...checks,
+  ...terminals,
+  ...connections,
+};

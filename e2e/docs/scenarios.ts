@@ -1,0 +1,50 @@
+// The scenarios of docs/scenarios.md. Source: runs/share/presets.ts, with the page's English titles.
+import { create } from '../../src/engine';
+import { catalogue } from '../../src/i18n/en';
+import { guard } from '../../src/runs/share/compared';
+import { deploymentOf, firstPresets, presets } from '../../src/runs/share/presets';
+import { printTime, printTimed } from '../../src/runs/transcript';
+import { printDirective } from '../../src/runs/transcript/directives';
+import { printWorld } from '../../src/runs/transcript/world';
+import { block, code, entries, paragraphs, table } from './markdown';
+import type { Regions } from './markdown';
+
+const titles = catalogue.labels.presets;
+const { purposes, deployments } = catalogue.slotless.labels;
+
+function section({ name, config, seed, timeline, from }: (typeof presets)[number]): string {
+  const opening = catalogue.chapters.openings[name];
+  const about = opening ? `${opening.title}. ${opening.line}` : `${titles[name]}.`;
+  const lines = [
+    printWorld({ config: create(config, seed).config, seed }),
+    ...timeline.map((timed) => `at ${printTimed(timed)}`),
+    'run until=20s',
+  ];
+  return paragraphs(
+    `### ${name}`,
+    `${about} The page opens it at ${code(printTime(from))}.`,
+    block(lines.join('\n')),
+  );
+}
+
+export const scenarios: Regions = {
+  overview: table(
+    ['name', 'deployment', 'title on the page', 'what it shows'],
+    presets.map((preset) => [
+      `[${code(preset.name)}](#${preset.name})`,
+      deploymentOf(preset),
+      titles[preset.name],
+      purposes[preset.name],
+    ]),
+  ),
+  deployments: table(
+    ['deployment', 'opens', 'when a master dies'],
+    entries(firstPresets).map(([deployment, name]) => [
+      code(deployment),
+      code(name),
+      `${deployments[deployment].survives}.`,
+    ]),
+  ),
+  guarded: code(Object.entries(guard).map(printDirective).join(' ')),
+  transcripts: paragraphs(...presets.map(section)),
+};
