@@ -1,6 +1,7 @@
 // What a class has handed in, as a table: for the page, a spreadsheet and the command line. Boundary: words come from i18n.
 import type { ClassTexts } from '../i18n';
 import type { Row } from '../lessons/verdict';
+import { toCsv } from '../runs/share/csv';
 
 export const columns = ['row', 'beside', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
 export type Cells = Readonly<Record<(typeof columns)[number], string>>;
@@ -21,15 +22,10 @@ export function cellsOf({ row, beside, verdict }: Row, texts: ClassTexts): Cells
   };
 }
 
-/** Spreadsheets take such a text as cells. A name that looks like a formula stays a name. */
-export const printTable = (rows: readonly Row[], texts: ClassTexts, separator: '\t' | ','): string =>
-  [texts.columns, ...rows.map((row) => cellsOf(row, texts))]
-    .map((cells) => columns.map((column) => printCell(cells[column], separator)).join(separator))
-    .map((line) => `${line}\n`)
-    .join('');
-
-function printCell(text: string, separator: string): string {
-  const plain = /^[=+@-]/.test(text) ? `'${text}` : text;
-  if (separator === '\t') return plain.replaceAll('\t', ' ');
-  return /[",\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
+export function printTable(rows: readonly Row[], texts: ClassTexts, separator: '\t' | ','): string {
+  const lines = [texts.columns, ...rows.map((row) => cellsOf(row, texts))];
+  return toCsv(
+    lines.map((cells) => columns.map((column) => cells[column])),
+    { separator, lineEnd: '\n' },
+  );
 }

@@ -1,15 +1,16 @@
-// The ledger's rows as CSV, for spreadsheets. Source: RFC 4180; OWASP's advice against formulas in CSV files.
+// The ledger's rows as CSV, for spreadsheets.
 // Boundary: texts only; the caller chooses the rows and saves them.
 import type { LedgerRow } from '../../engine';
+import { toCsv } from './csv';
+import type { Cell } from './csv';
 
 const COLUMNS = 'number,ms,client,db,key,by,offset,on,durable,lost,lostMs,sentMs,failed';
 const US_PER_MS = 1000;
 
-/** Every line ends as in the RFC, also the last one. */
 export const ledgerCsv = (rows: readonly LedgerRow[]): string =>
-  [COLUMNS, ...rows.map((row) => cellsOf(row).map(cell).join(','))].map((line) => `${line}\r\n`).join('');
+  toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
 
-const cellsOf = (row: LedgerRow): readonly (string | number)[] => [
+const cellsOf = (row: LedgerRow): readonly Cell[] => [
   row.number ?? '',
   row.at / US_PER_MS,
   row.client,
@@ -24,10 +25,3 @@ const cellsOf = (row: LedgerRow): readonly (string | number)[] => [
   row.sentAt === null ? '' : row.sentAt / US_PER_MS,
   row.failed ?? '',
 ];
-
-/** A spreadsheet would run some texts as formulas. They get a quotation mark in front, which makes them text. */
-function cell(value: string | number): string {
-  if (typeof value === 'number') return String(value);
-  const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}

@@ -1,5 +1,6 @@
 // The HTML that puts the scene into another page: as a frame, which works everywhere, or as the element that speaks with its page.
 // Boundary: makes text; the panel copies it. HTML, Markdown and MDX all take its attributes, so there is no style among them.
+import { escapeHtml } from './escapeHtml';
 import { printQuery } from './query';
 import type { Query } from './query';
 
@@ -48,10 +49,5 @@ export function playerCode({ page, query, link = null, title, picture }: Snippet
 
 const written = (attributes: Readonly<Record<string, string>>): string =>
   Object.entries(attributes)
-    .map(([name, value]) => `${name}="${escapeAttribute(value)}"`)
+    .map(([name, value]) => `${name}="${escapeHtml(value)}"`)
     .join(' ');
-
-const entities: Readonly<Record<string, string>> = { '&': '&amp;', '"': '&quot;', '<': '&lt;', '>': '&gt;' };
-
-const escapeAttribute = (text: string): string =>
-  text.replace(/[&"<>]/g, (character) => entities[character] ?? character);

@@ -1,5 +1,5 @@
 // How long the service was missing, as bars over one line of time for each setting. Boundary: draws runs; the report places it.
-import { escaped } from '../../../export/html';
+import { escapeHtml } from '../../../runs/share/escapeHtml';
 import type { Done, Study } from './plan';
 
 const WIDTH = 800;
@@ -55,7 +55,7 @@ export function pictureOf({ blocks }: Study, done: readonly Done[]): string | nu
       };
       const width = plot / BARS;
       return [
-        `<text x="0" y="${floor - HEIGHT - 7}" fill="${colours.ink}">${escaped(setting)}</text>`,
+        `<text x="0" y="${floor - HEIGHT - 7}" fill="${colours.ink}">${escapeHtml(setting)}</text>`,
         ...counts.flatMap((count, at) =>
           count === 0 ? [] : [bar(at * width, width - 1, count, colours.bar)],
         ),

@@ -2,6 +2,7 @@
 // Boundary: texts only. study/metrics.ts has the figures, file.ts the line of each run.
 import type { Metric, Metrics } from '../../../analysis/study/metrics';
 import { metricsOf } from '../../../analysis/study/metrics';
+import { toCsv } from '../../../runs/share/csv';
 import type { Failure } from './limit';
 import type { Done, Study } from './plan';
 
@@ -104,11 +105,8 @@ export function printCsv(study: Study, done: readonly Done[]): string {
       runsWith('without service at the end', stuck),
     ];
   });
-  const rows = lines.map((cells) => cells.map((cell) => quoted(String(cell))).join(','));
-  return [COLUMNS, ...rows].map((line) => `${line}\r\n`).join('');
+  return toCsv([COLUMNS.split(','), ...lines]);
 }
-
-const quoted = (text: string): string => (/[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
 /** The last line of --json. Times are in microseconds; null stands for never. */
 export function printEnd(study: Study, done: readonly Done[], failure: Failure | null): string {
