@@ -6,7 +6,7 @@ import type { Config } from '../engine/config';
 import { findings as findingTexts } from '../i18n/en/findings';
 import { yours } from '../i18n/en/yours';
 import { findingText } from '../i18n/findings';
-import { judge, lossesOf } from '../analysis/study/losses';
+import { planLosses } from '../analysis/study/planLosses';
 import { findingFacts, lossFacts, worldFacts } from './facts';
 
 function world(given: Readonly<Record<string, unknown>>): Config {
@@ -49,14 +49,13 @@ test.each([
 });
 
 test('a loss and a finding in words', () => {
-  const [loss] = lossesOf(listed);
-  if (!loss) throw new Error('nothing can be lost');
-  const ruling = judge(listed, new Set(loss.cases[0]));
-  expect(lossFacts(loss, { ruling, summary: null }, yours)).toEqual({
+  const [row] = planLosses({ config: listed });
+  if (!row) throw new Error('nothing can be lost');
+  expect(lossFacts(row.loss, { ...row.today, summary: null }, yours)).toEqual({
     end: 'down',
     what: 'Lose zone x',
-    happens: 'Down until enough masters return, or until somebody forces a takeover.',
-    basis: 'A new master needs 1 votes, and only 0 of the voters are left.',
+    happens: 'Down until enough masters return, or until you force a takeover.',
+    basis: 'A new master needs 1 vote, and no voter is left.',
   });
   const mend = [{ on: 'a', argv: ['CONFIG', 'SET', 'appendonly', 'yes'] }];
   const finding = { type: 'noPersistence', severity: 'hint', mend } as const;

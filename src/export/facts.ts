@@ -5,7 +5,7 @@ import type { FindingText, FindingTexts } from '../i18n/findings';
 import type { YoursTexts } from '../i18n/yours';
 import { endOf } from '../analysis/study/effect';
 import type { Effect } from '../analysis/study/effect';
-import type { Loss } from '../analysis/study/losses';
+import type { Loss } from '../analysis/study/planLosses';
 import type { Finding } from '../analysis/topology/findings';
 import { commonOf, isDecided, sentinelsOf, serversOf } from './places';
 import type { Directives, Place } from './places';
@@ -24,8 +24,8 @@ export const findingFacts = (
 export const lossFacts = (loss: Loss, effect: Effect, texts: YoursTexts): ReportLoss => ({
   end: endOf(effect),
   what: texts.loss(loss),
-  happens: texts.effect(effect),
-  basis: effect.summary ? texts.byRuns(effect.summary.runs) : texts.because(effect),
+  happens: texts.effect(effect, loss),
+  basis: effect.summary ? texts.byRuns(effect.summary.runs) : texts.because(effect, loss),
 });
 
 /** With the addresses of the simulation, which are the real ones where the world is like a real deployment. */

@@ -1,6 +1,6 @@
 // The shape of a language's texts for a person's own cluster: reading it, its zones, and what each loss does.
 import type { Effect } from '../analysis/study/effect';
-import type { Loss } from '../analysis/study/losses';
+import type { Loss } from '../analysis/study/planLosses';
 import type { NoTopology, UnreadReason } from '../analysis/topology/topology';
 
 export interface YoursTexts {
@@ -28,10 +28,10 @@ export interface YoursTexts {
   };
 
   readonly loss: (loss: Loss) => string;
-  /** What happens then, in one or two short sentences. */
-  readonly effect: (effect: Effect) => string;
-  /** The rule behind it, and what an operator has to do. */
-  readonly because: (effect: Effect) => string;
+  /** What happens then, in one or two short sentences that hold for every case of the loss. */
+  readonly effect: (effect: Effect, loss: Loss) => string;
+  /** The rule that decides the first case, and what an operator has to do. */
+  readonly because: (effect: Effect, loss: Loss) => string;
   readonly todo: (effect: Effect) => string;
   /** Severity without colour. */
   readonly ends: Readonly<Record<'down' | 'back' | 'fine', string>>;
@@ -43,6 +43,8 @@ export interface YoursTexts {
   readonly stop: string;
   /** Above the dots that stand for runs. */
   readonly outages: string;
+  /** Below the dots of runs that did not recover. */
+  readonly never: string;
   readonly byRule: string;
   readonly byRuns: (runs: number) => string;
 

@@ -5,7 +5,7 @@ import type { Action, Instant, Note, NoteContent, TimedAction } from '../engine/
 import type { Config } from '../engine/config';
 import type { Answer, Question } from '../engine';
 import type { Course, Sample } from '../analysis/study/series';
-import type { Outcome, Plan } from '../analysis/study/trial';
+import type { Outcome, Plan } from '../analysis/study/plan';
 import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
@@ -68,7 +68,7 @@ export type ToWorker =
   | { readonly type: 'hash'; readonly run: RunNumber }
   /** Carries out a transcript. It belongs to no run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
-  /** Lives through the loss of these servers once for each seed. It belongs to no run. */
+  /** Runs the loss of these servers once for each seed. It belongs to no run. */
   | {
       readonly type: 'study';
       readonly run: RunNumber;

@@ -1,20 +1,19 @@
-// Lives through losses for the page: many runs, divided among a few engines of their own. Boundary: study/ knows what is measured.
-import type { Outcome, Plan } from '../analysis/study/trial';
+// Runs trials for the page, divided among a few engines of their own. Boundary: study/ knows what is measured.
+import type { Outcome, Plan } from '../analysis/study/plan';
 import type { Remote } from './remote';
 import { startEngine } from './start';
 
-export interface Study<K> {
-  /** Ends all runs that are under way. What has been told stays. */
+export interface Study {
+  /** Ends all runs that are under way. Outcomes that were reported stay. */
   stop(): void;
   /** Resolves when every plan has had its runs, when the time is up, or after `stop`. */
   readonly done: Promise<void>;
-  readonly plans: ReadonlyMap<K, Plan>;
 }
 
 interface Options<K> {
-  /** How often each plan is to be lived through. */
+  /** How often each plan is run. */
   readonly runs: number;
-  /** Whether that seed has been lived through already. */
+  /** Whether that seed has been run already. */
   readonly have: (key: K, seed: number) => boolean;
   /** After that long, no further run begins. */
   readonly withinMs: number;
@@ -44,7 +43,7 @@ function* jobsOf<K>(
         };
 }
 
-export function startStudy<K>(plans: ReadonlyMap<K, Plan>, options: Options<K>): Study<K> {
+export function startStudy<K>(plans: ReadonlyMap<K, Plan>, options: Options<K>): Study {
   const jobs = jobsOf(plans, options);
   const engines = new Set<Remote>();
   const end = performance.now() + options.withinMs;
@@ -71,7 +70,7 @@ export function startStudy<K>(plans: ReadonlyMap<K, Plan>, options: Options<K>):
   };
   const all = async (): Promise<void> =>
     void (await Promise.all(Array.from({ length: engineCount() }, work)));
-  return { plans, stop, done: Promise.race([stopped, all()]) };
+  return { stop, done: Promise.race([stopped, all()]) };
 }
 
 type Ask = (plan: Plan, seeds: readonly number[]) => Promise<readonly Outcome[]>;

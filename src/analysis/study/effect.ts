@@ -4,11 +4,11 @@ import type { Summary } from './summary';
 
 export interface Effect {
   readonly ruling: Ruling;
-  /** Null while nothing has been lived through. */
+  /** Null until a trial has ended. */
   readonly summary: Summary | null;
 }
 
-/** Down: it stays so until somebody acts. Back: after a failover. Fine: nobody notices. */
+/** Down: it stays so until an operator acts. Back: after a failover. Fine: no interruption. */
 export type End = 'down' | 'back' | 'fine';
 
 export function endOf({ ruling: { rule }, summary }: Effect): End {

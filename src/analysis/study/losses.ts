@@ -1,5 +1,5 @@
-// What a deployment can lose at once, and what the rules of Redis already decide about it. What they leave open has to be lived
-// through. Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels). Boundary: worlds, no runs.
+// What the rules of Redis decide about a loss. What they leave open is measured in trials.
+// Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels). Boundary: configs, no runs.
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
@@ -14,7 +14,8 @@ export type Ruling =
   /** A master is lost, and too few voters are left to replace it. */
   | {
       readonly rule: 'noMajority';
-      readonly voters: 'masters' | 'sentinels';
+      /** None: plain replication, which has no failover. */
+      readonly voters: 'masters' | 'sentinels' | 'none';
       readonly masters: readonly string[];
       readonly have: number;
       readonly need: number;
@@ -36,9 +37,8 @@ export type Ruling =
       readonly kind: string;
     };
 
-interface Place {
-  readonly servers: readonly PlacedServer[];
-  readonly sentinels: readonly PlacedServer[];
+interface Layout {
+  readonly sentinels: ReadonlySet<string>;
   /** Masters that serve slots, by name. */
   readonly serving: ReadonlyMap<string, PlacedServer>;
   /** Replicas by the name of their master. */
@@ -46,7 +46,7 @@ interface Place {
   readonly masterOf: ReadonlyMap<string, string>;
 }
 
-function placeOf({ servers: all, deployment }: Config): Place {
+export function layoutOf({ servers: all, deployment }: Config): Layout {
   const servers = all.filter(({ name }) => !isSentinelName(name));
   const serving = servers.filter(
     (server) => server.master === null && (deployment !== 'cluster' || slotsOf(server) > 0),
@@ -55,8 +55,7 @@ function placeOf({ servers: all, deployment }: Config): Place {
   for (const server of servers)
     if (server.master !== null) heirs.set(server.master, [...(heirs.get(server.master) ?? []), server]);
   return {
-    servers,
-    sentinels: all.filter(({ name }) => isSentinelName(name)),
+    sentinels: new Set(all.map(({ name }) => name).filter(isSentinelName)),
     serving: new Map(serving.map((server) => [server.name, server])),
     heirs,
     masterOf: new Map(
@@ -68,36 +67,45 @@ function placeOf({ servers: all, deployment }: Config): Place {
 const slotsOf = ({ slots }: PlacedServer): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-const isOff = ({ parameters }: PlacedServer, config: Config): boolean => {
-  const given = { ...config.parameters, ...parameters };
-  const noFailover = given['cluster-replica-no-failover'] ?? given['cluster-slave-no-failover'];
-  const priority = given['replica-priority'] ?? given['slave-priority'];
-  return config.deployment === 'cluster' ? noFailover === 'yes' : priority === '0';
+export const canTakeOver = ({ parameters }: PlacedServer, config: Config): boolean => {
+  const directives = { ...config.parameters, ...parameters };
+  const noFailover = directives['cluster-replica-no-failover'] ?? directives['cluster-slave-no-failover'];
+  const priority = directives['replica-priority'] ?? directives['slave-priority'];
+  return config.deployment === 'cluster' ? noFailover !== 'yes' : priority !== '0';
 };
 
-export const judge = (config: Config, lost: ReadonlySet<string>): Ruling =>
-  judgeAt(config, placeOf(config), lost);
+export function votesAfter(
+  config: Config,
+  lost: ReadonlySet<string>,
+  { serving, sentinels } = layoutOf(config),
+) {
+  const isCluster = config.deployment === 'cluster';
+  const voters = isCluster ? serving : sentinels;
+  return {
+    voters: voters.size,
+    have: voters.size - [...lost].filter((name) => voters.has(name)).length,
+    need: Math.max(Math.floor(voters.size / 2) + 1, isCluster ? 0 : config.quorum),
+  };
+}
 
 /** Looks only at what is lost: there may be a thousand servers, and a thousand losses. */
-function judgeAt(config: Config, place: Place, lost: ReadonlySet<string>): Ruling {
-  const { sentinels, serving, heirs, masterOf } = place;
+export function judge(config: Config, lost: ReadonlySet<string>, layout = layoutOf(config)): Ruling {
+  const { serving, heirs, masterOf } = layout;
   const isCluster = config.deployment === 'cluster';
   const heirsOf = (master: string): readonly PlacedServer[] =>
     (heirs.get(master) ?? []).filter(({ name }) => !lost.has(name));
   const gone = [...lost].flatMap((name) => serving.get(name) ?? []);
-  const voters = isCluster ? serving.size : sentinels.length;
-  const away = isCluster ? gone.length : sentinels.filter(({ name }) => lost.has(name)).length;
-  const have = voters - away;
-  const need = Math.max(Math.floor(voters / 2) + 1, isCluster ? 0 : config.quorum);
+  const { voters, have, need } = votesAfter(config, lost, layout);
   if (gone.length === 0) {
     const masters = new Set([...lost].flatMap((name) => masterOf.get(name) ?? []));
     const bare = [...masters].filter((name) => serving.has(name) && heirsOf(name).length === 0);
     return { rule: 'served', bare, isGuarded: have >= need };
   }
   const masters = gone.map(({ name }) => name);
-  if (have < need)
-    return { rule: 'noMajority', voters: isCluster ? 'masters' : 'sentinels', masters, have, need };
-  const ending = gone.filter(({ name }) => heirsOf(name).every((heir) => isOff(heir, config)));
+  const who = isCluster ? 'masters' : config.deployment === 'sentinel' ? 'sentinels' : 'none';
+  if (have < need && (who !== 'none' || masters.some((name) => heirsOf(name).length > 0)))
+    return { rule: 'noMajority', voters: who, masters, have, need };
+  const ending = gone.filter(({ name }) => heirsOf(name).every((heir) => !canTakeOver(heir, config)));
   if (ending.length > 0) {
     const slots = ending.reduce((sum, master) => sum + slotsOf(master), 0);
     const all = !isCluster || config['cluster-require-full-coverage'];
@@ -106,86 +114,4 @@ function judgeAt(config: Config, place: Place, lost: ReadonlySet<string>): Rulin
   const left = masters.map((name) => heirsOf(name).length).toSorted((a, b) => a - b);
   const slots = gone.reduce((sum, master) => sum + slotsOf(master), 0);
   return { rule: 'open', masters, slots, kind: [voters, have, ...left].join(' ') };
-}
-
-/** Losses that end alike, as one row: `any one master`. */
-export interface Loss {
-  readonly of: 'zone' | 'master' | 'replica' | 'sentinel' | 'pair' | 'chosen';
-  /** What is lost in each case: one of them happens. */
-  readonly cases: readonly (readonly string[])[];
-  /** The zone, or ''. */
-  readonly zone: string;
-  readonly ruling: Ruling;
-}
-
-/**
- * What a person has chosen, every zone, every kind of server, and the pairs that stop the cluster although neither of the two does
- * alone.
- */
-export function lossesOf(config: Config, chosen: readonly string[] = []): readonly Loss[] {
-  const place = placeOf(config);
-  const { servers, sentinels } = place;
-  const rule = (lost: readonly string[]): Ruling => judgeAt(config, place, new Set(lost));
-  const zones = [...new Set(config.servers.flatMap(({ zone }) => zone ?? []))].toSorted();
-  const one = (of: Loss['of'], names: readonly string[]): Loss[] =>
-    alike(
-      rule,
-      names.map((name) => [name]),
-    ).map((group) => ({ of, zone: '', ...group }));
-  return [
-    ...(chosen.length > 0
-      ? [{ of: 'chosen', zone: '', cases: [chosen], ruling: rule(chosen) } as const]
-      : []),
-    ...zones.map((zone): Loss => {
-      const lost = config.servers.filter((server) => server.zone === zone).map(({ name }) => name);
-      return { of: 'zone', zone, cases: [lost], ruling: rule(lost) };
-    }),
-    ...one(
-      'master',
-      servers.filter(({ master }) => master === null).map(({ name }) => name),
-    ),
-    ...one(
-      'replica',
-      servers.filter(({ master }) => master !== null).map(({ name }) => name),
-    ),
-    ...one(
-      'sentinel',
-      sentinels.map(({ name }) => name),
-    ),
-    ...pairsOf(config, rule),
-  ];
-}
-
-type Rule = (lost: readonly string[]) => Ruling;
-
-interface Group {
-  readonly cases: readonly (readonly string[])[];
-  readonly ruling: Ruling;
-}
-
-/** Groups what the rules judge alike: the same rule, and the same way when it has to be lived through. */
-function alike(rule: Rule, cases: readonly (readonly string[])[]): readonly Group[] {
-  const groups = new Map<string, { cases: (readonly string[])[]; ruling: Ruling }>();
-  for (const lost of cases) {
-    const ruling = rule(lost);
-    const key =
-      ruling.rule === 'open' ? ruling.kind : `${ruling.rule} ${'isGuarded' in ruling && ruling.isGuarded}`;
-    const found = groups.get(key);
-    if (found) found.cases.push(lost);
-    else groups.set(key, { cases: [lost], ruling });
-  }
-  return [...groups.values()];
-}
-
-/** Beyond this, only pairs of a master and its replica, and of two masters, are looked at. */
-const MANY = 60;
-
-/** Pairs that stop something, although each of the two alone does not. */
-function pairsOf(config: Config, rule: Rule): readonly Loss[] {
-  const names = config.servers.map(({ name }) => name);
-  const stops = (lost: readonly string[]): boolean => ['noMajority', 'noReplica'].includes(rule(lost).rule);
-  const harmless = names.filter((name) => !stops([name]));
-  if (harmless.length > MANY) return [];
-  const pairs = harmless.flatMap((a, i) => harmless.slice(i + 1).map((b) => [a, b]));
-  return alike(rule, pairs.filter(stops)).map((group) => ({ of: 'pair', zone: '', ...group }));
 }

@@ -1,16 +1,9 @@
-// What one run comes to: how long some slot was not served, which writes are lost, when all agreed again, who took over.
-// Boundary: looks at a run while somebody else carries it out, and changes nothing in it.
-import { service } from '../../engine';
+// Measures one run: how long some slot was not served, which writes are lost, when all agreed again, who took over.
+// Boundary: watches a run that the caller drives, and changes nothing in it.
+import { answer, service } from '../../engine';
 import type { Simulation } from '../../engine';
-import { answer } from '../../engine';
 import type { Instant, Note } from '../../engine/record';
-import { promotionIn } from './trial';
-import type { Outcome } from './trial';
-
-export interface Result extends Outcome {
-  /** µs from the first loss until all that run agreed again on who serves what. Null if they did not. */
-  readonly agreement: number | null;
-}
+import type { Outcome } from './plan';
 
 export interface Observer {
   hear(note: Note): void;
@@ -18,7 +11,7 @@ export interface Observer {
   look(): void;
   /** All agree, and have done so for that long, µs. */
   settledFor(): number;
-  result(): Result;
+  outcome(): Outcome;
 }
 
 const losses: ReadonlySet<string> = new Set(['killed', 'unplugged', 'frozen', 'cut', 'exited']);
@@ -49,11 +42,14 @@ const turns: ReadonlySet<string> = new Set([
   '+reset-master',
 ]);
 
-export function observe(simulation: Simulation): Observer {
+/** `isGossipOnly`: no command or restart changes a node's table, so every change comes with a note of that node. */
+export function observe(simulation: Simulation, isGossipOnly: boolean): Observer {
   const elected: string[] = [];
-  const promotion = promotionIn(simulation.config);
-  /** Nodes that hold the cluster to be down: while there is one, nobody needs to compare tables. */
+  const promotion = simulation.config.deployment === 'cluster' ? 'promoted' : 'becameMaster';
+  /** Nodes that hold the cluster to be down: while there is one, tables need not be compared. */
   const down = new Set<string>();
+  /** The sides of the last dispute, without the nodes that have changed since. Comparing all tables after each note is cubic. */
+  let sides: readonly Set<string>[] = [];
   let turned = true;
   let lostAt: number | null = null;
   let partedAt: number | null = null;
@@ -61,7 +57,10 @@ export function observe(simulation: Simulation): Observer {
   const look = (): void => {
     if (!turned) return;
     turned = false;
-    const isAgreed = down.size === 0 && agree(simulation);
+    if (isGossipOnly && sides.filter(({ size }) => size > 0).length > 1) return;
+    const isServed = down.size === 0 && simulation.read(service).since === null;
+    sides = isServed ? disputeIn(simulation) : [];
+    const isAgreed = isServed && sides.length === 0 && sentinelsAgree(simulation);
     if (isAgreed) agreedAt ??= simulation.now;
     else {
       agreedAt = null;
@@ -72,6 +71,7 @@ export function observe(simulation: Simulation): Observer {
     hear({ type, process, at }) {
       if (!turns.has(type)) return;
       turned = true;
+      for (const side of sides) side.delete(process);
       if (type === promotion) elected.push(process);
       if (losses.has(type)) lostAt ??= at;
       if (type === 'clusterDown') down.add(process);
@@ -79,7 +79,7 @@ export function observe(simulation: Simulation): Observer {
     },
     look,
     settledFor: () => (agreedAt === null ? -1 : simulation.now - agreedAt),
-    result() {
+    outcome() {
       look();
       const { missing, since } = simulation.read(service);
       const writesLost = simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation);
@@ -101,18 +101,17 @@ function lostIn(simulation: Simulation): number {
   return writesLost + writesAtRisk;
 }
 
-/** Every slot is served, and all processes that run have the same idea of by whom. */
-function agree(simulation: Simulation): boolean {
-  if (simulation.read(service).since !== null) return false;
-  const { deployment } = simulation.config;
-  if (deployment === 'cluster') {
-    const seen = simulation.read((run) => answer({ kind: 'disputes' }, { ...run, notes: [] }));
-    return (
-      seen?.kind === 'disputes' &&
-      seen.disputes.every(({ topic }) => topic !== 'slots' && topic !== 'clusterState')
-    );
-  }
-  if (deployment !== 'sentinel') return true;
+/** The sides of one dispute among running nodes about who serves what. Empty if there is none. */
+function disputeIn(simulation: Simulation): readonly Set<string>[] {
+  if (simulation.config.deployment !== 'cluster') return [];
+  const seen = simulation.read((run) => answer({ kind: 'disputes' }, { ...run, notes: [] }));
+  const disputes = seen?.kind === 'disputes' ? seen.disputes : [];
+  const found = disputes.find(({ topic }) => topic === 'slots' || topic === 'clusterState');
+  return found?.says.map(({ by }) => new Set(by)) ?? [];
+}
+
+function sentinelsAgree(simulation: Simulation): boolean {
+  if (simulation.config.deployment !== 'sentinel') return true;
   const { nodes, sentinels } = simulation.survey();
   const [master, ...others] = nodes.filter(({ process, role }) => process === 'up' && role === 'master');
   const isFollowed = sentinels.every(({ process, follows }) => process !== 'up' || follows === master?.name);
@@ -120,8 +119,8 @@ function agree(simulation: Simulation): boolean {
 }
 
 /**
- * The same run, looked at after each event. `isOver` is given the number of actions so far, and says when the rest would change
- * nothing: time then stands still.
+ * The same run, looked at after each event. `isOver` gets the number of actions so far, and says when the rest would change
+ * nothing: time then stops.
  */
 export function observed(
   simulation: Simulation,

@@ -1,53 +1,74 @@
-// Many outcomes in a few figures. Boundary: numbers only.
-import type { Outcome } from './trial';
+// The summary of many runs: median, 10th and 90th percentile, and the seed of the worst run. Source: docs/study.md.
+// Boundary: numbers only. The order of the runs changes nothing.
+import type { Outcome } from './plan';
 
-export interface Spread {
-  /** 10 %, 50 % and 90 % of the outcomes are at most this. */
-  readonly low: number;
-  readonly median: number;
-  readonly high: number;
+/** Null stands for a time that never came, which is worse than any number. */
+export interface Metric {
+  readonly median: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
+  readonly worst: number | null;
+  /** The first seed with the worst value. */
+  readonly seed: number;
 }
 
 export interface Summary {
   readonly runs: number;
-  /** Runs in which not every slot was served again. */
+  /** Runs in which some slot was not served at the end. */
   readonly stuck: number;
-  /** µs without service, over the runs that came back; null if none did. */
-  readonly outage: Spread | null;
-  readonly writesLost: Spread;
-  /** The most writes that one run has lost. */
-  readonly mostLost: number;
-  /** The seeds of the run in the middle and of the worst one. */
+  readonly outage: Metric;
+  readonly lost: Metric;
+  readonly agreement: Metric;
+  /** In how many runs each server took over; in the order of their names. */
+  readonly elected: Readonly<Record<string, number>>;
+  /** Runs in which none did. */
+  readonly nobody: number;
+  /** The first seed with the median outage. */
   readonly typical: number;
-  readonly worst: number;
 }
 
-/** The value that the given share of the sorted numbers does not exceed. */
+/** The value that this share of the sorted numbers does not exceed. */
 export const quantile = (sorted: readonly number[], share: number): number =>
   sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(sorted.length * share) - 1))] ?? 0;
 
-export function spreadOf(numbers: readonly number[]): Spread {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  return { low: quantile(sorted, 0.1), median: quantile(sorted, 0.5), high: quantile(sorted, 0.9) };
+const firstSeed = (outcomes: readonly Outcome[]): number =>
+  outcomes.reduce((least, { seed }) => Math.min(least, seed), Infinity);
+
+const finite = (value: number): number | null => (value === Infinity ? null : value);
+
+function metricOf(outcomes: readonly Outcome[], valueOf: (outcome: Outcome) => number | null): Metric {
+  const values = outcomes.map((outcome) => valueOf(outcome) ?? Infinity);
+  const sorted = values.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const worst = sorted.at(-1) ?? 0;
+  return {
+    median: finite(quantile(sorted, 0.5)),
+    low: finite(quantile(sorted, 0.1)),
+    high: finite(quantile(sorted, 0.9)),
+    worst: finite(worst),
+    seed: firstSeed(outcomes.filter((_, i) => values[i] === worst)),
+  };
 }
 
-/** The same whatever the order of the outcomes. Null if there are none. */
+/** Null without any runs. */
 export function summarise(outcomes: readonly Outcome[]): Summary | null {
-  const length = ({ outage }: Outcome): number => outage ?? Infinity;
-  const sorted = outcomes.toSorted((a, b) =>
-    length(a) < length(b) ? -1 : length(a) > length(b) ? 1 : a.writesLost - b.writesLost || a.seed - b.seed,
-  );
-  const [middle, last] = [sorted[(sorted.length - 1) >> 1], sorted.at(-1)];
-  if (!middle || !last) return null;
-  const back = outcomes.flatMap(({ outage }) => (outage === null ? [] : [outage]));
-  const lost = outcomes.map(({ writesLost }) => writesLost);
+  if (outcomes.length === 0) return null;
+  const outages = metricOf(outcomes, ({ outage }) => outage);
   return {
     runs: outcomes.length,
-    stuck: outcomes.length - back.length,
-    outage: back.length > 0 ? spreadOf(back) : null,
-    writesLost: spreadOf(lost),
-    mostLost: Math.max(...lost),
-    typical: middle.seed,
-    worst: last.seed,
+    stuck: outcomes.filter(({ outage }) => outage === null).length,
+    outage: outages,
+    lost: metricOf(outcomes, ({ writesLost }) => writesLost),
+    agreement: metricOf(outcomes, ({ agreement }) => agreement),
+    elected: electedIn(outcomes),
+    nobody: outcomes.filter(({ elected }) => elected.length === 0).length,
+    typical: firstSeed(outcomes.filter(({ outage }) => outage === outages.median)),
   };
+}
+
+function electedIn(outcomes: readonly Outcome[]): Summary['elected'] {
+  const counts = new Map<string, number>();
+  for (const { elected } of outcomes)
+    for (const name of new Set(elected)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const names = [...counts.keys()].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  return Object.fromEntries(names.map((name) => [name, counts.get(name) ?? 0]));
 }

@@ -1,66 +1,54 @@
-// One life of a world: some servers are lost, and the time is measured until all slots are served again.
-// Boundary: one run. losses.ts says what can be lost, summary.ts adds up many trials.
-import { create, service } from '../../engine';
-import type { Config } from '../../engine/config';
-import type { Instant, Note, TimedAction } from '../../engine/record';
+// The runner of the page and of `hashslot study`: one measured run, which ends as soon as its outcome cannot change.
+// Boundary: imports the engine, so the page uses it only in a worker. observe.ts measures, summary.ts adds up many trials.
+import { create } from '../../engine';
+import type { Action, Config, Note, Simulation } from '../../engine';
+import { observe, observed } from './observe';
+import type { Observer } from './observe';
+import { deadlineOf, LOST_AT, timelineOf, timeoutOf } from './plan';
+import type { Outcome, Plan } from './plan';
 
-export interface Plan {
-  readonly config: Config;
-  /** Servers and sentinels that are killed at the same instant. */
-  readonly lost: readonly string[];
+export interface Trial {
+  readonly simulation: Simulation;
+  outcome(): Outcome;
 }
 
-export interface Outcome {
-  readonly seed: number;
-  /** µs from the loss until every slot was served again. Null if that did not happen within `patience`. */
-  readonly outage: number | null;
-  /** Acknowledged writes that are lost, or will be as things look. */
-  readonly writesLost: number;
-  /** The servers that took over, in that order. */
-  readonly elected: readonly string[];
+/** µs of agreement after which no election is still under way. */
+const SETTLED = 500_000;
+
+/** The caller drives the simulation. `actions` are all that it is going to do. */
+export function startTrial(
+  config: Config,
+  seed: number,
+  actions: readonly Action[],
+  onNote?: (note: Note) => void,
+): Trial {
+  let observer: Observer | null = null; // the first notes come while the simulation is created
+  const hear = (note: Note): void => {
+    observer?.hear(note);
+    onNote?.(note);
+  };
+  const simulation = create(config, seed, { listener: { note: hear } });
+  const endsEarly = actions.every(({ type }) => immediate.has(type)) && isReliable(config);
+  observer = observe(simulation, endsEarly);
+  const isOver = (acted: number): boolean =>
+    endsEarly && acted === actions.length && observer.settledFor() >= SETTLED;
+  return { simulation: observed(simulation, observer, isOver), outcome: () => observer.outcome() };
 }
 
-/** The world has a little past by then: clients have written, heartbeats have spread. */
-export const LOST_AT = 3_000_000 as Instant;
-const STEP = 100_000;
-/** An election may fail a few times. Whoever has not been replaced by then never will be. */
-export const patience = ({ config }: Plan): number => 60_000_000 + 6000 * timeoutOf(config);
-const timeoutOf = (config: Config): number =>
-  config.deployment === 'sentinel'
-    ? config['down-after-milliseconds'] + config['failover-timeout']
-    : config['cluster-node-timeout'];
-/** After that long without a gap the service counts as back: elections that were still under way have ended by then. */
-export const SETTLED = 500_000;
+export function runTrial({ config, lost }: Plan, seed: number): Outcome {
+  const actions = timelineOf(lost).map(({ action }) => action);
+  const trial = startTrial(config, seed, actions);
+  trial.simulation.runUntil(LOST_AT);
+  for (const action of actions) trial.simulation.act(action);
+  trial.simulation.runUntil(deadlineOf(config));
+  return trial.outcome();
+}
 
-/** The note of a server that takes over. */
-export const promotionIn = ({ deployment }: Config): Note['type'] =>
-  deployment === 'cluster' ? 'promoted' : 'becameMaster';
+/** These have their whole effect at once. Other actions may have one long after all processes have agreed. */
+const immediate: ReadonlySet<string> = new Set(['kill', 'unplug', 'freeze', 'workload']);
 
-/** The actions of a trial, so that the page can open it as a run. */
-export const timelineOf = (lost: readonly string[]): readonly TimedAction[] =>
-  lost.map((id) => ({ at: LOST_AT, action: { type: 'kill', id } }));
-
-export function runTrial(plan: Plan, seed: number): Outcome {
-  const elected: string[] = [];
-  const promotion = promotionIn(plan.config);
-  const simulation = create(plan.config, seed, {
-    listener: { note: (note) => void (note.type === promotion && elected.push(note.process)) },
-  });
-  simulation.runUntil(LOST_AT);
-  for (const { action } of timelineOf(plan.lost)) simulation.act(action);
-  // What is acknowledged by now can be lost. Later requests would only cost time.
-  if (plan.config.rate > 0) simulation.act({ type: 'workload', rate: 0 });
-  const end = LOST_AT + patience(plan);
-  let back: number | null = null;
-  while (simulation.now < end) {
-    simulation.runUntil((simulation.now + STEP) as Instant);
-    const { missing, since } = simulation.read(service);
-    if (since !== null) back = null;
-    else back ??= simulation.now;
-    if (back !== null && simulation.now - back >= SETTLED) {
-      const { lost } = simulation.ledger();
-      return { seed, outage: missing, writesLost: lost + simulation.survey().totals.writesAtRisk, elected };
-    }
-  }
-  return { seed, outage: null, writesLost: simulation.ledger().lost, elected };
+/** If messages are slow or lost, processes that agree may disagree again. */
+function isReliable(config: Config): boolean {
+  const slowest = config.latency + config.jitter + config['command-time'];
+  return config.formed && config.loss === 0 && config.duplicate === 0 && slowest * 10 <= timeoutOf(config);
 }

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Instant } from '../../engine/record';
 import { readTopology } from '.';
+import { topology as sample } from './testdata/findingsSample';
 import { worldLike } from './world';
 import type { Likeness } from './world';
 
@@ -58,4 +59,9 @@ test.each(readdirSync(folder).filter((file) => /^\d/.test(file)))('%s runs', (fi
   for (const id of dead) expect(simulation.act({ type: 'kill', id })).toBeNull();
   simulation.runUntil(2_000_000 as Instant);
   expect(simulation.survey().nodes.filter(({ process }) => process === 'dead')).toHaveLength(dead.length);
+});
+
+test('a sentinel that is reported down does not run, and so has no vote', () => {
+  const sentinels = [false, true, false].map((isDown, i) => ({ ip: '10.0.0.1', port: 26_379 + i, isDown }));
+  expect(worldLike(sample({ deployment: 'sentinel', sentinels }), {}, 0)).toMatchObject({ dead: ['s2'] });
 });

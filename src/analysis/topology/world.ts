@@ -10,7 +10,7 @@ type Zones = Readonly<Record<string, string>>;
 
 export interface Likeness {
   readonly config: Config;
-  /** Servers that do not run: they are killed as the run begins. */
+  /** Servers and sentinels that do not run. */
   readonly dead: readonly string[];
 }
 
@@ -20,8 +20,8 @@ const SENTINEL_PORT = 26_379;
 const LAST_SLOT = 16_383;
 
 export function worldLike(topology: Topology, zones: Zones, rate: number): Likeness | ConfigError {
-  const lack = lackIn(topology);
-  if (lack) return lack;
+  const missing = missingSource(topology);
+  if (missing) return missing;
   const { deployment, sentinels, watched, settings } = topology;
   const named = topology.servers.filter(({ state }) => state !== 'handshake');
   const placed = named.length > 0 ? inOrder(named) : [unnamed];
@@ -51,18 +51,19 @@ export function worldLike(topology: Topology, zones: Zones, rate: number): Liken
     rate,
     reads: 0.5,
     'cluster-node-timeout': NODE_TIMEOUT_MS,
-    ...(watched && input(watched)),
+    ...(watched && sentinelSettings(watched)),
     ...settingsOf(settings),
   });
   if (isConfigError(config)) return config;
   const isDead = ({ state }: Server): boolean => ['fail', 'noaddr', 'unreachable'].includes(state);
-  return { config, dead: placed.filter(isDead).map(({ name }) => name) };
+  const down = watchers.filter((_, index) => deployment === 'sentinel' && sentinels[index]?.isDown);
+  return { config, dead: [...placed.filter(isDead), ...down].map(({ name }) => name) };
 }
 
 const placing: readonly SourceName[] = ['CLUSTER NODES', 'nodes.conf', 'CLUSTER SHARDS', 'CLUSTER SLOTS'];
 
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
-function lackIn({ deployment, servers, read }: Topology): ConfigError | null {
+function missingSource({ deployment, servers, read }: Topology): ConfigError | null {
   const isPlaced =
     deployment === 'cluster' ? read.some((source) => placing.includes(source)) : servers.length > 0;
   if (isPlaced || deployment === 'sentinel') return null;
@@ -139,7 +140,12 @@ function claimed(slots: readonly Range[], owned: Uint8Array): Range[] {
   return free;
 }
 
-const input = ({ quorum, downAfterMs, failoverTimeoutMs, parallelSyncs }: NonNullable<Topology['watched']>) =>
+const sentinelSettings = ({
+  quorum,
+  downAfterMs,
+  failoverTimeoutMs,
+  parallelSyncs,
+}: NonNullable<Topology['watched']>) =>
   Object.fromEntries(
     Object.entries({
       quorum,

@@ -1,6 +1,6 @@
 // English: a person's own cluster.
 import type { Effect } from '../../analysis/study/effect';
-import type { Loss } from '../../analysis/study/losses';
+import type { Loss } from '../../analysis/study/planLosses';
 import type { Summary } from '../../analysis/study/summary';
 import type { YoursTexts } from '../yours';
 import { number } from './format';
@@ -17,47 +17,52 @@ const seconds = (us: number): string => {
   return value < 10 ? String(Math.round(value * 10) / 10) : String(Math.round(value));
 };
 
-const kinds = { master: 'master', replica: 'replica', sentinel: 'sentinel' };
+function pair([one, other]: Loss['roles']): string {
+  if (one === other) return `two ${one}s`;
+  return other === 'replica' ? 'a master with its last replica' : 'a master and a sentinel';
+}
 
-function loss({ of, zone, cases, ruling }: Loss): string {
+function loss({ of, zone, cases, roles }: Loss): string {
   const [first = []] = cases;
   if (of === 'zone') return `Lose zone ${zone}`;
   if (of === 'chosen') return `Lose ${few(first)}`;
   if (of === 'pair')
     return cases.length === 1
       ? `Lose ${and(first)}`
-      : `Lose ${ruling.rule === 'noReplica' ? 'a master with its last replica' : 'two masters'} at once: ${number(cases.length)} pairs`;
-  return cases.length === 1
-    ? `Lose ${first.join('')}`
-    : `Lose any one of ${number(cases.length)} ${kinds[of]}s`;
+      : `Lose ${pair(roles)} at once: ${number(cases.length)} pairs`;
+  return cases.length === 1 ? `Lose ${first.join('')}` : `Lose any one of ${number(cases.length)} ${of}s`;
 }
 
-function writes({ mostLost }: Summary): string {
-  return mostLost === 0 ? 'No write lost.' : `Up to ${counted(mostLost, 'write')} lost.`;
+/** Runs that never recovered count as the longest, so a percentile may have no value. */
+function measured({ outage: { low, median, high }, lost, stuck, runs }: Summary): string {
+  const down = `Stayed down in ${stuck === runs ? 'all' : `${number(stuck)} of`} ${counted(runs, 'run')}.`;
+  if (low === null || median === null) return down;
+  const range = high === null ? `${seconds(low)} s to never` : `${seconds(low)}–${seconds(high)}`;
+  const writes = lost.worst ? `Up to ${counted(lost.worst, 'write')} lost.` : 'No write lost.';
+  return `Back after ${seconds(median)} s (${range}). ${stuck > 0 ? down : writes}`;
 }
 
-function effect({ ruling, summary }: Effect): string {
+const withoutVotes = {
+  masters: 'Down until enough masters return, or until you force a takeover.',
+  sentinels: 'Down until the master or enough sentinels return, or until you promote a replica.',
+  none: 'Down until the master returns, or until you promote a replica.',
+};
+
+function effect({ ruling, summary }: Effect, { cases }: Loss): string {
   switch (ruling.rule) {
     case 'served':
       if (!ruling.isGuarded) return 'No interruption, but no master could be replaced meanwhile.';
       return ruling.bare.length === 0
         ? 'No interruption.'
-        : `No interruption. ${few(ruling.bare)} ${ruling.bare.length === 1 ? 'has' : 'have'} no replica meanwhile.`;
+        : `No interruption. ${cases.length > 1 ? counted(ruling.bare.length, 'master') : few(ruling.bare)} ${ruling.bare.length === 1 ? 'has' : 'have'} no replica meanwhile.`;
     case 'noMajority':
-      return ruling.voters === 'masters'
-        ? 'Down until enough masters return, or until somebody forces a takeover.'
-        : 'Down until the master or enough sentinels return, or until somebody promotes a replica.';
+      return withoutVotes[ruling.voters];
     case 'noReplica':
       if (ruling.slots === 0) return `Down until ${back(ruling.masters)}.`;
       if (ruling.all) return `Down until ${back(ruling.masters)}: full coverage is required.`;
-      return `${counted(ruling.slots, 'slot')} without service until ${back(ruling.masters)}. The others go on.`;
-    case 'open': {
-      if (summary === null) return 'A replica takes over. Measuring how long that takes …';
-      const { outage, stuck, runs } = summary;
-      if (outage === null) return `Stayed down in all ${counted(runs, 'run')}.`;
-      const time = `Back after ${seconds(outage.median)} s (${seconds(outage.low)}–${seconds(outage.high)}).`;
-      return stuck > 0 ? `${time} Stayed down in ${stuck} of ${runs} runs.` : `${time} ${writes(summary)}`;
-    }
+      return `${cases.length > 1 ? `The slots of ${counted(ruling.masters.length, 'master')} are` : counted(ruling.slots, 'slot')} without service until ${back(ruling.masters)}. The others go on.`;
+    case 'open':
+      return summary ? measured(summary) : 'A replica takes over. Measuring how long that takes …';
   }
 }
 
@@ -68,7 +73,8 @@ function because({ ruling }: Effect): string {
     case 'served':
       return 'No master with slots is lost.';
     case 'noMajority':
-      return `A new master needs ${ruling.need} votes, and only ${ruling.have} of the voters ${ruling.have === 1 ? 'is' : 'are'} left.`;
+      if (ruling.voters === 'none') return 'Without sentinels, no replica is promoted automatically.';
+      return `A new master needs ${counted(ruling.need, 'vote')}, and ${ruling.have === 0 ? 'no voter' : `only ${ruling.have} of the voters`} ${ruling.have > 1 ? 'are' : 'is'} left.`;
     case 'noReplica':
       return `${few(ruling.masters)}: no replica is left that could be elected.`;
     case 'open':
@@ -76,11 +82,12 @@ function because({ ruling }: Effect): string {
   }
 }
 
-function todo({ ruling }: Effect): string {
+function todo({ ruling, summary }: Effect): string {
+  if (summary?.stuck) return 'Do not rely on it: start the lost servers again, and see Findings.';
   switch (ruling.rule) {
     case 'served':
     case 'open':
-      return 'Nobody has to act. Start the lost servers again, so that there are replicas for the next time.';
+      return 'Nothing is urgent. Start the lost servers again, so that there are replicas for the next time.';
     case 'noMajority':
       return `Start the lost servers again. If they do not come back: ${
         ruling.voters === 'masters'
@@ -120,7 +127,7 @@ export const yours: YoursTexts = {
     slots: 'expected slots such as 0-5460',
     address: 'expected an address such as 10.0.0.1:6379',
     id: 'expected an id of 40 hexadecimal digits',
-    twice: 'says something else than an earlier line',
+    twice: 'contradicts an earlier line',
   },
   line: (line) => `Line ${line}`,
   tabs: {
@@ -132,7 +139,8 @@ export const yours: YoursTexts = {
   },
   loss,
   effect,
-  because,
+  because: (result, { cases: [first = [], second] }) =>
+    `${second ? `Take ${and(first)} as an example. ` : ''}${because(result)}`,
   todo,
   ends: { down: 'stays down', back: 'comes back', fine: 'goes on' },
   watch: 'Watch it',
@@ -142,6 +150,7 @@ export const yours: YoursTexts = {
   running: (done, wanted) => `${number(done)} of ${number(wanted)} runs`,
   stop: 'Stop',
   outages: 'Seconds without service. Each dot is a run; click one to watch it.',
+  never: 'never',
   byRule: 'This follows from a rule.',
   byRuns: (runs) => `From ${counted(runs, 'run')}.`,
   choose: 'Lose other servers together',

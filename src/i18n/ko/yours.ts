@@ -1,6 +1,6 @@
 // Korean: a person's own cluster.
 import type { Effect } from '../../analysis/study/effect';
-import type { Loss } from '../../analysis/study/losses';
+import type { Loss } from '../../analysis/study/planLosses';
 import type { Summary } from '../../analysis/study/summary';
 import { josa } from '../josa';
 import type { YoursTexts } from '../yours';
@@ -17,11 +17,13 @@ const seconds = (us: number): string => {
 
 const kinds = { master: '마스터', replica: '레플리카', sentinel: '센티널' };
 
-function loss({ of, zone, cases, ruling }: Loss): string {
+function loss({ of, zone, cases, roles }: Loss): string {
   const [first = []] = cases;
   if (of === 'zone') return `존 ${zone} 장애`;
   if (of === 'pair' && cases.length > 1) {
-    const who = ruling.rule === 'noReplica' ? '마스터와 마지막 레플리카' : '마스터 2대';
+    const [one = 'master', other] = roles;
+    const who =
+      one === other ? `${kinds[one]} 2대` : `마스터와 ${other === 'replica' ? '마지막 레플리카' : '센티널'}`;
     return `${who} 동시 장애: ${number(cases.length)}가지 조합`;
   }
   if (of === 'pair' || of === 'chosen' || cases.length === 1)
@@ -29,34 +31,36 @@ function loss({ of, zone, cases, ruling }: Loss): string {
   return `${kinds[of]} ${number(cases.length)}대 중 1대 장애`;
 }
 
-const writes = ({ mostLost }: Summary): string =>
-  mostLost === 0 ? '유실된 쓰기 없음.' : `쓰기 최대 ${number(mostLost)}개 유실.`;
+function measured({ outage: { low, median, high }, lost, stuck, runs }: Summary): string {
+  const down = `${number(runs)}번 ${stuck === runs ? '모두' : `중 ${number(stuck)}번은`} 복구되지 않았습니다.`;
+  if (low === null || median === null) return down;
+  const range = high === null ? `${seconds(low)}초~복구 안 됨` : `${seconds(low)}~${seconds(high)}초`;
+  const writes = lost.worst ? `쓰기 최대 ${number(lost.worst)}개 유실.` : '유실된 쓰기 없음.';
+  return `${seconds(median)}초 뒤 복구(${range}). ${stuck > 0 ? down : writes}`;
+}
 
-function effect({ ruling, summary }: Effect): string {
+const withoutVotes = {
+  masters: '복구하거나 레플리카를 강제로 승격할 때까지 중단됩니다.',
+  sentinels: '마스터나 필요한 수의 센티널을 복구하거나 레플리카를 직접 승격할 때까지 중단됩니다.',
+  none: '마스터를 복구하거나 레플리카를 직접 승격할 때까지 중단됩니다.',
+};
+
+function effect({ ruling, summary }: Effect, { cases }: Loss): string {
   switch (ruling.rule) {
     case 'served':
       if (!ruling.isGuarded)
         return '서비스 영향은 없지만, 그동안 마스터에 장애가 나면 페일오버할 수 없습니다.';
       return ruling.bare.length === 0
         ? '서비스 영향이 없습니다.'
-        : `서비스 영향이 없습니다. 그동안 ${few(ruling.bare)}에는 레플리카가 없습니다.`;
+        : `서비스 영향이 없습니다. 그동안 ${cases.length > 1 ? `마스터 ${ruling.bare.length}대` : few(ruling.bare)}에는 레플리카가 없습니다.`;
     case 'noMajority':
-      return ruling.voters === 'masters'
-        ? '복구하거나 레플리카를 강제로 승격할 때까지 중단됩니다.'
-        : '마스터나 센티널 과반수를 복구하거나 레플리카를 직접 승격할 때까지 중단됩니다.';
+      return withoutVotes[ruling.voters];
     case 'noReplica':
       if (ruling.slots === 0) return '복구될 때까지 중단됩니다.';
       if (ruling.all) return '복구될 때까지 전체가 중단됩니다. 모든 슬롯이 있어야 하는 설정입니다.';
-      return `복구될 때까지 슬롯 ${number(ruling.slots)}개가 중단됩니다. 나머지는 계속 동작합니다.`;
-    case 'open': {
-      if (summary === null) return '레플리카가 승격됩니다. 걸리는 시간을 측정하는 중…';
-      const { outage, stuck, runs } = summary;
-      if (outage === null) return `${number(runs)}번 모두 복구되지 않았습니다.`;
-      const time = `${seconds(outage.median)}초 뒤 복구(${seconds(outage.low)}~${seconds(outage.high)}초).`;
-      return stuck > 0
-        ? `${time} ${number(runs)}번 중 ${number(stuck)}번은 복구되지 않았습니다.`
-        : `${time} ${writes(summary)}`;
-    }
+      return `복구될 때까지 ${cases.length > 1 ? `마스터 ${ruling.masters.length}대의 슬롯이` : `슬롯 ${number(ruling.slots)}개가`} 중단됩니다. 나머지는 계속 동작합니다.`;
+    case 'open':
+      return summary ? measured(summary) : '레플리카가 승격됩니다. 걸리는 시간을 측정하는 중…';
   }
 }
 
@@ -65,6 +69,7 @@ function because({ ruling }: Effect): string {
     case 'served':
       return '슬롯을 맡은 마스터는 모두 남아 있습니다.';
     case 'noMajority':
+      if (ruling.voters === 'none') return '센티널이 없으면 레플리카가 자동으로 승격되지 않습니다.';
       return `새 마스터가 되려면 ${ruling.need}표가 필요한데, 투표할 서버가 ${ruling.have === 0 ? '남지 않습니다' : `${ruling.have}대만 남습니다`}.`;
     case 'noReplica':
       return `${few(ruling.masters)}에는 승격할 수 있는 레플리카가 남지 않습니다.`;
@@ -73,7 +78,9 @@ function because({ ruling }: Effect): string {
   }
 }
 
-function todo({ ruling }: Effect): string {
+function todo({ ruling, summary }: Effect): string {
+  if (summary?.stuck)
+    return '자동으로 복구되지 않을 수 있습니다. 종료된 서버를 다시 시작하고 점검 결과를 확인하세요.';
   switch (ruling.rule) {
     case 'served':
     case 'open':
@@ -129,7 +136,8 @@ export const yours: YoursTexts = {
   },
   loss,
   effect,
-  because,
+  because: (result, { cases: [first = [], second] }) =>
+    `${second ? `예를 들어 ${few(first)} 장애 시, ` : ''}${because(result)}`,
   todo,
   ends: { down: '중단', back: '복구됨', fine: '영향 없음' },
   watch: '재생해 보기',
@@ -139,6 +147,7 @@ export const yours: YoursTexts = {
   running: (done, wanted) => `${number(wanted)}번 중 ${number(done)}번 실행`,
   stop: '중지',
   outages: '서비스가 중단된 시간(초). 점 하나가 실행 한 번이며, 누르면 재생합니다.',
+  never: '복구 안 됨',
   byRule: '규칙만으로 알 수 있는 결과입니다.',
   byRuns: (runs) => `${number(runs)}번 실행한 결과입니다.`,
   choose: '직접 고른 서버의 동시 장애',

@@ -1,4 +1,4 @@
-// What a spreadsheet gets. ledgerCsv.test.ts reads random cells back.
+// What a spreadsheet gets.
 import { expect, test } from 'vitest';
 import { toCsv } from './csv';
 

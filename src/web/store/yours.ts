@@ -2,15 +2,16 @@
 // Boundary: topology/ reads and judges, study/ decides and measures. The panel loads this file.
 import { create } from 'zustand';
 import { isConfigError } from '../../engine/config';
-import type { Config, ConfigError } from '../../engine/config';
+import type { ConfigError } from '../../engine/config';
+import type { Instant } from '../../engine/record';
 import type { Change } from '../../analysis/study/changed';
 import { changed } from '../../analysis/study/changed';
 import type { Effect } from '../../analysis/study/effect';
-import { judge, lossesOf } from '../../analysis/study/losses';
-import type { Loss } from '../../analysis/study/losses';
+import { planLosses } from '../../analysis/study/planLosses';
+import type { JudgedPlan, Loss } from '../../analysis/study/planLosses';
+import { DEFAULT_RATE, killsOf, LOST_AT, timelineOf } from '../../analysis/study/plan';
+import type { Outcome, Plan } from '../../analysis/study/plan';
 import { summarise } from '../../analysis/study/summary';
-import { LOST_AT, timelineOf } from '../../analysis/study/trial';
-import type { Outcome, Plan } from '../../analysis/study/trial';
 import { readTopology } from '../../analysis/topology';
 import type { NoTopology, Topology } from '../../analysis/topology';
 import { suggestPattern, withZone, zonesByPattern } from '../../analysis/topology/zones';
@@ -22,19 +23,26 @@ import type { Study } from '../../worker/study';
 import * as controls from './controls';
 import type { Opening } from './session';
 
+/** A plan with its results so far. */
+interface Measured extends JudgedPlan, Effect {
+  /** Names the change and the loss. */
+  readonly key: string;
+}
+
 export interface Row {
   readonly loss: Loss;
-  readonly today: Effect;
+  readonly today: Measured;
   /** Null without a change to try. */
-  readonly then: Effect | null;
+  readonly changed: Measured | null;
 }
 
 export interface Yours {
   readonly text: string;
   readonly refusal: NoTopology | ConfigError | null;
   readonly topology: Topology | null;
-  /** How names and addresses say the zone. Null if the pattern cannot be read. */
+  /** How names and addresses say the zone. */
   readonly pattern: string;
+  /** False if the pattern cannot be read. */
   readonly isPattern: boolean;
   /** Set by hand; '' = no zone. They overrule the pattern. */
   readonly byHand: Zones;
@@ -52,7 +60,6 @@ export interface Yours {
   readonly isRunning: boolean;
 }
 
-const RATE = 100;
 const empty = {
   text: '',
   refusal: null,
@@ -62,7 +69,7 @@ const empty = {
   byHand: {},
   zones: {},
   likeness: null,
-  rate: RATE,
+  rate: DEFAULT_RATE,
   change: {},
   chosen: [],
   rows: [],
@@ -73,8 +80,8 @@ const empty = {
 
 export const useYours = create<Yours>()(() => empty);
 
-/** `outcomes`: what has been lived through in this world, by the change and the loss. */
-const held: { study: Study<string> | null; readonly outcomes: Map<string, Outcome[]> } = {
+/** `outcomes`: the finished trials of this cluster, by key. */
+const held: { study: Study | null; readonly outcomes: Map<string, Outcome[]> } = {
   study: null,
   outcomes: new Map(),
 };
@@ -114,13 +121,13 @@ export function setRate(rate: number): void {
 
 export function choose(chosen: readonly string[]): void {
   useYours.setState({ chosen });
-  weigh();
+  measure();
 }
 
 /** Something to try beside today's placement. */
 export function setChange(change: Change): void {
   useYours.setState({ change });
-  weigh();
+  measure();
 }
 
 /** Builds the world again from the topology and the zones. */
@@ -138,17 +145,14 @@ function place(isNew: boolean): boolean {
   useYours.setState({ refusal: null, isPattern: found !== null, zones, likeness });
   held.outcomes.clear();
   if (isNew || found !== null) controls.open(openingOf(likeness));
-  weigh();
+  measure();
   return true;
 }
-
-const killed = (dead: readonly string[]): Opening['timeline'] =>
-  timelineOf(dead).map(({ action }) => ({ at: 0 as typeof LOST_AT, action }));
 
 const openingOf = ({ config, dead }: Likeness): Opening => ({
   config,
   seed: 1,
-  timeline: killed(dead),
+  timeline: killsOf(dead, 0 as Instant),
   from: 0,
   preset: null,
 });
@@ -156,50 +160,37 @@ const openingOf = ({ config, dead }: Likeness): Opening => ({
 const RUNS = 200;
 const WITHIN_MS = 60_000;
 
-interface Variant {
-  readonly name: 'today' | 'then';
-  readonly config: Config;
+export const outcomesOf = (key: string): readonly Outcome[] => held.outcomes.get(key) ?? [];
+
+function withResults(plan: JudgedPlan, change: Change | null): Measured {
+  const key = JSON.stringify([change, plan.lost]);
+  return { ...plan, key, summary: summarise(outcomesOf(key)) };
 }
 
-function variants(): readonly Variant[] {
-  const { likeness, change } = useYours.getState();
-  if (!likeness) return [];
-  const other = changed(likeness.config, change);
-  return [
-    { name: 'today', config: likeness.config },
-    ...(other === null || isConfigError(other) ? [] : [{ name: 'then', config: other } as const]),
-  ];
-}
-
-/** Asks the rules about every loss, and lives through one of each kind that they leave open. */
-function weigh(): void {
+/** Plans the losses, and starts the trials that are still missing. */
+function measure(): void {
   stop();
-  const [today, then] = variants();
-  if (!today) return;
-  const dead = useYours.getState().likeness?.dead ?? [];
-  const losses = lossesOf(today.config, useYours.getState().chosen);
-  const plans = new Map<string, Plan>();
-  const effect = ({ config, name }: Variant, { cases }: Loss): Effect => {
-    const lost = [...dead, ...(cases[0] ?? [])];
-    const ruling = judge(config, new Set(lost));
-    if (ruling.rule !== 'open') return { ruling, summary: null };
-    const key = keyOf(name, cases);
-    plans.set(key, { config, lost });
-    return { ruling, summary: summarise(held.outcomes.get(key) ?? []) };
-  };
-  const rows = losses.map((loss) => ({
-    loss,
-    today: effect(today, loss),
-    then: then ? effect(then, loss) : null,
+  const { likeness, change, chosen } = useYours.getState();
+  if (!likeness) return;
+  const other = changed(likeness.config, change);
+  const rows = planLosses({
+    ...likeness,
+    chosen,
+    changed: other && !isConfigError(other) ? other : null,
+  }).map((row) => ({
+    loss: row.loss,
+    today: withResults(row.today, null),
+    changed: row.changed && withResults(row.changed, change),
   }));
-  const known = (key: string): readonly Outcome[] => held.outcomes.get(key) ?? [];
-  const done = [...plans.keys()].reduce((sum, key) => sum + known(key).length, 0);
-  const have = (key: string, wantedSeed: number): boolean =>
-    known(key).some(({ seed }) => seed === wantedSeed);
+  const plans = new Map<string, Plan>();
+  for (const plan of rows.flatMap((row) => [row.today, row.changed]))
+    if (plan?.ruling.rule === 'open') plans.set(plan.key, plan);
+  const done = [...plans.keys()].reduce((sum, key) => sum + outcomesOf(key).length, 0);
+  const have = (key: string, seed: number): boolean => outcomesOf(key).some((one) => one.seed === seed);
   const wanted = plans.size * RUNS;
   useYours.setState({ rows, done, wanted, isRunning: done < wanted });
   if (done >= wanted) return;
-  const study = startStudy(plans, { runs: RUNS, have, withinMs: WITHIN_MS, onOutcomes: hear });
+  const study = startStudy(plans, { runs: RUNS, have, withinMs: WITHIN_MS, onOutcomes });
   held.study = study;
   const end = (): void => {
     if (held.study === study) useYours.setState({ isRunning: false });
@@ -207,24 +198,17 @@ function weigh(): void {
   study.done.then(end, end);
 }
 
-/** What has been lived through of a loss, in today's placement. */
-export const outcomesOf = ({ cases }: Loss): readonly Outcome[] =>
-  held.outcomes.get(keyOf('today', cases)) ?? [];
-
-const keyOf = (variant: Variant['name'], cases: Loss['cases']): string =>
-  [variant === 'then' ? JSON.stringify(useYours.getState().change) : '', ...(cases[0] ?? [])].join(' ');
-
-function hear(key: string, outcomes: readonly Outcome[]): void {
-  const all = [...(held.outcomes.get(key) ?? []), ...outcomes];
+function onOutcomes(key: string, outcomes: readonly Outcome[]): void {
+  const all = [...outcomesOf(key), ...outcomes];
   held.outcomes.set(key, all);
-  const told = (effect: Effect, name: Variant['name'], { cases }: Loss): Effect =>
-    keyOf(name, cases) === key ? { ...effect, summary: summarise(all) } : effect;
+  const update = (plan: Measured): Measured =>
+    plan.key === key ? { ...plan, summary: summarise(all) } : plan;
   useYours.setState(({ rows, done }) => ({
     done: done + outcomes.length,
     rows: rows.map((row) => ({
       ...row,
-      today: told(row.today, 'today', row.loss),
-      then: row.then && told(row.then, 'then', row.loss),
+      today: update(row.today),
+      changed: row.changed && update(row.changed),
     })),
   }));
 }
@@ -237,17 +221,16 @@ export function stop(): void {
 
 const BEFORE = 500_000; // µs that one sees before the loss
 
-function openingWith(config: Config, lost: readonly string[], seed: number): Opening {
-  const dead = useYours.getState().likeness?.dead ?? [];
-  const timeline = [...killed(dead), ...timelineOf(lost)];
-  return { config, seed, timeline, from: LOST_AT - BEFORE, preset: null };
-}
-
-/** Opens a run behind a figure, just before the loss. With `isBoth`, today's placement and the changed one stand side by side. */
-export function watch(lost: readonly string[], seed: number, isBoth = false): void {
-  const [today, then] = variants();
-  if (!today) return;
-  const opening = openingWith(today.config, lost, seed);
-  if (isBoth && then) controls.compare(opening, openingWith(then.config, lost, seed));
-  else controls.openAt({ playing: true, speed: 1, director: true }, opening);
+/** Opens a trial just before the loss, alone or beside another. */
+export function watch(plan: JudgedPlan, seed: number, beside?: JudgedPlan): void {
+  const opening = ({ config, lost, ruling }: JudgedPlan): Opening => ({
+    config,
+    seed,
+    // A measured run is repeated exactly. In the others, clients go on, so that their errors can be seen.
+    timeline: ruling.rule === 'open' ? timelineOf(lost) : killsOf(lost),
+    from: LOST_AT - BEFORE,
+    preset: null,
+  });
+  if (beside) controls.compare(opening(plan), opening(beside));
+  else controls.openAt({ playing: true, speed: 1, director: true }, opening(plan));
 }

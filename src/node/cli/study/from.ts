@@ -1,9 +1,9 @@
 // `--from nodes.txt --lose cache-0`: a transcript of the deployment that servers report, in which some of it is lost.
-// Boundary: texts in, a transcript out. topology/ reads and builds; study/trial.ts says when it is lost, as on the page.
+// Boundary: texts in, a transcript out. topology/ reads and builds; study/plan.ts says when it is lost, as on the page.
 import type { Config } from '../../../engine';
-import type { Instant, TimedAction } from '../../../engine/record';
+import type { Instant } from '../../../engine/record';
 import { judge } from '../../../analysis/study/losses';
-import { LOST_AT, patience, timelineOf } from '../../../analysis/study/trial';
+import { deadlineOf, DEFAULT_RATE, LOST_AT, timelineOf, timeoutOf } from '../../../analysis/study/plan';
 import { readTopology } from '../../../analysis/topology';
 import type { NoTopology, Topology, UnreadReason } from '../../../analysis/topology';
 import { worldLike } from '../../../analysis/topology/world';
@@ -13,9 +13,6 @@ import { copyRun } from '../../../runs/transcript';
 import { UsageError } from '../options';
 import { lostIn } from './lost';
 import { showFailover } from './plan';
-
-/** Requests a second until the loss, half of them writes: as on the page. */
-const RATE = 100;
 
 export interface Reported {
   /** As messages name it. */
@@ -36,17 +33,13 @@ export interface Likely {
 export function transcriptFrom({ name, text, lose, pattern }: Reported): Likely {
   const topology = readTopology(text);
   if ('why' in topology) throw new UsageError(`${name}: ${describeNoTopology(topology)}`);
-  const likeness = worldLike(topology, zonesOf(topology, pattern), RATE);
+  const likeness = worldLike(topology, zonesOf(topology, pattern), DEFAULT_RATE);
   if ('field' in likeness)
     throw new UsageError(`${name}: ${likeness.field}: expected ${likeness.allowed}, not ${likeness.value}`);
   const { config, dead } = likeness;
   const lost = [...new Set([...dead, ...lostIn(config, topology, lose)])];
-  const end =
-    LOST_AT + (isDecided(config, new Set(lost)) ? 2 * timeoutOf(config) : patience({ config, lost }));
-  // What is acknowledged by the loss can be lost. Later requests would only cost time.
-  const quiet: TimedAction = { at: LOST_AT, action: { type: 'workload', rate: 0 } };
-  const timeline = [...timelineOf(lost), quiet];
-  const copy = copyRun({ config, seed: 1, timeline, end: end as Instant }).trimEnd();
+  const end = isDecided(config, new Set(lost)) ? LOST_AT + 2 * timeoutOf(config) : deadlineOf(config);
+  const copy = copyRun({ config, seed: 1, timeline: timelineOf(lost), end: end as Instant }).trimEnd();
   return { transcript: `${copy} ${showFailover(config.deployment)}\n`, hints: hintsOn(topology, dead) };
 }
 
@@ -73,10 +66,6 @@ function isDecided(config: Config, lost: ReadonlySet<string>): boolean {
   );
   return rule === 'noMajority' || (rule === 'noReplica' && !hasHeir);
 }
-
-/** µs until a server counts as lost. */
-const timeoutOf = (config: Config): number =>
-  1000 * config[config.deployment === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds'];
 
 function zonesOf(topology: Topology, input: string | null): Zones {
   const pattern = input ?? suggestPattern(topology);

@@ -3,7 +3,7 @@
 import type { Comparison } from '../../../engine';
 import { version } from '../../../../package.json';
 import { RULES } from '../../../runs/share/rules';
-import type { Result } from '../../../analysis/study/observe';
+import type { Outcome } from '../../../analysis/study/plan';
 
 export interface Block {
   /** `cluster-node-timeout=2000`, or '' if nothing is compared. */
@@ -36,7 +36,7 @@ export interface Task {
   readonly seed: number;
 }
 
-export interface Done extends Result {
+export interface Done extends Outcome {
   readonly block: number;
 }
 

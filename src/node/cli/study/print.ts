@@ -1,20 +1,20 @@
 // What a study prints in the end: a table for people, one for a spreadsheet, or a JSON line.
-// Boundary: texts only. study/metrics.ts has the figures, file.ts the line of each run.
-import type { Metric, Metrics } from '../../../analysis/study/metrics';
-import { metricsOf } from '../../../analysis/study/metrics';
+// Boundary: texts only. analysis/study/summary.ts computes the numbers, file.ts the line of each run.
+import type { Metric, Summary } from '../../../analysis/study/summary';
+import { summarise } from '../../../analysis/study/summary';
 import { toCsv } from '../../../runs/share/csv';
 import type { Failure } from './limit';
 import type { Done, Study } from './plan';
 
 interface Row {
   readonly setting: string;
-  readonly metrics: Metrics;
+  readonly summary: Summary;
 }
 
 export const rowsOf = ({ blocks }: Study, done: readonly Done[]): readonly Row[] =>
   blocks.flatMap(({ setting }, block) => {
-    const metrics = metricsOf(done.filter((one) => one.block === block));
-    return metrics ? [{ setting, metrics }] : [];
+    const summary = summarise(done.filter((one) => one.block === block));
+    return summary ? [{ setting, summary }] : [];
   });
 
 const number = new Intl.NumberFormat('en');
@@ -40,17 +40,17 @@ export function printTable(study: Study, done: readonly Done[]): string {
     sizeOf(study, done),
     '',
     lineOf('', columns.slice(0, -1), 'seed'),
-    ...rows.flatMap(({ setting, metrics }) => [...(setting === '' ? [] : [setting]), ...linesOf(metrics)]),
+    ...rows.flatMap(({ setting, summary }) => [...(setting === '' ? [] : [setting]), ...linesOf(summary)]),
     '',
   ].join('\n');
 }
 
-function linesOf(metrics: Metrics): readonly string[] {
+function linesOf(summary: Summary): readonly string[] {
   return [
-    ...cellsOf(metrics).map(([name, ...cells]) =>
+    ...cellsOf(summary).map(([name, ...cells]) =>
       lineOf(`  ${name}`, cells.slice(0, -1), cells.at(-1) ?? ''),
     ),
-    ...endingsOf(metrics).map(([name, text]) => `${`  ${name}`.padEnd(FIRST)}  ${text}`),
+    ...endingsOf(summary).map(([name, text]) => `${`  ${name}`.padEnd(FIRST)}  ${text}`),
   ];
 }
 
@@ -58,7 +58,7 @@ function linesOf(metrics: Metrics): readonly string[] {
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
 /** Each figure with its name. */
-export function cellsOf({ outage, lost, agreement }: Metrics): readonly (readonly [string, ...string[]])[] {
+export function cellsOf({ outage, lost, agreement }: Summary): readonly (readonly [string, ...string[]])[] {
   const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {
     const values = [metric.median, metric.low, metric.high, metric.worst].map(print);
     return [name, ...values, metric.worst === 0 ? '' : String(metric.seed)] as const;
@@ -71,15 +71,15 @@ export function cellsOf({ outage, lost, agreement }: Metrics): readonly (readonl
 }
 
 /** How runs ended, by name. */
-export const endingsOf = (metrics: Metrics): readonly (readonly [name: string, text: string])[] => [
-  ['elected', electedText(metrics)],
-  ...(metrics.stuck === 0 ? [] : [['without service at the end', runs(metrics.stuck)] as const]),
+export const endingsOf = (summary: Summary): readonly (readonly [name: string, text: string])[] => [
+  ['elected', electedText(summary)],
+  ...(summary.stuck === 0 ? [] : [['without service at the end', runs(summary.stuck)] as const]),
 ];
 
 const lineOf = (name: string, cells: readonly string[], seed: string): string =>
   `${name.padEnd(FIRST)}${cells.map((cell) => cell.padStart(OTHERS)).join('')}  ${seed.padStart(10)}`.trimEnd();
 
-function electedText({ elected, nobody }: Metrics): string {
+function electedText({ elected, nobody }: Summary): string {
   const servers = Object.entries(elected).map(([name, times]) => `${name} in ${runs(times)}`);
   return [...servers, ...(nobody === 0 ? [] : [`nobody in ${runs(nobody)}`])].join(', ');
 }
@@ -87,13 +87,13 @@ function electedText({ elected, nobody }: Metrics): string {
 const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
 
 export function printCsv(study: Study, done: readonly Done[]): string {
-  const lines = rowsOf(study, done).flatMap(({ setting, metrics }) => {
-    const { outage, lost, agreement, elected, nobody, stuck } = metrics;
+  const lines = rowsOf(study, done).flatMap(({ setting, summary }) => {
+    const { outage, lost, agreement, elected, nobody, stuck } = summary;
     const line = (name: string, unit: string, { median, low, high, worst, seed }: Metric) => {
       const values = [median, low, high, worst].map((value) =>
         value === null ? 'never' : unit === 's' ? value / 1_000_000 : value,
       );
-      return [setting, name, unit, ...values, seed, metrics.runs];
+      return [setting, name, unit, ...values, seed, summary.runs];
     };
     const runsWith = (name: string, times: number) => [setting, name, 'runs', '', '', '', '', '', times];
     return [
@@ -111,9 +111,9 @@ export function printCsv(study: Study, done: readonly Done[]): string {
 /** The last line of --json. Times are in microseconds; null stands for never. */
 export function printEnd(study: Study, done: readonly Done[], failure: Failure | null): string {
   const { firstSeed, runs: wanted } = study;
-  const blocks = rowsOf(study, done).map(({ setting, metrics }) => ({
+  const blocks = rowsOf(study, done).map(({ setting, summary: { typical: _, ...summary } }) => ({
     ...(setting !== '' && { setting }),
-    ...metrics,
+    ...summary,
   }));
   const failed = failure && {
     limit: failure.limit,

@@ -38,10 +38,10 @@ export function saveReport(file: string, study: Study, done: readonly Done[]): v
     blocks: [
       heading(2, 'Figures'),
       text('', `${sizeOf(study, done)}. The seed is that of the worst run.`),
-      ...rowsOf(study, done).flatMap(({ setting, metrics }): readonly Block[] => [
+      ...rowsOf(study, done).flatMap(({ setting, summary }): readonly Block[] => [
         ...(setting === '' ? [] : [heading(3, setting)]),
-        { kind: 'table', head: ['', ...columns], rows: cellsOf(metrics) },
-        ...endingsOf(metrics).map(([name, ending]) => text(capital(name), ending)),
+        { kind: 'table', head: ['', ...columns], rows: cellsOf(summary) },
+        ...endingsOf(summary).map(([name, ending]) => text(capital(name), ending)),
       ]),
       ...blocks.flatMap(({ setting, transcript }): readonly Block[] => [
         heading(2, setting === '' ? 'Transcript' : `Transcript with ${setting}`),

@@ -1,6 +1,14 @@
-// A run of a study ends when nothing can change its figures any more. Living on would come to the same.
+// A run of a study ends when nothing can change its outcome any more. Running on would give the same.
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { DEFAULT_RATE } from '../../../analysis/study/plan';
+import { runTrial } from '../../../analysis/study/trial';
+import { readTopology } from '../../../analysis/topology';
+import type { Topology } from '../../../analysis/topology';
+import { worldLike } from '../../../analysis/topology/world';
+import type { Likeness } from '../../../analysis/topology/world';
 import { isMistake } from '../../../runs/transcript';
+import { transcriptFrom } from './from';
 import { runnerOf } from './run';
 import type { Runner } from './run';
 
@@ -20,12 +28,17 @@ describe('a run that ends early', () => {
       'cluster masters=5 cluster-node-timeout=500 rate=50 reads=0%',
       'unplug n1\nat 2.4s freeze n2',
     ],
+    [
+      'partial coverage',
+      'cluster masters=5 replicas=2 cluster-node-timeout=500 cluster-require-full-coverage=no',
+      'kill n1\nkill n2',
+    ],
     ['a replica', 'cluster cluster-node-timeout=500', 'kill n4'],
     ['a watched master', 'sentinel down-after-milliseconds=500 rate=50', 'kill n1\nkill s1'],
     ['too many masters', 'cluster cluster-node-timeout=500', 'kill n1\nkill n2'],
-  ])('has the figures of a whole one: %s', (_, world, loss) => {
+  ])('has the outcome of a whole one: %s', (_, world, loss) => {
     const story = `${world}\nrun until=2s\n${loss}\nrun until=10s`;
-    // Healing what is not cut changes nothing, but after it a run is lived through to its last line.
+    // Healing what is not cut changes nothing, but after it a run goes on to its last line.
     const [early, whole] = [runner(story), runner(`${story}\nheal\nrun until=11s`)];
     for (const seed of SEEDS) expect(early(seed)).toEqual(whole(seed));
   });
@@ -40,4 +53,30 @@ test('a server that comes back can still change something, so the run goes on', 
 
 test('an action that makes no sense is a mistake of its line', () => {
   expect(runner('cluster\nkill n1\nkill n1')(1)).toMatchObject({ line: 3 });
+});
+
+describe('a line that waits', () => {
+  const world = 'cluster cluster-node-timeout=1000\nlink n1 n4 latency=50ms\nrun until=1s';
+  test('for a reply ends with it, as in hashslot run, so the write is not yet replicated', () => {
+    expect(runner(`${world}\nclient c1 SET b 1\nunplug n1\nrun for=10s`)(1)).toMatchObject({ writesLost: 1 });
+  });
+  test('for a note ends with it', () => {
+    const outcome = runner(`${world}\nkill n1\nrun until=promoted within=60s\nrestart n1\nrun for=10s`)(1);
+    expect('agreement' in outcome && outcome.agreement).toBeLessThan(10_000_000);
+  });
+  test('at the very end does not cut the failover short', () => {
+    expect(runner(`${world}\nkill n1\nrun until=promoted within=60s`)(1)).toEqual(
+      runner(`${world}\nkill n1\nrun for=60s`)(1),
+    );
+  });
+});
+
+test('--from has the outcomes of the page, to the microsecond', () => {
+  const text = readFileSync(
+    new URL('../../../analysis/topology/testdata/01-cluster-nodes-hostnames.txt', import.meta.url),
+    'utf8',
+  );
+  const { config } = worldLike(readTopology(text) as Topology, {}, DEFAULT_RATE) as Likeness;
+  const run = runner(transcriptFrom({ name: '', text, lose: ['cache-0'], pattern: null }).transcript);
+  for (const seed of SEEDS) expect(run(seed)).toEqual(runTrial({ config, lost: ['cache-0'] }, seed));
 });

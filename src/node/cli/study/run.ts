@@ -1,62 +1,40 @@
-// One run of a study: a transcript under one seed, up to the instant after which nothing would change the figures any more.
-// Boundary: one run. threads.ts shares them out, study/observe.ts measures.
-import { create } from '../../../engine';
-import type { Config } from '../../../engine';
-import { observe, observed } from '../../../analysis/study/observe';
-import type { Observer, Result } from '../../../analysis/study/observe';
-import { SETTLED } from '../../../analysis/study/trial';
+// One run of a study: a transcript under one seed. Boundary: analysis/study/trial.ts measures it, threads.ts shares the runs out.
+import type { Outcome } from '../../../analysis/study/plan';
+import { startTrial } from '../../../analysis/study/trial';
+import type { Trial } from '../../../analysis/study/trial';
 import { isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Mistake, Script } from '../../../runs/transcript';
 
-export type Runner = (seed: number) => Result | Mistake;
+export type Runner = (seed: number) => Outcome | Mistake;
 
 /** Reads a transcript once, to run it often. */
 export function runnerOf(transcript: string): Runner | Mistake {
   const script = parseTranscript(transcript);
   if (isMistake(script)) return script;
-  const actions = script.lines.filter(({ statement }) => isAction(statement)).length;
-  const endsEarly = isFinal(script);
+  const actions = script.lines.flatMap(({ statement }) =>
+    statement && 'action' in statement ? [statement.action] : [],
+  );
+  const whole = withFullLastWait(script);
   return (seed) => {
-    const held: { observer: Observer | null } = { observer: null };
-    const finished = runTranscript(script, {
+    const held: { trial?: Trial } = {};
+    const finished = runTranscript(whole, {
       seed,
-      create(world) {
-        const simulation = create(world.config, world.seed, {
-          listener: { note: (note) => held.observer?.hear(note) },
-        });
-        const observer = observe(simulation);
-        held.observer = observer;
-        return observed(
-          simulation,
-          observer,
-          (acted) => endsEarly && acted === actions && observer.settledFor() >= SETTLED,
-        );
-      },
+      create: ({ config }, listener) =>
+        (held.trial = startTrial(config, seed, actions, (note) => listener.note?.(note))).simulation,
     });
     if (isMistake(finished)) return finished;
-    if (!held.observer) throw new Error('the run has not begun');
-    return held.observer.result();
+    if (!held.trial) throw new Error('the run has not begun');
+    return held.trial.outcome();
   };
 }
 
-type Statement = Script['lines'][number]['statement'];
-
-const isAction = (statement: Statement): boolean => statement?.type === 'act' || statement?.type === 'actAt';
-
-/** What these take away stays away, and is missed at once. Other actions may have an effect long after all have agreed. */
-const final: ReadonlySet<string> = new Set(['kill', 'unplug', 'freeze', 'workload']);
-
-/** Whether all that agree after the last action will agree for ever. If messages are slow or lost, they may fall out again. */
-function isFinal({ world, lines }: Script): boolean {
-  const isHarmless = lines.every(
-    ({ statement }) => !statement || !('action' in statement) || final.has(statement.action.type),
-  );
-  return isHarmless && isPrompt(world.config);
-}
-
-function isPrompt(config: Config): boolean {
-  const timeoutMs =
-    config.deployment === 'cluster' ? config['cluster-node-timeout'] : config['down-after-milliseconds'];
-  const slowest = config.latency + config.jitter + config['command-time'];
-  return config.formed && config.loss === 0 && config.duplicate === 0 && slowest * 10 <= timeoutMs * 1000;
+/** A last line `run until=promoted` would end the run just before the service is back, and every outage would count as endless. */
+function withFullLastWait(script: Script): Script {
+  const at = script.lines.findLastIndex(({ statement }) => statement);
+  const last = script.lines[at];
+  if (last?.statement?.type !== 'runUntilNote') return script;
+  return {
+    ...script,
+    lines: script.lines.with(at, { ...last, statement: { type: 'runFor', wait: last.statement.within } }),
+  };
 }

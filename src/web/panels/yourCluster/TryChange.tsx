@@ -8,6 +8,7 @@ import { typedNumber } from '../../ui/typedNumber';
 
 export function TryChange({ texts }: { readonly texts: YoursTexts }) {
   const config = useYours(({ likeness }) => likeness?.config ?? null);
+  const dead = useYours(({ likeness }) => likeness?.dead);
   const change = useYours((state) => state.change);
   const usual =
     config?.deployment === 'sentinel' ? config['down-after-milliseconds'] : config?.['cluster-node-timeout'];
@@ -18,7 +19,7 @@ export function TryChange({ texts }: { readonly texts: YoursTexts }) {
     const ms = typedNumber(typed ?? '');
     if (Number.isInteger(ms) && ms >= 1) setChange({ ...change, timeoutMs: ms });
   };
-  const replicas = config.servers.filter(({ master }) => master !== null);
+  const replicas = config.servers.filter(({ name, master }) => master !== null && !dead?.includes(name));
   return (
     <Fold id="yours change" name={texts.change}>
       {() => (

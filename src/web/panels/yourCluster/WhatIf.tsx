@@ -1,4 +1,4 @@
-// What each loss would do: a row for each, with the run behind its figures. A change can be tried beside today's placement.
+// What each loss would do: a row for each, with its runs. A change can be tried beside today's placement.
 import { useState } from 'react';
 import type { YoursTexts } from '../../../i18n';
 import { outcomesOf, stop, useYours, watch } from '../../store/yours';
@@ -36,33 +36,34 @@ function source(texts: YoursTexts, { ruling, summary }: Effect): string {
   return summary ? texts.byRuns(summary.runs) : '';
 }
 
-function More({ texts, row: { loss, today, then } }: MoreProps) {
-  const [lost = []] = loss.cases;
+function More({ texts, row: { loss, today, changed } }: MoreProps) {
   const { summary } = today;
   return (
     <div className="yours-more">
       <p>
-        {texts.because(today)} {texts.todo(today)} <span className="muted">{source(texts, today)}</span>
+        {texts.because(today, loss)} {texts.todo(today)} <span className="muted">{source(texts, today)}</span>
       </p>
-      {loss.cases.length > 1 && (
-        <p className="muted yours-small">{loss.cases.map((names) => names.join(' + ')).join(', ')}</p>
+      {summary && (
+        <Outages texts={texts} outcomes={outcomesOf(today.key)} open={(seed) => watch(today, seed)} />
       )}
-      {summary && <Outages texts={texts} outcomes={outcomesOf(loss)} open={(seed) => watch(lost, seed)} />}
       <div className="yours-buttons">
-        <button type="button" className="primary" onClick={() => watch(lost, summary?.typical ?? 1)}>
+        <button type="button" className="primary" onClick={() => watch(today, summary?.typical ?? 1)}>
           {summary ? texts.typical : texts.watch}
         </button>
         {summary && (
-          <button type="button" onClick={() => watch(lost, summary.worst)}>
+          <button type="button" onClick={() => watch(today, summary.outage.seed)}>
             {texts.worst}
           </button>
         )}
-        {then && (
-          <button type="button" onClick={() => watch(lost, summary?.typical ?? 1, true)}>
+        {changed && (
+          <button type="button" onClick={() => watch(today, summary?.typical ?? 1, changed)}>
             {texts.both}
           </button>
         )}
       </div>
+      {loss.cases.length > 1 && (
+        <p className="muted yours-small">{loss.cases.map((names) => names.join(' + ')).join(', ')}</p>
+      )}
     </div>
   );
 }
@@ -81,7 +82,7 @@ export function WhatIf({ texts }: Props) {
       <Progress texts={texts} />
       <ul className="yours-losses">
         {rows.map((row, index) => {
-          const { loss, today, then } = row;
+          const { loss, today, changed } = row;
           const isOpen = open === index;
           const end = endOf(today);
           return (
@@ -89,10 +90,10 @@ export function WhatIf({ texts }: Props) {
               <button type="button" aria-expanded={isOpen} onClick={() => setOpen(isOpen ? -1 : index)}>
                 <strong>{texts.loss(loss)}</strong>
                 <span className="unseen">{texts.ends[end]}</span>
-                <span>{texts.effect(today)}</span>
-                {then && (
-                  <span data-end={endOf(then)}>
-                    <em>{texts.then}:</em> {texts.effect(then)}
+                <span>{texts.effect(today, loss)}</span>
+                {changed && (
+                  <span data-end={endOf(changed)}>
+                    <em>{texts.then}:</em> {texts.effect(changed, loss)}
                   </span>
                 )}
               </button>

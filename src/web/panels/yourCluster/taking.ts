@@ -1,4 +1,4 @@
-// Saves what one takes along of a cluster. Boundary: home/ writes the texts.
+// Saves a cluster as a report, a compose.yaml or a transcript. Boundary: export/ writes the texts.
 import type { Config } from '../../../engine/config';
 import { composeOf } from '../../../export/compose';
 import { findingFacts, lossFacts, worldFacts } from '../../../export/facts';
@@ -7,7 +7,7 @@ import { findingText } from '../../../i18n';
 import type { Catalogue } from '../../../i18n';
 import { RULES } from '../../../runs/share/rules';
 import { useYours } from '../../store/yours';
-import { LOST_AT, timelineOf } from '../../../analysis/study/trial';
+import { killsOf, LOST_AT } from '../../../analysis/study/plan';
 import { findingsOf } from '../../../analysis/topology/findings';
 import type { Likeness } from '../../../analysis/topology/world';
 import { copyRun } from '../../../runs/transcript';
@@ -22,10 +22,10 @@ export const saveCompose = (config: Config): void =>
 
 const AFTER = 30_000_000; // µs: a failover with Redis's own node timeout is over by then
 
-/** Ready for `hashslot run`: the last zone is lost, or the first server. */
+/** Ready for `hashslot run`: the loss of the first row. */
 export function saveTranscript({ config }: Likeness): void {
   const [first] = useYours.getState().rows;
-  const timeline = timelineOf(first?.loss.cases[0] ?? []);
+  const timeline = killsOf(first?.today.lost ?? []);
   const end = (LOST_AT + AFTER) as typeof LOST_AT;
   save('cluster.txt', 'text/plain', copyRun({ config, seed: 1, timeline, end }));
 }
@@ -53,7 +53,7 @@ export function saveReport(form: 'html' | 'markdown', words: Catalogue): void {
       ...worldFacts(likeness.config),
       version: `Redis 7.0.15, Hashslot ${RULES}`,
       seeds: runs === 0 ? '' : `1–${runs}`,
-      command: `hashslot study --from nodes.txt --runs ${runs || 200} --lose ${rows[0]?.loss.cases[0]?.join(',') ?? 'NAME'}`,
+      command: `npx hashslot study --from nodes.txt --runs ${runs || 200} --lose ${rows[0]?.loss.cases[0]?.join(',') ?? 'NAME'}`,
     },
     report,
   );
