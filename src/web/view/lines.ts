@@ -1,6 +1,7 @@
-// Figures over time as a filled line, and the present instant as a mark. A click asks for its instant.
+// A metric over time as a filled line, and the present instant as a mark. A click asks for its instant.
 // Boundary: draws numbers into an element that the caller has.
-import { pointer, select } from 'd3';
+import { area, max, pointer, scaleLinear } from 'd3';
+import { MARGIN, withTimeAxis } from './timeAxis';
 
 export interface Point {
   /** µs. */
@@ -18,26 +19,24 @@ interface Line {
 }
 
 const TOP = 4;
+const SECOND = 1_000_000;
 
 export function drawLine(element: SVGSVGElement, { points, width, height, now, onPick }: Line): void {
   const end = Math.max(1, points.at(-1)?.at ?? 1);
-  const most = Math.max(...points.map(({ value }) => value), Number.MIN_VALUE);
-  const x = (at: number): number => (at / end) * width;
-  const y = (value: number): number => height - (value / most) * (height - TOP);
-  const corners = points.map(({ at, value }) => `${x(at).toFixed(1)},${y(value).toFixed(1)}`);
-  const svg = select(element)
-    .attr('viewBox', `0 0 ${width} ${height}`)
-    .attr('width', width)
-    .attr('height', height)
-    .on('click', (event: MouseEvent) => onPick(Math.round((pointer(event, element)[0] / width) * end)));
+  const x = scaleLinear([0, end / SECOND], [MARGIN, width - MARGIN]).clamp(true);
+  const y = scaleLinear([0, max(points, ({ value }) => value) || 1], [height, TOP]);
+  const shape = area<Point>(
+    ({ at }) => x(at / SECOND),
+    height,
+    ({ value }) => y(value),
+  );
+  const svg = withTimeAxis(element, x, width, height).on('click', (event: MouseEvent) =>
+    onPick(Math.round(x.invert(pointer(event, element)[0]) * SECOND)),
+  );
+  svg.selectChildren('path').data([points]).join('path').attr('d', shape);
   svg
-    .selectAll('path')
-    .data([`M0,${height}L${corners.join('L')}L${width},${height}Z`])
-    .join('path')
-    .attr('d', (path) => path);
-  svg
-    .selectAll('line')
-    .data(now <= end ? [x(now)] : [])
+    .selectChildren('line')
+    .data(now <= end ? [x(now / SECOND)] : [])
     .join('line')
     .attr('x1', (at) => at)
     .attr('x2', (at) => at)

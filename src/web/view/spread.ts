@@ -1,78 +1,51 @@
-// Many runs as dots over a line of time: where they are dense, most outages end. Each dot opens its run.
+// Many runs as stacked dots over an axis of time. Each dot opens its run.
 // Boundary: draws numbers into an element that the caller has; knows no runs.
-import { select } from 'd3';
-
-export interface Dot {
-  readonly seed: number;
-  /** Seconds. */
-  readonly value: number;
-}
+import { extent, groups, max, scaleLinear } from 'd3';
+import { MARGIN, withTimeAxis } from './timeAxis';
 
 interface Spread {
-  readonly dots: readonly Dot[];
+  /** `seconds` is null for a run that never recovered. */
+  readonly dots: readonly { readonly seed: number; readonly seconds: number | null }[];
   readonly width: number;
-  /** The unit behind the figures of the axis. */
-  readonly unit: string;
+  /** The label of those runs, right of the axis. */
+  readonly never: string;
   readonly onPick: (seed: number) => void;
 }
 
-const RADIUS = 2.6;
-const MARGIN = 14;
-const AXIS = 20;
+const PITCH = 5.2;
+const NEVER_COLUMNS = 12;
+const TALLEST = 120; // in a taller stack, dots overlap
 
-interface Placed extends Dot {
-  readonly x: number;
-  readonly row: number;
-}
-
-/** Dots of the same place stand above one another. */
-function placed({ dots, width }: Spread): {
-  readonly all: readonly Placed[];
-  readonly ticks: readonly (readonly [number, number])[];
-} {
-  const values = dots.map(({ value }) => value);
-  const [least, most] = [Math.min(...values), Math.max(...values)];
-  const scale = (value: number): number =>
-    MARGIN + ((value - least) / Math.max(most - least, 0.1)) * (width - 2 * MARGIN);
-  const heights = new Map<number, number>();
-  const all = dots
-    .toSorted((a, b) => a.seed - b.seed)
-    .map((dot) => {
-      const column = Math.round(scale(dot.value) / (2 * RADIUS));
-      const row = heights.get(column) ?? 0;
-      heights.set(column, row + 1);
-      return { ...dot, x: column * 2 * RADIUS, row };
-    });
-  return {
-    all,
-    ticks: [least, (least + most) / 2, most].map(
-      (value) => [Math.round(value * 10) / 10, scale(value)] as const,
-    ),
-  };
-}
-
-export function drawSpread(element: SVGSVGElement, spread: Spread): void {
-  const { all, ticks } = placed(spread);
-  const rows = Math.max(1, ...all.map(({ row }) => row + 1));
-  const floor = rows * 2 * RADIUS + 4;
-  const svg = select(element)
-    .attr('width', spread.width)
-    .attr('height', floor + AXIS)
-    .attr('viewBox', `0 0 ${spread.width} ${floor + AXIS}`);
+export function drawSpread(element: SVGSVGElement, { dots, width, never, onPick }: Spread): void {
+  const aside = dots.some(({ seconds }) => seconds === null) ? NEVER_COLUMNS * PITCH : 0;
+  const [least = 0, most = 0] = extent(dots, ({ seconds }) => seconds);
+  const x = scaleLinear([least, Math.max(most, least + 0.1)], [MARGIN, width - MARGIN - aside]).nice();
+  let stuck = 0;
+  const stacks = groups(dots, ({ seconds }) =>
+    seconds === null
+      ? width - ((stuck++ % NEVER_COLUMNS) + 0.5) * PITCH
+      : Math.round(x(seconds) / PITCH) * PITCH,
+  );
+  const rows = max(stacks, ([, stack]) => stack.length) ?? 1;
+  const height = Math.min(rows * PITCH, TALLEST) + PITCH;
+  const y = scaleLinear([0, rows], [height - PITCH / 2, PITCH / 2]);
+  const svg = withTimeAxis(element, x, width, height);
   svg
-    .selectAll<SVGCircleElement, Placed>('circle')
-    .data(all, ({ seed }) => String(seed))
+    .selectAll('circle')
+    .data(stacks.flatMap(([cx, stack]) => stack.map((dot, row) => ({ ...dot, cx, cy: y(row) }))))
     .join('circle')
-    .attr('r', RADIUS - 0.4)
-    .attr('cx', ({ x }) => x)
-    .attr('cy', ({ row }) => floor - RADIUS - row * 2 * RADIUS)
-    .on('click', (_, { seed }) => spread.onPick(seed));
+    .classed('never', ({ seconds }) => seconds === null)
+    .attr('r', PITCH / 2 - 0.4)
+    .attr('cx', ({ cx }) => cx)
+    .attr('cy', ({ cy }) => cy)
+    .on('click', (_, { seed }) => onPick(seed));
   svg
-    .selectAll<SVGTextElement, readonly [number, number]>('text')
-    .data(ticks)
+    .selectAll('text.never')
+    .data(aside > 0 ? [never] : [])
     .join('text')
-    .attr('x', (_, i) => (i * spread.width) / 2)
-    .attr('y', floor + AXIS - 5)
-    .attr('text-anchor', (_, i) => (['start', 'middle', 'end'] as const)[i] ?? 'middle')
-    .text(([value]) => `${value} ${spread.unit}`);
+    .attr('class', 'never')
+    .attr('x', width)
+    .attr('y', height + 17)
+    .attr('text-anchor', 'end')
+    .text(never);
 }

@@ -3,8 +3,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { isSafe } from '../../../export/html';
-import { pictureOf } from './picture';
 import { formOf, saveReport } from './report';
 import type { Done, Study } from './plan';
 
@@ -32,19 +30,7 @@ test.each(['study.md', 'study.html'])('%s', (name) => {
   const text = readFileSync(file, 'utf8');
   for (const part of ['9.000 s', 'n4 in 2 runs', 'kill n1', '--runs 2 --from-seed 5', 'rules 3'])
     expect(text).toContain(part);
-});
-
-test('the page draws how long the service was missing, also where it never came back', () => {
-  const bars = (runs: readonly Done[]): number => pictureOf(study, runs)?.match(/<rect/g)?.length ?? 0;
-  const lost = done.map((one) => ({ ...one, outage: null }));
-  expect(bars(done)).toBe(2);
-  expect(bars([...done, ...lost])).toBe(3);
-  expect(pictureOf(study, lost)).toBeNull();
-  expect(bars(Array.from({ length: 300_000 }, () => done).flat())).toBe(2); // more than a call takes arguments
-  const blocks = study.blocks.map((block) => ({ ...block, setting: '<b>' }));
-  const svg = pictureOf({ ...study, blocks }, done) ?? '';
-  expect(svg).toContain('&lt;b&gt;');
-  expect(isSafe(svg)).toBe(true);
+  expect(text.includes(encodeURIComponent('>9 s<'))).toBe(name.endsWith('.html')); // the axis of the chart
 });
 
 test('another form is refused by name', () => {

@@ -1,12 +1,12 @@
 // The report of a study: a picture, its figures, the transcript, and the command that repeats it, as a page or as Markdown.
-// Boundary: home/ writes both forms. A transcript has no address or password of a live server.
+// Boundary: export/ writes both forms. A transcript has no address or password of a live server.
 import { writeFileSync } from 'node:fs';
 import type { Block, Document } from '../../../export/document';
+import { histogramOf } from '../../../export/histogram';
 import { htmlOf } from '../../../export/html';
 import { markdownOf } from '../../../export/markdown';
 import { UsageError } from '../options';
 import type { Done, Study } from './plan';
-import { pictureOf } from './picture';
 import { cellsOf, columns, endingsOf, rowsOf, sizeOf } from './print';
 
 const forms: Readonly<Record<string, (document: Document) => string>> = {
@@ -29,7 +29,12 @@ const capital = (words: string): string => words.charAt(0).toUpperCase() + words
 
 export function saveReport(file: string, study: Study, done: readonly Done[]): void {
   const { by, blocks, firstSeed, runs } = study;
-  const svg = pictureOf(study, done);
+  const svg = histogramOf(
+    blocks.map(({ setting }, block) => ({
+      name: setting,
+      outages: done.filter((one) => one.block === block).map(({ outage }) => outage && outage / 1_000_000),
+    })),
+  );
   const document: Document = {
     language: 'en',
     title: 'A study of failovers',

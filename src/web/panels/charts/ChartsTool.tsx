@@ -55,7 +55,7 @@ function Chart({ texts, kind, samples }: ChartProps) {
     if (element && width > 0) drawLine(element, { points, width, height: HEIGHT, now, onPick: pick });
   }, [samples, kind, now, pick]);
   return (
-    <figure data-figure={kind}>
+    <figure data-chart={kind}>
       <figcaption>
         {texts[kind]} <span className="muted">{texts.most(most)}</span>
       </figcaption>
@@ -68,7 +68,7 @@ export function ChartsTool() {
   const texts = useWords().charts;
   const samples = useSamples();
   return (
-    <div className="column figures">
+    <div className="column charts">
       <p className="muted">{samples ? texts.lead : texts.counting}</p>
       {samples &&
         samples.length > 1 &&

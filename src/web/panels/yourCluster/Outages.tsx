@@ -15,16 +15,14 @@ const FEW = 10;
 
 export function Outages({ texts, outcomes, open }: Props) {
   const drawing = useRef<SVGSVGElement>(null);
-  const back = outcomes.flatMap(({ seed, outage }) =>
-    outage === null ? [] : [{ seed, value: outage / SECOND_US }],
-  );
+  const dots = outcomes.map(({ seed, outage }) => ({ seed, seconds: outage && outage / SECOND_US }));
   useEffect(() => {
     const element = drawing.current;
     if (!element) return;
     const width = Math.round(element.parentElement?.clientWidth ?? 0);
-    if (width > 0) drawSpread(element, { dots: back, width, unit: 's', onPick: open });
+    if (width > 0) drawSpread(element, { dots, width, never: texts.never, onPick: open });
   });
-  if (back.length < FEW) return null;
+  if (dots.length < FEW || dots.every(({ seconds }) => seconds === null)) return null;
   return (
     <div className="yours-spread">
       <p className="muted yours-small">{texts.outages}</p>

@@ -1,0 +1,34 @@
+// The frame of a small chart: its size, and an axis of seconds below the plot.
+import { axisBottom, select } from 'd3';
+import type { ScaleLinear } from 'd3';
+
+/** Space at each end of the axis, for half a label. */
+export const MARGIN = 22;
+const AXIS = 24;
+const PER_TICK = 90;
+
+/** `height` is that of the plot. Returns the selection to draw it in. */
+export function withTimeAxis(
+  element: SVGSVGElement,
+  x: ScaleLinear<number, number>,
+  width: number,
+  height: number,
+) {
+  const svg = select(element)
+    .attr('viewBox', `0 0 ${width} ${height + AXIS}`)
+    .attr('width', width)
+    .attr('height', height + AXIS);
+  const axis = axisBottom<number>(x)
+    .ticks(width / PER_TICK)
+    .tickSize(4)
+    .tickSizeOuter(0)
+    .tickFormat((seconds) => `${seconds} s`);
+  svg
+    .selectAll<SVGGElement, null>('.time-axis')
+    .data([null])
+    .join('g')
+    .attr('class', 'time-axis')
+    .attr('transform', `translate(0,${height})`)
+    .call(axis);
+  return svg;
+}
