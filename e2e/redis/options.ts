@@ -1,24 +1,41 @@
 // What `npm run oracle` is asked. Boundary: reads words; whether there are such scenarios or a server is for others to say.
+import { argumentsOf, helpOf } from '../../src/node/cli/command';
+import type { Command } from '../../src/node/cli/command';
+import { UsageError } from '../../src/node/cli/options';
+import type { Arguments } from '../../src/node/cli/options';
 import { walks } from './random/walk';
 import type { Walk } from './random/walk';
 
-export const USAGE = `usage: npm run oracle -- [NAME …] [--recorded | --live | --record | --bridge] [--quiet] [--report FILE]
-       npm run oracle -- --figures
-       npm run oracle -- --random N [--of WHAT] [--seed S] [--quiet] [--report FILE]
-       npm run oracle -- --timing N [--record]
+const oracle: Command = {
+  usage: [
+    '[NAME …] [--recorded | --live | --record | --bridge] [--quiet] [--report FILE]',
+    '--figures',
+    '--random N [--of WHAT] [--seed S] [--quiet] [--report FILE]',
+    '--timing N [--record]',
+  ],
+  help: 'Compares the engine with Redis. NAME is a scenario of e2e/redis/recordings, without .txt.',
+  files: 'any',
+  options: {
+    recorded: { help: 'compares with the recordings, which needs no server' },
+    live: { help: 'fails if there is no redis-server 7.0' },
+    record: { help: "writes the server's replies into the recordings, and the totals into summary.json" },
+    figures: {
+      help: 'writes only the totals, and what is left out, into summary.json and docs/simulated.md; needs no server',
+    },
+    bridge: { help: 'asks simulated servers over TCP, and compares with the recordings' },
+    quiet: { help: 'prints only the totals and what failed' },
+    report: { value: 'FILE', help: 'writes what passed, failed and was skipped as JSON' },
+    random: { value: 'N', help: 'runs N random scenarios instead' },
+    seed: { value: 'S', help: 'seed of the first one (1)' },
+    of: {
+      value: 'WHAT',
+      help: 'requests (default, 500 each), or kills, restarts and failovers: cluster, replication, sentinel',
+    },
+    timing: { value: 'N', help: 'times N real and simulated failovers for each kind of loss' },
+  },
+};
 
-NAME        only these scenarios of e2e/redis/recordings (without .txt)
---recorded  compare with what was recorded, which needs no server
---live      fail where there is no redis-server 7.0
---record    write what the server says into the recordings, and the sum of all into summary.json
---figures   write only that sum, and what is left out, into summary.json and docs/simulated.md; needs no server
---bridge    instead of the engine, ask simulated servers over TCP, and compare with what was recorded
---quiet     print the sum and what failed
---report F  write what passed, failed and was skipped as JSON
---random N  instead, N scenarios at random; S is the seed of the first
---of WHAT   requests (500 each, the usual), or walks through kills, restarts and failovers: cluster, replication, sentinel
---timing N  instead, how long things take: N failovers of real servers by each loss, and simulated ones beside them
-`;
+export const USAGE = helpOf([['npm run oracle --', oracle]]);
 
 export interface Options {
   readonly names: readonly string[];
@@ -37,29 +54,30 @@ export interface Random {
   readonly of: 'requests' | Walk;
 }
 
-const flagNames = ['--recorded', '--live', '--record', '--figures', '--bridge', '--quiet'];
 const isCount = (text: string | null): boolean => text === null || /^[1-9]\d{0,5}$/.test(text);
 
 /** Null where it makes no sense. */
 export function readOptions(argv: readonly string[]): Options | null {
-  const rest = [...argv];
-  const take = (flag: string): string | null => {
-    const at = rest.indexOf(flag);
-    return at === -1 ? null : (rest.splice(at, 2)[1] ?? '');
-  };
-  const [report, timing, random, seed, of] = [
-    take('--report'),
-    take('--timing'),
-    take('--random'),
-    take('--seed'),
-    take('--of') ?? 'requests',
-  ];
+  try {
+    return optionsIn(argumentsOf(oracle, argv));
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
+
+function optionsIn({ files: names, flags: set, values }: Arguments): Options | null {
+  const {
+    report = null,
+    timing = null,
+    random = null,
+    seed = null,
+    of = 'requests',
+  } = Object.fromEntries(values);
   const drawn = (['requests', ...walks] as const).find((what) => what === of);
   if (drawn === undefined || (random === null && of !== 'requests')) return null;
   if (report === '' || !isCount(timing) || !isCount(random) || !isCount(seed)) return null;
-  const flags = new Set(rest.filter((word) => word.startsWith('--')));
-  if ([...flags].some((flag) => !flagNames.includes(flag))) return null;
-  const names = rest.filter((word) => !word.startsWith('--'));
+  const flags = new Set([...set].map((name) => `--${name}`));
   if (random === null ? seed !== null : names.length > 0 || flags.has('--record')) return null;
   return {
     names,

@@ -58,7 +58,8 @@ test.each(readdirSync(folder).filter((file) => /^\d/.test(file)))('%s runs', (fi
   const simulation = create(config, 1);
   for (const id of dead) expect(simulation.act({ type: 'kill', id })).toBeNull();
   simulation.runUntil(2_000_000 as Instant);
-  expect(simulation.survey().nodes.filter(({ process }) => process === 'dead')).toHaveLength(dead.length);
+  const { nodes, sentinels } = simulation.survey();
+  expect([...nodes, ...sentinels].filter(({ process }) => process === 'dead')).toHaveLength(dead.length);
 });
 
 test('a sentinel that is reported down does not run, and so has no vote', () => {

@@ -21,7 +21,8 @@ import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { createOnPage } from '../../worker/onPage';
 import { check } from './check';
-import { parseArguments } from './options';
+import { argumentsOf } from './command';
+import { commands } from './commands';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-class-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -160,10 +161,9 @@ describe('thirty links of a class', async () => {
   const text = await collected();
   const file = join(folder, 'links.txt');
   writeFileSync(file, text);
-  const allowed = { files: 1, flags: ['json', 'csv'], values: ['lesson', 'numbers'] };
   const argv = [file, '--lesson', lessonFile, '--numbers', '1..30'];
   const all = said();
-  const code = await check(parseArguments([...argv, '--json'], allowed));
+  const code = await check(argumentsOf(commands.check, [...argv, '--json']));
   const rows = all.out
     .trimEnd()
     .split('\n')
@@ -199,14 +199,14 @@ describe('thirty links of a class', async () => {
     const few = join(folder, 'few.txt'); // the second link is on several lines
     writeFileSync(few, text.split('\n').slice(0, 4).join('\n'));
     const table = said();
-    await check(parseArguments([few, '--lesson', lessonFile], allowed));
+    await check(argumentsOf(commands.check, [few, '--lesson', lessonFile]));
     expect(table.out).toBe(
       'No.  Beside the link  Goal     Right predictions  Actions  Number  Remarks\n' +
         '1    Student 1        reached  1 of 1             2        1\n' +
         '2    Student 2                                                     the link was cut short\n',
     );
     const csv = said();
-    await check(parseArguments([few, '--lesson', lessonFile, '--csv'], allowed));
+    await check(argumentsOf(commands.check, [few, '--lesson', lessonFile, '--csv']));
     expect(csv.out.split('\n')[1]).toBe('1,Student 1,reached,1 of 1,2,1,');
   });
 

@@ -17,7 +17,8 @@ describe('arguments', () => {
     [[], 'a FILE is missing'],
     [['a', 'b'], 'b is one argument too many'],
     [['a', '--sed', '7'], 'there is no option --sed'],
-    [['a', '--json=yes'], 'there is no option --json=yes'],
+    [['a', '--json=yes'], '--json takes no value'],
+    [['a', '-seed', '7'], 'there is no option -seed;'],
     [['a', '--seed'], '--seed needs a value'],
   ])('%j are refused', (argv, words) => {
     expect(() => parseArguments(argv, allowed)).toThrow(words);

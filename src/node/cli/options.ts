@@ -1,43 +1,52 @@
 // The arguments of a command: files, flags (--json) and values (--seed 7 or --seed=7). Boundary: nothing is guessed.
+import { parseArgs } from 'node:util';
 import { MAX_SEED } from '../../engine/config';
 import { parseInteger } from '../../runs/transcript';
 
 export class UsageError extends Error {}
 
 export interface Allowed {
-  readonly files: number;
+  readonly files: number | 'any';
   readonly flags: readonly string[];
   readonly values: readonly string[];
+  /** Those of the values that may come several times. */
+  readonly repeated?: readonly string[];
 }
 
 export interface Arguments {
   readonly files: readonly string[];
   readonly flags: ReadonlySet<string>;
   readonly values: ReadonlyMap<string, string>;
+  /** The values of repeatable options. */
+  readonly lists: ReadonlyMap<string, readonly string[]>;
 }
 
+/** Messages name an option without its value, which may be a password. */
 export function parseArguments(argv: readonly string[], allowed: Allowed): Arguments {
-  const files: string[] = [];
+  const options = Object.fromEntries(allowed.values.map((name) => [name, { type: 'string' } as const]));
+  // The strict mode would refuse values that begin with a dash, such as --list-max-listpack-size -2.
+  const { tokens, positionals: files } = parseArgs({ args: [...argv], options, strict: false, tokens: true });
   const flags = new Set<string>();
   const values = new Map<string, string>();
-  for (let i = 0; i < argv.length; i++) {
-    const word = argv[i] ?? '';
-    if (word === '-' || !word.startsWith('-')) {
-      files.push(word);
-      continue;
-    }
-    const [name = '', ...rest] = word.slice(2).split('=');
-    if (allowed.flags.includes(name) && rest.length === 0) flags.add(name);
-    else if (allowed.values.includes(name)) {
-      const value = rest.length > 0 ? rest.join('=') : argv[++i];
-      if (value === undefined) throw new UsageError(`--${name} needs a value`);
-      if (values.has(name)) throw new UsageError(`--${name} is given twice`);
-      values.set(name, value);
-    } else throw new UsageError(`there is no option ${word}; see hashslot --help`);
+  const lists = new Map<string, readonly string[]>();
+  for (const { name, rawName, value, index } of tokens.filter((token) => token.kind === 'option')) {
+    if (!rawName.startsWith('--') || ![...allowed.flags, ...allowed.values].includes(name))
+      throw new UsageError(`there is no option ${argv[index]?.split('=', 1)[0]}; see hashslot --help`);
+    if (allowed.flags.includes(name)) {
+      if (value !== undefined) throw new UsageError(`--${name} takes no value`);
+      flags.add(name);
+    } else if (value === undefined) throw new UsageError(`--${name} needs a value`);
+    else if (allowed.repeated?.includes(name)) lists.set(name, [...(lists.get(name) ?? []), value]);
+    else if (values.has(name)) throw new UsageError(`--${name} is given twice`);
+    else values.set(name, value);
   }
-  if (files.length < allowed.files) throw new UsageError('a FILE is missing; see hashslot --help');
-  if (files.length > allowed.files) throw new UsageError(`${files[allowed.files]} is one argument too many`);
-  return { files, flags, values };
+  if (allowed.files !== 'any') expectFiles(files, allowed.files);
+  return { files, flags, values, lists };
+}
+
+export function expectFiles(files: readonly string[], count: number): void {
+  if (files.length < count) throw new UsageError('a FILE is missing; see hashslot --help');
+  if (files.length > count) throw new UsageError(`${files[count]} is one argument too many`);
 }
 
 export function parseCount(name: string, text: string, range = { min: 0, max: MAX_SEED }): number {

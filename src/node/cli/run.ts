@@ -104,7 +104,8 @@ function runOnce(
 function mustBeWritable(file: string): void {
   try {
     const found = statSync(file, { throwIfNoEntry: false });
-    if (found && !found.isFile() && !found.isDirectory()) return;
+    if (found?.isDirectory()) throw Object.assign(new Error(file), { code: 'EISDIR' }); // Windows would open it
+    if (found && !found.isFile()) return;
     closeSync(openSync(file, 'a'));
     if (!found) rmSync(file);
   } catch (error) {

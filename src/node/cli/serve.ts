@@ -19,13 +19,15 @@ import {
 import type { Hint } from '../../runs/transcript';
 import { textIn } from './input';
 import { UsageError, parseCount } from './options';
+import type { Arguments } from './options';
 import { takenPort } from './takenPort';
 
 const ports = { min: 1, max: 65_535 };
-const CONTROL_BEHIND = 100; // the control's default port: 7100 beside 7000
+const CONTROL_OFFSET = 100; // the control's default port: 7100 beside 7000
 
-export async function serve(argv: readonly string[]): Promise<number> {
-  const { control, servers, ...own } = pairsOf(argv);
+export async function serve({ files, values }: Arguments): Promise<number> {
+  if (files.length > 0) throw new UsageError(`expected --name value, not ${files[0]}; see hashslot --help`);
+  const { control, servers, ...own } = Object.fromEntries(values);
   const rest = { ...(servers !== undefined && serversIn(servers)), ...own };
   const seed = rest['seed'] ?? String(Math.floor(Math.random() * (MAX_SEED + 1)));
   const bridge = await open({ ...rest, seed }, control);
@@ -61,24 +63,10 @@ function worldIn(name: string, text: string): { readonly config: Config } {
 }
 
 /** Options are the settings of a transcript's first line. */
-const hintsOn = ({ deployment = 'cluster', ...rest }: ReturnType<typeof pairsOf>): readonly Hint[] =>
+const hintsOn = ({ deployment = 'cluster', ...rest }: Readonly<Record<string, string>>): readonly Hint[] =>
   hintsOnWorld(
     [deployment, ...Object.entries(rest).map((pair) => pair.join('='))].map((text) => ({ text, column: 1 })),
   );
-
-/** --name value or --name=value, each once. bridge/open.ts knows the names. */
-function pairsOf(argv: readonly string[]): Record<string, string | undefined> {
-  const pairs = new Map<string, string>();
-  for (let i = 0; i < argv.length; i++) {
-    const [, name = '', written] = /^--([a-z][a-z-]*)(?:=(.*))?$/.exec(argv[i] ?? '') ?? [];
-    if (name === '') throw new UsageError(`expected --name value, not ${argv[i]}; see hashslot --help`);
-    const value = written ?? argv[++i];
-    if (value === undefined) throw new UsageError(`--${name} needs a value`);
-    if (pairs.has(name)) throw new UsageError(`--${name} is given twice`);
-    pairs.set(name, value);
-  }
-  return Object.fromEntries(pairs);
-}
 
 async function open(
   options: Readonly<Record<string, string | undefined>>,
@@ -86,7 +74,7 @@ async function open(
 ): Promise<Bridge> {
   let controlPort = 0;
   const controlOf = (port: number): number => {
-    controlPort = control === undefined ? port + CONTROL_BEHIND : parseCount('control', control, ports);
+    controlPort = control === undefined ? port + CONTROL_OFFSET : parseCount('control', control, ports);
     return controlPort;
   };
   try {
@@ -96,6 +84,11 @@ async function open(
     const { code, port, address } = error as NodeJS.ErrnoException & { port?: number; address?: string };
     if (code === 'EADDRINUSE' && port !== undefined)
       throw new UsageError(takenPort(port, controlPort, options));
+    // Windows reserves whole ranges of ports, and other systems those below 1024.
+    if (code === 'EACCES')
+      throw new UsageError(
+        `port ${port} is reserved by the system; choose another one with --${port === controlPort ? 'control' : 'port'}`,
+      );
     if (code === 'EADDRNOTAVAIL')
       throw new UsageError(`cannot listen on ${address}: this machine has no such address`);
     throw error;

@@ -54,7 +54,7 @@ export function openBook(study: Study, shard: Shard, { file, isPrinted }: Keepin
 
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
 function resume(file: string, study: Study, shard: Shard): readonly Done[] {
-  const saved = readSaved(file);
+  const saved = readSaved(file, { isAppendedTo: true });
   if (saved) {
     const difference = differenceOf(study, saved.study);
     if (difference !== null) throw new UsageError(`--keep ${file} has another study: ${difference}`);

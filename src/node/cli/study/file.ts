@@ -1,6 +1,7 @@
 // Studies as files of JSON lines: what is studied in the first one, then one for each run. --keep appends to them, --shard prints
 // them, --merge reads them. Boundary: a line that was cut short is left out, so that its run is done again.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { readText } from '../../../runs/transcript';
 import { UsageError } from '../options';
 import type { Done, Shard, Study } from './plan';
 
@@ -19,10 +20,10 @@ export const runLine = ({ blocks }: Study, done: Done): string => {
   return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, lost, agreement, elected })}\n`;
 };
 
-/** Null if the file is not there yet, or empty. */
-export function readSaved(file: string): Saved | null {
+/** Null if the file is not there yet, or empty. A file that is appended to must be UTF-8. */
+export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | null {
   if (!existsSync(file)) return null;
-  const lines = contentOf(file).split('\n');
+  const lines = contentOf(file, isAppendedTo).split('\n');
   let head: Pick<Saved, 'study' | 'shard'> | null = null;
   const done: Done[] = [];
   for (const line of lines) {
@@ -47,9 +48,12 @@ export function append(file: string, lines: string): void {
   }
 }
 
-function contentOf(file: string): string {
+function contentOf(file: string, isAppendedTo: boolean): string {
   try {
-    return readFileSync(file, 'utf8');
+    const bytes = readFileSync(file);
+    // `>` in Windows PowerShell writes UTF-16. A file that ends in the middle of a character is read as far as it goes.
+    const text = isAppendedTo ? null : readText(bytes);
+    return typeof text === 'string' ? text : new TextDecoder().decode(bytes);
   } catch (error) {
     throw new UsageError(`cannot read ${file}: ${codeOf(error)}`);
   }

@@ -5,7 +5,7 @@ import type { Reply } from '../../../runs/rediscli';
 import { UsageError } from '../options';
 import { connectTo } from './connection';
 import type { Connection } from './connection';
-import type { Arguments } from './options';
+import type { Arguments } from '../options';
 import { placeIn } from './place';
 
 /** What decides how a failover goes. Older servers know some of them by other names, and answer with nothing. */

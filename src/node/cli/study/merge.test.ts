@@ -1,7 +1,7 @@
 // Shards that are put together: what belongs to one study, what is missing, and what is there twice.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { headLine, runLine } from './file';
 import { merge } from './merge';
@@ -40,7 +40,9 @@ const refusal = (files: readonly string[]): string => {
   try {
     merge(files);
   } catch (error) {
-    return String(error).replaceAll(`${folder}/`, '').replace('Error: ', '');
+    return String(error)
+      .replaceAll(folder + sep, '')
+      .replace('Error: ', '');
   }
   return 'merged';
 };
@@ -94,4 +96,17 @@ test('other files are refused', () => {
   writeFileSync(path, 'cluster\n');
   expect(refusal([path])).toBe('other: expected what hashslot study --shard prints, or a file of --keep');
   expect(refusal([join(folder, 'gone')])).toContain('gone: the file is missing or empty');
+});
+
+test('on Windows, > writes UTF-16 and the shell does not expand *', () => {
+  for (const index of [1, 2, 3]) {
+    const path = file(`조각 (${index}).jsonl`, index);
+    writeFileSync(
+      path,
+      `\uFEFF${readFileSync(path, 'utf8').replaceAll('\n', '\r\n')}`,
+      index === 1 ? 'utf8' : 'utf16le',
+    );
+  }
+  expect(merge([join(folder, '조각 (*).jsonl')]).done).toEqual(doneIn(study, { index: 1, count: 1 }));
+  expect(refusal([join(folder, '*.none')])).toContain('*.none: the file is missing');
 });

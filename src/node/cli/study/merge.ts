@@ -1,5 +1,7 @@
 // `--merge *.jsonl`: the shards of one study put together, to what one machine would have come to.
 // Boundary: refuses what does not belong together, or is not complete, and says which file or shard it is.
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../options';
 import { readSaved } from './file';
 import type { Saved } from './file';
@@ -12,7 +14,7 @@ export interface Merged {
 }
 
 export function merge(files: readonly string[]): Merged {
-  const saved = files.map(savedIn);
+  const saved = files.flatMap(expand).map(savedIn);
   const [first, ...others] = saved;
   if (!first) throw new UsageError('--merge needs the files of all shards, such as *.jsonl');
   for (const other of others) {
@@ -27,6 +29,19 @@ export function merge(files: readonly string[]): Merged {
   const problems = [...doubled(saved), ...missing(saved, first.shard.count), ...saved.flatMap(unfinished)];
   if (problems.length > 0) throw new UsageError(problems.join('\nhashslot: '));
   return { study: first.study, done: inOrder(saved.flatMap(wantedIn)) };
+}
+
+/** The shells of Windows leave the * in a file name to the program. */
+function expand(file: string): readonly string[] {
+  const folder = dirname(file);
+  if (existsSync(file) || !existsSync(folder) || !statSync(folder).isDirectory()) return [file];
+  const pattern = new RegExp(
+    `^${basename(file)
+      .replaceAll(/[^\w*]/g, '\\$&')
+      .replaceAll('*', '.*')}$`,
+  );
+  const names = readdirSync(folder).filter((name) => pattern.test(name));
+  return names.length > 0 ? names.map((name) => join(folder, name)) : [file];
 }
 
 function savedIn(file: string): Saved {

@@ -2,8 +2,7 @@
 // takes them. Boundary: reads words and the environment. No message contains a password.
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../options';
-import { valueOf } from './options';
-import type { Arguments } from './options';
+import type { Arguments } from '../options';
 
 export interface Place {
   readonly host: string;
@@ -25,15 +24,15 @@ export function placeIn(url: string, args: Arguments): Place {
     throw new UsageError('--from takes a file, or an address such as redis://user:password@host:6379');
   const [user, password] = loginIn(login);
   const isSecure = scheme.toLowerCase() === 'rediss' || args.flags.has('tls');
-  const cacert = valueOf(args, 'cacert');
+  const cacert = args.values.get('cacert') ?? null;
   const insecure = args.flags.has('insecure');
   if (!isSecure && (cacert !== null || insecure))
     throw new UsageError(`--${insecure ? 'insecure' : 'cacert'} needs --tls or rediss://`);
   return {
     host: host.replace(/^\[|\]$/g, ''),
     port: Number(port),
-    user: valueOf(args, 'user') ?? user,
-    password: valueOf(args, 'pass') ?? password ?? process.env['REDISCLI_AUTH'] ?? null,
+    user: args.values.get('user') ?? user,
+    password: args.values.get('pass') ?? password ?? process.env['REDISCLI_AUTH'] ?? null,
     tls: isSecure ? { ca: cacert === null ? null : certificateIn(cacert), insecure } : null,
     master: master === '' || /^\d+$/.test(master) ? null : master,
   };

@@ -6,6 +6,7 @@ import { isRefusal } from '../../../runs/share/refusal';
 import { copyRun } from '../../../runs/transcript';
 import { textIn } from '../input';
 import { UsageError } from '../options';
+import type { Arguments } from '../options';
 import { openBook } from './book';
 import type { Book } from './book';
 import { headLine, runLine } from './file';
@@ -13,7 +14,7 @@ import { transcriptFrom } from './from';
 import { failureIn } from './limit';
 import { readLive } from './live';
 import { merge } from './merge';
-import { readOptions, valueOf } from './options';
+import { readOptions } from './options';
 import type { StudyOptions } from './options';
 import { maker, WHOLE } from './plan';
 import type { Done, Study } from './plan';
@@ -25,10 +26,10 @@ import { blocksOf } from './vary';
 
 const INTERRUPTED = 130;
 
-export async function study(argv: readonly string[]): Promise<number> {
-  const options = readOptions(argv);
-  const { args, runs, firstSeed, shard, print } = options;
-  const report = valueOf(args, 'report');
+export async function study(args: Arguments): Promise<number> {
+  const options = readOptions(args);
+  const { runs, firstSeed, shard, print } = options;
+  const report = args.values.get('report') ?? null;
   if (report !== null) formOf(report);
   if (args.flags.has('merge')) {
     const merged = merge(args.files);
@@ -38,23 +39,28 @@ export async function study(argv: readonly string[]): Promise<number> {
   const wanted: Study = { by: maker, blocks: await readBlocks(options), firstSeed, runs };
   if (shard) process.stdout.write(headLine(wanted, shard));
   const isPrinted = shard !== null || print === 'json';
-  const book = openBook(wanted, shard ?? WHOLE, { file: valueOf(args, 'keep'), isPrinted });
+  const book = openBook(wanted, shard ?? WHOLE, { file: args.values.get('keep') ?? null, isPrinted });
   const isWhole = await carryOut(wanted, book, options.threads);
   const code = shard ? 0 : conclude(wanted, book.done(), options);
   return isWhole ? code : INTERRUPTED;
 }
 
 async function readBlocks({ args }: StudyOptions): Promise<Study['blocks']> {
-  const vary = args.values.get('vary') ?? [];
-  const from = valueOf(args, 'from');
-  const encoding = valueOf(args, 'encoding') ?? undefined;
+  const vary = args.lists.get('vary') ?? [];
+  const from = args.values.get('from') ?? null;
+  const encoding = args.values.get('encoding');
   if (from === null) {
     const { name, text } = textIn(args.files[0] ?? '-', encoding);
     return blocksOf(name, /^\s*\{/.test(text) ? savedRun(name, text) : text, vary);
   }
   const { name, text } = /^rediss?:/i.test(from) ? await readLive(from, args) : textIn(from, encoding);
-  const lose = (valueOf(args, 'lose') ?? '').split(',').filter((word) => word !== '');
-  const { transcript, hints } = transcriptFrom({ name, text, lose, pattern: valueOf(args, 'zones') });
+  const lose = (args.values.get('lose') ?? '').split(',').filter((word) => word !== '');
+  const { transcript, hints } = transcriptFrom({
+    name,
+    text,
+    lose,
+    pattern: args.values.get('zones') ?? null,
+  });
   for (const hint of hints) process.stderr.write(`hashslot: ${name}: ${hint}\n`);
   return blocksOf(name, transcript, vary);
 }
@@ -90,7 +96,7 @@ async function carryOut(wanted: Study, book: Book, threads: number): Promise<boo
 
 /** Prints the result, and returns the exit code. */
 function conclude(wanted: Study, done: readonly Done[], { args, limits, print }: StudyOptions): number {
-  const report = valueOf(args, 'report');
+  const report = args.values.get('report') ?? null;
   if (report !== null) saveReport(report, wanted, done);
   const failure = failureIn(wanted, limits, done);
   if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));

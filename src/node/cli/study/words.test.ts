@@ -1,6 +1,8 @@
 // The words of a study: settings that are compared, limits, and what is lost in a reported cluster.
 import { expect, test } from 'vitest';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
+import { argumentsOf } from '../command';
+import { commands } from '../commands';
 import { transcriptFrom } from './from';
 import { failureIn, parseLimit } from './limit';
 import { readOptions } from './options';
@@ -124,5 +126,5 @@ test.each([
   [['a.txt', '--lose', 'n1'], '--lose needs --from'],
   [[], 'a FILE is missing'],
 ])('%j is refused', (argv, why) => {
-  expect(() => readOptions(argv)).toThrow(why);
+  expect(() => readOptions(argumentsOf(commands.study, argv))).toThrow(why);
 });

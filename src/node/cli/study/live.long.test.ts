@@ -1,13 +1,14 @@
-// `--from redis://…` asks a server of our own. Passwords work as with redis-cli, and stand in no message.
+// `--from redis://…` asks a server of our own. Passwords work as with redis-cli, and appear in no message.
 import { createServer } from 'node:net';
 import type { Server } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startBridge, worldOf } from '../../bridge';
 import type { Bridge } from '../../bridge';
+import { argumentsOf } from '../command';
+import { commands } from '../commands';
 import { transcriptFrom } from './from';
 import { readLive } from './live';
 import { readOptions } from './options';
-import { placeIn } from './place';
 
 const PASSWORD = 'p@ss:w%rd';
 const FIRST_PORT = 23_000;
@@ -49,9 +50,9 @@ afterAll(() => held.bridge?.close());
 
 const address = (): string => held.bridge?.addresses()['n1'] ?? '';
 const ask = (url: string, ...words: readonly string[]): ReturnType<typeof readLive> =>
-  readLive(url, readOptions(['--from', url, ...words]).args);
+  readLive(url, readOptions(argumentsOf(commands.study, ['--from', url, ...words])).args);
 
-test('the deployment and its settings, with the password in the address, behind --pass or in REDISCLI_AUTH', async () => {
+test('the deployment and its settings, with the password in the address, after --pass or in REDISCLI_AUTH', async () => {
   const inAddress = await ask(`redis://:${encodeURIComponent(PASSWORD)}@${address()}`);
   expect(inAddress.name).toBe(address());
   const port = address().split(':')[1] ?? '';
@@ -91,29 +92,4 @@ test.each([
   } finally {
     server.close();
   }
-});
-
-test.each([
-  ['redis://u:secret@10.0.0.1:99999', []],
-  ['redis://u:secret@ten dot one', []],
-  ['redis://u:sec%ret@10.0.0.1', []],
-  ['redis://u:secret@10.0.0.1', ['--cacert', 'ca.pem']],
-  ['redis://u:secret@10.0.0.1', ['--pass=secret', '--pass=secret']],
-  ['redis://u:secret@10.0.0.1', ['redis://u:secret@10.0.0.2']],
-  ['redis://u:secret@10.0.0.1', ['--password=secret']],
-])('no message about %s %j has the password', (url, words) => {
-  const place = (): unknown => placeIn(url, readOptions(['--from', url, ...words]).args);
-  expect(place).toThrow(/^(?!.*(?:secret|sec%ret)).+$/s);
-});
-
-test('a place without a colon in front of @ has the password there, as redis-cli reads it', () => {
-  const url = 'rediss://secret@[::1]/cache';
-  expect(placeIn(url, readOptions(['--from', url, '--insecure']).args)).toEqual({
-    host: '::1',
-    port: 6379,
-    user: null,
-    password: 'secret',
-    tls: { ca: null, insecure: true },
-    master: 'cache',
-  });
 });

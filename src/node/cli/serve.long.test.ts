@@ -8,7 +8,10 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { freePorts } from '../bridge/testdata/testing';
+import { hasSignals } from './testdata/program';
 
+/** Where there are no signals, the process is ended without an exit code. */
+const AFTER_CTRL_C = hasSignals ? 0 : null;
 const root = join(import.meta.dirname, '../../..');
 
 interface Program {
@@ -62,7 +65,7 @@ test(
     for (const each of [program, notes]) each.on('error', () => {});
     await Promise.all([once(program, 'connect'), once(notes, 'response')]);
     served.child.kill('SIGINT');
-    expect(await served.ended).toBe(0);
+    expect(await served.ended).toBe(AFTER_CTRL_C);
     const gone = connect(port, '127.0.0.1');
     const [error] = (await once(gone, 'error')) as [NodeJS.ErrnoException];
     expect(error.code).toBe('ECONNREFUSED');
@@ -90,7 +93,7 @@ test.each([['0.0.0.0', '0.0.0.0', ' announced as 127.0.0.1'], ...(hasV6 ? [['::1
     expect(await control(`localhost:${port + 100}`)).toBe(200);
     expect(await control('host.example')).toBe(403);
     child.kill('SIGINT');
-    expect(await ended).toBe(0);
+    expect(await ended).toBe(AFTER_CTRL_C);
   },
 );
 

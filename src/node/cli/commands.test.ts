@@ -1,0 +1,70 @@
+// The tables of the commands: what they accept, and that the manual says the same.
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { argumentsOf, optionRows } from './command';
+import { commands } from './commands';
+import { UsageError } from './options';
+
+const manual = readFileSync(new URL('../../../docs/command-line.md', import.meta.url), 'utf8');
+
+test('the manual has a section for each command, and for no other', () => {
+  expect(manual.match(/(?<=^### )\w+/gm)).toEqual(Object.keys(commands));
+});
+
+test.each(Object.entries(commands))('the manual has the forms and options of %s', (name, command) => {
+  const section = manual.split(/^#+ /m).find((text) => text.startsWith(name)) ?? '';
+  expect(section).toContain(command.help);
+  expect(section.match(/^npx .*/gm)).toEqual(
+    command.usage.map((form) => `npx hashslot ${name} ${form}`.trimEnd()),
+  );
+  expect(section.match(/^\| `.*/gm) ?? []).toEqual(
+    optionRows(command).map(([form, help]) => `| \`${form}\` | ${help} |`),
+  );
+});
+
+test('serve takes any directive, also with a value that is empty or begins with a dash', () => {
+  const argv = ['--list-max-listpack-size', '-2', '--save=', '--requirepass', '--x', '--masterauth=a=b'];
+  expect(Object.fromEntries(argumentsOf(commands.serve, argv).values)).toEqual({
+    'list-max-listpack-size': '-2',
+    save: '',
+    requirepass: '--x',
+    masterauth: 'a=b',
+  });
+});
+
+test('only repeatable options may be repeated', () => {
+  expect(argumentsOf(commands.study, ['--vary', 'a=1', '--vary=b=2']).lists.get('vary')).toEqual([
+    'a=1',
+    'b=2',
+  ]);
+  expect(() => argumentsOf(commands.study, ['--runs=1', '--runs=2'])).toThrow('--runs is given twice');
+  expect(() => argumentsOf(commands.serve, ['--hz=1', '--hz=2'])).toThrow('--hz is given twice');
+});
+
+test('random arguments are read or refused, and never crash the parser', () => {
+  const piece = fc.constantFrom(
+    '-',
+    '--',
+    '--',
+    '=',
+    'seed',
+    'json',
+    'vary',
+    'x',
+    '__proto__',
+    'constructor',
+    '한',
+    '\n',
+  );
+  const words = fc.array(fc.string({ unit: piece, maxLength: 4 }), { maxLength: 4 });
+  const property = fc.property(fc.constantFrom(...Object.values(commands)), words, (command, argv) => {
+    try {
+      const { values, files } = argumentsOf(command, argv);
+      return [...files, ...values.values()].every((value) => argv.some((word) => word.endsWith(value)));
+    } catch (error) {
+      return error instanceof UsageError;
+    }
+  });
+  expect(fc.check(property, { seed: 1, numRuns: 3000 }).counterexample).toBeNull();
+});

@@ -1,0 +1,126 @@
+// The commands of `hashslot` and their options. These tables drive the parser and the help; a test compares the manual with them.
+import type { Command } from './command';
+
+const encoding = {
+  value: 'NAME',
+  help: 'reads the file as cp949, latin1 or another encoding; UTF-8 and UTF-16 need no name',
+};
+const csv = { help: 'prints a table for a spreadsheet' };
+
+export const commands = {
+  run: {
+    usage: ['FILE [options]'],
+    help: 'Runs a transcript or a saved run, and prints it with its results. FILE may be - for standard input.',
+    files: 1,
+    options: {
+      seed: { value: 'N', help: "uses this seed instead of the transcript's" },
+      seeds: { value: 'A..B', help: 'runs it once for each of these seeds' },
+      json: { help: 'prints a JSON object for each note, and one with the hash at the end' },
+      ledger: { value: 'CSV', help: 'writes all acknowledged writes, and what became of them, to this file' },
+      encoding,
+    },
+  },
+  lesson: {
+    usage: ['FILE [options]'],
+    help: 'Runs a lesson, and prints each wrong answer and goal with its line.',
+    files: 1,
+    options: { seeds: { value: 'A..B', help: 'uses these seeds (1..40)' }, encoding },
+  },
+  check: {
+    usage: ['FILE [options]'],
+    help: 'Replays the runs that a class has handed in, and prints a row for each link in FILE.',
+    files: 1,
+    options: {
+      lesson: { value: 'FILE', help: 'judges by your own lesson' },
+      numbers: { value: 'A..B', help: 'points out runs whose number is outside this range' },
+      json: { help: 'prints a JSON object for each link' },
+      csv,
+      encoding,
+    },
+  },
+  study: {
+    usage: ['FILE [options]', '--from NODES --lose NAME,… [options]', '--merge FILE … [options]'],
+    help: 'Runs a transcript under many seeds, and prints how long it was down, what was lost and who took over.',
+    files: 'any',
+    options: {
+      runs: { value: 'N', help: 'number of seeds (1000)' },
+      'from-seed': { value: 'N', help: 'first seed (1)' },
+      vary: {
+        value: 'NAME=A,B',
+        repeats: true,
+        help: 'compares values of a setting of the first line, under the same seeds',
+      },
+      fail: {
+        value: 'LIMIT',
+        repeats: true,
+        help: 'exits with 1 if a run matches, such as "outage > 20s", and prints the worst',
+      },
+      json: { help: 'prints a JSON object for each run, and a summary at the end' },
+      csv,
+      report: { value: 'FILE', help: 'also saves a report, as .html or .md' },
+      threads: { value: 'N', help: 'number of threads (one for each core)' },
+      keep: { value: 'FILE', help: 'saves each finished run there, so that the same command can resume' },
+      shard: { value: '3/16', help: 'does a sixteenth of the runs, and prints them for --merge' },
+      merge: { help: 'combines the files of all shards' },
+      from: {
+        value: 'NODES',
+        help: 'your cluster: a file with the output of CLUSTER NODES, or redis://host:port',
+      },
+      lose: { value: 'NAME,…', help: 'the servers or zones of that cluster that fail' },
+      zones: { value: 'PATTERN', help: 'finds the zone in host names or addresses, such as "az-*"' },
+      user: { value: 'NAME', help: 'user name for redis://' },
+      pass: { value: 'PASSWORD', help: 'password for redis:// (REDISCLI_AUTH)' },
+      tls: { help: 'encrypts the connection, as rediss:// does' },
+      cacert: { value: 'FILE', help: 'trusts this certificate authority' },
+      insecure: { help: 'accepts any certificate' },
+      encoding,
+    },
+  },
+  swarm: {
+    usage: ['[options]'],
+    help: 'Makes a random world, faults and operations from each seed, and checks that the world recovers.',
+    options: {
+      seeds: { value: 'N', help: 'number of seeds (100)' },
+      from: { value: 'N', help: 'first seed (1)' },
+      limit: { value: 'SECONDS', help: 'limit of real time for each seed (120)' },
+    },
+  },
+  serve: {
+    usage: ['[options]'],
+    help: 'Runs a simulated Redis in real time, with a real TCP port for each server, until Ctrl-C.',
+    files: 'any', // serve.ts refuses them, with a hint
+    options: {
+      deployment: { value: 'KIND', help: 'cluster, standalone, replication or sentinel (cluster)' },
+      port: { value: 'N', help: 'port of the first server (7000); sentinels listen from 26379 on' },
+      control: { value: 'N', help: 'port for POST /act and GET /state, /notes and /timeline (--port + 100)' },
+      host: { value: 'ADDRESS', help: 'where servers listen (127.0.0.1); 0.0.0.0 and :: mean all addresses' },
+      ip: {
+        value: 'ADDRESS',
+        help: 'what servers announce to clients (the host; for 0.0.0.0 and ::, this machine)',
+      },
+      servers: {
+        value: 'FILE',
+        help: 'takes the servers from a transcript, or from the output of a real cluster',
+      },
+      join: {
+        value: 'IP:PORT',
+        help: 'n1 joins the real cluster of this node; bus ports are real, too (--port + 10000)',
+      },
+      'node-timeout': { value: 'MS', help: 'short for --cluster-node-timeout' },
+      NAME: {
+        value: 'VALUE',
+        help: "any setting of a transcript's first line: --masters 3 --seed 7 --appendonly yes",
+      },
+    },
+  },
+  open: {
+    usage: [''],
+    help: 'Serves the page on a free port of this machine, and prints its address.',
+    options: {},
+  },
+  bench: {
+    usage: ['[options]'],
+    help: 'Measures speed and size, and prints one result a line.',
+    options: { json: { help: 'prints a JSON object for each result' } },
+  },
+} satisfies Readonly<Record<string, Command>>;

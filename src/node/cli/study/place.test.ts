@@ -1,0 +1,32 @@
+// Reading the address of a server. Nothing connects here.
+import { expect, test } from 'vitest';
+import { argumentsOf } from '../command';
+import { commands } from '../commands';
+import { readOptions } from './options';
+import { placeIn } from './place';
+
+test.each([
+  ['redis://u:secret@10.0.0.1:99999', []],
+  ['redis://u:secret@ten dot one', []],
+  ['redis://u:sec%ret@10.0.0.1', []],
+  ['redis://u:secret@10.0.0.1', ['--cacert', 'ca.pem']],
+  ['redis://u:secret@10.0.0.1', ['--pass=secret', '--pass=secret']],
+  ['redis://u:secret@10.0.0.1', ['redis://u:secret@10.0.0.2']],
+  ['redis://u:secret@10.0.0.1', ['--password=secret']],
+])('no message about %s %j has the password', (url, words) => {
+  const place = (): unknown =>
+    placeIn(url, readOptions(argumentsOf(commands.study, ['--from', url, ...words])).args);
+  expect(place).toThrow(/^(?!.*(?:secret|sec%ret)).+$/s);
+});
+
+test('a place without a colon in front of @ has the password there, as redis-cli reads it', () => {
+  const url = 'rediss://secret@[::1]/cache';
+  expect(placeIn(url, readOptions(argumentsOf(commands.study, ['--from', url, '--insecure'])).args)).toEqual({
+    host: '::1',
+    port: 6379,
+    user: null,
+    password: 'secret',
+    tls: { ca: null, insecure: true },
+    master: 'cache',
+  });
+});
