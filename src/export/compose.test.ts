@@ -8,8 +8,8 @@ import { composeOf } from './compose';
 import { serversOf } from './places';
 import { quoted } from './yaml';
 
-function world(given: Readonly<Record<string, unknown>>): Config {
-  const config = parseConfig(given);
+function world(input: Readonly<Record<string, unknown>>): Config {
+  const config = parseConfig(input);
   if (isConfigError(config)) throw new Error(`${config.field}: ${config.allowed}`);
   return config;
 }

@@ -9,8 +9,8 @@ import { findingText } from '../i18n/findings';
 import { planLosses } from '../analysis/study/planLosses';
 import { findingFacts, lossFacts, worldFacts } from './facts';
 
-function world(given: Readonly<Record<string, unknown>>): Config {
-  const config = parseConfig(given);
+function world(input: Readonly<Record<string, unknown>>): Config {
+  const config = parseConfig(input);
   if (isConfigError(config)) throw new Error(config.field);
   return config;
 }
@@ -24,7 +24,7 @@ const listed = world({
   ],
 });
 
-test('servers have their own addresses, and settings are told without passwords', () => {
+test('servers have their own addresses, and settings are listed without passwords', () => {
   expect(worldFacts(listed)).toEqual({
     servers: [
       { name: 'a', zone: 'x', role: 'master', master: '', address: '10.0.0.1:6379', slots: '0–16383' },
@@ -40,8 +40,8 @@ test('servers have their own addresses, and settings are told without passwords'
 test.each([
   { replicas: 2, zones: 3, spares: 1 },
   { deployment: 'sentinel', zones: 2 },
-])('the servers of %j are in the zones of the simulation', (given) => {
-  const config = world(given);
+])('the servers of %j are in the zones of the simulation', (input) => {
+  const config = world(input);
   const { nodes, sentinels } = create(config, 1).survey();
   expect(worldFacts(config).servers.map(({ name, zone, address }) => ({ name, zone, address }))).toEqual(
     [...nodes, ...sentinels].map(({ name, zone, address }) => ({ name, zone, address })),

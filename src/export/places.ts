@@ -10,7 +10,7 @@ export interface Place {
   readonly ip: string;
   readonly port: number;
   readonly password: string;
-  /** What stands in its redis.conf when it starts. */
+  /** What is in its redis.conf when it starts. */
   readonly directives: Directives;
 }
 
@@ -112,7 +112,7 @@ function firstSlot(index: number, masters: number): number {
   return Math.round(Math.fround(Math.fround(cursor + each) - 1)) + 1;
 }
 
-/** What stands in every redis.conf. */
+/** What is in every redis.conf. */
 export const commonOf = ([first, ...others]: readonly Place[]): Directives =>
   Object.fromEntries(
     Object.entries(first?.directives ?? {}).filter(

@@ -1,4 +1,4 @@
-// A report as somebody reads it, in Markdown and as a page; and that no text from outside becomes part of its markup.
+// A report as it is read, in Markdown and as a page; and that no text from outside becomes part of its markup.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { report as english } from '../i18n/en/report';
@@ -30,7 +30,7 @@ const dataWith = (say: (text: string) => string): ReportData => ({
       end: 'back',
       what: say('Lose zone 1'),
       happens: say('Back after 7.8 s.'),
-      basis: say('Lived through 200 times.'),
+      basis: say('From 200 runs.'),
     },
   ],
   servers: [
@@ -81,7 +81,7 @@ a  CLUSTER REPLICATE 07c3
 
 | Loss | Result | What happens | How we know |
 | --- | --- | --- | --- |
-| Lose zone 1 | **comes back** | Back after 7.8 s. | Lived through 200 times. |
+| Lose zone 1 | **comes back** | Back after 7.8 s. | From 200 runs. |
 
 ## Servers
 

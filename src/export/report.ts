@@ -19,9 +19,9 @@ export interface ReportData {
   /** Those that are not the defaults. */
   readonly settings: readonly (readonly [name: string, value: string])[];
   readonly version: string;
-  /** Of the runs behind the figures, such as 0–199; '' if there were none. */
+  /** Of the runs behind the metrics, such as 0–199; '' if there were none. */
   readonly seeds: string;
-  /** What somebody types to see the same again. */
+  /** The command that repeats the runs. */
   readonly command: string;
 }
 
@@ -37,7 +37,7 @@ export interface ReportFinding {
 export interface ReportLoss {
   readonly end: End;
   readonly what: string;
-  /** With its figures. */
+  /** With its metrics. */
   readonly happens: string;
   /** How many runs, or which rule. */
   readonly basis: string;
@@ -109,7 +109,7 @@ const lossesOf = ({ losses }: ReportData, texts: ReportTexts): readonly Block[] 
         },
       ];
 
-/** Zone by zone. A column in which nothing would stand is left out. */
+/** Zone by zone. An empty column is left out. */
 function serversOf({ servers }: ReportData, texts: ReportTexts): readonly Block[] {
   const columns: readonly (readonly [string, (server: ReportServer) => string])[] = [
     [texts.zone, ({ zone }) => zone],

@@ -145,7 +145,7 @@ export type FlightKind = (typeof flightKinds)[number];
  * (1/0: the gossip names a PFAIL or FAIL node).
  */
 export const FLIGHT_STRIDE = 6;
-/** Numbers per process in `Frame.figures`: replication offset, lag, keys, memory, staleness in µs (NaN: not applicable). */
+/** Numbers per process in `Frame.metrics`: replication offset, lag, keys, memory, staleness in µs (NaN: not applicable). */
 export const METRIC_STRIDE = 5;
 
 /** The client request in the middle of the stage, as it was on the wire; wording.ts makes text of it on the page. */
@@ -189,7 +189,7 @@ export interface Frame {
   /** All process names if there is a new one, or after a reset; else null. */
   readonly processes: readonly string[] | null;
   /**
-   * Servers and sentinels that changed; all after a reset. Offsets, lags and key counts change all the time and are in `figures`.
+   * Servers and sentinels that changed; all after a reset. Offsets, lags and key counts change all the time and are in `metrics`.
    */
   readonly nodes: readonly NodeView[];
   /** Sent only when it changed, like the outlook. */

@@ -207,7 +207,7 @@ test.each([
   const { loss, effect } = firstRow({ config: cache, chosen: ['cache-0'] });
   const measured = { ...effect, summary: summarise(outcomes) };
   expect([yours.effect(measured, loss), korean.effect(measured, loss)]).toEqual([en, ko]);
-  expect(yours.todo(measured).startsWith('Nothing is urgent')).toBe(stuck === 0);
+  expect(yours.todo(measured).startsWith('You need not step in')).toBe(stuck === 0);
 });
 
 function titles(question: Question): readonly string[] {

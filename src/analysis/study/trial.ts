@@ -1,4 +1,4 @@
-// The runner of the page and of `hashslot study`: one measured run, which ends as soon as its outcome cannot change.
+// The runner of the page and of `hashslot study`: one measured run, which ends early once the failover has settled.
 // Boundary: imports the engine, so the page uses it only in a worker. observe.ts measures, summary.ts adds up many trials.
 import { create } from '../../engine';
 import type { Action, Config, Note, Simulation } from '../../engine';

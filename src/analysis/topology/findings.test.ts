@@ -15,11 +15,15 @@ import {
 import type { Server, Topology } from './topology';
 import type { Zones } from './zones';
 
-const found = (given: Topology, zones: Zones = {}): readonly string[] => typesOf(findingsOf(given, zones));
-const one = <Type extends FindingType>(type: Type, given: Topology, zones: Zones = {}): Finding | undefined =>
-  findingsOf(given, zones).find((finding) => finding.type === type);
-const mend = (type: FindingType, given: Topology, zones: Zones = {}): readonly string[] =>
-  mendOf(findingsOf(given, zones), type);
+const found = (reported: Topology, zones: Zones = {}): readonly string[] =>
+  typesOf(findingsOf(reported, zones));
+const one = <Type extends FindingType>(
+  type: Type,
+  reported: Topology,
+  zones: Zones = {},
+): Finding | undefined => findingsOf(reported, zones).find((finding) => finding.type === type);
+const mend = (type: FindingType, reported: Topology, zones: Zones = {}): readonly string[] =>
+  mendOf(findingsOf(reported, zones), type);
 const failed: Partial<Server> = { state: 'fail' };
 
 test('nothing is wrong with six nodes in three zones', () => {
@@ -27,30 +31,30 @@ test('nothing is wrong with six nodes in three zones', () => {
 });
 
 test('the gravest comes first', () => {
-  const given = sixNodes(master('m1', [thirds[0]], failed), replica('r1', 'm1', failed), master('m4'));
+  const reported = sixNodes(master('m1', [thirds[0]], failed), replica('r1', 'm1', failed), master('m4'));
   expect(
-    findingsOf({ ...given, settings: { 'cluster-node-timeout': '50' } }, {}).map((f) => f.severity),
+    findingsOf({ ...reported, settings: { 'cluster-node-timeout': '50' } }, {}).map((f) => f.severity),
   ).toEqual(['down', 'risk', 'hint']);
 });
 
 describe('a failed master', () => {
   const dead = master('m1', [thirds[0]], failed);
-  test('is told to be replaced by the replica with the most data', () => {
-    const given = sixNodes(dead, replica('r1', 'm1', { offset: 5 }), replica('r4', 'm1', { offset: 7 }));
-    expect(one('failedMaster', given)).toMatchObject({ why: 'soon', replicas: ['r4', 'r1'] });
-    expect(mend('failedMaster', given)).toEqual(['r4> CLUSTER FAILOVER FORCE']);
+  test('is to be replaced by the replica with the most data', () => {
+    const reported = sixNodes(dead, replica('r1', 'm1', { offset: 5 }), replica('r4', 'm1', { offset: 7 }));
+    expect(one('failedMaster', reported)).toMatchObject({ why: 'soon', replicas: ['r4', 'r1'] });
+    expect(mend('failedMaster', reported)).toEqual(['r4> CLUSTER FAILOVER FORCE']);
   });
   test('needs a running replica', () => {
-    const given = sixNodes(dead, replica('r1', 'm1', failed));
-    expect(one('failedMaster', given)).toMatchObject({ why: 'noReplica', mend: [] });
+    const reported = sixNodes(dead, replica('r1', 'm1', failed));
+    expect(one('failedMaster', reported)).toMatchObject({ why: 'noReplica', mend: [] });
   });
   test('cannot be voted on when the majority is suspected: then only TAKEOVER helps', () => {
-    const given = sixNodes(
+    const reported = sixNodes(
       master('m1', [thirds[0]], { state: 'fail?' }),
       master('m2', [thirds[1]], { state: 'fail?' }),
     );
-    expect(one('failedMaster', given)).toMatchObject({ why: 'noMajority' });
-    expect(mend('failedMaster', given)).toEqual([
+    expect(one('failedMaster', reported)).toMatchObject({ why: 'noMajority' });
+    expect(mend('failedMaster', reported)).toEqual([
       'r1> CLUSTER FAILOVER TAKEOVER',
       'r2> CLUSTER FAILOVER TAKEOVER',
     ]);
@@ -59,17 +63,17 @@ describe('a failed master', () => {
     expect(found(sixNodes(master('m1', [thirds[0]], { state: 'fail?' })))).toEqual(['suspected']);
   });
   test('stays failed where replicas may not stand', () => {
-    const given = { ...sixNodes(dead), settings: { 'cluster-slave-no-failover': 'yes' } };
-    expect(one('failedMaster', given)).toMatchObject({ why: 'forbidden' });
-    expect(found(given)).toEqual(['failedMaster', 'noFailover']);
+    const reported = { ...sixNodes(dead), settings: { 'cluster-slave-no-failover': 'yes' } };
+    expect(one('failedMaster', reported)).toMatchObject({ why: 'forbidden' });
+    expect(found(reported)).toEqual(['failedMaster', 'noFailover']);
   });
 });
 
 describe('slots', () => {
   test('that no master owns are for redis-cli, which must reach all masters', () => {
-    const given = sixNodes(master('m1', [[0, 5000]]));
-    expect(one('unownedSlots', given)).toMatchObject({ slots: [[5001, 5460]] });
-    expect(mend('unownedSlots', given)).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
+    const reported = sixNodes(master('m1', [[0, 5000]]));
+    expect(one('unownedSlots', reported)).toMatchObject({ slots: [[5001, 5460]] });
+    expect(mend('unownedSlots', reported)).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
     const without = sixNodes(master('m1', [[0, 5000]]), master('m4', [], failed));
     expect(one('unownedSlots', without)).toMatchObject({ unreachable: ['m4'], mend: [] });
   });
@@ -77,17 +81,17 @@ describe('slots', () => {
     expect(found({ ...cluster(master('m1')), read: ['CLUSTER INFO'] })).toEqual([]);
   });
   test('that two masters claim go to the greater config epoch', () => {
-    const given = sixNodes(master('m1', [[0, 5470]], { epoch: 3 }));
-    expect(one('twoOwners', given)).toMatchObject({
+    const reported = sixNodes(master('m1', [[0, 5470]], { epoch: 3 }));
+    expect(one('twoOwners', reported)).toMatchObject({
       slots: [[5461, 5470]],
       masters: ['m1', 'm2'],
       loser: 'm2',
     });
   });
   test('of a master that has lost its address go to its replica', () => {
-    const given = sixNodes(master('m1', [thirds[0]], { state: 'noaddr' }));
-    expect(found(given)).toEqual(['lostAddress']);
-    expect(mend('lostAddress', given)).toEqual(['r1> CLUSTER FAILOVER FORCE']);
+    const reported = sixNodes(master('m1', [thirds[0]], { state: 'noaddr' }));
+    expect(found(reported)).toEqual(['lostAddress']);
+    expect(mend('lostAddress', reported)).toEqual(['r1> CLUSTER FAILOVER FORCE']);
   });
   test('are open once, whichever side says so', () => {
     const from = master('m1', [thirds[0]], { migrating: [{ slot: 7, other: 'm2' }] });
@@ -96,28 +100,33 @@ describe('slots', () => {
     expect(mend('openSlots', sixNodes(from, to))).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
   });
   test('are closed if they are open towards a server that is gone', () => {
-    const given = sixNodes(master('m1', [thirds[0]], { migrating: [{ slot: 7, other: '#gone' }] }));
-    expect(mend('openSlots', given)).toEqual(['m1> CLUSTER SETSLOT 7 STABLE']);
+    const reported = sixNodes(master('m1', [thirds[0]], { migrating: [{ slot: 7, other: '#gone' }] }));
+    expect(mend('openSlots', reported)).toEqual(['m1> CLUSTER SETSLOT 7 STABLE']);
   });
 });
 
 describe('masters and replicas', () => {
   test('a master without a replica gets one that is not missed', () => {
-    const given = sixNodes(replica('r1', 'm2'));
-    expect(one('noReplica', given)).toMatchObject({ masters: ['m1'], left: [] });
-    expect(mend('noReplica', given, threeZones)).toEqual(['r1> CLUSTER REPLICATE #m1']);
+    const reported = sixNodes(replica('r1', 'm2'));
+    expect(one('noReplica', reported)).toMatchObject({ masters: ['m1'], left: [] });
+    expect(mend('noReplica', reported, threeZones)).toEqual(['r1> CLUSTER REPLICATE #m1']);
   });
   test('no master loses its only replica to another', () => {
-    const given = sixNodes(replica('r1', 'm1', failed));
-    expect(one('noReplica', given)).toMatchObject({ masters: ['m1'], down: ['r1'], left: ['m1'], mend: [] });
+    const reported = sixNodes(replica('r1', 'm1', failed));
+    expect(one('noReplica', reported)).toMatchObject({
+      masters: ['m1'],
+      down: ['r1'],
+      left: ['m1'],
+      mend: [],
+    });
   });
   test('a replica of a failed master stays: it has the only copy', () => {
-    const given = sixNodes(
+    const reported = sixNodes(
       master('m1', [thirds[0]], failed),
       replica('r4', 'm1'),
       replica('r2', 'm2', failed),
     );
-    expect(mend('noReplica', given)).toEqual([]);
+    expect(mend('noReplica', reported)).toEqual([]);
   });
   test('one or two masters cannot replace each other', () => {
     const two = cluster(
@@ -129,7 +138,8 @@ describe('masters and replicas', () => {
     expect(found(two)).toEqual(['fewMasters']);
   });
   test('a replica is no use to an unknown master, an empty one, a replica, or without data', () => {
-    const unfit = (given: Topology): unknown => findingsOf(given, {}).find((f) => f.type === 'unfitReplica');
+    const unfit = (reported: Topology): unknown =>
+      findingsOf(reported, {}).find((f) => f.type === 'unfitReplica');
     expect(unfit(sixNodes(replica('r4', null)))).toMatchObject({ why: 'noMaster', mend: [] });
     expect(unfit(sixNodes(replica('r4', 'r1')))).toMatchObject({ why: 'ofReplica' });
     expect(unfit(sixNodes(replica('r4', 'm4'), master('m4', [], failed)))).toMatchObject({ why: 'noSlots' });

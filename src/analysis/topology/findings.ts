@@ -1,4 +1,4 @@
-// What is wrong with a deployment, the gravest first, and the commands that mend it.
+// What is wrong with a deployment, the gravest first, and the commands that fix it.
 // Source: Redis 7.0.15, rule by rule in rules*.ts. Boundary: reads a topology and zones; the words are in src/i18n.
 import type { Finding, Severity } from './findingsData';
 import type { Rule } from './rules/rules';
@@ -12,7 +12,7 @@ import type { Zones } from './zones';
 
 export type * from './findingsData';
 
-/** In the order in which findings of one severity are told. */
+/** In the order in which findings of one severity are listed. */
 const rules: readonly Rule[] = [
   slots.failedMasters,
   slots.lostAddresses,

@@ -135,16 +135,16 @@ test('11 CLUSTER SHARDS of Valkey 9: all well', () => {
 });
 
 test('13 INFO replication of one master: without the other server’s, only the missing replica can be seen', () => {
-  const given = topology({
+  const reported = topology({
     deployment: 'replication',
     read: ['INFO'],
     servers: [master('the master', [], { offset: 0, ip: '' })],
   });
-  expect(findingsOf(given, {})).toMatchObject([{ type: 'noReplica', masters: ['the master'], mend: [] }]);
+  expect(findingsOf(reported, {})).toMatchObject([{ type: 'noReplica', masters: ['the master'], mend: [] }]);
 });
 
 test('14 SENTINEL MASTER: the master is down, and no replica is known', () => {
-  const given = topology({
+  const reported = topology({
     deployment: 'sentinel',
     read: ['SENTINEL masters'],
     servers: [master('mymaster', [], { state: 'fail?' })],
@@ -156,16 +156,16 @@ test('14 SENTINEL MASTER: the master is down, and no replica is known', () => {
       parallelSyncs: 1,
     },
   });
-  expect(findingsOf(given, {})).toMatchObject([{ type: 'masterDown', replicas: [], mend: [] }]);
+  expect(findingsOf(reported, {})).toMatchObject([{ type: 'masterDown', replicas: [], mend: [] }]);
 });
 
 test('16 SENTINEL SENTINELS: one other sentinel, and it is down', () => {
-  const given = topology({
+  const reported = topology({
     deployment: 'sentinel',
     read: ['SENTINEL sentinels'],
     sentinels: [{ ip: '192.168.220.250', port: 26379, isDown: true }],
   });
-  expect(findingsOf(given, {})).toMatchObject([
+  expect(findingsOf(reported, {})).toMatchObject([
     { type: 'fewSentinels', sentinels: 2 },
     { type: 'sentinelDown', sentinels: ['192.168.220.250:26379'] },
   ]);

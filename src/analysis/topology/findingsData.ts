@@ -1,4 +1,4 @@
-// What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that mend it.
+// What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
 // Boundary: types only. The rules are in rules*.ts, the words in src/i18n.
 import type { Range } from './topology';
 

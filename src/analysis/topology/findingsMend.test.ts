@@ -8,23 +8,23 @@ import type { Topology } from './topology';
 import type { Zones } from './zones';
 
 /** What CLUSTER REPLICATE and CLUSTER FAILOVER do to the table of nodes. */
-function carryOut(given: Topology, { on, argv }: Step): Topology {
-  const server = given.servers.find(({ name }) => name === on);
-  const target = given.servers.find(({ id }) => id === argv[2]);
-  if (!server) return given;
+function carryOut(reported: Topology, { on, argv }: Step): Topology {
+  const server = reported.servers.find(({ name }) => name === on);
+  const target = reported.servers.find(({ id }) => id === argv[2]);
+  if (!server) return reported;
   if (argv[1] === 'REPLICATE') {
     expect(target?.role).toBe('master');
     expect(server.slots).toEqual([]);
     const moved = replica(server.name, target?.name ?? null);
-    return { ...given, servers: given.servers.map((one) => (one === server ? moved : one)) };
+    return { ...reported, servers: reported.servers.map((one) => (one === server ? moved : one)) };
   }
-  const old = given.servers.find(({ name }) => name === server.master);
-  const servers = given.servers.map((one) => {
+  const old = reported.servers.find(({ name }) => name === server.master);
+  const servers = reported.servers.map((one) => {
     if (one === server) return master(one.name, old?.slots);
     if (one === old) return replica(one.name, server.name);
     return one.master === old?.name ? replica(one.name, server.name) : one;
   });
-  return { ...given, servers };
+  return { ...reported, servers };
 }
 
 /** The masters in trouble, of each sort. A replica in the same zone is better than none. */
@@ -49,7 +49,7 @@ function build({
   empty,
   zones,
 }: typeof shapes extends fc.Arbitrary<infer S> ? S : never): {
-  readonly given: Topology;
+  readonly reported: Topology;
   readonly zones: Zones;
 } {
   const edge = (n: number): number => Math.floor((n * 16384) / masters);
@@ -59,7 +59,7 @@ function build({
     ...Array.from({ length: empty }, (_, n) => master(`e${n}`)),
   ];
   return {
-    given: cluster(...servers),
+    reported: cluster(...servers),
     zones: Object.fromEntries(servers.map(({ name }, n) => [name, zones[n] ?? 'a'])),
   };
 }
@@ -67,10 +67,10 @@ function build({
 test('a mend removes trouble and adds none', () => {
   fc.assert(
     fc.property(shapes, (shape) => {
-      const { given, zones } = build(shape);
-      const before = findingsOf(given, zones);
+      const { reported, zones } = build(shape);
+      const before = findingsOf(reported, zones);
       for (const { type, mend } of before.filter((one) => one.mend.length > 0)) {
-        const after = findingsOf(mend.reduce(carryOut, given), zones);
+        const after = findingsOf(mend.reduce(carryOut, reported), zones);
         const added = troubles(after).filter((one) => !troubles(before).includes(one));
         expect(added, `${type}: ${mend.map(stepText).join(', ')}`).toEqual([]);
         if (['noReplica', 'sameZone', 'zoneMajority'].includes(type))

@@ -5,7 +5,8 @@ import { master, mendOf, replica, sixNodes, topology, typesOf } from './testdata
 import type { Sentinel, Topology, Watched } from './topology';
 import type { Zones } from './zones';
 
-const found = (given: Topology, zones: Zones = {}): readonly string[] => typesOf(findingsOf(given, zones));
+const found = (reported: Topology, zones: Zones = {}): readonly string[] =>
+  typesOf(findingsOf(reported, zones));
 
 describe('settings of a cluster', () => {
   test.each([
@@ -26,8 +27,8 @@ describe('settings of a cluster', () => {
     expect(found({ ...sixNodes(), settings: good })).toEqual([]);
   });
   test('are changed on all nodes at once', () => {
-    const given = { ...sixNodes(), settings: { appendonly: 'no', save: '' } };
-    expect(mendOf(findingsOf(given, {}), 'noPersistence')).toEqual([
+    const reported = { ...sixNodes(), settings: { appendonly: 'no', save: '' } };
+    expect(mendOf(findingsOf(reported, {}), 'noPersistence')).toEqual([
       '$> redis-cli --cluster call 10.0.0.1:6379 CONFIG SET appendonly yes',
     ]);
   });
@@ -47,8 +48,8 @@ describe('plain replication', () => {
     ]);
   });
   test('does not replace its master by itself', () => {
-    const given = plain(master('a', [], { state: 'unreachable' }), replica('b', 'a'));
-    expect(findingsOf(given, {})).toMatchObject([{ type: 'masterDown', replicas: ['b'], mend: [] }]);
+    const reported = plain(master('a', [], { state: 'unreachable' }), replica('b', 'a'));
+    expect(findingsOf(reported, {})).toMatchObject([{ type: 'masterDown', replicas: ['b'], mend: [] }]);
   });
 });
 
@@ -105,8 +106,8 @@ describe('sentinels', () => {
     expect(findingsOf(down, {})).toMatchObject([{ type: 'sentinelDown', sentinels: ['10.0.1.3:26379'] }]);
     expect(found(watching({ watched: { ...watched, downAfterMs: 300 } }))).toEqual(['downAfter']);
   });
-  test('can be told to replace a master', () => {
-    const given = watching({ servers: [master('a', [], { state: 'fail' }), replica('b', 'a')] });
-    expect(mendOf(findingsOf(given, {}), 'masterDown')).toEqual(['$> SENTINEL FAILOVER mymaster']);
+  test('can be asked to replace a master', () => {
+    const reported = watching({ servers: [master('a', [], { state: 'fail' }), replica('b', 'a')] });
+    expect(mendOf(findingsOf(reported, {}), 'masterDown')).toEqual(['$> SENTINEL FAILOVER mymaster']);
   });
 });

@@ -15,8 +15,8 @@ describe('a pattern', () => {
     ['10.0.*.0', ips('10.0.3.17', '10.0.4.1'), { n0: '3', n1: '4' }],
     ['(eu-\\w+-\\d\\w)', hosts('redis0.eu-west-1a.internal'), { n0: 'eu-west-1a' }],
     ['n(\\d)', hosts('x', 'y'), { n0: '0', n1: '1' }],
-  ])('%s names zones', (pattern, given, zones) => {
-    expect(zonesByPattern(given, pattern)).toEqual(zones);
+  ])('%s names zones', (pattern, reported, zones) => {
+    expect(zonesByPattern(reported, pattern)).toEqual(zones);
   });
   test.each([
     '',
@@ -34,8 +34,8 @@ describe('a pattern', () => {
     expect(zonesByPattern(hosts('a'), pattern)).toBeNull();
   });
   test('names the zone of a sentinel, too', () => {
-    const given = topology({ sentinels: [{ ip: '10.0.7.1', port: 26379, isDown: false }] });
-    expect(zonesByPattern(given, '10.0.*.0')).toEqual({ '10.0.7.1:26379': '7' });
+    const reported = topology({ sentinels: [{ ip: '10.0.7.1', port: 26379, isDown: false }] });
+    expect(zonesByPattern(reported, '10.0.*.0')).toEqual({ '10.0.7.1:26379': '7' });
   });
 });
 
@@ -51,9 +51,9 @@ describe('a suggestion', () => {
     ['racks', hosts('rack3-redis0', 'rack4-redis0', 'rack3-redis1'), '3'],
     ['data centres', hosts('r0.dc2.x', 'r0.dc1.x', 'r1.dc2.x'), '2'],
     ['subnets', ips('10.0.1.5', '10.0.1.6', '10.0.2.5', '10.0.2.6'), '1'],
-  ])('for %s', (_, given, zone) => {
-    const pattern = suggestPattern(given);
-    expect(zoneOf(zonesByPattern(given, pattern ?? '') ?? {}, 'n0')).toBe(zone);
+  ])('for %s', (_, reported, zone) => {
+    const pattern = suggestPattern(reported);
+    expect(zoneOf(zonesByPattern(reported, pattern ?? '') ?? {}, 'n0')).toBe(zone);
   });
   test.each([
     [
@@ -63,8 +63,8 @@ describe('a suggestion', () => {
     ['one subnet', ips('10.0.1.5', '10.0.1.6')],
     ['a subnet for each server', ips('10.0.1.5', '10.0.2.5', '10.0.3.5')],
     ['no servers', cluster()],
-  ])('is not made from %s', (_, given) => {
-    expect(suggestPattern(given)).toBeNull();
+  ])('is not made from %s', (_, reported) => {
+    expect(suggestPattern(reported)).toBeNull();
   });
 });
 

@@ -87,7 +87,7 @@ function todo({ ruling, summary }: Effect): string {
   switch (ruling.rule) {
     case 'served':
     case 'open':
-      return 'Nothing is urgent. Start the lost servers again, so that there are replicas for the next time.';
+      return 'You need not step in. Start the lost servers again, so that there are replicas for the next time.';
     case 'noMajority':
       return `Start the lost servers again. If they do not come back: ${
         ruling.voters === 'masters'

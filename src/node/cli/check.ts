@@ -40,7 +40,7 @@ export async function check({ files: [file = '-'], flags, values }: Arguments): 
   return 0;
 }
 
-/** Somebody's own lesson is the only one then. Links name it by its file, or not at all. */
+/** A lesson from a file replaces the built-in ones. Links name it by its file, or not at all. */
 function lessonsIn(file: string | undefined): (name: string) => Lesson | null {
   if (file === undefined) return (name) => builtInLessons('en').get(name) ?? null;
   const { name, text } = textIn(file);

@@ -1,5 +1,5 @@
-// `hashslot lesson`: checks a lesson while somebody writes it. Each complaint is a line that editors can follow: FILE:line:column.
-// Boundary: files and streams only; src/lessons reads a lesson and lives through it.
+// `hashslot lesson`: checks a lesson for its author. Each complaint is a line that editors can follow: FILE:line:column.
+// Boundary: files and streams only; src/lessons reads a lesson and runs it.
 import { checkLesson } from '../../lessons/check';
 import type { Lesson } from '../../lessons/lesson';
 import { parseLesson } from '../../lessons/parse';

@@ -1,4 +1,4 @@
-// Whoever starts a second world is told the option that helps.
+// When a port is taken, the message names the option that helps.
 import { expect, test } from 'vitest';
 import { takenPort } from './takenPort';
 

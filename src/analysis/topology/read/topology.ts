@@ -1,5 +1,5 @@
 // Reads what engineers paste of their own deployment, and puts it together into one.
-// Boundary: text in, data out. Whether the deployment is sound, findings.ts says.
+// Boundary: text in, data out. findings.ts says what is wrong with the deployment.
 import { isPrompt } from './damage';
 import { readInfo } from './info';
 import { cleanLines, MOST_LINES } from './lines';

@@ -1,20 +1,20 @@
-// Rules about redis.conf: settings that turn a small fault into a large one. Only parameters that were given are judged.
+// Rules about redis.conf: settings that turn a small fault into a large one. Only parameters that were reported are judged.
 // Source: redis.conf and cluster.c of 7.0.15. The settings of one server are taken for those of all.
 import { configure, heirsOf, namesReplicas, runs } from './rules';
 import type { Rule } from './rules';
 import type { Topology } from '../topology';
 
 /** By its name since Redis 5, or by the older one. */
-const given = ({ settings }: Topology, name: string): string | null =>
+const settingOf = ({ settings }: Topology, name: string): string | null =>
   settings[name] ?? settings[name.replace('replica', 'slave')] ?? null;
 
 function numberOf(topology: Topology, name: string): number | null {
-  const text = given(topology, name);
+  const text = settingOf(topology, name);
   return text !== null && /^\d+$/.test(text) ? Number(text) : null;
 }
 
 const isYes = (topology: Topology, name: string): boolean =>
-  topology.deployment === 'cluster' && given(topology, name) === 'yes';
+  topology.deployment === 'cluster' && settingOf(topology, name) === 'yes';
 
 /** Writes are refused now, not after the next fault. */
 export const fewerThanMinReplicas: Rule = (topology) => {
@@ -34,7 +34,7 @@ export const fewerThanMinReplicas: Rule = (topology) => {
 };
 
 export const noPersistence: Rule = (topology) => {
-  const isKept = given(topology, 'appendonly') !== 'no' || given(topology, 'save') !== '';
+  const isKept = settingOf(topology, 'appendonly') !== 'no' || settingOf(topology, 'save') !== '';
   if (isKept) return [];
   return [{ type: 'noPersistence', severity: 'risk', mend: configure(topology, 'appendonly', 'yes') }];
 };

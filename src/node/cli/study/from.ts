@@ -52,13 +52,13 @@ const reasons: Readonly<Record<UnreadReason, string>> = {
   twice: 'it contradicts an earlier line',
 };
 
-/** Lines are named by their number only: they may contain what nobody should see. */
+/** Lines are named by their number only: they may contain secrets. */
 const hintsOn = ({ unread }: Topology, dead: readonly string[]): readonly string[] => [
   ...unread.map(({ line, why }) => `line ${line} is left out: ${reasons[why]}`),
   ...dead.map((server) => `${server} does not run, so it is lost in any case`),
 ];
 
-/** The rules say that nobody will take over, so that no run needs to wait for it. */
+/** The rules say that no replica will take over, so that no run needs to wait for it. */
 function isDecided(config: Config, lost: ReadonlySet<string>): boolean {
   const { rule } = judge(config, lost);
   const hasHeir = config.servers.some(

@@ -72,7 +72,7 @@ function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
   );
 }
 
-/** The first line that is no remark sets up the world. Without any show=…, `hashslot run` would print no results. */
+/** The first line that is no comment sets up the world. Without any show=…, `hashslot run` would print no results. */
 function transcriptOf({ blocks }: Study, { block, seed }: Done): string {
   const text = blocks[block]?.transcript ?? '';
   const lines = text.split('\n');

@@ -50,7 +50,7 @@ function savedIn(file: string): Saved {
   throw new UsageError(`${file}: the file is missing or empty; expected what hashslot study --shard prints`);
 }
 
-/** Why the figures of two studies cannot be put together, or null. */
+/** Why the metrics of two studies cannot be put together, or null. */
 export function differenceOf(one: Study, other: Study): string | null {
   if (one.by !== other.by) return `${other.by} made it, not ${one.by}`;
   const settings = ({ blocks }: Study): string => blocks.map(({ setting }) => setting || 'none').join(', ');

@@ -12,7 +12,7 @@ export interface Block {
 }
 
 export interface Study {
-  /** Another version may come to other figures. */
+  /** Another version may come to other metrics. */
   readonly by: string;
   readonly blocks: readonly Block[];
   readonly firstSeed: number;
@@ -62,6 +62,6 @@ export const keyOf = ({ block, seed }: Task): string => `${block} ${seed}`;
 export const inOrder = (done: readonly Done[]): readonly Done[] =>
   done.toSorted((a, b) => a.seed - b.seed || a.block - b.block);
 
-/** The notes that tell a failover in a few lines. */
+/** The notes that describe a failover in a few lines. */
 export const showFailover = (deployment: string): string =>
   deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';

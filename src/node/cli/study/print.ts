@@ -54,10 +54,10 @@ function linesOf(summary: Summary): readonly string[] {
   ];
 }
 
-/** What the cells of a figure are, behind its name. */
+/** What the cells of a metric are, after its name. */
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
-/** Each figure with its name. */
+/** Each metric with its name. */
 export function cellsOf({ outage, lost, agreement }: Summary): readonly (readonly [string, ...string[]])[] {
   const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {
     const values = [metric.median, metric.low, metric.high, metric.worst].map(print);
@@ -124,7 +124,7 @@ export function printEnd(study: Study, done: readonly Done[], failure: Failure |
   return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, ...(failed && { failed }) })}\n`;
 }
 
-/** The worst run below the table. Its first line is a remark, so that the rest can be run as it stands. */
+/** The worst run below the table. Its first line is a comment, so that the rest can be run as it is. */
 export function printFailure({ limit, runs: matching, worst, transcript }: Failure): string {
   const { outage, writesLost } = worst;
   return [

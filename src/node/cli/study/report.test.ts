@@ -1,4 +1,4 @@
-// The report of a study has its figures, what was run, and how to run it again.
+// The report of a study has its metrics, what was run, and how to run it again.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

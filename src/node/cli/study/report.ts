@@ -1,4 +1,4 @@
-// The report of a study: a picture, its figures, the transcript, and the command that repeats it, as a page or as Markdown.
+// The report of a study: a picture, its metrics, the transcript, and the command that repeats it, as a page or as Markdown.
 // Boundary: export/ writes both forms. A transcript has no address or password of a live server.
 import { writeFileSync } from 'node:fs';
 import type { Block, Document } from '../../../export/document';

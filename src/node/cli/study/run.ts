@@ -3,7 +3,7 @@ import type { Outcome } from '../../../analysis/study/plan';
 import { startTrial } from '../../../analysis/study/trial';
 import type { Trial } from '../../../analysis/study/trial';
 import { isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
-import type { Mistake, Script } from '../../../runs/transcript';
+import type { Mistake } from '../../../runs/transcript';
 
 export type Runner = (seed: number) => Outcome | Mistake;
 
@@ -14,27 +14,25 @@ export function runnerOf(transcript: string): Runner | Mistake {
   const actions = script.lines.flatMap(({ statement }) =>
     statement && 'action' in statement ? [statement.action] : [],
   );
-  const whole = withFullLastWait(script);
+  const last = script.lines.findLast(({ statement }) => statement);
   return (seed) => {
-    const held: { trial?: Trial } = {};
-    const finished = runTranscript(whole, {
+    const held: { trial?: Trial; isLastWait?: boolean } = {};
+    const finished = runTranscript(script, {
       seed,
-      create: ({ config }, listener) =>
-        (held.trial = startTrial(config, seed, actions, (note) => listener.note?.(note))).simulation,
+      onLine(line) {
+        // A last line `run until=promoted` waits its full time: at the note, the service is not yet back.
+        held.isLastWait = line === last && line.statement?.type === 'runUntilNote';
+        return line;
+      },
+      create({ config }, listener) {
+        held.trial = startTrial(config, seed, actions, (note) => {
+          if (!held.isLastWait) listener.note?.(note);
+        });
+        return held.trial.simulation;
+      },
     });
     if (isMistake(finished)) return finished;
     if (!held.trial) throw new Error('the run has not begun');
     return held.trial.outcome();
-  };
-}
-
-/** A last line `run until=promoted` would end the run just before the service is back, and every outage would count as endless. */
-function withFullLastWait(script: Script): Script {
-  const at = script.lines.findLastIndex(({ statement }) => statement);
-  const last = script.lines[at];
-  if (last?.statement?.type !== 'runUntilNote') return script;
-  return {
-    ...script,
-    lines: script.lines.with(at, { ...last, statement: { type: 'runFor', wait: last.statement.within } }),
   };
 }

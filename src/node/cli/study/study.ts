@@ -1,5 +1,5 @@
-// `hashslot study`: a transcript, or a loss in a reported cluster, under many seeds, and what it comes to.
-// Boundary: puts the other study files together. The figures are those of src/analysis/study, whatever ran where.
+// `hashslot study`: a transcript, or a loss in a reported cluster, under many seeds, and its results.
+// Boundary: puts the other study files together. The metrics are those of src/analysis/study, whatever ran where.
 import type { Instant } from '../../../engine';
 import { readFile } from '../../../runs/share/file';
 import { isRefusal } from '../../../runs/share/refusal';

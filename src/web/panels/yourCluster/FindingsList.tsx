@@ -1,4 +1,4 @@
-// What is wrong with the cluster, the gravest first: what it costs, the rule, and the commands that mend it.
+// What is wrong with the cluster, the gravest first: what it costs, the rule, and the commands that fix it.
 import { useMemo } from 'react';
 import { findingText } from '../../../i18n';
 import type { YoursTexts } from '../../../i18n';

@@ -10,13 +10,13 @@ import { example } from './example';
 const MOST_SHOWN = 300_000;
 const BEGINNING = 2000;
 
-interface Given {
+interface Field {
   readonly text: string;
-  /** What stands in the field. */
+  /** What the field shows. */
   readonly shown: string;
 }
 
-const given = (text: string): Given => ({
+const fieldOf = (text: string): Field => ({
   text,
   shown: text.length > MOST_SHOWN ? `${text.slice(0, BEGINNING)}…` : text,
 });
@@ -29,9 +29,9 @@ interface Props {
 export function Paste({ texts, done }: Props) {
   const before = useYours(({ text }) => text);
   const refusal = useYours((state) => state.refusal);
-  const [{ text, shown }, setText] = useState(() => given(before));
+  const [{ text, shown }, setText] = useState(() => fieldOf(before));
   const show = (wanted: string) => {
-    setText(given(wanted));
+    setText(fieldOf(wanted));
     if (read(wanted)) done();
   };
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -54,7 +54,7 @@ export function Paste({ texts, done }: Props) {
           autoComplete="off"
           aria-describedby="yours-understood"
           placeholder={example.split('\n', 2).join('\n')}
-          onChange={(event) => setText(given(event.target.value))}
+          onChange={(event) => setText(fieldOf(event.target.value))}
           onPaste={(event) => {
             const pasted = event.clipboardData.getData('text');
             if (pasted.length <= MOST_SHOWN) return;
