@@ -26,14 +26,15 @@ function useSamples(): readonly Sample[] | null {
   const run = useStore((state) => state.run?.number);
   const [samples, setSamples] = useState<readonly Sample[] | null>(null);
   const counted = samples?.at(-1)?.at ?? 0;
-  const isLate = useLive(({ at }) => at > counted * GROWTH + 1_000_000);
+  // Not a boolean: a count may be out of date when it arrives, and must then be followed by another.
+  const staleAfter = useLive(({ at }) => (at > counted * GROWTH + 1_000_000 ? counted : null));
   useEffect(() => {
     let wanted = true;
     void countAgain().then((found) => wanted && setSamples(found));
     return () => {
       wanted = false;
     };
-  }, [actions, run, isLate]);
+  }, [actions, run, staleAfter]);
   return samples;
 }
 
