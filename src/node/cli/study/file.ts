@@ -23,7 +23,7 @@ export const runLine = ({ blocks }: Study, done: Done): string => {
 /** Null if the file is not there yet, or empty. A file that is appended to must be UTF-8. */
 export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | null {
   if (!existsSync(file)) return null;
-  const lines = contentOf(file, isAppendedTo).split('\n');
+  const lines = contentOf(file, isAppendedTo).split(/[\r\n]/);
   let head: Pick<Saved, 'study' | 'shard'> | null = null;
   const done: Done[] = [];
   for (const line of lines) {
@@ -80,13 +80,18 @@ interface Run {
   readonly elected: readonly string[];
 }
 
-const isRun = (value: object): value is Run =>
-  'block' in value &&
-  'seed' in value &&
-  'outage' in value &&
-  'lost' in value &&
-  'agreement' in value &&
-  'elected' in value;
+const isCount = (value: unknown, least = 0): boolean => Number.isInteger(value) && Number(value) >= least;
 
-const isHead = (value: object): value is Pick<Saved, 'study' | 'shard'> =>
-  'study' in value && 'shard' in value;
+const isRun = (run: Partial<Run>): run is Run =>
+  [run.block, run.seed, run.lost].every((value) => isCount(value)) &&
+  [run.outage, run.agreement].every((time) => time === null || isCount(time)) &&
+  Array.isArray(run.elected);
+
+function isHead(head: Partial<Saved>): head is Pick<Saved, 'study' | 'shard'> {
+  const { study, shard } = head;
+  return (
+    Array.isArray(study?.blocks) &&
+    isCount(study.firstSeed) &&
+    [study.runs, shard?.index, shard?.count].every((value) => isCount(value, 1))
+  );
+}

@@ -110,3 +110,13 @@ test('on Windows, > writes UTF-16 and the shell does not expand *', () => {
   expect(merge([join(folder, '조각 (*).jsonl')]).done).toEqual(doneIn(study, { index: 1, count: 1 }));
   expect(refusal([join(folder, '*.none')])).toContain('*.none: the file is missing');
 });
+
+test.each([
+  ['"count":1', '"count":"1"', 'expected what hashslot study --shard prints'],
+  ['"count":1', '"count":0', 'expected what hashslot study --shard prints'],
+  ['"outage":2', '"outage":"2"', 'lacks 1 of its 6 runs'],
+])('a file in which %s has become %s is refused', (right, wrong, why) => {
+  const path = file('edited', 1, { count: 1 });
+  writeFileSync(path, readFileSync(path, 'utf8').replace(right, wrong));
+  expect(refusal([path])).toContain(why);
+});
