@@ -47,8 +47,12 @@ export function runTrial({ config, lost }: Plan, seed: number): Outcome {
 /** These have their whole effect at once. Other actions may have one long after all processes have agreed. */
 const immediate: ReadonlySet<string> = new Set(['kill', 'unplug', 'freeze', 'workload']);
 
+/** A sentinel may take a second and a tick to connect to the new master. With a shorter timeout, it can fail that one over, too. */
+const RECONNECT_MS = 1200;
+
 /** If messages are slow or lost, processes that agree may disagree again. */
 function isReliable(config: Config): boolean {
+  if (config.deployment === 'sentinel' && config['down-after-milliseconds'] < RECONNECT_MS) return false;
   const slowest = config.latency + config.jitter + config['command-time'];
   return config.formed && config.loss === 0 && config.duplicate === 0 && slowest * 10 <= timeoutOf(config);
 }
