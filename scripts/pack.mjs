@@ -1,19 +1,11 @@
-// `npm run package`: makes the package that an install from a git address makes, too. Writes it to `dist`, or into a given folder,
-// and prints its path.
-import { spawnSync } from 'node:child_process';
+// `npm run package`: `npm pack` into dist/ or a given folder, also where npm is set to ignore scripts. Prints the path of the file.
+import { execSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { ensureInstalled, root } from './install.mjs';
-import { buildPackage } from './package.mjs';
+import { root } from './install.mjs';
 
-ensureInstalled();
-await buildPackage();
 const destination = resolve(process.argv[2] ?? join(root, 'dist'));
 mkdirSync(destination, { recursive: true });
-const packed = spawnSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', destination], {
-  cwd: root,
-  encoding: 'utf8',
-  shell: process.platform === 'win32',
-});
-if (packed.status !== 0) throw new Error(packed.stderr || packed.stdout);
-console.log(join(destination, packed.stdout.trim()));
+const env = { ...process.env, npm_config_pack_destination: destination }; // needs no quoting in any shell
+const name = execSync('npm pack --silent --ignore-scripts=false', { cwd: root, env, encoding: 'utf8' });
+console.log(join(destination, name.trim()));

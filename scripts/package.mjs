@@ -1,21 +1,15 @@
-// Builds what the npm package has besides a few files of src/api: dist/package, with the programs for Node, their types, and
-// the site. Boundary: package.json says what a package contains, and pack.mjs makes one.
-import { spawn } from 'node:child_process';
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+// Builds the site, and then dist/package: a copy of the site, the programs for Node, and their types.
+// Boundary: package.json says what a package contains, and pack.mjs makes one.
+import { execFileSync } from 'node:child_process';
+import { rmSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { join, relative } from 'node:path';
 import { root } from './install.mjs';
+import { buildSite, dist, siteEntries, viteBuild } from './site.mjs';
 
-const folder = join(root, 'dist/package');
-const site = join(folder, 'site');
-
-/** The programs share most of their code, so they are built together. */
-const programs = {
-  cli: 'src/node/cli/main.ts',
-  bridge: 'src/node/bridge/index.ts',
-  engine: 'src/api/index.ts',
-};
-
-const typed = ['src/node/bridge/served.ts', 'src/api/stepped.ts', 'src/web/player/main.ts'];
+const folder = join(dist, 'package');
+const libraries = { bridge: 'src/api/bridge.ts', engine: 'src/api/engine.ts' };
+const typed = { ...libraries, player: 'src/web/player/main.ts' };
 
 /**
  * Constants stay constants in programs for Node. As `var`, which Vite makes of them, Node 20 loads and checks them at each use: a
@@ -23,66 +17,70 @@ const typed = ['src/node/bridge/served.ts', 'src/api/stepped.ts', 'src/web/playe
  */
 export const topLevelVar = false;
 
-const declarations =
-  '--ignoreConfig --declaration --emitDeclarationOnly --target es2023 --lib es2023,dom,dom.iterable --module esnext --moduleResolution bundler --strict --rootDir src'.split(
-    ' ',
-  );
-
 export async function buildPackage() {
+  await buildSite();
   rmSync(folder, { recursive: true, force: true });
-  await Promise.all([
-    buildPrograms(),
-    run('typescript/bin/tsc', [...declarations, '--outDir', join(folder, 'types'), ...typed]),
-    buildSite(),
-  ]);
+  for (const name of siteEntries())
+    await cp(join(dist, name), join(folder, 'site', name), { recursive: true });
+  await cp(join(dist, 'hashslot.js'), join(folder, 'player.cjs'));
+  await buildTypes();
+  await buildPrograms('cjs', libraries);
+  await buildPrograms('mjs', { ...libraries, cli: 'src/node/cli/main.ts' }); // last: cli.mjs shows that the build is complete
 }
 
-async function buildPrograms() {
-  const { build } = await import('vite');
-  await build({
-    root,
+/**
+ * @param {'mjs' | 'cjs'} extension
+ * @param {Record<string, string>} input
+ */
+const buildPrograms = (extension, input) =>
+  viteBuild({
     configFile: false,
     publicDir: false,
-    logLevel: 'warn',
+    ssr: { noExternal: true }, // the package has no dependencies
     build: {
       ssr: true,
       outDir: folder,
       emptyOutDir: false,
       target: 'node20',
-      minify: true,
+      minify: false,
+      license: { fileName: 'NOTICE' },
       rolldownOptions: {
-        input: programs,
+        input,
+        checks: { bundlerTimings: false },
         output: {
-          entryFileNames: '[name].mjs',
-          chunkFileNames: '[name]-[hash].mjs',
-          comments: false,
+          format: extension === 'cjs' ? 'cjs' : 'es',
+          strict: extension === 'cjs',
+          entryFileNames: `[name].${extension}`,
+          chunkFileNames: `[name]-[hash].${extension}`,
           topLevelVar,
-          minify: { compress: false, mangle: true, codegen: { removeWhitespace: true } }, // compressed, a const becomes a let
         },
       },
     },
   });
+
+/** Keeps the declarations that the entries refer to. They are CommonJS, which both kinds of module can import. */
+async function buildTypes() {
+  const all = join(folder, 'all-types');
+  const emit = '--declaration --emitDeclarationOnly --stripInternal --noCheck --rootDir .'.split(' ');
+  tsc(...emit, '--outDir', all, ...Object.values(typed));
+  const entries = Object.values(typed).map((source) => join(all, source.replace(/ts$/, 'd.ts')));
+  for (const file of tsc('--listFilesOnly', '--noLib', ...entries)
+    .trim()
+    .split(/\r?\n/))
+    await cp(file, join(folder, 'types', relative(join(all, 'src'), file)));
+  rmSync(all, { recursive: true });
+  writeFileSync(join(folder, 'types/package.json'), '{ "type": "commonjs" }\n');
+  for (const [name, source] of Object.entries(typed))
+    for (const extension of ['mts', 'cts'])
+      writeFileSync(
+        join(folder, `${name}.d.${extension}`),
+        `export * from '${source.replace(/^src(.*)ts$/, './types$1js')}';\n`,
+      );
 }
 
-async function buildSite() {
-  const vite = (/** @type {string} */ mode) =>
-    run('vite/bin/vite.js', ['build', '--mode', mode, '--outDir', site, '--logLevel', 'error']);
-  await vite('production');
-  await vite('player');
-}
-
-/**
- * Runs a program of an installed package. What it prints goes to stderr, since `npm run package` prints a path.
- * @param {string} program
- * @param {readonly string[]} given
- * @returns {Promise<void>}
- */
-function run(program, given) {
-  const path = join(root, 'node_modules', program);
-  const env = { ...process.env, NODE_ENV: 'production' }; // whatever the project that installs us has set
-  const child = spawn(process.execPath, [path, ...given], { cwd: root, env, stdio: ['ignore', 2, 2] });
-  return new Promise((done, failed) => {
-    child.on('error', failed);
-    child.on('close', (code) => (code === 0 ? done() : failed(new Error(`${program} ended with ${code}`))));
-  });
+/** @param {string[]} args */
+function tsc(...args) {
+  const program = join(root, 'node_modules/typescript/bin/tsc');
+  const options = '--ignoreConfig --strict --target es2023 --module preserve'.split(' ');
+  return execFileSync(process.execPath, [program, ...options, ...args], { cwd: root, encoding: 'utf8' });
 }

@@ -1,19 +1,19 @@
-// npm runs `prepare` before it packs this folder, also for an install from a git address: then the package is built.
-// It also runs it after `npm ci` and `npm install` in a checkout, where nobody needs the package: then nothing happens.
-import { isAbsolute, relative } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { root } from './install.mjs';
+// Package managers run `prepare` before they pack this folder, or install it from git or as a folder. It builds the package.
+// It builds after `npm install` in a checkout, too: that is how pnpm prepares an install from git.
+import { existsSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { ensureInstalled, root } from './install.mjs';
 import { buildPackage } from './package.mjs';
 
-/**
- * @param {NodeJS.ProcessEnv} env as npm sets it: INIT_CWD is where the person stands
- * @param {string} folder the one that npm prepares
- */
-export function isWanted({ npm_command, INIT_CWD }, folder) {
-  const way = relative(folder, INIT_CWD ?? folder);
-  const isInside = !way.startsWith('..') && !isAbsolute(way);
-  return !isInside || npm_command === 'pack' || npm_command === 'publish';
-}
+const { npm_command: command, npm_config_local_prefix: project } = process.env;
+const isOwnInstall = command === 'ci' && project !== undefined && relative(root, project) === '';
+const isRepeatedNpx = command === 'exec' && existsSync(join(root, 'dist/package/cli.mjs'));
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href && isWanted(process.env, root))
+if (!isOwnInstall && !isRepeatedNpx) {
+  // These are meant for the project that installs Hashslot, or for the command that packs it.
+  const foreign =
+    /^(?:SITE|npm_execpath|npm_config_(?:dry_run|global|location|omit|workspaces?|allow_scripts))$/i;
+  for (const name of Object.keys(process.env)) if (foreign.test(name)) delete process.env[name];
+  ensureInstalled();
   await buildPackage();
+}

@@ -1,12 +1,9 @@
 // The parts of the scripts that could report success by mistake.
-import { mkdtempSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { siteAddress } from './articles.mjs';
 import { isCurrent, root } from './install.mjs';
-import { isWanted } from './prepare.mjs';
-import { findFile, serve } from './serve.mjs';
 import { closingLine, fromPlaywright, fromVitest, oneFailed, sum, verdict } from './tally.mjs';
 
 describe('the sum of a test run', () => {
@@ -57,45 +54,12 @@ test('the lock names versions and checksums, but no registry', () => {
   expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });
 
-describe('the package', () => {
-  const checkout = join(tmpdir(), 'checkout');
-
-  test('is built when somebody installs it from elsewhere, or packs it', () => {
-    expect(isWanted({ npm_command: 'install', INIT_CWD: join(tmpdir(), 'project') }, checkout)).toBe(true);
-    expect(isWanted({ npm_command: 'pack', INIT_CWD: checkout }, checkout)).toBe(true);
-  });
-  test.each([checkout, join(checkout, 'src')])('is not built after npm ci in %s', (INIT_CWD) => {
-    expect(isWanted({ npm_command: 'ci', INIT_CWD }, checkout)).toBe(false);
-  });
-});
-
-describe('the file server', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'hashslot-'));
-  mkdirSync(join(folder, 'site/single'), { recursive: true });
-  for (const file of ['site/index.html', 'site/single/index.html', 'secret.txt'])
-    writeFileSync(join(folder, file), '');
-  const site = join(folder, 'site');
-
-  test('finds files and folders under its base', () => {
-    expect(findFile(site, '/docs/', '/docs/?lang=ko')).toBe(join(site, 'index.html'));
-    expect(findFile(site, '/docs/', '/docs/single/')).toBe(join(site, 'single/index.html'));
-  });
-  test.each([
-    '/',
-    '/docs/gone.js',
-    '/docs/../secret.txt',
-    '/docs/%2e%2e/secret.txt',
-    '/docs/%',
-    '/docs//etc/passwd',
-  ])('serves nothing for %s', (path) => {
-    expect(findFile(site, '/docs/', path)).toBeNull();
-  });
-  test('sends a browser to the folder that it has asked for without a slash', async () => {
-    const { url, close } = await serve({ folder: site, base: '/docs/' });
-    const response = await fetch(`${url}single?lang=ko`, { redirect: 'manual' });
-    close();
-    expect([response.status, response.headers.get('location')]).toEqual([308, '/docs/single/?lang=ko']);
-  });
+test('no dependency has an install script', () => {
+  const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
+    packages: Record<string, { hasInstallScript?: boolean }>;
+  };
+  delete packages['node_modules/fsevents']; // some registries mark it, but it comes prebuilt
+  expect(Object.keys(packages).filter((path) => packages[path]?.hasInstallScript)).toEqual([]);
 });
 
 describe('the address of the site', () => {

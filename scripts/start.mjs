@@ -1,10 +1,12 @@
 // `npm start`: installs what is missing, builds the site, serves it and prints its address.
-import { join } from 'node:path';
-import { buildSite } from './build.mjs';
-import { ensureInstalled, root } from './install.mjs';
-import { serveOnFreePort } from './serve.mjs';
+import { pathToFileURL } from 'node:url';
+import { ensureInstalled } from './install.mjs';
+import { bundled } from './run-ts.mjs';
+import { buildSingleFiles, buildSite, dist } from './site.mjs';
 
 ensureInstalled();
 await buildSite();
-const { port } = await serveOnFreePort(join(root, 'dist'));
-console.log(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)`);
+await buildSingleFiles();
+/** @type {typeof import('../src/node/cli/open.ts')} */
+const { serveSite } = await import(pathToFileURL(await bundled('src/node/cli/open.ts')).href);
+await serveSite(dist);

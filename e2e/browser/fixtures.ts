@@ -6,7 +6,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { root } from '../../scripts/install.mjs';
-import { serve } from '../../scripts/serve.mjs';
+import { serveFiles } from '../../src/node/cli/fileServer';
 
 interface Origins {
   /** Address of the built site, under a sub-path as on a project page: ends with a slash. */
@@ -28,7 +28,7 @@ export const test = base.extend<Watch, Origins>({
     async ({}, use) => {
       const folder = join(root, 'dist');
       if (!existsSync(join(folder, 'index.html'))) throw new Error('nothing is built yet: npm run build');
-      const server = await serve({ folder, base: '/docs/hashslot/' });
+      const server = await serveFiles({ folder, base: '/docs/hashslot/' });
       await use(server.url);
       server.close();
     },
@@ -36,7 +36,7 @@ export const test = base.extend<Watch, Origins>({
   ],
   host: [
     async ({}, use) => {
-      const server = await serve({ folder: join(root, 'e2e/host') });
+      const server = await serveFiles({ folder: join(root, 'e2e/host') });
       await use(server.url);
       server.close();
     },

@@ -1,11 +1,17 @@
 #!/usr/bin/env node
-// The program `hashslot` of an installed package. Boundary: built.mjs finds the code, and cli/main.ts is the program.
-import { load, NotBuilt } from './built.mjs';
+// The `bin` of the package: starts the built program, or says that there is none.
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
-try {
-  await load('src/node/cli/main.ts', () => import(/** @type {string} */ ('../../dist/package/cli.mjs')));
-} catch (error) {
-  if (!(error instanceof NotBuilt)) throw error;
-  process.stderr.write(`${error.message}\n`);
+const root = new URL('../../', import.meta.url);
+const program = new URL('dist/package/cli.mjs', root);
+
+if (existsSync(program)) await import(program.href);
+else {
+  const advice = existsSync(new URL('scripts/build.mjs', root))
+    ? `Run npm run build in ${fileURLToPath(root)}`
+    : `It was packed or installed without running its build script.
+Install the file that npm run package makes, or see ${fileURLToPath(new URL('docs/install.md', root))}`;
+  process.stderr.write(`hashslot is not built. ${advice}\n`);
   process.exitCode = 1;
 }

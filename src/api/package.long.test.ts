@@ -1,6 +1,7 @@
-// The package as people get it: installed both ways, it opens the page, runs a transcript, serves a client and steps the engine.
-// Source: README.md and docs/, whose examples run here word for word. Boundary: two installs serve all tests.
+// The package as people get it: installed in each way, it opens the page, runs a transcript, serves a client and steps the engine.
+// Source: README.md and docs/, whose examples run here word for word. Boundary: three installs serve all tests.
 import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,28 +12,35 @@ import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findOrInstallChromium } from '../../scripts/chromium.mjs';
 import { root } from '../../scripts/install.mjs';
-import { serve as serveFiles } from '../../scripts/serve.mjs';
-import * as bridge from '../node/bridge';
-import type * as declared from '../node/bridge/served';
+import { parameterNames } from '../engine/server/config/parameters';
+import { unsimulatedNames } from '../engine/server/config/unsimulated';
 import { freePorts } from '../node/bridge/testdata/testing';
-import { installFile, installFromGit, run } from './testdata/install';
+import { serveFiles } from '../node/cli/fileServer';
+import { copySources, install, installFromGit, installTools, run, shell } from './testdata/install';
 
 const inside = mkdtempSync(join(tmpdir(), 'hashslot-package-'));
-const projects = { 'the file of npm run package': '', 'a git address': '' };
+const checkout = join(inside, '새 clone');
+const tools = join(inside, 'tools');
+const projects = { 'a packed file': '', 'a git address': '', 'a folder': '' };
+let packed = '';
 const ways = Object.keys(projects) as (keyof typeof projects)[];
 let browser: Browser | null = null;
 
+/** `npm run package` is `npm pack`, here in a fresh clone without node_modules. */
+async function installFromCheckout(): Promise<void> {
+  await copySources(checkout);
+  packed = (await shell(checkout, 'npm run --silent package')).stdout.trim();
+  projects['a packed file'] = await install(join(inside, 'from-file'), `--ignore-scripts "${packed}"`);
+  projects['a folder'] = await install(join(inside, 'from-folder'), `--ignore-scripts "${checkout}"`);
+  await installTools(tools);
+}
+
 beforeAll(async () => {
-  const [fromFile, fromGit, executablePath] = await Promise.all([
-    installFile(inside),
-    installFromGit(inside),
-    findOrInstallChromium(),
-  ]);
-  projects['the file of npm run package'] = fromFile;
-  projects['a git address'] = fromGit;
+  [projects['a git address']] = await Promise.all([installFromGit(inside), installFromCheckout()]);
+  const executablePath = await findOrInstallChromium();
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   if (executablePath) browser = await chromium.launch({ executablePath, args });
-}, 300_000);
+}, 600_000);
 
 afterAll(async () => {
   await browser?.close();
@@ -63,24 +71,35 @@ async function look(address: string, frame = ''): Promise<void> {
   await page.close();
 }
 
+/** The program prints its address and no warning, serves the page, and ends when it is told to. */
+async function expectPage(program: ChildProcessWithoutNullStreams): Promise<void> {
+  const closed = once(program, 'close');
+  try {
+    const [said] = await Promise.race([once(program.stdout, 'data'), once(program.stderr, 'data')]);
+    expect(String(said)).toMatch(/^Hashslot runs at http:\/\/localhost:\d+\/ /);
+    await look(/http:\S+/.exec(String(said))?.[0] ?? '');
+  } finally {
+    program.kill();
+  }
+  const [code] = await closed;
+  if (process.platform !== 'win32') expect(code).toBe(0); // there, kill() sends no signal that a program could handle
+}
+
+test('a checkout serves the page, and npm start leaves its package alone', { timeout: 180_000 }, async () => {
+  const start = (...args: string[]) => spawn(process.execPath, args, { cwd: checkout });
+  await expectPage(start('scripts/run-ts.mjs', 'src/node/cli/main.ts', 'open'));
+  await expectPage(start('scripts/start.mjs'));
+  expect(await evaluate(checkout, "console.log(require('hashslot/engine').create().now)", 'commonjs')).toBe(
+    '0',
+  );
+});
+
 describe.each(ways)('installed from %s', { timeout: 60_000 }, (way) => {
-  test('opens the page', async () => {
-    const program = spawn(process.execPath, [hashslot(projects[way]), 'open']);
-    try {
-      const [said] = (await once(program.stdout, 'data')) as [Buffer];
-      await look(/http:\S+/.exec(said.toString())?.[0] ?? '');
-    } finally {
-      program.kill();
-    }
-    expect(await once(program, 'close')).toEqual([0, null]);
-  });
+  test('opens the page', () => expectPage(spawn(process.execPath, [hashslot(projects[way]), 'open'])));
 
   test('runs a transcript', async () => {
     const file = join(root, 'src/engine/testdata/failover.txt');
-    const { stdout } = await run('npx', ['--no', 'hashslot', 'run', file], {
-      cwd: projects[way],
-      shell: process.platform === 'win32',
-    });
+    const { stdout } = await shell(projects[way], `npx --no hashslot run "${file}"`);
     expect(stdout).toBe(readFileSync(file, 'utf8'));
   });
 
@@ -93,8 +112,8 @@ describe.each(ways)('installed from %s', { timeout: 60_000 }, (way) => {
     const program = example('docs/engine.md', "from 'hashslot/engine'");
     const said = await evaluate(projects[way], program);
     expect(said).toMatch(/^n4 is a master after 4\.\d+ s, run [0-9a-f]{16}$/);
-    const common = program.replace(/import (.*) from (.*);/, 'const $1 = await import($2);');
-    expect(await evaluate(projects[way], `(async () => {${common}})()`, 'commonjs')).toBe(said);
+    const common = program.replace(/import (.*) from (.*);/, 'const $1 = require($2);');
+    expect(await evaluate(projects[way], common, 'commonjs')).toBe(said);
   });
 });
 
@@ -104,16 +123,17 @@ const contents = (folder: string): readonly (readonly [string, string])[] =>
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name))
     .toSorted()
-    .map((path) => [path.slice(folder.length), readFileSync(path, 'latin1')]);
+    .map((path) => [path.slice(folder.length + 1), readFileSync(path, 'latin1')]);
 
-test('both are the same package: small, and without dependencies', () => {
-  const [one = [], other] = ways.map((way) => contents(join(projects[way], 'node_modules/hashslot')));
+test('the file and git give the same package: small, and without dependencies', () => {
+  const [one = [], other] = ways
+    .slice(0, 2)
+    .map((way) => contents(join(projects[way], 'node_modules/hashslot')));
   expect(other?.map(([path]) => path)).toEqual(one.map(([path]) => path));
-  const differ = one.filter(([, content], i) => content !== other?.[i]?.[1]).map(([path]) => path);
-  expect(differ).toEqual(['/package.json']); // install.ts leaves tools out
-  expect(one.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(3_000_000);
+  expect(one.filter(([, content], i) => content !== other?.[i]?.[1]).map(([path]) => path)).toEqual([]);
+  expect(one.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(10_000_000);
   const { dependencies, private: isPrivate } = JSON.parse(
-    one.find(([path]) => path === '/package.json')?.[1] ?? '',
+    one.find(([path]) => path === 'package.json')?.[1] ?? '',
   ) as Readonly<Record<string, unknown>>;
   expect([dependencies, isPrivate]).toEqual([undefined, undefined]);
   expect(readdirSync(join(projects['a git address'], 'node_modules')).toSorted()).toEqual([
@@ -124,19 +144,78 @@ test('both are the same package: small, and without dependencies', () => {
   ]);
 });
 
-test('without its built files it says how to mend that', async () => {
+test('NOTICE names the libraries that are bundled, and no others', () => {
+  const files = contents(join(checkout, 'dist/package'));
+  const matches = (file: RegExp, pattern: RegExp) =>
+    new Set(
+      files
+        .filter(([path]) => file.test(path))
+        .flatMap(([, text]) => [...text.matchAll(pattern)].map(([, name]) => name)),
+    );
+  const heading = /^## (\S+) - \d/gm;
+  const bundled = matches(/\.[cm]js$/, /^\/\/ (?:\S*\/)?node_modules\/((?:@[^/]+\/)?[^/]+)/gm);
+  expect(bundled).toContain('sirv');
+  expect(matches(/^NOTICE$/, heading)).toEqual(bundled);
+  expect(matches(/^site.NOTICE$/, heading)).toContain('react');
+});
+
+test('the built program starts its threads', async () => {
+  const args = ['swarm', '--seeds', '2'];
+  await expect(run(process.execPath, [hashslot(projects['a packed file']), ...args])).resolves.toBeDefined();
+});
+
+test('import and require give the same names', async () => {
+  const program = `import('hashslot/bridge').then((imported) =>
+    console.log([imported, require('hashslot/bridge')].map((each) => Object.keys(each).sort()).join(' ')))`;
+  const names = 'WrongWorld,serve,startBridge,worldOf';
+  expect(await evaluate(projects['a packed file'], program, 'commonjs')).toBe(`${names} ${names}`);
+});
+
+test.each(['a packed file', 'a folder'] as const)(
+  'Jest without settings loads %s',
+  { timeout: 120_000 },
+  async (way) => {
+    const cwd = projects[way];
+    const program = example('docs/clients.md', "require('hashslot/bridge')").replaceAll(
+      '7000',
+      `${await freePorts()}`,
+    );
+    const steps = `test('the released hash', () => {
+    const run = require('hashslot/engine').create({ masters: 3, replicas: 1, 'cluster-node-timeout': 2000 }, 7);
+    run.runUntil(1e6);
+    run.act({ type: 'kill', id: 'n1' });
+    run.restore(run.checkpoint());
+    run.runUntil(8e6);
+    expect(run.hash()).toBe('7726c07a794d3b04');
+  });`;
+    writeFileSync(join(cwd, 'redis.test.js'), `${program}\n${steps}`);
+    const { stdout } = await run(process.execPath, [join(tools, 'node_modules/jest/bin/jest.js'), '--json'], {
+      cwd,
+    });
+    expect(JSON.parse(stdout)).toMatchObject({ success: true, numPassedTests: 2 });
+  },
+);
+
+test.each(['publint --strict', 'attw'])('%s finds no problem', async (tool) => {
+  const { code = 0, stdout } = await shell(tools, `npx --no -- ${tool} "${packed}"`).catch((error) => error);
+  expect(code === 0 ? null : stdout).toBeNull();
+});
+
+test('without its built files it says how to fix that', async () => {
   const from = join(projects['a git address'], 'node_modules/hashslot');
   const folder = join(inside, 'not-built');
   cpSync(from, folder, { recursive: true, filter: (path) => path !== join(from, 'dist') });
   const program = join(folder, 'src/api/hashslot.mjs');
   await expect(run(process.execPath, [program, 'open'])).rejects.toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('npm install --ignore-scripts=false'),
+    stderr: expect.stringContaining(
+      'hashslot is not built. It was packed or installed without running its build script',
+    ),
   });
 });
 
 test('a bundler puts the element and the engine into a page', { timeout: 60_000 }, async () => {
-  const project = projects['the file of npm run package'];
+  const project = projects['a packed file'];
   const page = join(project, 'page');
   cpSync(join(project, 'node_modules/hashslot/dist/package/site'), join(page, 'public/hashslot'), {
     recursive: true,
@@ -153,7 +232,7 @@ test('a bundler puts the element and the engine into a page', { timeout: 60_000 
   const { url, close } = await serveFiles({ folder: join(page, 'dist') });
   try {
     await look(url, 'hashslot-player iframe');
-    await look(`${url}hashslot/?worker=off`); // as if the first worker did not start
+    await look(`${url}hashslot/?worker=off`); // as if the worker did not start
   } finally {
     close();
   }
@@ -163,10 +242,10 @@ test('a bundler puts the element and the engine into a page', { timeout: 60_000 
 const typed = `import { serve } from 'hashslot/bridge';
 import type { Action, Note, Served, ServeOptions } from 'hashslot/bridge';
 import { create } from 'hashslot/engine';
-import type { Simulation, Survey, World } from 'hashslot/engine';
+import type { Simulation, Survey, World, WorldOptions } from 'hashslot/engine';
 import 'hashslot/player';
 const options: ServeOptions = { masters: 3, port: 7000, appendonly: 'yes' };
-const cluster: Served = await serve(options);
+declare const cluster: Served & Awaited<ReturnType<typeof serve>>;
 const verbs: readonly ('kill' | 'restart' | 'freeze' | 'thaw')[] = ['kill', 'restart'];
 for (const type of verbs) cluster.act({ type, id: 'n1' });
 const actions: Action[] = [
@@ -185,6 +264,9 @@ actions.push({ type: 'disk', id: 'n1', stall: '3s' });
 stop();
 const world: World = { masters: 3, latency: 200, formed: true, parameters: { appendonly: 'yes' } };
 const run: Simulation = create(world, 7);
+const spelled: WorldOptions = { latency: '5ms', 'node-timeout': 2000, seed: 7, appendonly: true };
+[serve(options), serve(world), serve(spelled), create(spelled), create(options)];
+create({ ${[...parameterNames, ...unsimulatedNames].map((name) => `'${name}': undefined`).join()} });
 for (const action of actions) run.act(action);
 const seen: Survey = run.survey();
 const role: 'master' | 'replica' | undefined = seen.nodes[0]?.role;
@@ -200,16 +282,13 @@ player.addEventListener('keydown', ({ key }) => key.trim());
 player.addEventListener('pause', () => player.play());
 `;
 
-test('any TypeScript reads its types', async () => {
-  const cwd = projects['the file of npm run package'];
-  writeFileSync(join(cwd, 'program.mts'), typed);
+test.each(['program.mts', 'program.cts'])('TypeScript reads its types in %s', async (file) => {
+  const cwd = projects['a packed file'];
+  writeFileSync(join(cwd, file), typed);
   const tsc = join(root, 'node_modules/typescript/bin/tsc');
-  const options = '--ignoreConfig --strict --noEmit --target es2022 --module nodenext program.mts'.split(' ');
-  const checked = await run(process.execPath, [tsc, ...options], { cwd }).catch((error: unknown) => error);
+  const options = '--ignoreConfig --strict --noEmit --target es2022 --module node16'.split(' ');
+  const checked = await run(process.execPath, [tsc, ...options, file], { cwd }).catch(
+    (error: unknown) => error,
+  );
   expect(checked).toMatchObject({ stdout: '' });
-});
-
-test('what is declared to programs is what is there', () => {
-  const { serve, WrongWorld }: typeof declared = bridge;
-  expect([serve.name, new WrongWorld('masters') instanceof Error]).toEqual(['serve', true]);
 });

@@ -1,47 +1,56 @@
-// For the test of the package: installs it into empty folders, from the file that `npm run package` makes and from a git address.
-// Boundary: temporary folders; npm's own scripts run nowhere but in this package.
-import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+// For the test of the package: installs it into empty projects, from a packed file, from git and from a folder.
+// Boundary: everything is built in temporary copies of the sources, since other tests read this checkout's dist/.
+import { exec, execFile } from 'node:child_process';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { root } from '../../../scripts/install.mjs';
 
 export const run = promisify(execFile);
 
-const shell = process.platform === 'win32'; // npm is a script there
+/** Without what `npm test` says about this checkout. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^npm_config_(?:local_prefix|ignore_scripts)$/i.test(name),
+    ),
+  ),
+  npm_config_ignore_scripts: 'false',
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+};
 
-async function npmInstall(folder: string, address: string): Promise<string> {
+/** Through a shell, since npm is a script on Windows. */
+export const shell = (cwd: string, command: string) => promisify(exec)(command, { cwd, env });
+
+/** Makes a project with `npm install ARGS`, and returns its folder. */
+export async function install(folder: string, args: string): Promise<string> {
   mkdirSync(folder);
   writeFileSync(join(folder, 'package.json'), '{}');
-  const options = ['--prefer-offline', '--ignore-scripts=false', '--no-audit', '--no-fund'];
-  await run('npm', ['install', ...options, address], { cwd: folder, shell });
+  await shell(folder, `npm install ${args}`);
   symlinkSync(join(root, 'node_modules/ioredis'), join(folder, 'node_modules/ioredis'), 'junction');
   return folder;
 }
 
-/** Returns the folder of a project that has installed the file. */
-export async function installFile(inside: string): Promise<string> {
-  const { stdout } = await run(process.execPath, [join(root, 'scripts/pack.mjs'), inside]);
-  return npmInstall(join(inside, 'from-file'), stdout.trim());
+/** The present sources as a fresh clone has them. */
+export async function copySources(folder: string): Promise<void> {
+  const isMade = /^(?:\.git|node_modules|dist|test-results)$/;
+  await cp(root, folder, { recursive: true, filter: (path) => !isMade.test(relative(root, path)) });
 }
 
-/** npm installs these for every package that it builds from a git address, although they only test and check. It takes longest. */
-const tools =
-  '@axe-core/playwright @playwright/test fast-check ioredis oxlint oxlint-tsgolint prettier redis'.split(' ');
-
-/** Returns the folder of a project that has installed a repository with the present sources, but without `tools`. */
 export async function installFromGit(inside: string): Promise<string> {
   const repository = join(inside, 'repository');
-  const left = new Set(['.git', 'node_modules', 'dist', 'test-results']);
-  cpSync(root, repository, { recursive: true, filter: (path) => !left.has(relative(root, path)) });
-  const manifest = join(repository, 'package.json');
-  const given = JSON.parse(readFileSync(manifest, 'utf8')) as { devDependencies: Record<string, string> };
-  for (const tool of tools) delete given.devDependencies[tool];
-  writeFileSync(manifest, JSON.stringify(given));
+  await copySources(repository);
   const git = (...words: string[]) =>
     run('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words], { cwd: repository });
   await git('init', '--quiet');
   await git('add', '--all');
   await git('commit', '--quiet', '--no-gpg-sign', '--message', 'Present sources');
-  return npmInstall(join(inside, 'from-git'), `git+file://${repository}`);
+  return install(join(inside, 'from-git'), `--allow-git=root "git+${pathToFileURL(repository).href}"`);
 }
+
+/** These are no devDependencies: each first `npm start` and each install from git would fetch their hundreds of packages. */
+export const installTools = (folder: string): Promise<string> =>
+  install(folder, '--ignore-scripts jest@30.5.2 publint@0.3.25 @arethetypeswrong/cli@0.18.5');

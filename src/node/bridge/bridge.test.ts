@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Note } from '../../engine/record';
-import { serve } from '.';
+import { serve } from '../../api/bridge';
 import type { Bridge } from './bridge';
 import { bridgeOnFreePorts, programAt, replayed } from './testdata/testing';
 

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import packets from '../../engine/cluster/wire/testdata/packets.json';
 import type { Note } from '../../engine/record';
-import { serve, startBridge, worldOf } from '.';
+import { serve, startBridge, worldOf } from '../../api/bridge';
 import type { Bridge } from '.';
 import { cutPackets } from './packets';
 import { freePorts, programAt } from './testdata/testing';

@@ -5,14 +5,16 @@ import { startBridge } from './bridge';
 import type { Bridge } from './bridge';
 import { placesOf } from './places';
 import { WrongWorld, worldOf } from './world';
-import type { WorldOptions } from './world';
+
+/** A program in JavaScript may pass other values than strings. */
+type Addresses = Partial<Record<'host' | 'ip' | 'join', string | number | boolean>>;
 
 /**
  * Throws WrongWorld, or the system's error when it cannot listen. `controlOf` returns the control's port for that of the
  * first server.
  */
 export async function openBridge(
-  { host, ip, join, ...options }: WorldOptions,
+  { host, ip, join, ...options }: Addresses & Readonly<Record<string, unknown>>,
   controlOf: (port: number) => number | null,
 ): Promise<Bridge> {
   const places = await placesOf({

@@ -1,61 +1,77 @@
-// Makes a world from options by name: one option for each pair of a transcript's first line.
-// Source: the transcript format. Boundary: the engine's table says what is allowed; here is only the spelling of options.
-import { configFields, isParameter } from '../../engine';
-import type { SeededWorld } from '../../runs/transcript';
-import { isMistake, parseTranscript } from '../../runs/transcript';
+// The world behind real ports. Boundary: runs/transcript reads the options; this adds what real ports and real time need.
+import { isParameter } from '../../engine';
+import type { Config } from '../../engine/config';
+import { textOf } from '../../runs/transcript/idle';
+import { readOptions } from '../../runs/transcript/options';
+import type { WorldOptions } from '../../runs/transcript/options';
+import { Wrong } from '../../runs/transcript/script';
+import { checkWorld, isField, parseField } from '../../runs/transcript/world';
 
-/**
- * `seed`, `deployment` and every name of a transcript's first line; `node-timeout` is short for cluster-node-timeout. `servers` are
- * the lines that list the servers.
- * Values are texts.
- */
-export type WorldOptions = Readonly<Record<string, string | number | boolean | undefined>>;
+export interface ServeOptions extends WorldOptions {
+  /** The address on which servers listen. Default: 127.0.0.1. 0.0.0.0 and :: mean all addresses. */
+  readonly host?: string;
+  /** The address that they announce, to which clients are redirected. Default: the host, or loopback if that is 0.0.0.0 or ::. */
+  readonly ip?: string;
+  /** IP:PORT of a node of a real cluster (7.0). n1 meets it, and all nodes listen on their bus ports, too. Best with formed: false. */
+  readonly join?: string;
+  readonly [name: string]: unknown;
+}
 
-/** The message says which option is wrong, and what is allowed. */
+/** Thrown for invalid options. The message names the option and the allowed values. */
 export class WrongWorld extends Error {}
 
-const short: Readonly<Record<string, string>> = { 'node-timeout': 'cluster-node-timeout' };
-
-const { deployment: kinds, parameters: _, servers: __, ...fields } = configFields;
-const deployments: readonly string[] = kinds.kind === 'word' ? kinds.words : [];
-const isOption = (name: string): boolean =>
-  name === 'seed' || Object.hasOwn(fields, name) || isParameter(name);
-
-const words = (value: string | number | boolean): string =>
-  value === true ? 'yes' : value === false ? 'no' : String(value);
-
-/** Lines `server …` without their addresses, since all servers listen on this machine, one port after the other. */
-const listed = (servers: WorldOptions[string]): readonly string[] =>
-  typeof servers === 'string'
-    ? servers.split('\n').map((line) => line.replace(/^(server \S+) \S+:\d+/, '$1').replace(/ bus=\d+/, ''))
-    : [];
-
 /** Options that put a network between real programs and the servers. */
-const network: readonly string[] = ['latency', 'jitter', 'loss', 'duplicate', 'clients-nearby'];
+const network: readonly string[] = ['latency', 'jitter', 'loss', 'duplicate'];
 
 /**
- * Throws WrongWorld. The time of day is that of the machine, unless an option says another. Programs are near the servers, unless
- * an option is about the network.
+ * Throws WrongWorld. By default the time of day is the machine's, and programs are near the servers unless an option is about the
+ * network.
  */
-export function worldOf(options: WorldOptions): SeededWorld {
-  const { deployment = 'cluster', servers, ...rest } = options;
-  const named = Object.entries(rest).flatMap(([name, value]) =>
-    value === undefined ? [] : [[short[name] ?? name, words(value)] as const],
-  );
-  const unknown = named.find(([name]) => !isOption(name));
-  if (unknown) throw new WrongWorld(`there is no option ${unknown[0]}, and redis.conf has no such parameter`);
-  if (!deployments.includes(words(deployment)))
-    throw new WrongWorld(`deployment: expected ${deployments.join(' or ')}, not ${words(deployment)}`);
-  const blank = named.find(([, value]) => /\s/.test(value));
-  if (blank) throw new WrongWorld(`${blank[0]}: expected a value without spaces, such as 3600,1`);
-  const names = named.map(([name]) => name);
-  const line = [
-    words(deployment),
-    ...named.map((pair) => pair.join('=')),
-    ...(names.some((name) => network.includes(name)) ? [] : ['clients-nearby=yes']),
-    ...(names.includes('start-time') ? [] : [`start-time=${Math.floor(Date.now() / 1000)}`]),
-  ].join(' ');
-  const script = parseTranscript([line, ...listed(servers)].join('\n'));
-  if (isMistake(script)) throw new WrongWorld(script.message);
-  return script.world;
+export function worldOf(options: Readonly<Record<string, unknown>>): {
+  readonly config: Config;
+  readonly seed: number;
+} {
+  try {
+    const { settings, seed } = readOptions(options);
+    const config = checkWorld({
+      'clients-nearby': !network.some((name) => name in settings),
+      'start-time': Math.floor(Date.now() / 1000),
+      ...hoistSettings(settings),
+      ...(Array.isArray(settings['servers']) && { servers: settings['servers'].map(withoutAddress) }),
+    });
+    for (const { parameters } of [config, ...config.servers]) checkPrintable(parameters);
+    return { config, seed };
+  } catch (error) {
+    throw error instanceof Wrong || error instanceof RangeError ? new WrongWorld(error.message) : error;
+  }
+}
+
+/** All servers listen on this machine, one port after the other. */
+function withoutAddress(server: unknown): unknown {
+  if (typeof server !== 'object' || server === null) return server;
+  return Object.fromEntries(Object.entries(server).filter(([name]) => !['ip', 'port', 'bus'].includes(name)));
+}
+
+/** The timeline is a transcript, in which a directive such as cluster-node-timeout is the setting of that name. */
+function hoistSettings({ parameters, ...settings }: ReturnType<typeof readOptions>['settings']): object {
+  const directives = Object.entries(parameters);
+  const hoisted = directives.filter(([name]) => isField(name) && isParameter(name));
+  for (const [name, text] of hoisted) {
+    if (name in settings) throw new WrongWorld(`${name} is given twice`);
+    settings[name] = parseField(name, text, 1);
+  }
+  return {
+    ...settings,
+    parameters: Object.fromEntries(directives.filter((pair) => !hoisted.includes(pair))),
+  };
+}
+
+/** A transcript writes a space as a comma, and reads it back only in a list. */
+function checkPrintable(parameters: Config['parameters']): void {
+  for (const [name, text] of Object.entries(parameters)) {
+    if (textOf(name, text) !== text)
+      throw new WrongWorld(`${name}: expected a list with spaces, not ${text}`);
+    if (textOf(name, text.replace(/\s/g, ',')) !== text)
+      throw new WrongWorld(`${name}: expected a value without spaces`);
+  }
 }

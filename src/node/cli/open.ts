@@ -1,17 +1,26 @@
-// `hashslot open`: serves the page to this machine until Ctrl-C. Boundary: the package has the built site beside this program.
+// `hashslot open` and `npm start`: serves the page to this machine until Ctrl-C.
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { serveOnFreePort } from '../../../scripts/serve.mjs';
+import { serveOnFreePort } from './fileServer';
 import { UsageError } from './options';
 
+/** The package has the site beside this program. `npm run hashslot` runs it from node_modules/.cache/hashslot/NAME in a checkout. */
+const sites = ['site', '../../../../dist'];
+
 export async function open(): Promise<number> {
-  const site = join(import.meta.dirname, 'site');
-  if (!existsSync(site))
-    throw new UsageError('open is for an installed package; here, npm start serves the page');
-  const { port, close } = await serveOnFreePort(site);
-  process.stdout.write(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)\n`);
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  close();
+  const site = sites
+    .map((path) => join(import.meta.dirname, path))
+    .find((folder) => existsSync(join(folder, 'hashslot.js')));
+  if (site === undefined) throw new UsageError('the page is not built yet: run npm run build');
+  await serveSite(site);
   return 0;
+}
+
+export async function serveSite(folder: string): Promise<void> {
+  const { port, close } = await serveOnFreePort(folder);
+  const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
+  process.stdout.write(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)\n`);
+  await stopped;
+  close();
 }

@@ -60,7 +60,7 @@ export function parseTranscript(text: string): Script | Mistake {
   return { world, lines, hints: onceEach(hints) };
 }
 
-const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
+export const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
 
 interface Listed {
   readonly number: number;

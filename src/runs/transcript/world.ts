@@ -12,7 +12,7 @@ import type { Token, SeededWorld } from './script';
 
 type Field = keyof Config;
 
-const DEFAULT_SEED = 1;
+export const DEFAULT_SEED = 1;
 
 /** Redis gives these in a unit of its own. A time with a unit is valid, too. */
 const microsecondsPerUnit: Partial<Record<Field, number>> = {
@@ -45,21 +45,26 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
       parameters[name] = parseDirective(name, value, token.column);
     else input[name] = parseField(name, value, token.column);
   }
-  const config = parseConfig(input);
-  if (isConfigError(config)) {
-    const column = columns.get(config.field) ?? first.column;
-    throw new Wrong(column, `${config.field}: expected ${config.allowed}, not ${config.value}`);
-  }
-  const wrong = wrongInWorld(config);
-  if (wrong)
-    throw new Wrong(
-      columns.get(wrong.field) ?? first.column,
-      `${wrong.field}=${wrong.value}: ${wrong.allowed}`,
-    );
-  return { config, seed };
+  return { config: checkWorld(input, (field) => columns.get(field) ?? first.column), seed };
 }
 
-function parseSeed(value: string, column: number): number {
+/** Fills in the defaults. Throws Wrong for the first invalid setting. */
+export function checkWorld(
+  input: Readonly<Record<string, unknown>>,
+  columnOf = (_field: string) => 1,
+): Config {
+  const config = parseConfig(input);
+  if (isConfigError(config))
+    throw new Wrong(
+      columnOf(config.field),
+      `${config.field}: expected ${config.allowed}, not ${config.value}`,
+    );
+  const wrong = wrongInWorld(config);
+  if (wrong) throw new Wrong(columnOf(wrong.field), `${wrong.field}=${wrong.value}: ${wrong.allowed}`);
+  return config;
+}
+
+export function parseSeed(value: string, column: number): number {
   const seed = parseInteger(value);
   if (seed === null || seed > MAX_SEED) {
     throw new Wrong(column, `seed: expected 0 to ${MAX_SEED}, not ${value}`);
@@ -68,9 +73,10 @@ function parseSeed(value: string, column: number): number {
 }
 
 const notNamed: readonly string[] = ['deployment', 'parameters', 'servers'];
-const isField = (name: string): name is Field => !notNamed.includes(name) && name in configFields;
+export const isField = (name: string): name is Field =>
+  !notNamed.includes(name) && Object.hasOwn(configFields, name);
 
-function parseField(name: string, value: string, column: number): unknown {
+export function parseField(name: string, value: string, column: number): unknown {
   if (!isField(name)) {
     const names = Object.keys(configFields).filter((field) => !notNamed.includes(field));
     throw new Wrong(

@@ -1,0 +1,90 @@
+// Serves a folder to this machine only, for `hashslot open`, `npm start` and the browser tests. Boundary: sirv finds and sends files.
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import sirv from 'sirv';
+
+interface Options {
+  readonly folder: string;
+  /** With 0, the system picks a port, on IPv4 only. */
+  readonly port?: number;
+  /** The path under which the folder appears. It begins and ends with a slash. */
+  readonly base?: string;
+}
+
+interface FileServer {
+  readonly port: number;
+  readonly url: string;
+  readonly close: () => void;
+}
+
+const FIRST_PORT = 4173;
+const LAST_PORT = FIRST_PORT + 50;
+
+/** Serves on the first free port from 4173 on, since a browser keeps runs and settings for each port. */
+export async function serveOnFreePort(folder: string, port = FIRST_PORT): Promise<FileServer> {
+  try {
+    return await serveFiles({ folder, port });
+  } catch (error) {
+    if (!isTaken(error) || port === LAST_PORT) throw error;
+    return serveOnFreePort(folder, port + 1);
+  }
+}
+
+/** A port that is taken on either loopback address counts as taken, since `localhost` may mean either. */
+export async function serveFiles({ folder, port = 0, base = '/' }: Options): Promise<FileServer> {
+  const listener = respondFrom(folder, base);
+  const [v4, v6] = [createServer(listener), createServer(listener)];
+  const close = (): void => [v4, v6].forEach((server) => server.close().closeAllConnections());
+  await once(v4.listen(port, '127.0.0.1'), 'listening');
+  if (port !== 0)
+    await once(v6.listen(port, '::1'), 'listening').catch((error: unknown) => {
+      if (!isTaken(error)) return; // a machine without IPv6
+      close();
+      throw error;
+    });
+  const bound = (v4.address() as AddressInfo).port;
+  return { port: bound, url: `http://127.0.0.1:${bound}${base}`, close };
+}
+
+/** Windows answers EACCES for a port that it has reserved. */
+const isTaken = (error: unknown): boolean =>
+  ['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '');
+
+function respondFrom(folder: string, base: string): RequestListener {
+  const sendFile = sirv(folder, {
+    dev: true, // looks at the disk for each request; with etag, it sends `no-cache`
+    etag: true,
+    setHeaders(response, path) {
+      if (path.endsWith('.js')) response.setHeader('content-type', 'text/javascript; charset=utf-8');
+      if (path.endsWith('.css')) response.setHeader('content-type', 'text/css; charset=utf-8');
+    },
+  });
+  return (request, response) => {
+    const refuse = (status: number, text: string): void =>
+      void response.writeHead(status, { 'content-type': 'text/plain', allow: 'GET, HEAD' }).end(text);
+    if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405, 'GET only');
+    const [, address = '', query = ''] = /^([^?]*)(.*)$/.exec(request.url ?? '') ?? [];
+    const path = decodePath(address);
+    if (path === null || !`${path}/`.startsWith(base)) return refuse(404, 'not found');
+    const inside = path.slice(base.length - 1);
+    if (!path.endsWith('/') && existsSync(join(folder, inside, 'index.html')))
+      return void response.writeHead(308, { location: `${address}/${query}` }).end(); // relative links need the slash
+    request.url = encodeURI(inside);
+    delete request.headers.range; // sirv throws on a range that ends before it begins
+    sendFile(request, response, () => refuse(404, 'not found'));
+  };
+}
+
+/** Null if the path is malformed, or could lead out of the folder or to another host. */
+function decodePath(address: string): string | null {
+  try {
+    const path = decodeURIComponent(address);
+    return /\\|\/\/|\/\.\.(?:\/|$)/.test(path) ? null : path;
+  } catch {
+    return null;
+  }
+}
