@@ -41,7 +41,7 @@ export function ensureInstalled() {
   if (isCurrent(readPackages('package-lock.json'), readPackages('node_modules/.package-lock.json'))) return;
   process.stderr.write('Installing packages (npm ci) …\n');
   const npm = process.env.npm_execpath;
-  const args = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
+  const args = ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
   /** @type {import('node:child_process').SpawnSyncOptions} */
   const options = { cwd: root, stdio: ['ignore', 2, 2] };
   const result = npm

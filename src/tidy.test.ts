@@ -195,7 +195,8 @@ describe('the house', () => {
       'src/node/cli/main.ts',
       'src/node/cli/bench/main.ts',
       'src/node/cli/bench/bridgeLoad.ts',
-      'src/api/index.ts',
+      'src/api/engine.ts',
+      'src/api/bridge.ts',
     ];
     const tests = [...sources, ...journeys]
       .map(({ path }) => path)

@@ -77,8 +77,9 @@ jobs:
       - run: npm run build
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
+      - run: rm -r dist/package
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: dist/package/site
+          path: dist
       - id: deployment
         uses: actions/deploy-pages@v5

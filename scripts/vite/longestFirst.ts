@@ -7,18 +7,13 @@ import { root } from '../install.mjs';
 
 /** Each takes more than ten seconds. */
 const longest = [
-  'src/runs/transcript/transcripts.test.ts',
-  'src/lessons/lessons.test.ts',
   'src/api/package.long.test.ts',
-  'src/node/cli/main.test.ts',
-  'src/node/cli/study/study.test.ts',
-  'src/worker/tempo.long.test.ts',
+  'src/node/cli/swarm/swarm.long.test.ts',
+  'src/node/cli/study/study.long.test.ts',
+  'src/lessons/lessons.long.test.ts',
   'e2e/redis/journey.long.test.ts',
-  'src/engine/simulation.test.ts',
-  'e2e/redis/interop.long.test.ts',
-  'e2e/redis/zones.long.test.ts',
-  'e2e/redis/timing/timing.test.ts',
-  'src/runs/timeline/engine.test.ts',
+  'src/runs/transcript/transcripts.test.ts',
+  'src/node/cli/main.test.ts',
 ];
 
 /** The smaller, the earlier. */

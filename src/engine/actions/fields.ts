@@ -1,7 +1,5 @@
-// The table of all actions: the values that each takes, with units and ranges, and its
-// note. It is the source of the type Action, the lines and JSON of transcripts, the checks, the refusals, the ranges of forms and
-// the types of hashslot/bridge.
-// Boundary: the types of hashslot/bridge are made from this file, so its imports name files. What an action does is in act.ts.
+// The table of all actions: the values that each takes, with units and ranges, and its note. It is the source of the type Action,
+// the lines and JSON of transcripts, the checks, the refusals and the ranges of forms. Boundary: act.ts carries actions out.
 import { MINUTE, commandTime, count, distributions, elementsPerMs, share, time } from './ranges.js';
 import type { Quantity } from './ranges.js';
 

@@ -1,18 +1,15 @@
 // `npm run bench -- [NAME …] [--json] [--against ENGINE]`. `hashslot bench` runs all benchmarks.
-import { parseArgs } from 'node:util';
+import { UsageError, parseArguments } from '../options';
 import { bench, benchmarks } from './benchmarks';
 
-function readOptions() {
-  try {
-    const options = { json: { type: 'boolean' }, against: { type: 'string' } } as const;
-    const { values, positionals: only } = parseArgs({ options, allowPositionals: true });
-    const unknown = only.find((name) => !Object.hasOwn(benchmarks, name));
-    if (unknown) throw new Error(`expected one of ${Object.keys(benchmarks).join(', ')}, not ${unknown}`);
-    return { ...values, only };
-  } catch (error) {
-    process.stderr.write(`bench: ${(error as Error).message}\n`);
-    process.exit(2);
-  }
+try {
+  const allowed = { files: 'any', flags: ['json'], values: ['against'] } as const;
+  const { files: only, flags, values } = parseArguments(process.argv.slice(2), allowed);
+  const unknown = only.find((name) => !Object.hasOwn(benchmarks, name));
+  if (unknown) throw new UsageError(`expected one of ${Object.keys(benchmarks).join(', ')}, not ${unknown}`);
+  await bench({ only, json: flags.has('json'), against: values.get('against') });
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  process.stderr.write(`bench: ${error.message}\n`);
+  process.exitCode = 2;
 }
-
-process.exitCode = await bench(readOptions());
