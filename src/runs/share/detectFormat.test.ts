@@ -119,3 +119,8 @@ test('what the servers of a cluster print is a report, also as JSON', async () =
     expect(await detectFormat(bytes(text))).toEqual({ report: text });
   }
 });
+
+test.each(['\n', '\r\n'])('a lesson may begin with front matter', async (end) => {
+  const lines = ['---', 'title: Mine', '---', '# Mine (5 minutes)', '```world', 'cluster', '```'];
+  expect(await detectFormat(bytes(lines.join(end)))).toHaveProperty('lesson');
+});

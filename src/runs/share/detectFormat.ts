@@ -1,4 +1,4 @@
-// What people bring: a run as a file, a transcript, a lesson, what their own servers print, or a link in a text, however it was saved. Dropped, chosen and pasted alike.
+// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a lesson, the output of servers, or a link.
 // Boundary: says what it is, and opens nothing.
 import { isMistake, isNotText, parseTranscript, readText } from '../transcript';
 import type { Mistake, Script } from '../transcript';
@@ -15,21 +15,22 @@ export type Detected =
   | { readonly script: Script }
   /** Its text: the page reads it. */
   | { readonly lesson: string }
-  /** The output of somebody's own servers. */
+  /** The output of the user's own servers. */
   | { readonly report: string }
   | ShareRefusal;
 
 const link = /(?:^|[\s#])([dl]\d+:\S+)/;
-/** The world stands behind remarks and blank lines. */
+/** The world comes after comments and blank lines. */
 const beginning = /^\ufeff?(?:\s*#.*\n|\s+)*(cluster|standalone|replication|sentinel)\b/;
 
-/** A lesson begins with its title; a transcript may begin with a remark, and has its world right behind it. */
-const isLesson = (text: string): boolean =>
-  (/^\ufeff?\s*# .*\(\d+[^()\n]*\)\s*(\n|$)/.test(text) ||
-    (/^\ufeff?\s*# /.test(text) && /^```/m.test(text))) &&
-  !beginning.test(text);
+/** A lesson begins with its title, after any front matter. A transcript may begin with a comment, but its world follows at once. */
+function isLesson(whole: string): boolean {
+  const text = whole.replace(/^\ufeff?---[ \t\r]*\n[^]*?\n---[ \t\r]*\n/, '');
+  const hasMinutes = /^\s*# .*\(\d+[^()\n]*\)\s*(\n|$)/.test(text);
+  return (hasMinutes || (/^\s*# /.test(text) && /^```/m.test(text))) && !beginning.test(text);
+}
 
-/** Whether somebody who pastes this text means it for the page. */
+/** Whether a pasted text is meant for the page. */
 export const isMeant = (text: string): boolean =>
   /^\s*\{/.test(text) || link.test(text) || beginning.test(text) || isLesson(text) || isTopology(text);
 

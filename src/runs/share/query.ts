@@ -6,6 +6,7 @@ import { comparables, firstPresets, presetNames } from './presets';
 import type { Comparable, PresetName } from './presets';
 import { languageCodes } from './languages';
 import type { Language } from './languages';
+import { isNoteType } from '../transcript/notes';
 
 type Deployment = keyof typeof firstPresets;
 const deployments = Object.keys(firstPresets) as Deployment[];
@@ -93,9 +94,9 @@ function parseStart(value: string): number | null {
   return us !== null && us <= MAX_START_US ? us : null;
 }
 
-/** An instant, or the type of a note as transcripts write it. */
+/** An instant, or the type of a note as transcripts write it. A URL turns the + of `+odown` into a space. */
 const parseUntil = (value: string): number | string | null =>
-  parseStart(value) ?? (/^[+-]?[a-z][a-z-]*$/i.test(value) ? value : null);
+  parseStart(value) ?? [value, `+${value.trim()}`].find(isNoteType) ?? null;
 
 const parseLines = (value: string): readonly string[] =>
   value

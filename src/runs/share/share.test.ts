@@ -128,6 +128,7 @@ describe('the query', () => {
       selected: 'n4',
       problems: [],
     });
+    expect(parseQuery('?until=+odown').until).toBe('+odown');
     expect(parseQuery('?until=8s&actions=')).toMatchObject({ until: 8_000_000, actions: [] });
   });
   test.for([')', '.', '),', '**', '”', '。'])('survives %s at its end, as mail and chats add it', (mark) => {
@@ -168,6 +169,7 @@ describe('the query', () => {
     ['t=12.5', 't'],
     ['t=61m', 't'],
     ['until=8', 'until'],
+    ['until=promted', 'until'],
     ['controls=some', 'controls'],
     ['selected=everybody', 'selected'],
   ])('takes %s as not given and says so', (search, field) => {
