@@ -81,16 +81,16 @@ test('a client and nodes that are only painted can be chosen, too', async ({ pag
   await expect(chosen(page)).toHaveText(/^(n\d+, ){50}/);
 });
 
-test('all of it goes by keyboard: by name, one way, a slow line, chaos', async ({ page }) => {
+test('all of it goes by keyboard: by name, one way, a slow link, chaos', async ({ page }) => {
   await openNetwork(page);
   await button(page, 'Choose by name').press('Enter');
   await tool(page).getByRole('checkbox', { name: 'Cut off: n2' }).press('Space');
   await tool(page).getByLabel('What gets lost').selectOption('Only what they send');
   await expect(tool(page)).toContainText('cut n2 -> *');
-  await button(page, 'Slow or lossy lines').press('Enter');
+  await button(page, 'Slow or lossy links').press('Enter');
   await tool(page).getByLabel('Loss, %').fill('101');
   await expect(tool(page)).toContainText('0 to 100');
-  await expect(button(page, 'Set this line')).toHaveAttribute('aria-disabled', 'true');
+  await expect(button(page, 'Set this link')).toHaveAttribute('aria-disabled', 'true');
   await tool(page).getByLabel('Loss, %').fill('25');
   await expect(tool(page)).toContainText('loss=25%');
   await button(page, 'Chaos').press('Enter');

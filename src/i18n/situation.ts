@@ -53,7 +53,7 @@ export type Situation =
       readonly range: Range | null;
       readonly refused: Refused;
     }
-  /** Lossy or slow lines lead to these replicas. */
+  /** Lossy or slow links lead to these replicas. */
   | { readonly type: 'lagging'; readonly replicas: readonly string[]; readonly masters: readonly string[] }
   /** A running replica has heard nothing from its master for a second or more. */
   | { readonly type: 'unfed'; readonly node: string; readonly master: string }

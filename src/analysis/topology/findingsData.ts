@@ -35,7 +35,7 @@ export interface FindingData {
     readonly slots: readonly Range[];
     readonly replicas: Names;
   };
-  /** redis-cli mends slots only while all masters answer: `unreachable` do not. */
+  /** redis-cli fixes slots only while all masters answer: `unreachable` do not. */
   readonly unownedSlots: { readonly slots: readonly Range[]; readonly unreachable: Names };
   /** `loser` has the smaller config epoch, null if both have the same. */
   readonly twoOwners: {

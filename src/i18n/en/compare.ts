@@ -39,6 +39,6 @@ export const compare: CompareTexts = {
   running: 'What you do to one happens to both.',
   stop: 'Stop comparing',
   metrics: 'What clients saw in both worlds',
-  metric: 'Figure',
+  metric: 'Metric',
   whose: 'Which story to show',
 };

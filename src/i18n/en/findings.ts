@@ -23,7 +23,7 @@ const sentences = (...all: readonly (string | false)[]): string =>
 const notServed = (slots: readonly Range[]): string =>
   `The keys of ${slotsOf(slots)} are refused, and by default all others are, too.`;
 const firstBringBack = (unreachable: readonly string[]): string =>
-  `First bring back ${names(unreachable)}: redis-cli mends slots only while it reaches all masters.`;
+  `First bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters.`;
 const sentinelMajority =
   'The leader of a failover needs the votes of a majority of all known sentinels, and dead ones count.';
 const restart = 'CONFIG REWRITE keeps the setting after a restart.';

@@ -60,7 +60,7 @@ export function costOf(cost: Cost, steady: string): string {
 export const lineIsCut = ({ from, to }: CutLine): Said => ({
   headline:
     from.length === 1 && to.length === 1
-      ? `The line between ${from[0]} and ${to[0]} is cut`
+      ? `The link between ${from[0]} and ${to[0]} is cut`
       : `${capital(names(from, 'processes'))} no longer ${from.length === 1 ? 'reaches' : 'reach'} ${names(to, 'others')}`,
   line: 'No process has noticed yet.',
 });

@@ -18,7 +18,7 @@ function notText(reason: NotText): string {
 function hint({ line, why, what }: LineHint): string {
   switch (why) {
     case 'remark':
-      return `Line ${line} sends “${what}” as a part of the command. A remark needs a line of its own.`;
+      return `Line ${line} sends “${what}” as a part of the command. A comment needs a line of its own.`;
     case 'show':
       return `Line ${line} sends ${what} as a part of the command, because it is not the last word.`;
     case 'quote':
@@ -61,7 +61,7 @@ export const share: ShareTexts = {
     heading: 'As text',
     transcript: 'Copy transcript',
     transcriptCopied: 'The transcript is on the clipboard.',
-    transcriptHint: 'npm run hashslot -- run FILE replays a transcript to the same hash.',
+    transcriptHint: 'npx hashslot run FILE replays a transcript to the same hash.',
     notes: 'Notes as text',
     notesJson: 'Notes as JSON',
     compose: 'Save compose.yaml',

@@ -57,7 +57,7 @@ export const share: ShareTexts = {
     heading: '텍스트',
     transcript: '실행 기록 복사',
     transcriptCopied: '실행 기록을 클립보드에 복사했습니다.',
-    transcriptHint: 'npm run hashslot -- run FILE 명령으로 같은 해시의 실행을 재현할 수 있습니다.',
+    transcriptHint: 'npx hashslot run FILE 명령으로 같은 해시의 실행을 재현할 수 있습니다.',
     notes: '이벤트 기록(텍스트)',
     notesJson: '이벤트 기록(JSON)',
     compose: 'compose.yaml 저장',

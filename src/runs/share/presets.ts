@@ -132,7 +132,7 @@ export const presets: readonly Preset[] = [
     from: at(1),
   },
   {
-    name: 'lagging-replica', // both replicas of n1 fall behind on lossy lines, n5 less: it has the better rank, writes get lost
+    name: 'lagging-replica', // both replicas of n1 fall behind on lossy links, n5 less: it has the better rank, writes get lost
     config: { masters: 3, replicas: 2, rate: 200, reads: 0.5 },
     seed: 7,
     timeline: [

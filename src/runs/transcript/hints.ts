@@ -81,7 +81,7 @@ const numberOf = (character: string): string =>
 export function describeHint({ why, what }: Hint): string {
   switch (why) {
     case 'remark':
-      return `${what} is sent as a part of the command; a remark needs a line of its own`;
+      return `${what} is sent as a part of the command; a comment needs a line of its own`;
     case 'show':
       return `${what} is sent as a part of the command, because it is not the last word`;
     case 'quote':

@@ -44,7 +44,7 @@ describe('text', () => {
 
 describe('a command', () => {
   test.each([
-    ['client c1 SET foo bar # write', '# write', 'a remark needs a line of its own'],
+    ['client c1 SET foo bar # write', '# write', 'a comment needs a line of its own'],
     ['client c1 SET foo show=reply bar', 'show=reply', 'it is not the last word'],
     ['client c1 SET foo “bar”', '“', 'hold words together'],
     ['operator create –cluster-yes', '–', 'options begin with -'],

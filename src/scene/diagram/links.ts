@@ -18,7 +18,7 @@ const smooth = (share: number) => share * share * (3 - 2 * share);
 /** The gap between an arrow and the nodes at both ends, px. */
 const inset = 6;
 
-/** The line between two nodes; the same in both directions. */
+/** The link between two nodes; the same in both directions. */
 export function linkPath(from: Seat, to: Seat, geometry: Geometry): Path {
   const shorter = turnTo(from.angle, to.angle);
   const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;

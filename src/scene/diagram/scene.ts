@@ -100,7 +100,7 @@ function spokeShapes({ nodes, deployment }: StageInput, { geometry, seats, detai
   });
 }
 
-/** The line between the ends of a selected link: its arrow, the track, or the ray of a client. */
+/** The link between the ends of a selected link: its arrow, the track, or the ray of a client. */
 function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
   const link = readPicked(selection);
   if (!link || link.arrivesAt !== null) return null;

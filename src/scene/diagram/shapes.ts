@@ -171,7 +171,7 @@ export interface Scene {
   readonly segments: readonly SegmentShape[];
   readonly spokes: readonly SpokeShape[];
   readonly links: readonly LinkShape[];
-  /** The line between the ends of the selected link. */
+  /** The link between the ends of the selected link. */
   readonly thread: readonly Point[] | null;
   readonly nodes: readonly NodeShape[];
   readonly walls: readonly WallShape[];

@@ -38,7 +38,7 @@ export const heirsOf = (topology: Topology, master: string): readonly Server[] =
     .filter(runs)
     .toSorted((a, b) => (b.offset ?? 0) - (a.offset ?? 0));
 
-/** redis-cli mends slots only while it reaches every master, also those without slots. */
+/** redis-cli fixes slots only while it reaches every master, also those without slots. */
 export const unreachableMasters = ({ servers }: Topology): readonly string[] =>
   namesOf(servers.filter((one) => one.role === 'master' && !runs(one) && one.state !== 'handshake'));
 

@@ -40,7 +40,7 @@ export const labels: SlotlessLabels = {
     'alone-rdb': 'An RDB file every few seconds: what came after it is gone',
     'alone-aof': 'An append-only file, synced every second: almost all comes back',
     replicas: 'One master, two replicas: kill the master and promote one by hand',
-    'stale-reads': 'One replica has a slow line: clients read old values there',
+    'stale-reads': 'One replica has a slow link: clients read old values there',
     chain: 'A replica of a replica of a replica',
     'min-replicas': 'Writes are refused while no replica keeps up',
     sentinel: 'Kill the master: the sentinels agree, elect a leader, promote',
