@@ -1,7 +1,7 @@
 // A world as the list of its servers: each with a name, an address, a role, slots, a config epoch and a zone.
 // Boundary: checks the list by itself. config.ts joins it with the other fields, world/ builds it.
-import type { ConfigError } from './actions/ranges.js';
-import { hasSeat, isSentinelName } from './names.js';
+import type { ConfigError } from './actions/ranges';
+import { hasSeat, isSentinelName } from './names';
 
 export interface PlacedServer {
   readonly name: string;

@@ -1,8 +1,7 @@
 // Runs a lesson and says where it does not hold: an answer whose fact is wrong, or a goal that the solution misses.
 // Source: docs/lessons.md. Boundary: for tests and the command line; the page plays a lesson in its worker.
-import { create } from '../engine';
+import { answer, create } from '../engine';
 import type { Fact, Simulation } from '../engine';
-import { answer } from '../engine';
 import type { Note } from '../engine/record';
 import { isMistake, runTranscript } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';

@@ -6,7 +6,6 @@ import { closeClient } from './clients/forget';
 import { redirectWaiting } from './clients/redirectWaiting';
 import { limitReaders } from './clients/tracking';
 import { cronForExpiry } from './keyspace/expiry';
-import type { Later } from './commands/library';
 import type { Deployment } from './deployment';
 import { rearmCron } from './lifecycle';
 import { rewriteIfGrown, rewriteInBackground } from './persistence/aof';
@@ -18,6 +17,10 @@ import { cronForMasterLink } from './replication/replica';
 import { secondsAgo } from './reports/figures';
 import { notePeakMemory } from './reports/memory';
 import type { ServerProcess, ServerState } from './state';
+import { cronForShutdown } from './clients/shutdown';
+import { closeIdleSockets } from './migrate/sockets';
+import { stepFailover } from './replication/failover';
+import { closeOverfull } from './replication/outputLimits';
 
 /** R1. Replication runs once a second, or ten times while a failover is under way. Then comes the deployment's cron. */
 export function serverCron<P extends ServerProcess>(
@@ -26,17 +29,16 @@ export function serverCron<P extends ServerProcess>(
   deployment: Deployment<P>,
 ): void {
   const { server } = process;
-  const { later } = deployment.library;
-  later?.cronForShutdown(server, out);
-  later?.closeOverfull(server, out);
+  cronForShutdown(server, out);
+  closeOverfull(server, out);
   closeIdleClients(server, out);
   redirectWaiting(process, deployment, out);
   cronForExpiry(server, out.now);
   cronForPersistence(server, out);
   if (isDue(server, 1000)) notePeakMemory(server);
-  if (isDue(server, server.failover === null ? 1000 : 100)) replicationCron(server, later, out);
+  if (isDue(server, server.failover === null ? 1000 : 100)) replicationCron(server, out);
   if (isDue(server, 100)) deployment.cron(process, out);
-  if (isDue(server, 1000)) later?.closeIdleSockets(server, out);
+  if (isDue(server, 1000)) closeIdleSockets(server, out);
   if (server.caches.clients > 0) limitReaders(server, out);
   if (server.persistence.saveScheduled && !hasChild(server)) {
     server.persistence.saveScheduled = false;
@@ -72,8 +74,8 @@ function cronForPersistence(server: ServerState, out: Outbox): void {
   rewriteIfGrown(server, out);
 }
 
-function replicationCron(server: ServerState, later: Later | null, out: Outbox): void {
-  later?.stepFailover(server, out);
+function replicationCron(server: ServerState, out: Outbox): void {
+  stepFailover(server, out);
   if (server.master !== null) cronForMasterLink(server, out);
   cronForReplicas(server, out);
 }

@@ -2,8 +2,7 @@
 // so that server/ need not know cluster/. Source: the call sites of server.c (processCommand, serverCron, beforeSleep).
 import type { Duration, Input, NoteNumber, Outbox } from '../kernel/process';
 import type { ServerProcess } from './state';
-import type { Library } from './commands/library';
-import type { Command, Reports } from './commands/table';
+import type { Command, Reports, Library } from './commands/table';
 
 /** The node that a command belongs to, decided before it runs. `route` decides and touches nothing. Source: getNodeByQuery. */
 export type Verdict =

@@ -10,7 +10,7 @@ import { tellKeyEvents } from './clients/keyEvents';
 import { endPauses } from './clients/pause';
 import { broadcastChanges } from './clients/tracking';
 import { execute, readUnread } from './commands/execute';
-import type { Library } from './commands/library';
+import type { Library } from './commands/table';
 import { serverCron } from './cron';
 import type { NewlineMessage, Request } from './messages';
 import { flushAppendOnlyFile } from './persistence/aof';
@@ -26,6 +26,12 @@ import { error } from './reply';
 import { createReply } from './resp';
 import { finishStart, startServer } from './start';
 import type { ServerProcess } from './state';
+import { isMigrationSocket } from './migrate/sockets';
+import { onMigrationSocket, onMigrationTimeout } from './migrate/transfer';
+import { reread } from './payload/reread';
+import { onFailoverAnswer, stepFailover } from './replication/failover';
+import { closeOverfull } from './replication/outputLimits';
+import { resumeStream, untilPause } from './replication/pausedStream';
 
 /** Handles any input of a process that holds a server. */
 export function handleServer<P extends ServerProcess>(
@@ -43,7 +49,7 @@ export function handleServer<P extends ServerProcess>(
   if (server.persistence.loading === null) beforeSleep(process, out, deployment);
   flushAppendOnlyFile(server, out);
   flushStream(server, out);
-  if (server.hasNewBlock) deployment.library.later?.closeOverfull(server, out);
+  if (server.hasNewBlock) closeOverfull(server, out);
 }
 
 function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deployment: Deployment<P>): void {
@@ -52,16 +58,15 @@ function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deploymen
   deployment.beforeSleep(process, out);
   if (blocking.forReplicas.length > 0) answerThoseWhoWaitForReplicas(server, out);
   if (server.pauses.size > 0) endPauses(server, out);
-  const { later } = deployment.library;
   if (server.master !== null && server.master.unread.length > 0)
-    later?.resumeStream(server, out, receiverOf(deployment.library));
+    resumeStream(server, out, receiverOf(deployment.library));
   if (server.keyEvents.length > 0) tellKeyEvents(server, null, out);
   if (blocking.ended.length > 0) readUnread(process, out, deployment);
   if (blocking.askReplicas && server.pauses.size === 0) {
     blocking.askReplicas = false;
     askForAcknowledgements(server);
   }
-  if (server.failover !== null) later?.stepFailover(server, out);
+  if (server.failover !== null) stepFailover(server, out);
   if (server.caches.changed.size > 0) broadcastChanges(server, out);
 }
 
@@ -93,7 +98,7 @@ function finishLoading<P extends ServerProcess>(process: P, out: Outbox, deploym
     finishStart(server, loading, deployment.startsAsReplica(process), out);
     deployment.verifyData(process, out);
   }
-  if (!('baseKeys' in loading.file && loading.file.changes > 0)) deployment.library.later?.reread(server);
+  if (!('baseKeys' in loading.file && loading.file.changes > 0)) reread(server);
   for (const held of loading.held) handleInput(process, held, out, deployment);
   for (const timer of loading.overdue) handleInput(process, { type: 'timer', ...timer }, out, deployment);
 }
@@ -117,7 +122,7 @@ function handleInput<P extends ServerProcess>(
       if (input.timer === 'cron') return serverCron(process, out, deployment);
       if (input.timer === SOCKETS_TIMER) return onSocketsTimer(server, out);
       if (input.timer === FILE_TIMER) return onFileTimer(server, input.key, out);
-      if (input.timer === 'attention') return deployment.library.later?.onMigrationTimeout(process, out);
+      if (input.timer === 'attention') return onMigrationTimeout(process, out);
       if (input.timer === 'blocked') return onBlockedTimer(server, input.key, out);
       return deployment.handleBus(process, input, out);
     case 'action':
@@ -127,17 +132,16 @@ function handleInput<P extends ServerProcess>(
   if (input.port === 'bus') return deployment.handleBus(process, input, out);
   if (isMasterLink(server, input.connection))
     return handleMasterLink(server, input, out, receiverOf(deployment.library));
-  const { later } = deployment.library;
-  if (server.migrations.sockets.size > 0 && later?.isMigrationSocket(server, input.connection))
-    return later.onMigrationSocket(process, input, out);
+  if (server.migrations.sockets.size > 0 && isMigrationSocket(server, input.connection))
+    return onMigrationSocket(process, input, out);
   handleClient(process, input, out, deployment);
 }
 
 const receiverOf = (library: Library): Receiver => ({
   carryOut: (server, commands, out) => applyStream(server, commands, library, out),
   onSnapshot,
-  onFailoverAnswer: library.later?.onFailoverAnswer ?? (() => true),
-  untilPause: library.later?.untilPause ?? ((_, _link, message) => message),
+  onFailoverAnswer,
+  untilPause,
 });
 
 type ConnectionInput = Extract<Input, { readonly connection: ConnectionId }>;

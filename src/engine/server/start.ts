@@ -2,9 +2,8 @@
 // loadDataFromDisk, aofOpenIfNeededOnServerStart. Boundary: the time that reading takes is persistence/loading.ts.
 import type { Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
-import { thawDataset } from './keyspace/dataset';
+import { eachEntry, thawDataset } from './keyspace/dataset';
 import { deleteExpired, hasRunOut, unixTimeMs } from './keyspace/expiry';
-import { eachEntry } from './keyspace/dataset';
 import { randomId } from './lifecycle';
 import { note } from './notes';
 import { openAppendOnlyFile } from './persistence/aof';

@@ -1,8 +1,8 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
-import type { Why as LossReason } from '../checkers/row.js';
+import type { Why as LossReason } from '../checkers/row';
 
-export type { LedgerRow, RowsWanted } from '../checkers/row.js';
+export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { LossReason };
 
 export type Range = readonly [first: number, last: number];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Action, Duration } from '../../engine/record';
+import type { Instant, Action, Duration } from '../../engine/record';
 import { parseAction, printAction } from './actions';
 import {
   parseInteger,
@@ -15,7 +15,6 @@ import { anyAction } from './testdata/anyAction';
 import { parseTranscript } from './parse';
 import { describeMistake, isMistake, tokensOf } from './script';
 import { parseWorld, printWorld } from './world';
-import type { Instant } from '../../engine/record';
 
 const WORLD = 'cluster masters=3 replicas=1 seed=7';
 

@@ -3,8 +3,7 @@
 import { HELLO_CHANNEL } from '../links';
 import { onHello } from '../hello';
 import { everyCommand } from '../../server/commands/every';
-import type { Library } from '../../server/commands/library';
-import type { Command } from '../../server/commands/table';
+import type { Command, Library } from '../../server/commands/table';
 import { command } from '../../server/commands/table';
 import { wrongArity } from '../../server/render';
 import { array, bulk, error, integer } from '../../server/reply';
@@ -68,12 +67,9 @@ export const specs: ReadonlyMap<string, CommandSpec> = new Map([
 ]);
 
 /** The server's commands that a sentinel has, too. */
-export const library: Library = {
-  commands: new Map(
-    [...everyCommand.commands].filter(([name]) => shared.includes(name.split('|', 1)[0] ?? '')),
-  ),
-  later: null,
-};
+export const library: Readonly<Library> = new Map(
+  [...everyCommand].filter(([name]) => shared.includes(name.split('|', 1)[0] ?? '')),
+);
 
 const NO_KEYS = [0, 0, 0] as const;
 const sub = (name: string, arity: number, run: Run): Command<SentinelProcess> => ({

@@ -3,21 +3,12 @@
 // is not simulated. Source: SPEC C62; the command table.
 import { notSimulated } from '../render';
 import type { Reply } from '../reply';
-import { cronForShutdown } from '../clients/shutdown';
-import { closeIdleSockets, isMigrationSocket } from '../migrate/sockets';
-import { onMigrationSocket, onMigrationTimeout } from '../migrate/transfer';
-import { reread } from '../payload/reread';
-import { onFailoverAnswer, stepFailover } from '../replication/failover';
-import { closeOverfull } from '../replication/outputLimits';
-import { resumeStream, untilPause } from '../replication/pausedStream';
 import { commandSpecs } from '../specs/all';
 import type { CommandSpec } from '../specs/parse';
 import type { ServerProcess } from '../state';
 import * as catalogue from './catalogue';
-import { byName } from './library';
-import type { Library } from './library';
 import { command } from './table';
-import type { Command } from './table';
+import type { Command, Library } from './table';
 
 /** C62. HELP of a container is answered, too. */
 function standIn({ name, subcommands }: CommandSpec): Command<ServerProcess> {
@@ -37,19 +28,9 @@ export const standIns: ReadonlyMap<string, Command<ServerProcess>> = new Map(
     .map((spec) => [spec.name, standIn(spec)]),
 );
 
-export const everyCommand: Library = {
-  commands: new Map([...standIns, ...byName(Object.values(catalogue).flat())]),
-  later: {
-    isMigrationSocket,
-    onMigrationSocket,
-    onMigrationTimeout,
-    closeIdleSockets,
-    cronForShutdown,
-    closeOverfull,
-    stepFailover,
-    onFailoverAnswer,
-    untilPause,
-    resumeStream,
-    reread,
-  },
-};
+export const everyCommand: Readonly<Library> = new Map([
+  ...standIns,
+  ...Object.values(catalogue)
+    .flat()
+    .map((each) => [each.name, each] as const),
+]);

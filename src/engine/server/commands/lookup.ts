@@ -27,7 +27,7 @@ export function findCommand<P extends ServerProcess>(
   argv: readonly string[],
 ): Found<P> | Reply {
   const name = usual.get(argv[0] ?? '');
-  const command = name === undefined ? undefined : known.library.commands.get(name);
+  const command = name === undefined ? undefined : known.library.get(name);
   return name === undefined || command === undefined ? search(known, argv) : { command, name };
 }
 
@@ -36,12 +36,12 @@ function search<P extends ServerProcess>(
   argv: readonly string[],
 ): Found<P> | Reply {
   const name = (argv[0] ?? '').toLowerCase();
-  const known = own(commands, name) ?? library.commands.get(name);
+  const known = own(commands, name) ?? library.get(name);
   const command = name.includes('|') ? undefined : known; // the full name of a subcommand is not a command
   if (command === undefined) return unknownCommand(argv);
   if (command.subcommands === undefined || argv[1] === undefined) return { command, name };
   const sub = argv[1].toLowerCase();
-  const subcommand = own(command.subcommands, sub) ?? library.commands.get(`${name}|${sub}`);
+  const subcommand = own(command.subcommands, sub) ?? library.get(`${name}|${sub}`);
   if (subcommand === undefined) return unknownSubcommand(argv);
   return { command: subcommand, name: `${name}|${sub}` };
 }

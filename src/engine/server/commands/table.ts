@@ -86,3 +86,6 @@ export function command<P extends ServerProcess>(name: string, run: Command<P>['
     findKeys(spec, argv).map(({ position }) => argv[position] ?? '');
   return { name: own, arity, flags, keys, keysOf, run };
 }
+
+/** Commands by lower-case name. Subcommands that are not simulated are listed under their full names (`client|trackinginfo`). */
+export type Library = ReadonlyMap<string, Command<ServerProcess>>;

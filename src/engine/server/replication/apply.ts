@@ -7,12 +7,11 @@ import { feedMonitors } from '../clients/monitor';
 import { timeFor, workOf } from '../clients/serviceTime';
 import { countError } from '../clients/statistics';
 import { createCall } from '../commands/call';
-import type { Library } from '../commands/library';
+import type { Reports, Library } from '../commands/table';
 import { recordCall } from '../diagnosis/recording';
 import { respBytes } from '../resp';
 import type { CommandFlag } from '../specs/parse';
 import type { Connected, ServerProcess, ServerState } from '../state';
-import type { Reports } from '../commands/table';
 import { commitCall } from './stream';
 
 const ourMaster: Connected = createClient(
@@ -70,7 +69,7 @@ export function applyStream(
       continue;
     }
     if (name === 'select') continue;
-    const command = library.commands.get(name);
+    const command = library.get(name);
     if (command === undefined) throw new Error(`the stream carries an unknown command: ${name}`);
     client.db = server.selectedByMaster;
     if (name === 'flushall') server.offset = begins + bytesOf(commands.slice(0, unit));

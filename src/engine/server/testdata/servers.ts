@@ -11,8 +11,17 @@ import { addProcess, createRunState, processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import { milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
-import { attachMaster, attachReplica, crashServer, createRequest, defaultParameters, handleServer } from '..';
-import { replicateFrom, settledServer, stopReplicating } from '..';
+import {
+  replicateFrom,
+  settledServer,
+  stopReplicating,
+  attachMaster,
+  attachReplica,
+  crashServer,
+  createRequest,
+  defaultParameters,
+  handleServer,
+} from '..';
 import type { Parameters, ServerState } from '..';
 import { everyCommand } from '../commands/every';
 import type { Deployment, Verdict } from '../deployment';
