@@ -8,9 +8,9 @@ import { articles } from './scripts/vite/articles.ts';
 import { licences } from './scripts/vite/licences.ts';
 import { notStarted } from './scripts/vite/notStarted.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
+import { minimumVersions } from './src/web/player/support.ts';
 
-/** The oldest browsers that are supported. */
-const target = ['chrome111', 'firefox115', 'safari16.4'];
+const target = Object.entries(minimumVersions).map(([browser, version]) => `${browser}${version}`);
 
 const checks = { bundlerTimings: false }; // a slow computer is no reason for a warning
 
@@ -19,10 +19,11 @@ const shared = { name: 'shared', tags: ['$initial' as const], minShareCount: 2 }
 
 const site = (): UserConfig => ({
   base: './',
-  plugins: [react(), notStarted(), contentSecurityPolicy(() => sitePolicy), licences(), articles()],
+  plugins: [react(), notStarted(), contentSecurityPolicy(sitePolicy), licences(), articles()],
   worker: { rolldownOptions: { checks } },
   build: {
     target,
+    modulePreload: false, // WebKit remembers a preload that failed, even after a reload
     chunkSizeWarningLimit: Infinity, // e2e/browser/download.spec.ts guards the size
     rolldownOptions: {
       input: ['index.html', 'embed.html'],
@@ -35,7 +36,7 @@ const site = (): UserConfig => ({
 const player = (): UserConfig => ({
   publicDir: false,
   build: {
-    target,
+    target: 'es2015', // an older browser has to read it, to say that it is too old
     emptyOutDir: false,
     lib: {
       entry: 'src/web/player/main.ts',
@@ -43,7 +44,11 @@ const player = (): UserConfig => ({
       name: 'hashslot',
       fileName: () => 'hashslot.js',
     },
-    rolldownOptions: { checks },
+    // The page around it may have any encoding.
+    rolldownOptions: {
+      checks,
+      output: { minify: { compress: { target: 'es2015' }, codegen: { asciiOnly: true } } },
+    },
   },
 });
 
@@ -51,7 +56,7 @@ const player = (): UserConfig => ({
 const single = (): UserConfig => ({
   publicDir: false,
   resolve: { alias: [{ find: /\?worker$/, replacement: '?worker&inline' }] },
-  plugins: [react(), viteSingleFile(), contentSecurityPolicy(singlePolicy)],
+  plugins: [react(), notStarted(), viteSingleFile(), contentSecurityPolicy(singlePolicy)],
   worker: { rolldownOptions: { checks } },
   build: { target, outDir: 'dist/single', emptyOutDir: false, rolldownOptions: { checks } },
 });

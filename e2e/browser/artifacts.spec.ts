@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { root } from '../../scripts/install.mjs';
 import { expect, test } from './fixtures';
 
-const mounted = '#root > *';
+const mounted = '#root main';
 
 test('the site opens under a sub-path', async ({ page }) => {
   await page.goto('');

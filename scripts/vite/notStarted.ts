@@ -1,13 +1,48 @@
-// What a page says when its script cannot start: from a disk or in a sandboxed frame, a browser loads no modules. The self-contained
-// pages can, so they do without it. Source of the style: public/start.css.
+// Puts a small script at the top of each page. It says so when the browser is too old, or when the page's own script fails.
+// Boundary: it waits for an error, never for a time: a slow download is no failure.
+/* oxlint-disable no-var -- the script is ES5 */
+import { basename, join } from 'node:path';
+import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
+import type { startTexts } from '../../src/web/player/startTexts.ts';
+import { inLanguage, isSupported } from '../../src/web/player/support.ts';
+import { root } from '../install.mjs';
 
-const texts: Readonly<Record<string, string>> = {
-  'index.html':
-    'This page could not start. From a disk or in a sandboxed frame, open <a href="./single/index.html">single/index.html</a>, which works alone.',
-  'embed.html':
-    'This figure could not start. In a sandboxed frame it needs <code>allow-same-origin</code>, or the file <a href="./single/embed.html">single/embed.html</a>, which works alone, also from a disk.',
-};
+type Texts = typeof startTexts;
+
+/** Runs in any browser, so it is ES5 and uses only globals. */
+function watchStart(supported: boolean, texts: Texts[number], page: 'index' | 'embed'): void {
+  var line = document.createElement('p');
+  line.lang = texts.language;
+  line.setAttribute('role', 'alert');
+  line.style.cssText = 'max-width: 36em; margin: 0 auto; padding: 24px; font: 15px/1.5 system-ui, sans-serif';
+  function show() {
+    var place = document.getElementById('root'); // if the page starts after all, React empties it
+    if (!place) document.addEventListener('DOMContentLoaded', show);
+    else if (!place.firstChild) place.appendChild(line);
+  }
+  function onError(event: Event) {
+    var isDownload = event.target instanceof HTMLScriptElement && event.target.type === 'module';
+    // Scripts that an extension or a host has added may fail, too.
+    var isThrown = event instanceof ErrorEvent && event.filename.indexOf(location.origin) === 0;
+    if (!isDownload && !isThrown) return;
+    var isBlocked = isDownload && (origin === 'null' || location.protocol === 'file:');
+    line.textContent = isBlocked ? texts.blocked[page] + ' ' : texts.failed;
+    if (isBlocked) {
+      var link = line.appendChild(document.createElement('a'));
+      link.href = link.textContent = 'single/' + page + '.html';
+    }
+    show();
+  }
+  if (supported) return addEventListener('error', onError, true);
+  // A second policy keeps the page's own script from running.
+  var policy = document.createElement('meta');
+  policy.httpEquiv = 'Content-Security-Policy';
+  policy.content = "script-src 'none'";
+  document.head.appendChild(policy);
+  line.textContent = texts.tooOld;
+  show();
+}
 
 export function notStarted(): Plugin {
   return {
@@ -15,12 +50,19 @@ export function notStarted(): Plugin {
     apply: 'build',
     transformIndexHtml: {
       order: 'post',
-      handler(html, { filename }) {
-        const text = Object.entries(texts).find(([page]) => filename.endsWith(page))?.[1] ?? '';
-        return html
-          .replace('<title>', '<link rel="stylesheet" href="./start.css" />\n    <title>')
-          .replace(/(<div id="root"><\/div>)/, `$1\n    <p class="not-started">${text}</p>`);
+      async handler(html, { filename }) {
+        const { module } = await runnerImport<{ startTexts: Texts }>(
+          join(root, 'src/web/player/startTexts.ts'),
+        );
+        const chosen = "(/[?&]lang=([a-z]+)/i.exec(location.search) || [])[1] || ''";
+        const texts = call(inLanguage, JSON.stringify(module.startTexts), chosen);
+        const script = call(watchStart, call(isSupported), texts, `'${basename(filename, '.html')}'`);
+        return html.replace('</title>', () => `</title>\n    <script>${script}</script>`);
       },
     },
   };
 }
+
+/** The source of a call. */
+const call = (code: (...values: never[]) => unknown, ...values: string[]): string =>
+  `(${code.toString()})(${values.join(', ')})`;

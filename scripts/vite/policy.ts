@@ -4,10 +4,20 @@ import type { Plugin } from 'vite';
 
 const sealed = ["default-src 'none'", "img-src 'self' data:", "base-uri 'none'", "form-action 'none'"];
 
-/** Only this site's own files. */
-export const sitePolicy = [
+const script = /<script\b[^>]*>([\s\S]*?)<\/script>/g;
+const style = /<style\b[^>]*>([\s\S]*?)<\/style>/g;
+
+const hashes = (html: string, element: RegExp): string =>
+  [...html.matchAll(element)]
+    .flatMap(([, content]) =>
+      content ? `'sha256-${createHash('sha256').update(content).digest('base64')}'` : [],
+    )
+    .join(' ');
+
+/** Only this site's own files, and the script of notStarted.ts. */
+export const sitePolicy = (html: string): string[] => [
   ...sealed,
-  "script-src 'self'",
+  `script-src 'self' ${hashes(html, script)}`,
   "style-src 'self'",
   "worker-src 'self'",
   "connect-src 'self'",
@@ -16,12 +26,6 @@ export const sitePolicy = [
 
 /** A self-contained page has no other files: its scripts and styles are named by their hashes. */
 export function singlePolicy(html: string): string[] {
-  const script = /<script\b[^>]*>([\s\S]*?)<\/script>/g;
-  const style = /<style\b[^>]*>([\s\S]*?)<\/style>/g;
-  const hashes = (text: string, element: RegExp) =>
-    [...text.matchAll(element)]
-      .map(([, content = '']) => `'sha256-${createHash('sha256').update(content).digest('base64')}'`)
-      .join(' ') || "'none'";
   const styles = hashes(html.replace(script, ''), style); // a script may contain the text of a style element
   return [...sealed, `script-src ${hashes(html, script)}`, `style-src ${styles}`, 'worker-src blob:'];
 }

@@ -28,6 +28,7 @@ import type { WhyTexts } from './why';
 import type { WritesTexts } from './writes';
 import type { YoursTexts } from './yours';
 import type { ArticleTexts } from './articles';
+import type { StartTexts } from './start';
 
 /** The note of one type, also if several types share a shape. */
 export type NoteOf<K extends NoteType, N = Note> = N extends { readonly type: infer T }
@@ -106,6 +107,7 @@ export interface Catalogue {
   readonly writes: WritesTexts;
   readonly yours: YoursTexts;
   readonly articles: ArticleTexts;
+  readonly start: StartTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */
   readonly you: string;
   readonly chaos: string;

@@ -26,6 +26,7 @@ import { why } from './why';
 import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
+import { start } from './start';
 
 /** The network and the run itself are `-`. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -60,6 +61,7 @@ export const catalogue: Catalogue = {
   writes,
   yours,
   articles,
+  start,
   you: 'you',
   chaos: 'chaos',
   subject,

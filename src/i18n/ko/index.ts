@@ -27,6 +27,7 @@ import { why } from './why';
 import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
+import { start } from './start';
 
 /** The user is not named, nor are the network and the run itself (`-`). */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
@@ -58,6 +59,7 @@ export const catalogue: Catalogue = {
   writes,
   yours,
   articles,
+  start,
   you: '',
   chaos: '카오스',
   subject,

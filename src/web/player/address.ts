@@ -34,9 +34,12 @@ export function sceneOf(element: Element, theme: string): Scene {
 
 /** The page for frames of the site at `place`, which is a folder or one of its pages. Null when it is no address. */
 export function framePage(place: string | null, base: string): URL | null {
-  if (place === null || !URL.canParse(place, base)) return null;
-  const site = new URL(place, base);
-  if (!site.protocol.startsWith('http')) return null;
-  site.pathname = site.pathname.replace(/(\/[^/]*\.\w+)?\/?$/, '/');
-  return new URL('embed.html', site);
+  if (place === null) return null;
+  try {
+    const site = new URL(place, base);
+    site.pathname = site.pathname.replace(/(\/[^/]*\.\w+)?\/?$/, '/');
+    return site.protocol.startsWith('http') ? new URL('embed.html', site) : null;
+  } catch {
+    return null;
+  }
 }

@@ -6,6 +6,8 @@ import type { Scene } from './address';
 import { GREETING, readToPage } from './messages';
 import type { ToFrame, ToPage } from './messages';
 import { probeStyle, schemeAt } from './scheme';
+import { isSupported } from './support';
+import { UnsupportedPlayer } from './unsupported';
 
 declare global {
   interface HTMLElementTagNameMap {
@@ -121,7 +123,7 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   attributeChangedCallback(name: string): void {
-    this.#button.ariaLabel = this.title || 'Play';
+    this.#button.setAttribute('aria-label', this.title || 'Play');
     if (!this.#frame) return;
     this.#frame.title = this.title;
     if (name === 'src') {
@@ -309,5 +311,5 @@ export class HashslotPlayer extends HTMLElement {
 export function definePlayer(script: string | null): void {
   if (customElements.get('hashslot-player')) return;
   home = script;
-  customElements.define('hashslot-player', HashslotPlayer);
+  customElements.define('hashslot-player', isSupported() ? HashslotPlayer : UnsupportedPlayer);
 }

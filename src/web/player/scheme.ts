@@ -4,11 +4,11 @@
 
 export type Scheme = 'light' | 'dark';
 
-/** Styles of the probe. Its background is the colour of the text, as three shares of sRGB. */
+/** Styles of the probe. Its background is the colour of the text, converted to sRGB. */
 export const probeStyle = `i {
   position: absolute;
   visibility: hidden;
-  outline-color: light-dark(#000, #fff);
+  outline-color: CanvasText;
   background: color-mix(in srgb, currentcolor, currentcolor);
   transition: 1ms color, 1ms outline-color;
 }`;
@@ -18,5 +18,6 @@ export function schemeAt(probe: Element): Scheme {
   const said = colorScheme.replace('only', '').trim();
   if (said === 'light' || said === 'dark') return said;
   const [red = 0, green = 0, blue = 0] = (backgroundColor.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
-  return 0.3 * red + 0.6 * green + 0.1 * blue > 0.5 ? 'dark' : 'light';
+  const white = backgroundColor.startsWith('rgb') ? 255 : 1; // Firefox 115 says rgb(…), newer browsers color(srgb …)
+  return 0.3 * red + 0.6 * green + 0.1 * blue > white / 2 ? 'dark' : 'light';
 }

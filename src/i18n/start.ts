@@ -1,0 +1,8 @@
+// What is said when Hashslot cannot start. The pages and the element contain these texts in every language.
+export interface StartTexts {
+  readonly tooOld: (least: Readonly<Record<'safari' | 'firefox' | 'chrome', number>>) => string;
+  /** A script did not arrive, or broke. */
+  readonly failed: string;
+  /** From a disk and in a sandboxed frame, a browser loads no modules. A link to the self-contained page follows. */
+  readonly blocked: Readonly<Record<'index' | 'embed', string>>;
+}

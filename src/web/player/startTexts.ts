@@ -1,0 +1,12 @@
+// The start texts of all languages, without the rest of their catalogues.
+/// <reference types="vite/client" />
+import type { StartTexts } from '../../i18n/start';
+import { minimumVersions } from './support';
+
+const files = import.meta.glob<StartTexts>('../../i18n/*/start.ts', { eager: true, import: 'start' });
+
+export const startTexts = Object.entries(files).map(([path, texts]) => ({
+  ...texts,
+  language: path.split('/')[3] ?? '',
+  tooOld: texts.tooOld(minimumVersions),
+}));

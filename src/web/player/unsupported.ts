@@ -1,0 +1,40 @@
+// <hashslot-player> in a browser that is too old: it keeps its picture, names the versions that it needs, and sends `error`.
+// Boundary: uses only what every browser with custom elements has.
+import { startTexts } from './startTexts';
+import { inLanguage } from './support';
+
+export class UnsupportedPlayer extends HTMLElement {
+  readonly paused = true;
+  currentTime = 0;
+  playbackRate = 1;
+
+  get #texts() {
+    return inLanguage(startTexts, this.lang);
+  }
+
+  connectedCallback(): void {
+    if (this.shadowRoot) return;
+    const { tooOld, language } = this.#texts;
+    const box = styled('div', 'display: flex; flex-direction: column; height: 100%');
+    const sentence = styled('p', 'margin: 0; padding: 8px 16px; font-size: 14px; text-align: center');
+    sentence.textContent = tooOld;
+    sentence.lang = language;
+    box.append(styled('slot', 'display: block; flex: auto; overflow: hidden'), sentence);
+    this.attachShadow({ mode: 'open' }).append(box);
+    // Not before the scripts of the page have added their listeners.
+    const report = () => setTimeout(() => this.dispatchEvent(new CustomEvent('error', { detail: tooOld })));
+    if (document.readyState === 'complete') report();
+    else addEventListener('load', report);
+  }
+
+  readonly play = (): Promise<never> => Promise.reject(new Error(this.#texts.tooOld));
+  readonly act = this.play;
+  readonly link = this.play;
+  readonly pause = (): void => undefined;
+}
+
+function styled(name: string, style: string): HTMLElement {
+  const element = document.createElement(name);
+  element.style.cssText = style; // a strict policy allows no <style>
+  return element;
+}
