@@ -35,5 +35,5 @@ test('writes on the smaller side of a split are at risk until it heals, and lost
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Heal the network' }).click();
   await expect(figure).toHaveText('writes lost');
-  await expect(figure).toHaveAttribute('data-bad', 'true');
+  await expect(page.locator('[data-figure="lost"]')).toHaveAttribute('data-bad', 'true');
 });

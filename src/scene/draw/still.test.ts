@@ -21,8 +21,8 @@ test('has a colour for everything that it names, light and dark', () => {
   const asked = [...style.matchAll(/var\((--[\w-]+)/g)].map(([, name]) => name);
   const given = new Set([...style.matchAll(/(--[\w-]+):/g)].map(([, name]) => name));
   expect(asked.filter((name) => !given.has(name))).toEqual([]);
-  expect(style).toContain('--hs-paper:light-dark(#fbfaf7,#0f1318)');
-  expect(style).toContain(':root:target{color-scheme:dark}');
+  expect(style).toMatch(/:root\{[^}]*--hs-paper:#fbfaf7/);
+  expect(style).toMatch(/:root:target\{[^}]*--hs-paper:#0f1318/);
 });
 
 test('keeps text as text', () => {

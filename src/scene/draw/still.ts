@@ -67,7 +67,7 @@ function fitted(wall: WallShape, { geometry, width, height }: Layout, { facts }:
   return fits ? wall : { ...wall, text: '' };
 }
 
-const own = `:root{color-scheme:light;background:var(--hs-paper)}:root:target{color-scheme:dark}`;
+const own = ':root{color-scheme:light;background:var(--hs-paper)}';
 
 /** What nobody can do in a picture: point, press, choose a theme. */
 const besides = /:focus|aria-pressed|data-looks|data-theme|> svg|> canvas/;
@@ -104,7 +104,11 @@ function stylesFor(drawn: string): string {
     names.length === 0 || names.some((name) => drawn.includes(name));
   const used = rules.filter(({ classes, states }) => isIn(classes) && isIn(states));
   const text = used.map((rule) => rule.text).join('') + own;
-  return text.replaceAll(/(--hs-[\w-]+):[^;}]*;?/g, (line, name) =>
+  const needed = text.replaceAll(/(--hs-[\w-]+):[^;}]*;?/g, (line, name) =>
     text.includes(`var(${name})`) ? line : '',
   );
+  // Some supported browsers have no light-dark(), and no bundler translates this text.
+  const pair = /(--[\w-]+):light-dark\((#\w+),(#\w+)\)/g;
+  const dark = [...needed.matchAll(pair)].map(([, name, , color]) => `;${name}:${color}`);
+  return `${needed.replaceAll(pair, '$1:$2')}:root:target{color-scheme:dark${dark.join('')}}`;
 }

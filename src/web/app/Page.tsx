@@ -9,7 +9,7 @@ import { Header } from './Header';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
 import type { Opened } from './open';
-import { Panel } from './Panel';
+import { Panel, useShownPanel } from './Panel';
 import { Scene } from '../panels/scene/Scene';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
@@ -35,6 +35,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { current, open } = useDialogs();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
+  const panel = useShownPanel();
   const width = useStore(({ settings }) => settings.panelWidth);
   useKeys(
     useMemo(
@@ -45,6 +46,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   return (
     <div
       className="page"
+      data-beside={panel}
       data-presenting={presenting}
       style={width === null ? {} : ({ '--chosen': `${width}px` } as CSSProperties)}
     >

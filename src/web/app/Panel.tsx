@@ -66,11 +66,16 @@ function ToolHead({ tool }: { readonly tool: Tool | 'learn' | 'yours' }) {
   );
 }
 
+export function useShownPanel(): PanelName {
+  return useStore(({ settings, opened }) => {
+    const chosen = panelOf(settings);
+    return chosen === 'lesson' && opened ? homeOf(opened.world) : chosen; // until a run is open, the address knows better
+  });
+}
+
 export function Panel() {
   const home = useStore(({ opened }) => homeOf(opened?.world));
-  const chosenPanel = useStore(({ settings }) => panelOf(settings));
-  const isOpen = useStore(({ opened }) => opened !== null); // until then the address knows better
-  const shown = chosenPanel === 'lesson' && isOpen ? home : chosenPanel;
+  const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const comparing = useStore((state) => state.comparing);
   const [chosen, setChosen] = useState(front);

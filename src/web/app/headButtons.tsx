@@ -2,7 +2,7 @@
 import { presetNamed } from '../../runs/share/presets';
 import { controls, panelOf, useStore } from '../store';
 import { useDialogs } from '../ui/dialogs';
-import { closePopover } from '../ui/PopoverButton';
+import { closePopover } from '../ui/popover';
 import { useWords } from '../ui/words';
 
 /** The button for all worlds, with the name of the present one. */

@@ -8,7 +8,7 @@ import { parseQuery } from '../../runs/share/query';
 import { controls, later, sayMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
 import { useDialogs } from '../ui/dialogs';
-import { closePopover } from '../ui/PopoverButton';
+import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton, Yours } from './headButtons';
 import { lessons } from '../ui/lessons';

@@ -1,13 +1,14 @@
 // The explanation of one word, beside that word.
 import { useEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
 import type { TermId } from '../../i18n';
 import { usePause } from './pausing';
-import { placeBeside } from './popover';
+import { closePopover, usePopover } from './popover';
 import { useWords } from './words';
 
 interface Props {
   readonly term: TermId;
-  readonly opener: Element;
+  readonly opener: HTMLElement;
   readonly onClose: () => void;
 }
 
@@ -15,25 +16,21 @@ export function Explained({ term, opener, onClose }: Props) {
   const entry = useWords().reading.glossary[term];
   const popover = useRef<HTMLSpanElement>(null);
   usePause(true);
-  useEffect(() => {
-    const { current } = popover;
-    if (!current) return;
-    current.showPopover();
-    placeBeside(current, opener);
-    current.focus(); // so that it is read aloud; closing it returns the focus
-  }, [entry, opener]);
-  return (
+  usePopover(popover, opener, onClose);
+  useEffect(() => popover.current?.focus(), []); // so that it is read aloud
+  return createPortal(
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Tab goes on from the word
     <span
       ref={popover}
-      popover="auto"
       className="popover explained"
       role="dialog"
       aria-label={entry.word}
       tabIndex={-1}
-      onToggle={({ newState }) => newState === 'closed' && onClose()}
+      onKeyDown={({ key, currentTarget }) => key === 'Tab' && closePopover(currentTarget)}
     >
       <strong>{entry.word}</strong>
       <span>{entry.meaning}</span>
-    </span>
+    </span>,
+    document.body, // a panel would clip it
   );
 }

@@ -1,8 +1,8 @@
 // One line in the place of something that could not be loaded. Every click is the next try (store/later.ts), also the one on the
-// button. If the site answers all the same, its files have been replaced, and a reload brings the new ones.
+// button. If the site answers all the same, a reload helps: its files have been replaced, or this browser never asks twice for a module.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { sayMissing } from '../store';
+import { later, sayMissing } from '../store';
 import { useDialogs } from './dialogs';
 import { useWords } from './words';
 
@@ -11,10 +11,15 @@ export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode })
   const { labels } = useWords();
   const [answers, setAnswers] = useState(false);
   useEffect(() => {
-    fetch(location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
-      ({ ok }) => setAnswers(ok),
-      () => undefined,
-    );
+    let wanted = true;
+    const ask = async () => {
+      const { ok } = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
+      if (!ok) throw new Error('the site does not answer');
+    };
+    void later(ask, () => wanted).then(() => setAnswers(true));
+    return () => {
+      wanted = false;
+    };
   }, []);
   if (!answers) return otherwise;
   return (

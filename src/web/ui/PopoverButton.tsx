@@ -1,7 +1,7 @@
-// A button with a native popover below it. Escape or a click elsewhere closes it, and the focus returns.
-import { useId, useRef } from 'react';
+// A button with a popover below it.
+import { useId, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import { placeBeside } from './popover';
+import { usePopover } from './popover';
 
 interface Props {
   /** The accessible name, if the button shows only a sign. */
@@ -13,30 +13,24 @@ interface Props {
 
 export function PopoverButton({ name, label, className = '', children }: Props) {
   const id = useId();
-  const button = useRef<HTMLButtonElement>(null);
+  const popover = useRef<HTMLDivElement>(null);
+  const [opener, setOpener] = useState<HTMLElement | null>(null);
+  usePopover(popover, opener, () => setOpener(null));
   return (
     <>
       <button
-        ref={button}
         type="button"
         className={`plain ${className}`}
         aria-label={name}
-        popoverTarget={id}
+        aria-expanded={opener !== null}
+        aria-controls={id}
+        onClick={({ currentTarget }) => setOpener(opener ? null : currentTarget)}
       >
         {label}
       </button>
-      <div
-        id={id}
-        popover="auto"
-        className="popover"
-        onToggle={({ currentTarget, newState }) =>
-          newState === 'open' && button.current && placeBeside(currentTarget, button.current)
-        }
-      >
+      <div ref={popover} id={id} className="popover" hidden={!opener}>
         {children}
       </div>
     </>
   );
 }
-
-export const closePopover = (from: Element): void => from.closest<HTMLElement>('[popover]')?.hidePopover();

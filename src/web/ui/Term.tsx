@@ -8,7 +8,7 @@ const Explained = part(() => import('./Explained').then((parts) => parts.Explain
 
 /** A term as a button that explains it. */
 export function TermButton({ id, children }: { readonly id: TermId; readonly children: ReactNode }) {
-  const [opener, setOpener] = useState<Element | null>(null);
+  const [opener, setOpener] = useState<HTMLElement | null>(null);
   return (
     <>
       <button

@@ -4,8 +4,9 @@ import { controls, homeOf, panelOf, useLive, useStore } from '../store';
 import { readPicked } from '../../scene/diagram/picked';
 import { nextSpeed } from './speeds';
 import { focusNode } from './focus';
+import { isPopoverOpen } from './popover';
 
-const typing = 'input:not([type="radio"]), select, textarea, [contenteditable], dialog, [popover]';
+const typing = 'input:not([type="radio"]), select, textarea, [contenteditable], dialog, .popover';
 const pressing = 'button, a, input, summary, [role="button"], [role="switch"]';
 
 type Press = () => void;
@@ -58,7 +59,7 @@ function wantsSpace(target: Element): boolean {
 export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey || defaultPrevented) return false;
   if (!(target instanceof Element) || target.closest(typing)) return false;
-  if (document.querySelector(':popover-open')) return false; // Escape closes that first
+  if (isPopoverOpen()) return false; // Escape closes that first
   return key === ' ' || key.length > 1 || useStore.getState().settings.shortcuts;
 }
 

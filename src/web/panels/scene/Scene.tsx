@@ -46,7 +46,7 @@ export function Scene({ fallen, name, acts = true, looks = true }: Props) {
         <Problem />
         <ShareNotices />
       </div>
-      <div className="stage-frame">
+      <div className="stage-frame" data-eyes={isSeen}>
         {isSeen && <Eyes />}
         <Stage looks={looks} onLayout={setLayout} onPress={onPress} />
         {acts === true && !isSeen && layout && (

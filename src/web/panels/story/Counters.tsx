@@ -33,14 +33,15 @@ export const metricText = (words: Catalogue, totals: Totals, of: Metric): string
 
 interface CounterProps {
   readonly of: Metric;
+  readonly isBad?: boolean;
   readonly children: ReactNode;
 }
 
-function Counter({ of, children }: CounterProps) {
+function Counter({ of, isBad, children }: CounterProps) {
   const words = useWords();
   const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [of, words]);
   return (
-    <div className="counter" data-figure={of}>
+    <div className="counter" data-figure={of} data-bad={isBad}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />
@@ -55,8 +56,8 @@ function Writes() {
   const fate = useRunLive(({ totals }) => fateIn(totals));
   const isBad = useRunLive(({ totals }) => totals.writesLost > 0);
   return (
-    <Counter of={fate}>
-      <button type="button" data-bad={isBad} onClick={() => controls.show('writes')}>
+    <Counter of={fate} isBad={isBad}>
+      <button type="button" onClick={() => controls.show('writes')}>
         {labels.counters[fate]}
       </button>
     </Counter>

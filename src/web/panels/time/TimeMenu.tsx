@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
 import type { Latest, StepBy } from '../../store';
-import { closePopover } from '../../ui/PopoverButton';
+import { closePopover } from '../../ui/popover';
 import { part } from '../../ui/part';
 import { LatestText } from '../../ui/live';
 import { useWords } from '../../ui/words';

@@ -4,7 +4,7 @@ import type { FormEvent, ReactNode } from 'react';
 import type { TimeTexts } from '../../../i18n';
 import { controls, useStore } from '../../store';
 import type { Branch } from '../../../runs/timeline/branches';
-import { closePopover } from '../../ui/PopoverButton';
+import { closePopover } from '../../ui/popover';
 import { useWords } from '../../ui/words';
 import { branchName, treeOf } from './actionText';
 import type { Tree } from './actionText';

@@ -6,8 +6,7 @@ import { isFree } from '../../ui/keys';
 import { moveBy, moveToShare, step, toEvent } from './moves';
 import { showWhole, viewNow, zoom } from './window';
 
-const elsewhere =
-  'input, select, textarea, [contenteditable], dialog, [popover], [role="tab"], [role="grid"]';
+const elsewhere = 'input, select, textarea, [contenteditable], dialog, .popover, [role="tab"], [role="grid"]';
 
 const small = (): number => viewNow().span / 100;
 
