@@ -1,0 +1,241 @@
+// The main journeys in Firefox, Firefox 115 and WebKit, against the built site. Node replays their runs to the same hashes.
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { create } from '../../src/engine';
+import { readLink } from '../../src/runs/share/codec';
+import type { HashslotPlayer } from '../../src/web/player/element';
+import * as inPage from './inPage';
+import { browsers, launch, whyMissing } from './launch';
+import { dist, serveSite } from './site';
+import { keys, patience } from './webdriver';
+import type { Session } from './webdriver';
+
+let page: Session;
+let site: Awaited<ReturnType<typeof serveSite>>;
+
+const paused = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
+const shards = { light: ['#2f6bd8', '#0a7f8f', '#b04a86'], dark: ['#7da9ff', '#43c6d4', '#e88bc0'] };
+const soon = <T>(read: () => Promise<T>) => expect.poll(read, patience);
+
+async function open(address: string): Promise<void> {
+  await page.goto(new URL(address, site.url).href);
+  await page.evaluate(inPage.record);
+  await page.find('[data-node][data-role]');
+}
+
+async function openTool(name: string): Promise<void> {
+  await page.click('button', 'Tools');
+  await page.click('.menu button', name);
+  await page.find('h2', name);
+}
+
+async function failOver(): Promise<void> {
+  await page.click('button', 'Kill n1');
+  await page.find('[data-node=n1][data-process=dead]');
+  await soon(async () => {
+    if (await page.has('.play', 'Play')) await page.click('.play');
+    return page.has('[data-node=n4][data-role=master]');
+  }).toBe(true);
+}
+
+/** Replays the run of a link in Node, and returns the hash that both have. */
+async function expectSameHashInNode(link: string): Promise<string> {
+  const run = await readLink(new URL(link).hash.slice(1));
+  if ('why' in run) throw new Error(`the link is refused: ${run.why}`);
+  const simulation = create(run.config, run.seed);
+  for (const { at, action } of run.timeline.filter(({ at }) => at <= run.at)) {
+    simulation.runUntil(at);
+    simulation.act(action);
+  }
+  simulation.runUntil(run.at as typeof simulation.now);
+  expect(run.at).toBeGreaterThan(0);
+  expect(run.hash).toBe(simulation.hash());
+  return simulation.hash();
+}
+
+async function sharedLink(): Promise<string> {
+  await page.click('button', 'Share');
+  await soon(() => page.text('.share-link input')).toContain('#d1:');
+  return page.text('.share-link input');
+}
+
+async function save(button: string, type: string): Promise<string> {
+  await page.click('button', button);
+  await soon(() => page.evaluate(inPage.saved)).toContain(`data:${type}`);
+  return String(await page.evaluate(inPage.saved));
+}
+
+async function expectColours(picture: string, colours: string[]): Promise<void> {
+  expect(await page.evaluate(inPage.coloursOf, picture)).toEqual(expect.arrayContaining(colours));
+}
+
+describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => {
+  const missing = whyMissing(browser);
+
+  beforeAll(async () => {
+    if (missing) return undefined;
+    const { session, close } = await launch(browser);
+    page = session;
+    return close;
+  }, 4 * patience.timeout);
+
+  beforeEach(async ({ skip }) => {
+    if (missing) skip(missing);
+    site = await serveSite();
+    return async () => {
+      const thrown = await page.evaluate(inPage.thrown).finally(() => site.close());
+      expect(thrown).toEqual([]);
+    };
+  }, patience.timeout);
+
+  test('a killed master is replaced, and the link opens the same run', async () => {
+    await open(`${paused}&speed=10`);
+    await failOver();
+    await page.click('.play', 'Pause');
+    const link = await sharedLink();
+    const hash = await expectSameHashInNode(link);
+    await open(link);
+    await page.find('[data-node=n4][data-role=master]');
+    await page.click('button', 'Share');
+    await soon(() => page.text('.share-hash')).toContain(hash);
+  });
+
+  test('a split brain under Sentinel has the same hash without a worker', async () => {
+    await open('?scenario=split-brain&t=30s&autoplay=no&worker=off');
+    await page.find('.clock', '0:30');
+    await expectSameHashInNode(await sharedLink());
+  });
+
+  test('the single file runs from a disk', async () => {
+    await open(`${pathToFileURL(join(dist, 'single/index.html')).href}${paused}&speed=10`);
+    await failOver();
+    await expectSameHashInNode(await sharedLink());
+  });
+
+  test('menus, keys, details and the explanation of a word work', async () => {
+    await open(paused);
+    expect(await page.has('.popover')).toBe(false);
+    await page.click('button', 'Menu');
+    await page.find('button', 'Glossary');
+    await page.press(keys.escape);
+    await soon(() => page.has('.popover')).toBe(false);
+    await page.click('[role=tab]', 'Details');
+    await page.click('.panel .term');
+    await page.find('.explained');
+    await page.click('.logo');
+    await soon(() => page.has('.explained')).toBe(false);
+    await page.click('[data-table-node=n2] button');
+    await page.find('h2', 'n2 serves slots');
+    await page.press('p');
+    await page.find('[data-presenting=true]');
+  });
+
+  test('every tool opens, and the terminal answers', async () => {
+    await open('?scenario=three-masters&seed=7&speed=1');
+    await openTool('Terminal');
+    await page.find('.terminal-entry .terminal-prompt', '127');
+    await page.type('.terminal-entry input', `set foo bar${keys.enter}`);
+    await soon(() => page.text('[role=log]')).toContain('MOVED 12182');
+    await page.click('.play', 'Pause');
+    const tools = {
+      Network: 'h3',
+      Slots: 'canvas',
+      Writes: '.writes-verdict',
+      'Over time': 'svg',
+      Compare: 'button',
+    };
+    for (const [name, content] of Object.entries(tools)) {
+      await openTool(name);
+      await page.find(`.panel ${content}`);
+    }
+  });
+
+  test('a lesson asks a question and answers it, in Korean', async () => {
+    await open('?lesson=lost&step=2&speed=100&lang=ko');
+    await page.click('.question:enabled label');
+    await page.click('.lesson .primary');
+    await page.find('.question [data-right=true]');
+    expect(await page.text('.answer')).toMatch(/[가-힣]/);
+  });
+
+  test('a pasted cluster is studied, and its report is saved', async () => {
+    const nodes = ['0-5460', '5461-10922', '10923-16383'].map(
+      (slots, i) =>
+        `${String(i + 1).repeat(40)} 10.0.1.${i + 1}:6379@16379,cache-${i} master - 0 0 ${i + 1} connected ${slots}`,
+    );
+    await open(paused);
+    await page.click('button', 'Your cluster');
+    await page.evaluate(inPage.paste, await page.find('.panel textarea'), nodes.join('\n'));
+    await page.click('button', 'Show my cluster');
+    await soon(() => page.text('.yours-losses')).toContain('Down until');
+    await page.click('.panel button', 'Take it home');
+    const report = await fetch(await save('Save the report', 'text/html'));
+    expect(await report.text()).toContain('cache-2');
+  });
+
+  test('saved pictures and the pictures of lessons have their colours', async () => {
+    await open(paused);
+    await sharedLink();
+    await page.click('summary', 'Picture');
+    await expectColours(await save('Save as SVG', 'image/svg'), shards.light);
+    await page.click('dialog label', 'dark');
+    await expectColours(await save('Save as PNG', 'image/png'), shards.dark);
+    await expectColours('learn/slots/1.svg', shards.light);
+    await expectColours('learn/slots/1.svg#dark', shards.dark);
+  });
+
+  test('the element plays a failover, and follows the colours of its page', async () => {
+    await page.goto(`${site.url}example/`);
+    const frame = await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
+    const player = await page.find('hashslot-player');
+    const theme = () =>
+      page.evaluate(
+        (element: HTMLIFrameElement) => element.contentDocument?.documentElement.dataset['theme'],
+        frame,
+      );
+    expect(await theme()).toBe('light');
+    await page.evaluate(() => (document.documentElement.style.colorScheme = 'dark'));
+    await soon(theme).toBe('dark');
+    await page.evaluate((element: HashslotPlayer) => (element.playbackRate = 10), player);
+    await page.send('/frame', { id: frame });
+    await failOver();
+    await page.click('.play', 'Pause');
+    await page.send('/frame', { id: null });
+    await expectSameHashInNode(await page.evaluate((element: HashslotPlayer) => element.link(), player));
+  });
+
+  test('a sandboxed frame links to the single file, which runs there', async () => {
+    await page.goto(`${site.url}learn/`);
+    await page.evaluate(() => {
+      document.body.innerHTML =
+        '<iframe sandbox="allow-scripts" src="../embed.html" width="640" height="480">';
+    });
+    await page.send('/frame', { id: await page.find('iframe') });
+    await page.click('[role=alert] a', 'single/embed.html');
+    await page.find('[data-node][data-role]');
+  });
+
+  test('a page whose script failed to load says so, and a reload starts it', async () => {
+    site.drops = /shared-/;
+    await page.goto(site.url + paused);
+    await page.find('[role=alert]', 'Hashslot could not start');
+    site.drops = null;
+    await page.send('/refresh', {});
+    await page.find('[data-node][data-role]');
+  });
+
+  test('a tool that failed to load can be had when the network is back', async () => {
+    await open(paused);
+    site.drops = /./;
+    await openTool('Slots');
+    await page.find('.missing button', 'Try again');
+    site.drops = null;
+    await page.click('.missing button');
+    // Some browsers never ask twice for a module. There the page offers a reload.
+    const hasTool = () => page.has('.panel canvas');
+    await soon(async () => (await hasTool()) || page.has('.missing button', 'Reload')).toBe(true);
+    await page.evaluate(() => document.querySelector<HTMLElement>('.missing button')?.click());
+    await page.find('.panel canvas');
+  });
+});
