@@ -2,7 +2,9 @@
 import { findOrInstallChromium } from './chromium.mjs';
 import { ensureInstalled } from './install.mjs';
 import { installRedis } from './redis.mjs';
+import { installBrowsers } from './browsers.mjs';
 
 ensureInstalled();
 await findOrInstallChromium();
 installRedis();
+installBrowsers();

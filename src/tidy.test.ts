@@ -94,7 +94,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ],
   ...inOrder([...portable, ...web]),
   ...inOrder([...portable, ...node]),
-  'web/player': [], // it runs in other people's pages
+  'web/player': ['type:i18n'], // it runs in other people's pages
 };
 
 /** Package -> the folders that may import it. The engine is in none of these lists. */

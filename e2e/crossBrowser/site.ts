@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { root } from '../../scripts/install.mjs';
-import { serve } from '../../scripts/serve.mjs';
+import { serveFiles } from '../../src/node/cli/fileServer';
 import { listen } from './launch';
 
 export const dist = join(root, 'dist');
@@ -11,7 +11,7 @@ export const dist = join(root, 'dist');
 /** Each call has an origin of its own, so the browser has nothing stored or cached for it. */
 export async function serveSite() {
   if (!existsSync(join(dist, 'index.html'))) throw new Error('nothing is built yet: npm run build');
-  const files = await serve({ folder: dist });
+  const files = await serveFiles({ folder: dist });
   const network = createServer(({ url: path, method }, response) => {
     if (site.drops?.test(path ?? '')) return void response.destroy();
     request(files.url, { path, method, agent: false }, (file) =>

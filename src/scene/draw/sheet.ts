@@ -1,5 +1,6 @@
 // Elements for the drawing functions where there is no page, printed as SVG. Source: the part of the DOM that d3 and they use.
 // Boundary: what is drawn once, from nothing, so nothing is ever removed or put in another order.
+import { escapeHtml } from '../../runs/share/escapeHtml';
 
 /** Browsers draw nothing for them, or only when somebody presses a key. */
 const unseen = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
@@ -7,11 +8,6 @@ const unseen = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
 const printed =
   /^(?:class|d|x|y|x1|y1|x2|y2|cx|cy|r|rx|width|height|transform|opacity|font-size|stroke-width|text-anchor)$|^data-(?:look|worn|filled|dot|service|state|past|idle|one-way|deployment|disputed|highlighted)$/;
 const FOLLOWING = 4;
-
-const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-
-/** Text as it stands in HTML and SVG, also between quotation marks. */
-export const escaped = (text: string): string => text.replace(/[&<>"]/g, (sign) => escapes[sign] ?? sign);
 
 /** A hundredth of a pixel is enough. */
 const short = (value: string): string =>
@@ -82,13 +78,13 @@ export class SheetElement {
   print(): string {
     if (unseen.test(this.getAttribute('class') ?? '') || this.getAttribute('data-worn') === 'false')
       return '';
-    const content = escaped(this.textContent) + this.children.map((child) => child.print()).join('');
+    const content = escapeHtml(this.textContent) + this.children.map((child) => child.print()).join('');
     const isEmpty =
       this.name === 'path' ? !this.getAttribute('d') : /^(?:g|text)$/.test(this.name) && content === '';
     if (isEmpty) return '';
     const attributes = [...this.#attributes]
       .filter(([name]) => printed.test(name))
-      .map(([name, value]) => ` ${name}="${escaped(short(value))}"`)
+      .map(([name, value]) => ` ${name}="${escapeHtml(short(value))}"`)
       .join('');
     return content === ''
       ? `<${this.name}${attributes}/>`

@@ -9,13 +9,14 @@ import type { Layout } from '../diagram/layout';
 import { createPlacing, place } from '../diagram/placing';
 import { scene } from '../diagram/scene';
 import type { Scene, WallShape } from '../diagram/shapes';
-import { escaped, SheetElement } from './sheet';
+import { SheetElement } from './sheet';
 import type { StageInput } from '../diagram/stage';
 import stage from './stage.css?raw';
 import { addLayers } from './layers';
 import { roughly, typeScale } from '../diagram/type';
 import type { TypeScale } from '../diagram/type';
 import { wordsOfWall } from '../diagram/walls';
+import { escapeHtml } from '../../runs/share/escapeHtml';
 
 interface StillSize {
   readonly width: number;
@@ -43,7 +44,7 @@ export function createStill({ width, height }: StillSize): Draw {
     const drawn = drawnOf(picture, input, type);
     return {
       scene: picture,
-      svg: `<svg xmlns="http://www.w3.org/2000/svg" id="dark" ${size}><title>${escaped(title)}</title><style>${stylesFor(drawn)}</style>${drawn}</svg>`,
+      svg: `<svg xmlns="http://www.w3.org/2000/svg" id="dark" ${size}><title>${escapeHtml(title)}</title><style>${stylesFor(drawn)}</style>${drawn}</svg>`,
     };
   };
 }

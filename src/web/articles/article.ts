@@ -4,11 +4,11 @@ import type { ArticleTexts, Language } from '../../i18n';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
 import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
 import type { Links, Markup } from '../../lessons/markdown';
-import { escaped } from '../../scene/draw/sheet';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
 import { wideSize } from './picture';
 import type { Picture } from './picture';
+import { escapeHtml } from '../../runs/share/escapeHtml';
 
 /** The picture at the end of a step, and what the live figure plays in its place. */
 export interface Figure extends Picture {
@@ -39,9 +39,9 @@ export interface Article {
 }
 
 function htmlOf(node: Markup): string {
-  if (typeof node === 'string') return escaped(node);
+  if (typeof node === 'string') return escapeHtml(node);
   const { tag, attributes, children } = node;
-  const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
+  const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`);
   return tag === 'br' ? '<br />' : `<${tag}${pairs.join('')}>${children.map(htmlOf).join('')}</${tag}>`;
 }
 
@@ -56,7 +56,7 @@ const linksOf = ({ language, name, lesson: { definitions } }: Article): Links =>
 });
 
 const transcript = ({ lines }: Block): string =>
-  `<pre><code>${escaped(lines.join('\n').trim())}</code></pre>`;
+  `<pre><code>${escapeHtml(lines.join('\n').trim())}</code></pre>`;
 const folded = (summary: string, content: string): string =>
   `<details><summary>${summary}</summary>${content}</details>`;
 
@@ -67,7 +67,7 @@ export function lessonAddress({ language, name }: Pick<Article, 'language' | 'na
     ...(step !== undefined && { step: String(step) }),
     ...(language !== 'en' && { lang: language }),
   });
-  return escaped(`${pathTo(folderOf(language, name), '')}?${query.toString()}`);
+  return escapeHtml(`${pathTo(folderOf(language, name), '')}?${query.toString()}`);
 }
 
 export function articlePage(article: Article, site: Site): string {
@@ -127,7 +127,7 @@ function challengeHtml(
   words: ArticleTexts,
   links: Links,
 ): string {
-  const facts = goal.map(({ text }) => `<li><code>${escaped(text)}</code></li>`).join('');
+  const facts = goal.map(({ text }) => `<li><code>${escapeHtml(text)}</code></li>`).join('');
   return [
     `<p class="question">${words.goal}</p>`,
     `<ul>${facts}</ul>`,
@@ -142,13 +142,13 @@ function figureOf({ step, run, until, headline, line, seen }: Figure, article: A
   const { language } = article;
   const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;
-  return `<hashslot-player run="${run}"${end} lang="${language}" loading="click" title="${escaped(headline)}"><figure>
-<figcaption><b>${escaped(headline)}</b> ${escaped(line)}</figcaption>
+  return `<hashslot-player run="${run}"${end} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
+<figcaption><b>${escapeHtml(headline)}</b> ${escapeHtml(line)}</figcaption>
 <picture>
 <source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />
 <source media="screen and (max-width: 559px)" srcset="${step}-narrow.svg" />
 <source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
-<img src="${step}.svg" width="${width}" height="${height}" alt="${escaped(seen)}" />
+<img src="${step}.svg" width="${width}" height="${height}" alt="${escapeHtml(seen)}" />
 </picture>
 <a href="${lessonAddress(article, step)}">${article.texts.step}</a>
 </figure></hashslot-player>`;
@@ -157,7 +157,7 @@ function figureOf({ step, run, until, headline, line, seen }: Figure, article: A
 function neighbours({ language, before, next }: Article, words: ArticleTexts): string {
   const link = (to: Named | null, rel: string, word: string): string =>
     to
-      ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${escaped(plainText(to.title))}</a>`
+      ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${escapeHtml(plainText(to.title))}</a>`
       : '';
   const links = `${link(before, 'prev', words.before)}${link(next, 'next', words.next)}`;
   return links && `<nav class="neighbours" lang="${language}">${links}</nav>`;

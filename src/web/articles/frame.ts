@@ -2,7 +2,7 @@
 // lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
 import { languageCodes, languages } from '../../runs/share/languages';
 import type { ArticleTexts, Language } from '../../i18n';
-import { escaped } from '../../scene/draw/sheet';
+import { escapeHtml } from '../../runs/share/escapeHtml';
 
 export interface Site {
   /** The address of the built site, with a slash at its end; null if the build does not know it. */
@@ -31,17 +31,17 @@ export const pathTo = (from: string, to: string): string => '../'.repeat(from.sp
 function headOf({ language, name, title, description }: Framed, { address, icon }: Site): string {
   const here = folderOf(language, name);
   const meta = (property: string, content: string): string =>
-    `<meta property="${property}" content="${escaped(content)}" />`;
+    `<meta property="${property}" content="${escapeHtml(content)}" />`;
   const others = languageCodes.map((other) => {
     const folder = folderOf(other, name);
     const href = address === null ? pathTo(here, folder) : address + folder;
-    return `<link rel="alternate" hreflang="${other}" href="${escaped(href)}" />`;
+    return `<link rel="alternate" hreflang="${other}" href="${escapeHtml(href)}" />`;
   });
   const absolute =
     address === null
       ? []
       : [
-          `<link rel="canonical" href="${escaped(address + here)}" />`,
+          `<link rel="canonical" href="${escapeHtml(address + here)}" />`,
           meta('og:url', address + here),
           meta('og:image', `${address}failover.png`),
           '<meta name="twitter:card" content="summary_large_image" />',
@@ -50,8 +50,8 @@ function headOf({ language, name, title, description }: Framed, { address, icon 
     '<meta charset="utf-8" />',
     '<meta name="viewport" content="width=device-width, initial-scale=1" />',
     '<meta name="color-scheme" content="light dark" />',
-    `<title>${escaped(title)} · Hashslot</title>`,
-    `<meta name="description" content="${escaped(description)}" />`,
+    `<title>${escapeHtml(title)} · Hashslot</title>`,
+    `<meta name="description" content="${escapeHtml(description)}" />`,
     meta('og:type', name === null ? 'website' : 'article'),
     meta('og:site_name', 'Hashslot'),
     meta('og:title', title),
