@@ -32,6 +32,9 @@ const deadNodes = async (page: Page): Promise<string> => {
   return [...new Set(ids)].toSorted((a, b) => a.localeCompare(b)).join(', ');
 };
 
+/** A tab saves its run once a second. */
+const latestRun = (page: Page) => page.evaluate(() => localStorage.getItem('hashslot.run'));
+
 /** The page offers a run. It is the one in which these nodes are dead. */
 async function expectBack(page: Page, dead: string): Promise<void> {
   await expect(back(page)).toBeVisible();
@@ -48,8 +51,10 @@ test('a reload gives each tab its own run back, and a new tab is offered the lat
   await work(other, 6, 'n2');
   await page.reload();
   await expectBack(page, 'n1');
+  await expect.poll(() => latestRun(page)).toContain('kill n1');
   await other.reload();
   await expectBack(other, 'n2');
+  await expect.poll(() => latestRun(other)).toContain('kill n2');
   const third = await context.newPage();
   await openPage(third, '?scenario=smallest');
   await expectBack(third, 'n2');
