@@ -22,11 +22,6 @@ const frozen = readFileSync(file, 'utf8')
   .filter((line) => line !== '')
   .map((line) => line.split(' ') as [rules: string, name: string, link: string]);
 
-/** The notes of the ledger were wrong when these links were made: the same runs, with another number of notes. */
-const corrected: Readonly<Record<string, string>> = {
-  partition: '7ff088a84e88e866', // its writes were noted as lost while their last copy still existed (SPEC W3)
-};
-
 function hashOf({ config, seed, timeline: actions, at }: SharedRun): string {
   const player = createPlayer(create, { config, seed, actions });
   runUntil(player, at);
@@ -41,7 +36,7 @@ async function opened(link: string): Promise<SharedRun> {
 
 const released = join(import.meta.dirname, 'testdata/released');
 
-describe('what people saved with the first release', () => {
+describe('what people saved with earlier releases', () => {
   test.each(readdirSync(released))('opens whole, and is the same run: %s', async (name) => {
     const text = readFileSync(join(released, name), 'utf8').trim();
     const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace('#', ''));
@@ -63,9 +58,7 @@ describe('a link that is out in the world', () => {
     'gives the same run to the bit under the rules it was made under (else raise RULES: see above): rules %s, %s',
     async (_, name, link) => {
       const run = await opened(link);
-      const hash = hashOf(run);
-      expect(hash).toBe(corrected[name] ?? run.hash);
-      expect(isSameRun(hash, run.hash ?? '')).toBe(true);
+      expect(hashOf(run)).toBe(run.hash);
     },
   );
 

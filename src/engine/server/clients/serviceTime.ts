@@ -1,6 +1,8 @@
 // How much time a command takes. The model is ours, since Redis's times depend on the
 // machine. Source: SPEC C60; measured orders of magnitude.
 import type { Duration } from '../../kernel/time';
+import { elementCount, valueBytes } from '../keyspace/value';
+import type { Value } from '../keyspace/value';
 import type { Reply } from '../reply';
 
 export interface ServiceTime {
@@ -20,7 +22,16 @@ export const usualServiceTime: ServiceTime = { immutable: true, command: 10, ele
 export const timeFor = ({ elementsPerMs }: ServiceTime, work: number): Duration =>
   Math.ceil((work * 1000) / elementsPerMs) as Duration;
 
-const FEW = 16; // arguments that cost no extra time
+const FEW = 16; // arguments, or elements of a whole value, that cost no extra time
+
+const unlessFew = (work: number): number => (work > FEW ? work : 0);
+
+/** C60. The work of serializing, restoring or copying a value: its elements, or its KiB if those are more. */
+export const workToCopy = (value: Value): number =>
+  unlessFew(Math.max(elementCount(value), Math.floor(valueBytes(value) / 1024)));
+
+/** C60. The work of freeing a value that has moved or is replaced. */
+export const workToFree = (value: Value): number => unlessFew(elementCount(value));
 
 /**
  * C60. How many elements a command has gone through: its own count, but

@@ -1,4 +1,5 @@
 // Commands on keys of any type. Source: db.c; SPEC C12, K6, K9.
+import { workToCopy } from '../clients/serviceTime';
 import { databaseOf, deleteKey, putKey } from '../keyspace/changes';
 import type { Entry } from '../keyspace/dataset';
 import { keyAt, keysIn } from '../keyspace/dataset';
@@ -118,7 +119,9 @@ function copy(call: ServerCall): Reply {
   if (db === call.client.db && from === to) return SAME_OBJECT;
   const entry = lookupKeyRead(call, from);
   if (entry === null) return integer(0);
-  return transfer(call, { entry, to, event: 'copy_to', ...options });
+  const reply = transfer(call, { entry, to, event: 'copy_to', ...options });
+  if (reply.type === 'integer' && reply.value === 1) call.work += workToCopy(entry.value);
+  return reply;
 }
 
 function readCopyOptions({ argv, client, process }: ServerCall): CopyOptions | Reply {

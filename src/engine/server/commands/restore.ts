@@ -1,4 +1,5 @@
 // DUMP and RESTORE: a value as a text that every Redis can read. Source: dumpCommand, restoreCommand in cluster.c; SPEC K20, K21.
+import { workToCopy, workToFree } from '../clients/serviceTime';
 import { databaseOf, deleteKey, setKey } from '../keyspace/changes';
 import { findEntry } from '../keyspace/dataset';
 import { notify } from '../keyspace/events';
@@ -19,6 +20,7 @@ type ServerCall = Call<ServerProcess>;
 
 function dump(call: ServerCall): Reply {
   const entry = lookupKeyRead(call, call.argv[1] ?? '');
+  if (entry !== null) call.work += workToCopy(entry.value);
   return bulk(entry && writePayload(entry));
 }
 
@@ -72,6 +74,7 @@ function restore(call: ServerCall): Reply {
   if (typeof time !== 'number') return time;
   const read = readPayload(payload, process.server.parameters);
   if ('wrong' in read) return WRONG[read.wrong];
+  call.work += workToCopy(read.value) + workToFree(findEntry(databaseOf(call), key)?.value ?? '');
   const replaced = options.replace && deleteKey(call, key);
   const nowMs = unixTimeMs(process.server, call.out.now);
   const expiresAt = time === 0 ? null : options.absolute ? time : time + nowMs;

@@ -31,7 +31,15 @@ export function recordCall(server: ServerState, done: Done, now: Instant): void 
   statistics.errorsBefore = statistics.errorReplies; // a call that contains this one, as EXEC does, has not failed
   if (server.parameters['latency-monitor-threshold'] > 0)
     sampleIfSlow(server, { event: flags.includes('fast') ? 'fast-command' : 'command', usec, now });
-  if (client.blocked === null) recordTime(server, count, done, now);
+  if (client.blocked === null && server.migrations.transfer === null) recordTime(server, count, done, now);
+}
+
+/** M6. A transfer has ended. `usec` is its whole time, of which the call has counted the beginning. */
+export function recordMigrate(server: ServerState, done: Done, now: Instant): void {
+  const count = countOf(server.statistics, done.name);
+  count.usec += done.usec - done.client.duration;
+  recordTime(server, count, done, now);
+  if (done.usec > done.client.duration) sampleIfSlow(server, { event: 'command', usec: done.usec, now });
 }
 
 /** C61, C63. A client has been answered after it had to wait. `usec` is what the answer took. The call itself has been counted. */

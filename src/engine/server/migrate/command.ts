@@ -79,7 +79,7 @@ function migrate(call: Call<ServerProcess>): Reply | null {
   const target = targetOf(order);
   if (!isIp(target.ip)) return CONNECTING; // a name that does not resolve
   const asker = { client: client.connection, exchange, cause, clientDb: client.db };
-  startTransfer(server, { order, target, keys, ...asker }, out);
+  startTransfer(server, { order, target, keys, argv, startedAt: out.now, ...asker }, out);
   return null;
 }
 

@@ -39,6 +39,12 @@ export interface Transfer {
   readonly exchange: number;
   readonly cause: NoteNumber;
   readonly clientDb: number;
+  /** The command, and when it began: for the slow log. */
+  readonly argv: readonly string[];
+  readonly startedAt: Instant;
+  /** C60. The work of serializing the keys, and of freeing those that have moved. */
+  copied: number;
+  freed: number;
   /** In the order of sending. */
   readonly keys: readonly string[];
   connection: ConnectionId;

@@ -4,7 +4,9 @@ import type { Input, NoteNumber, Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
 import { after, milliseconds } from '../../kernel/time';
 import { answer } from '../clients/answer';
+import { timeFor, workToCopy, workToFree } from '../clients/serviceTime';
 import { countFailure } from '../clients/statistics';
+import { recordMigrate } from '../diagnosis/recording';
 import { deleteKey } from '../keyspace/changes';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { unixTimeMs } from '../keyspace/expiry';
@@ -24,7 +26,16 @@ const TIMER = 'attention'; // the only timer that fires while the server attends
 
 type Start = Omit<
   Transfer,
-  'connection' | 'asked' | 'preface' | 'refused' | 'answered' | 'moved' | 'objection' | 'mayRetry'
+  | 'connection'
+  | 'asked'
+  | 'preface'
+  | 'refused'
+  | 'answered'
+  | 'moved'
+  | 'objection'
+  | 'mayRetry'
+  | 'copied'
+  | 'freed'
 >;
 
 /** M6. From here on the server handles nothing but the target's answers. */
@@ -34,6 +45,8 @@ export function startTransfer(server: ServerState, start: Start, out: Outbox): v
     preface: [],
     refused: null,
     answered: 0,
+    copied: 0,
+    freed: 0,
     moved: [],
     objection: null,
     mayRetry: true,
@@ -51,9 +64,9 @@ export function startTransfer(server: ServerState, start: Start, out: Outbox): v
   if (isOpen) sendKeys(server, transfer, out);
 }
 
-function attend({ connection, order }: Transfer, out: Outbox): void {
+function attend({ connection, order }: Transfer, out: Outbox, from = out.now): void {
   out.attend(connection);
-  out.setTimer(TIMER, 0, after(out.now, milliseconds(order.timeoutMs)));
+  out.setTimer(TIMER, 0, after(from, milliseconds(order.timeoutMs)));
 }
 
 /** Handles input on a connection to a target. */
@@ -82,12 +95,23 @@ export function onMigrationSocket(process: ServerProcess, input: Input, out: Out
 
 // ── Asking ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
+const valueOf = (server: ServerState, { clientDb }: Transfer, key: string) =>
+  findEntry(databaseAt(server.dataset, clientDb), key)?.value ?? '';
+
+/** M6, C60. Nothing leaves before all keys are serialized, and the timeout begins only then. */
+function serialize(server: ServerState, transfer: Transfer, out: Outbox): void {
+  transfer.copied = transfer.keys.reduce((sum, key) => sum + workToCopy(valueOf(server, transfer, key)), 0);
+  if (transfer.copied === 0) return;
+  attend(transfer, out, after(out.now, out.spend(timeFor(server.serviceTime, transfer.copied))));
+}
+
 /** Sends everything at once: AUTH, SELECT if the connection has another database, and each key with its value. */
 function sendKeys(server: ServerState, transfer: Transfer, out: Outbox): void {
   const { order, connection, cause } = transfer;
   const socket = socketTo(server, order);
   const say = (argv: readonly string[]): void =>
     out.send(connection, createRequest(argv, { exchange: 0, cause }));
+  serialize(server, transfer, out);
   transfer.asked = true;
   transfer.preface = [];
   if (order.auth.length > 0) {
@@ -146,6 +170,7 @@ function onKeyAnswered(
   const { copy } = transfer.order;
   note(out, { type: 'keyMigrated', key, to, copy, causes: [transfer.cause] });
   if (copy) return;
+  transfer.freed += workToFree(valueOf(process.server, transfer, key));
   deleteKey({ process, client: { db: transfer.clientDb } }, key);
   process.server.dirty += 1;
   transfer.moved.push(key);
@@ -191,6 +216,7 @@ function finish(process: ServerProcess, transfer: Transfer, reply: Reply, out: O
   const { moved, clientDb, exchange } = transfer;
   server.migrations.transfer = null;
   out.cancelTimer(TIMER, 0);
+  const lead = out.spend(timeFor(server.serviceTime, transfer.freed));
   if (moved.length > 0) propagate(server, ['DEL', ...moved], clientDb);
   commitCall(server);
   if (reply.type === 'error') countFailure(server.statistics, 'migrate', reply);
@@ -206,6 +232,8 @@ function finish(process: ServerProcess, transfer: Transfer, reply: Reply, out: O
   }
   const client = server.clients.get(transfer.client);
   if (client !== undefined) {
+    const usec = transfer.copied > 0 ? after(out.now, lead) - transfer.startedAt : client.duration;
+    recordMigrate(server, { name: 'migrate', flags: [], argv: transfer.argv, client, usec }, out.now);
     client.writeOffset = server.offset;
     answer(client, reply, { exchange, cause, write: null }, out);
   }
