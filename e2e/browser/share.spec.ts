@@ -148,9 +148,12 @@ test('it opens as it was looked at, and plays only if it is to @long', async ({ 
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'failed');
 });
 
-test('under other rules it runs, with a banner that says whether it is still the same', async ({ page }) => {
-  await page.goto(await addressOf({ rules: RULES + 1 }));
-  await expect(page.getByText(`under rules ${RULES + 1}`)).toContainText('Its hash is the same');
+test('under other rules it runs, with a banner only if its hash differs', async ({ page }) => {
+  await page.goto(await addressOf({ rules: RULES + 1, view: { ...base.view, playing: true } }));
+  await expect(button(page, 'Pause')).toBeVisible(); // it plays once the hash has been compared
+  await expect(page.getByText('under rules')).toBeHidden();
+  await page.goto((await addressOf({ rules: 2, hash: '0123456789abcdef' })).replace('#', '?t=0s#'));
+  await expect(page.getByText('under rules 2')).toContainText('Its hash differs');
   await page.goto(await addressOf({ rules: RULES + 1, hash: '0123456789abcdef' }));
   await expect(page.getByText(`under rules ${RULES + 1}`)).toContainText('Its hash differs');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');

@@ -67,9 +67,8 @@ export interface ShareTexts {
   readonly copyThis: string;
   readonly banner: {
     readonly rules: (made: number, today: number) => string;
-    readonly agrees: string;
     readonly differs: string;
-    readonly unknown: string;
+    readonly otherTranscript: string;
     /** The run has another hash, although the engine's rules are the same. */
     readonly changed: string;
     readonly idle: (idle: Idle) => string;

@@ -20,6 +20,6 @@ export function runJob(job: Job): FromWorker {
 function runScript(script: Script): CarriedOut {
   const finished = runTranscript(script);
   if (isMistake(finished)) return { mistake: finished };
-  const { triple, instants, acted, missed } = finished;
-  return { triple, instants, acted, missed };
+  const { triple, instants, acted, missed, hash } = finished;
+  return { triple, instants, acted, missed, hash };
 }

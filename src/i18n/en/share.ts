@@ -90,9 +90,9 @@ export const share: ShareTexts = {
   banner: {
     rules: (made, today) =>
       `This run was made under rules ${made} of Hashslot and is computed under rules ${today}.`,
-    agrees: 'Its hash is the same: this is the run that was shared.',
     differs: 'Its hash differs: this may not be the run that was shared.',
-    unknown: 'The page cannot tell whether it is still the same run.',
+    otherTranscript:
+      'This transcript does not match the hash in its first line. It was changed, or made with another version of Hashslot.',
     idle: ({ number: place, text, missing }) =>
       `Action ${number(place)} of this run does nothing: “${text}”, but there is no ${missing}.`,
     changed: 'This run does not match its saved hash: it was changed after it was shared.',

@@ -86,9 +86,9 @@ export const share: ShareTexts = {
   banner: {
     rules: (made, today) =>
       `Hashslot 규칙 버전 ${made}에서 만든 실행을 버전 ${josa(today, '으로/로')} 계산합니다.`,
-    agrees: '해시가 같으므로 공유된 실행과 동일합니다.',
     differs: '해시가 달라 공유된 실행과 다를 수 있습니다.',
-    unknown: '공유된 실행과 같은지 확인할 수 없습니다.',
+    otherTranscript:
+      '첫 줄에 적힌 해시와 실행 결과가 다릅니다. 파일이 수정됐거나 다른 버전의 Hashslot에서 만든 파일입니다.',
     idle: ({ number: place, text, missing }) =>
       `${josa(missing, '이/가')} 없어 ${number(place)}번째 조작을 건너뛰었습니다(“${text}”).`,
     changed: '이 실행은 저장된 해시와 일치하지 않습니다. 공유된 뒤에 수정됐습니다.',

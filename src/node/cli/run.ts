@@ -14,14 +14,16 @@ import {
   parseTranscript,
   runTranscript,
 } from '../../runs/transcript';
-import type { Script } from '../../runs/transcript';
+import type { Finished, Mistake, Script } from '../../runs/transcript';
 import { readFile } from '../../runs/share/file';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
+import { hashNamedIn } from '../../runs/share/storedHash';
 import { textIn } from './input';
 import { parseCount, parseRange, UsageError } from './options';
 import type { Arguments } from './options';
+import { checkSavedHash, warnIfOther } from './otherHash';
 
 export function run({ files, flags, values }: Arguments): number {
   const [file = '-'] = files;
@@ -42,14 +44,18 @@ export function run({ files, flags, values }: Arguments): number {
   for (const hint of script.hints)
     complain(name, `line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`);
   const chosen = chooseSeeds({ seed, seeds, named: script.world.seed });
+  const hasOwnSeed = seed === undefined && seeds === undefined;
+  const endsAtHash = hasOwnSeed && (saved?.timeline.every(({ at }) => at <= saved.at) ?? true);
+  if (saved && !endsAtHash) checkSavedHash(name, saved);
   for (let current = chosen.first; current <= chosen.last; current++) {
-    const mistake = runOnce(script, {
+    const finished = runOnce(script, {
       seed: current,
-      rename: seed !== undefined || seeds !== undefined,
+      rename: !hasOwnSeed,
       json: flags.has('json'),
       ledger,
     });
-    if (mistake !== null) return complain(name, mistake);
+    if (isMistake(finished)) return complain(name, describeMistake(finished));
+    if (endsAtHash) warnIfOther(name, finished.hash, saved ?? { hash: hashNamedIn(script) });
     if (!flags.has('json') && current < chosen.last) process.stdout.write('\n');
   }
   if (!saved && !flags.has('json') && script.lines.every(({ show }) => show === null))
@@ -81,11 +87,10 @@ function complain(name: string, words: string): number {
   return 2;
 }
 
-/** Returns what is wrong, or null. */
 function runOnce(
   script: Script,
   { seed, rename, json, ledger }: { seed: number; rename: boolean; json: boolean; ledger: string | null },
-): string | null {
+): Finished | Mistake {
   const held: { simulation: Simulation | null } = { simulation: null };
   const finished = runTranscript(script, {
     create: (world, listener) =>
@@ -93,11 +98,11 @@ function runOnce(
     ...(rename && { seed }),
     ...(json && { onNote: (note) => void process.stdout.write(`${noteToJson(note, seed)}\n`) }),
   });
-  if (isMistake(finished)) return describeMistake(finished);
+  if (isMistake(finished)) return finished;
   const { triple, hash, text } = finished;
   process.stdout.write(json ? `${endToJson({ seed, end: triple.end, hash })}\n` : text);
   if (ledger !== null && held.simulation) writeLedger(ledger, held.simulation);
-  return null;
+  return finished;
 }
 
 /** Checked before an hour of simulation, not after it. A pipe is not opened, since its reader would see it end. */

@@ -1,12 +1,15 @@
 // The finished runs of a study while it goes on: printed in the order of their seeds, and kept in a file as they come.
 // Boundary: lines of JSON; file.ts knows their form.
 import { UsageError } from '../options';
-import { append, headLine, readSaved, runLine } from './file';
+import { append, headLine, readSaved, runLine, setAside } from './file';
 import { differenceOf, wantedIn } from './merge';
+import type { Merged } from './merge';
 import { inOrder, keyOf, tasksOf } from './plan';
 import type { Done, Shard, Study, Task } from './plan';
 
 export interface Book {
+  /** Of another version, if that one has finished all runs. */
+  readonly study: Study;
   /** The runs that are still to be done. */
   readonly left: readonly Task[];
   /** How many runs there are, those of an earlier command included. */
@@ -19,11 +22,14 @@ export interface Keeping {
   /** The file of --keep, or null. */
   readonly file: string | null;
   readonly isPrinted: boolean;
+  /** What is printed begins with the line that names the study. */
+  readonly hasHead: boolean;
 }
 
-export function openBook(study: Study, shard: Shard, { file, isPrinted }: Keeping): Book {
-  const tasks = tasksOf(study, shard);
-  const before = file === null ? [] : resume(file, study, shard);
+export function openBook(wanted: Study, shard: Shard, { file, isPrinted, hasHead }: Keeping): Book {
+  const tasks = tasksOf(wanted, shard);
+  const { study, done: before } = file === null ? { study: wanted, done: [] } : resume(file, wanted, shard);
+  if (hasHead) process.stdout.write(headLine(study, shard));
   const done = new Map(before.map((one) => [keyOf(one), one]));
   const left = tasks.filter((task) => !done.has(keyOf(task)));
   let printed = 0;
@@ -41,6 +47,7 @@ export function openBook(study: Study, shard: Shard, { file, isPrinted }: Keepin
   };
   printNext();
   return {
+    study,
     left,
     all: tasks.length,
     add(one) {
@@ -53,16 +60,26 @@ export function openBook(study: Study, shard: Shard, { file, isPrinted }: Keepin
 }
 
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
-function resume(file: string, study: Study, shard: Shard): readonly Done[] {
+function resume(file: string, study: Study, shard: Shard): Merged {
   const saved = readSaved(file, { isAppendedTo: true });
   if (saved) {
-    const difference = differenceOf(study, saved.study);
+    const difference = differenceOf(study, { ...saved.study, by: study.by });
     if (difference !== null) throw new UsageError(`--keep ${file} has another study: ${difference}`);
     const { index, count } = saved.shard;
     if (index !== shard.index || count !== shard.count)
       throw new UsageError(`--keep ${file} has shard ${index}/${count}, not ${shard.index}/${shard.count}`);
   }
+  const done = saved ? wantedIn({ ...saved, study }) : [];
+  if (saved && saved.study.by !== study.by) {
+    const { by } = saved.study;
+    const all = tasksOf(study, shard).length;
+    if (done.length === all) return { study: { ...study, by }, done };
+    process.stderr.write(
+      `hashslot: ${file} has ${done.length} of ${all} runs, made by ${by}. It is kept as ${setAside(file)}, and all runs are computed anew.\n`,
+    );
+    return resume(file, study, shard);
+  }
   // The last line may have been cut short.
   append(file, `${saved ? '\n' : ''}${headLine(study, shard)}`);
-  return saved ? wantedIn({ ...saved, study }) : [];
+  return { study, done };
 }

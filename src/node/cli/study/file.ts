@@ -1,6 +1,6 @@
 // Studies as files of JSON lines: what is studied in the first one, then one for each run. --keep appends to them, --shard prints
 // them, --merge reads them. Boundary: a line that was cut short is left out, so that its run is done again.
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, renameSync } from 'node:fs';
 import { readText } from '../../../runs/transcript';
 import { UsageError } from '../options';
 import type { Done, Shard, Study } from './plan';
@@ -29,8 +29,11 @@ export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | 
   for (const line of lines) {
     const value = parse(line);
     if (value === null) continue;
-    if (isHead(value)) head = value;
-    else if (head && isRun(value)) {
+    if (isHead(value)) {
+      if (head && head.study.by !== value.study.by)
+        throw new UsageError(`${file} has runs of two versions: ${head.study.by} and ${value.study.by}`);
+      head = value;
+    } else if (head && isRun(value)) {
       const { block, seed, outage, lost: writesLost, agreement, elected } = value;
       done.push({ block, seed, outage, writesLost, agreement, elected });
     }
@@ -46,6 +49,18 @@ export function append(file: string, lines: string): void {
   } catch (error) {
     throw new UsageError(`cannot write ${file}: ${codeOf(error)}`);
   }
+}
+
+/** Renames a file, and returns its new name. `*.jsonl` does not match it any more. */
+export function setAside(file: string): string {
+  let name = `${file}.old`;
+  for (let i = 2; existsSync(name); i++) name = `${file}.old${i}`;
+  try {
+    renameSync(file, name);
+  } catch (error) {
+    throw new UsageError(`cannot rename ${file} to ${name}: ${codeOf(error)}`);
+  }
+  return name;
 }
 
 function contentOf(file: string, isAppendedTo: boolean): string {

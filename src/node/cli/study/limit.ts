@@ -24,6 +24,13 @@ export function parseLimit(text: string): Limit {
   );
 }
 
+/** A time without a unit is in microseconds, which people hardly mean. */
+export function unitWarning({ text, quantity, number }: Limit): string | null {
+  const isTime = quantity === 'outage' || quantity === 'agreement';
+  if (!isTime || number === 0 || parseInteger(text.split(' ').at(-1) ?? '') === null) return null;
+  return `--fail "${text}" has no unit, so it means ${number} microseconds (µs); write ${number}s for seconds, or ${number}us`;
+}
+
 /** What never ended took longer than any limit. */
 function numberOf({ quantity }: Limit, done: Done): number {
   switch (quantity) {

@@ -5,14 +5,14 @@ import { join, sep } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { headLine, runLine } from './file';
 import { merge } from './merge';
-import { tasksOf } from './plan';
+import { maker, tasksOf } from './plan';
 import type { Done, Shard, Study } from './plan';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-study-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const study: Study = {
-  by: 'hashslot 1',
+  by: maker,
   blocks: [{ setting: '', transcript: 'cluster\nkill n1' }],
   firstSeed: 1,
   runs: 6,
@@ -65,7 +65,7 @@ test('a missing, a doubled and an unfinished shard are named', () => {
 test.each<[string, Partial<Study>]>([
   ['it has 9 runs, not 6', { runs: 9 }],
   ['its first seed is 7, not 1', { firstSeed: 7 }],
-  ['hashslot 2 made it, not hashslot 1', { by: 'hashslot 2' }],
+  [`hashslot 2 made it, not ${maker}`, { by: 'hashslot 2' }],
   [
     'line 2 of its transcript is “kill n2”, not “kill n1”',
     { blocks: [{ setting: '', transcript: 'cluster\nkill n2' }] },

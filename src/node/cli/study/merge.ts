@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../options';
 import { readSaved } from './file';
 import type { Saved } from './file';
-import { inOrder, keyOf, tasksOf } from './plan';
+import { inOrder, keyOf, maker, tasksOf } from './plan';
 import type { Done, Study } from './plan';
 
 export interface Merged {
@@ -94,9 +94,13 @@ function missing(saved: readonly Saved[], count: number): readonly string[] {
 function unfinished(saved: Saved): readonly string[] {
   const wanted = tasksOf(saved.study, saved.shard).length;
   const lacking = wanted - wantedIn(saved).length;
+  const advice =
+    saved.study.by === maker
+      ? 'run it again'
+      : `${saved.study.by} made it, so run all shards again, into new files`;
   return lacking === 0
     ? []
-    : [`${nameOf(saved)} (${saved.file}) lacks ${lacking} of its ${wanted} runs; run it again`];
+    : [`${nameOf(saved)} (${saved.file}) lacks ${lacking} of its ${wanted} runs; ${advice}`];
 }
 
 /** A run may be there twice if its shard was ended and started again. Both are the same. */

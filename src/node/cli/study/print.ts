@@ -3,7 +3,9 @@
 import type { Metric, Summary } from '../../../analysis/study/summary';
 import { summarise } from '../../../analysis/study/summary';
 import { toCsv } from '../../../runs/share/csv';
+import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import type { Failure } from './limit';
+import { maker } from './plan';
 import type { Done, Study } from './plan';
 
 interface Row {
@@ -34,6 +36,20 @@ export function sizeOf(study: Study, done: readonly Done[]): string {
   return `${runs(study.runs)}${each}, seeds ${study.firstSeed} to ${last}${part}`;
 }
 
+/** What a reader must know about the metrics of another version; nothing for those of this one. */
+export function versionLabel({ by }: Study): readonly string[] {
+  if (by === maker) return [];
+  const isByMasters = Number(/rules (\d+)/.exec(by)?.[1]) < SERVICE_BY_CLIENTS_SINCE;
+  return [
+    `Computed by ${by}. This is ${maker}, which may give other results.`,
+    ...(isByMasters
+      ? [
+          'That version counted the time without a working master, not the time in which clients could not write.',
+        ]
+      : []),
+  ];
+}
+
 export function printTable(study: Study, done: readonly Done[]): string {
   const rows = rowsOf(study, done);
   return [
@@ -41,6 +57,7 @@ export function printTable(study: Study, done: readonly Done[]): string {
     '',
     lineOf('', columns.slice(0, -1), 'seed'),
     ...rows.flatMap(({ setting, summary }) => [...(setting === '' ? [] : [setting]), ...linesOf(summary)]),
+    ...(study.by === maker ? [] : ['', ...versionLabel(study)]),
     '',
   ].join('\n');
 }
@@ -121,7 +138,7 @@ export function printEnd(study: Study, done: readonly Done[], failure: Failure |
     seed: failure.worst.seed,
     transcript: failure.transcript,
   };
-  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, ...(failed && { failed }) })}\n`;
+  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, ...(study.by !== maker && { by: study.by }), ...(failed && { failed }) })}\n`;
 }
 
 /** The worst run below the table. Its first line is a comment, so that the rest can be run as it is. */

@@ -7,7 +7,7 @@ import { htmlOf } from '../../../export/html';
 import { markdownOf } from '../../../export/markdown';
 import { UsageError } from '../options';
 import type { Done, Study } from './plan';
-import { cellsOf, columns, endingsOf, rowsOf, sizeOf } from './print';
+import { cellsOf, columns, endingsOf, rowsOf, sizeOf, versionLabel } from './print';
 
 const forms: Readonly<Record<string, (document: Document) => string>> = {
   '.html': htmlOf,
@@ -43,6 +43,7 @@ export function saveReport(file: string, study: Study, done: readonly Done[]): v
     blocks: [
       heading(2, 'Figures'),
       text('', `${sizeOf(study, done)}. The seed is that of the worst run.`),
+      ...versionLabel(study).map((line) => text('', line)),
       ...rowsOf(study, done).flatMap(({ setting, summary }): readonly Block[] => [
         ...(setting === '' ? [] : [heading(3, setting)]),
         { kind: 'table', head: ['', ...columns], rows: cellsOf(summary) },

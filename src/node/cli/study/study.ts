@@ -7,18 +7,19 @@ import { copyRun } from '../../../runs/transcript';
 import { textIn } from '../input';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
+import { checkSavedHash } from '../otherHash';
 import { openBook } from './book';
 import type { Book } from './book';
-import { headLine, runLine } from './file';
+import { runLine } from './file';
 import { transcriptFrom } from './from';
-import { failureIn } from './limit';
+import { failureIn, unitWarning } from './limit';
 import { readLive } from './live';
 import { merge } from './merge';
 import { readOptions } from './options';
 import type { StudyOptions } from './options';
 import { maker, WHOLE } from './plan';
 import type { Done, Study } from './plan';
-import { printCsv, printEnd, printFailure, printTable } from './print';
+import { printCsv, printEnd, printFailure, printTable, versionLabel } from './print';
 import { showProgress } from './progress';
 import { formOf, saveReport } from './report';
 import { Refused, runAll } from './threads';
@@ -31,18 +32,27 @@ export async function study(args: Arguments): Promise<number> {
   const { runs, firstSeed, shard, print } = options;
   const report = args.values.get('report') ?? null;
   if (report !== null) formOf(report);
+  warn(options.limits.flatMap((limit) => unitWarning(limit) ?? []));
   if (args.flags.has('merge')) {
     const merged = merge(args.files);
     if (print === 'json') for (const one of merged.done) process.stdout.write(runLine(merged.study, one));
     return conclude(merged.study, merged.done, options);
   }
   const wanted: Study = { by: maker, blocks: await readBlocks(options), firstSeed, runs };
-  if (shard) process.stdout.write(headLine(wanted, shard));
   const isPrinted = shard !== null || print === 'json';
-  const book = openBook(wanted, shard ?? WHOLE, { file: args.values.get('keep') ?? null, isPrinted });
+  const book = openBook(wanted, shard ?? WHOLE, {
+    file: args.values.get('keep') ?? null,
+    isPrinted,
+    hasHead: shard !== null,
+  });
   const isWhole = await carryOut(wanted, book, options.threads);
-  const code = shard ? 0 : conclude(wanted, book.done(), options);
+  if (shard) warn(versionLabel(book.study));
+  const code = shard ? 0 : conclude(book.study, book.done(), options);
   return isWhole ? code : INTERRUPTED;
+}
+
+function warn(lines: readonly string[]): void {
+  for (const line of lines) process.stderr.write(`hashslot: ${line}\n`);
 }
 
 async function readBlocks({ args }: StudyOptions): Promise<Study['blocks']> {
@@ -70,6 +80,7 @@ function savedRun(name: string, text: string): string {
   const saved = readFile(text);
   if (isRefusal(saved))
     throw new UsageError(`${name}: expected a transcript, or a run that the page has saved`);
+  checkSavedHash(name, saved);
   return copyRun({ ...saved, end: saved.at as Instant });
 }
 
@@ -101,6 +112,7 @@ function conclude(wanted: Study, done: readonly Done[], { args, limits, print }:
   const failure = failureIn(wanted, limits, done);
   if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));
   else process.stdout.write(print === 'csv' ? printCsv(wanted, done) : printTable(wanted, done));
+  if (print !== 'table') warn(versionLabel(wanted));
   // A spreadsheet has no place for a transcript.
   if (failure && print === 'csv') process.stderr.write(printFailure(failure));
   else if (failure && print === 'table') process.stdout.write(`\n${printFailure(failure)}`);

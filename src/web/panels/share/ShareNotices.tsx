@@ -13,15 +13,14 @@ function bannerOf(
   { banner, transcript }: ShareTexts,
 ): string | null {
   if (from === 'transcript') {
+    if (verdict === 'other') return banner.otherTranscript;
     const [first, ...rest] = hints ?? [];
     if (!first) return verdict === 'pending' ? transcript.computing : null;
     return [transcript.hint(first), ...(rest.length > 0 ? [transcript.more(rest.length)] : [])].join(' ');
   }
   if (verdict === 'pending') return null;
-  if (idle) return banner.idle(idle);
-  if (rules === RULES) return verdict === 'other' ? banner.changed : null;
-  const whether = { same: banner.agrees, other: banner.differs, unknown: banner.unknown }[verdict];
-  return `${banner.rules(rules, RULES)} ${whether}`;
+  const other = rules === RULES ? banner.changed : `${banner.rules(rules, RULES)} ${banner.differs}`;
+  return [verdict === 'other' && other, idle && banner.idle(idle)].filter(Boolean).join(' ') || null;
 }
 
 export function ShareNotices() {

@@ -9,7 +9,10 @@ import { isRefusal, limits } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { RULES, isSameRun } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
+import { hashNamedIn } from '../../../runs/share/storedHash';
 import { beside, controls, frames, later, sayMissing, useStore } from '../../store';
+import type { Instant } from '../../../engine';
+import { copyRun, isMistake, parseTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import type { Opening, RunRecord, Shared, Start } from '../../store';
 import { lessons } from '../../ui/lessons';
@@ -28,7 +31,7 @@ export async function arrive(text: string, query: Query): Promise<Arrival | Shar
   const shared = await readLink(text);
   if (isRefusal(shared)) return shared;
   const run = asWanted(shared, query);
-  return { start: startOf(run), follow: () => follow(run, 'link') };
+  return { start: startOf(run), follow: () => follow(run, 'link', shared) };
 }
 
 async function arriveAtLesson(
@@ -106,8 +109,9 @@ async function openScript(name: string, script: Script): Promise<void> {
   const { config, seed, timeline } = done.triple;
   const opening = { config: onPage(config), seed, timeline, from: 0, preset: presetOf(config) };
   controls.openAt({ playing: true, speed: 1, director: true }, opening);
-  if (script.hints.length > 0)
-    useStore.setState({ shared: { ...computing, verdict: 'same', hints: script.hints } });
+  const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
+  if (script.hints.length > 0 || verdict === 'other')
+    useStore.setState({ shared: { ...computing, verdict, hints: script.hints } });
 }
 
 function startOf(run: SharedRun) {
@@ -125,7 +129,7 @@ const openingOf = ({ config, seed, timeline, at }: SharedRun): Opening => ({
 });
 
 /** Waits until the run is at its instant, and then compares its hash. */
-function follow(run: SharedRun, from: Shared['from']): void {
+function follow(run: SharedRun, from: Shared['from'], stored = run): void {
   const idle = from === 'file' ? idleAction(run) : null;
   const shared: Shared = { from, rules: run.rules, verdict: 'pending', idle };
   const { settings } = useStore.getState();
@@ -137,7 +141,7 @@ function follow(run: SharedRun, from: Shared['from']): void {
     if (isOver || (current === shared && (opened?.number !== picture.run || picture.at < run.at))) return;
     isOver = true;
     queueMicrotask(() => stop());
-    if (current === shared) void settle(run, shared);
+    if (current === shared) void settle(run, shared, stored);
   });
 }
 
@@ -145,13 +149,25 @@ function follow(run: SharedRun, from: Shared['from']): void {
 const verdictOn = ({ at, hash }: SharedRun, record: RunRecord | null): Shared['verdict'] =>
   record?.triple.end !== at || hash === null ? 'unknown' : isSameRun(record.hash, hash) ? 'same' : 'other';
 
-async function settle(run: SharedRun, shared: Shared): Promise<void> {
+async function settle(run: SharedRun, shared: Shared, stored: SharedRun): Promise<void> {
   const { view } = run;
   controls.select(view.selection);
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
   if (useStore.getState().shared !== shared) return; // another run has been opened meanwhile
   const isChanged = run.beside && verdictOn(run.beside, other) === 'other';
   const verdict = isChanged ? 'other' : verdictOn(run, record);
-  useStore.setState({ shared: { ...shared, verdict } });
+  const settled = { ...shared, verdict };
+  useStore.setState({ shared: settled });
   if (view.playing) controls.play();
+  if (verdict !== 'unknown' || stored.rules === RULES || !(await hasOtherHash(stored))) return;
+  if (useStore.getState().shared === settled) useStore.setState({ shared: { ...shared, verdict: 'other' } });
+}
+
+/** For a run that is opened at another instant than that of its hash. */
+async function hasOtherHash({ config, seed, timeline, at, hash }: SharedRun): Promise<boolean> {
+  if (hash === null) return false;
+  const before = timeline.filter((action) => action.at <= at);
+  const script = parseTranscript(copyRun({ config, seed, timeline: before, end: at as Instant }));
+  const done = isMistake(script) ? null : await carryOutScript(script).catch(() => null);
+  return done !== null && 'hash' in done && !isSameRun(done.hash, hash);
 }

@@ -1,0 +1,64 @@
+// Files of earlier releases on the command line: runs with their hashes, and studies.
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { hashslot, tempFolder } from './testdata/program';
+
+const cwd = tempFolder();
+cpSync(join(import.meta.dirname, 'testdata/released'), cwd, { recursive: true });
+const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
+const call = (line: string, input = '') => hashslot(line.split(' '), { cwd, input });
+
+describe('a stored run', { timeout: 60_000 }, () => {
+  test.each(['run - --json', 'run - --seed 3', 'study - --runs 1'])(
+    '%s warns only of another hash',
+    async (line) => {
+      expect(await call(line, read('same-hash.txt'))).toMatchObject({ code: 0, err: '' });
+      const other = await call(line, read('other-hash.txt'));
+      expect(other.err).toMatch(/does not match its saved hash .* made under rules 2/);
+      expect(other.code).toBe(0);
+    },
+  );
+
+  test('a transcript may name its hash in its first line', async () => {
+    const text = 'cluster\nrun until=1s\n';
+    const hash = /"hash":"(\w+)"/.exec((await call('run - --json', text)).out)?.[1];
+    expect((await call('run - --json', `# hash ${hash}\n${text}`)).err).toBe('');
+    expect((await call('run - --json', `# hash ${hash}\n${text}run for=2s`)).err).toContain('does not match');
+  });
+});
+
+describe('a study of rules 3', { timeout: 60_000 }, () => {
+  const STUDY = 'study study.txt --vary cluster-node-timeout=1000,2000 --threads 1';
+  const MERGE = 'study --merge study-shard-1.jsonl study-shard-2.jsonl';
+  const LABEL = 'Computed by hashslot 0.1.0, rules 3.';
+
+  test.each([MERGE, `${STUDY} --runs 6 --keep study-keep.jsonl`])(
+    'finished, it is printed with its version: %s',
+    async (line) => {
+      const before = read('study-keep.jsonl');
+      expect((await call(line)).out).toContain(`${read('study-expected.txt')}\n${LABEL}`);
+      expect((await call(`${line} --csv`)).err).toContain(LABEL);
+      expect((await call(`${line} --json`)).out).toContain('"by":"hashslot 0.1.0, rules 3"');
+      expect(read('study-keep.jsonl')).toBe(before);
+    },
+  );
+
+  test('unfinished, it is kept and computed anew, and the two are never mixed', async () => {
+    const old = `${read('study-keep.jsonl').split('\n').slice(0, 2).join('\n').replace('2183719', '99000000')}\n`;
+    writeFileSync(join(cwd, 'half.jsonl'), old);
+    const { out, err } = await call(`${STUDY} --runs 1 --keep half.jsonl`);
+    expect(out).toBe((await call(`${STUDY} --runs 1`)).out);
+    expect(err).toContain('kept as half.jsonl.old');
+    expect(read('half.jsonl.old')).toBe(old);
+    writeFileSync(join(cwd, 'both.jsonl'), old + read('half.jsonl'));
+    expect((await call('study --merge both.jsonl')).err).toContain('has runs of two versions');
+  });
+
+  test('a limit without a unit is in microseconds, with a warning', async () => {
+    const bare = await call(`${MERGE} --fail outage>20`);
+    expect(bare).toMatchObject({ code: 1, err: expect.stringContaining('20 microseconds') });
+    const clear = await call(`${MERGE} --fail outage>20s --fail lost>20 --fail outage=0`);
+    expect(clear).toMatchObject({ code: 0, err: '' });
+  });
+});
