@@ -70,7 +70,15 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/actions/fields': ['engine/actions/ranges'],
   'engine/actions/refusals': [],
   'engine/actions': [...inWorld, 'engine/record', 'engine/actions/fields', 'type:engine/actions/refusals'],
-  'engine/survey': [...inWorld, 'engine/actions', 'engine/survey/facts', 'type:engine/survey/view'],
+  'engine/service': [...inWorld, 'type:engine/survey/view'],
+  'engine/survey': [
+    ...inWorld,
+    'engine/service',
+    'type:engine/record',
+    'engine/actions',
+    'engine/survey/facts',
+    'type:engine/survey/view',
+  ],
   'engine/insight': [
     ...inWorld,
     'engine/actions',

@@ -95,6 +95,12 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     example: ['disk n1 stall=3s'],
     fields: { id: 'a server', stall: 'for how long' },
   },
+  repoint: {
+    meaning:
+      'Gives all clients the address of another master. Only for standalone servers and plain replication, where nothing else tells them.',
+    example: ['replication', 'node n2 REPLICAOF NO ONE', 'repoint n2'],
+    fields: { id: 'a server' },
+  },
   tamper: {
     meaning:
       'Changes one message in flight. Any message can be delayed; only packets of the cluster bus can be dropped or duplicated. To get the number, tamper with the message on the page, then copy the transcript from **Share**.',

@@ -14,10 +14,17 @@ import type { NoteBody, NoteNumber } from './kernel/process';
 import { combine } from './kernel/random';
 import type { RunState } from './kernel/state';
 import type { Instant } from './kernel/time';
-import { createObservers, ledgerRows, ledgerTotals, violations, wholeLedger } from './survey/observers';
-import type { Observers } from './survey/observers';
+import {
+  createObservers,
+  ledgerRows,
+  ledgerTotals,
+  service,
+  violations,
+  wholeLedger,
+} from './survey/observers';
+import type { Observers, Service } from './survey/observers';
 import type { Action, Flight, Listener, Note } from './record';
-import { isServed, survey } from './survey/survey';
+import { survey } from './survey/survey';
 import type { LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';
 import { membersOf, namesOf } from './world/zones';
 import { addNode, buildWorld, clientFor, workloadFor } from './world/build';
@@ -53,6 +60,8 @@ export interface Simulation {
   survey(): Survey;
   /** Whether the whole ring of a survey is served, at a fraction of its cost. */
   isServed(): boolean;
+  /** What clients get now, and for how long they got nothing. */
+  service(): Service;
   /** Hands the run to a pure reader: see insight/. */
   read<T>(reader: (seen: Seen) => T): T;
   /** What has become of all writes so far. */
@@ -88,7 +97,7 @@ export function begin(config: Config, seed: number, kinds: Behaviours, options: 
   listen(options.listener ?? null);
   const doNow = (action: Action, actor: Actor | null): Refusal => {
     const refusal = act(contextOf(held.run, loop, config, actor), action);
-    if (action.type !== 'socket' && action.type !== 'bus') observers.onAct(); // they change nothing by themselves, and there are thousands
+    if (action.type !== 'socket' && action.type !== 'bus') observers.onAct(action, refusal !== null); // they change nothing by themselves, and there are thousands
     return refusal;
   };
   /** N13. Chaos acts after every event of its instant, as a person does. */
@@ -126,7 +135,8 @@ export function begin(config: Config, seed: number, kinds: Behaviours, options: 
       observers.onRestored();
     },
     survey: () => survey(held.run, config),
-    isServed: () => isServed(held.run, config),
+    isServed: () => service(held).since === null,
+    service: () => service(held),
     read: (reader) => reader({ run: held.run, config }),
     ledger: () => ledgerTotals(held.run),
     ledgerRows: (wanted) => ledgerRows(held.run, wanted),

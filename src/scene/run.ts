@@ -1,11 +1,15 @@
 // What is known of a run at one instant: the input of sentences, offers and the diagram. Boundary: types only.
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
-import type { NodeView, Outlook, Segment } from '../engine/survey/view';
+import type { Cut, NodeView, Outlook, Segment } from '../engine/survey/view';
 import type { Strip } from '../worker/protocol';
 
 export type { Note, NoteType } from '../engine/record';
 export type {
+  Blocker,
+  OutageCause,
+  ServerCondition,
+  Cut,
   NodeView,
   Outlook,
   Range,
@@ -36,6 +40,7 @@ export interface RunView {
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];
   readonly outlook: readonly Outlook[];
+  readonly cuts: readonly Cut[];
   /** The notes that the page shows, the newest last; at most `MAX_NOTES`. */
   readonly notes: readonly Note[];
   readonly strip: Strip;

@@ -12,14 +12,15 @@ export interface Sent {
 export const nothingSent = (): Sent => ({ survey: null, nodes: new Map() });
 
 /** The part of a survey that is news; from then on the page has it. */
-export function changesIn(sent: Sent, survey: Survey): Pick<Frame, 'nodes' | 'ring' | 'outlook'> {
+export function changesIn(sent: Sent, survey: Survey): Pick<Frame, 'nodes' | 'ring' | 'outlook' | 'cuts'> {
   const before = sent.survey;
-  if (before === survey) return { nodes: [], ring: null, outlook: null };
+  if (before === survey) return { nodes: [], ring: null, outlook: null, cuts: null };
   sent.survey = survey;
   return {
     nodes: [...survey.nodes, ...survey.sentinels].filter((node) => isNews(sent, node)),
     ring: isSame(before?.ring, survey.ring) ? null : survey.ring,
     outlook: isSame(before?.outlook, survey.outlook) ? null : survey.outlook,
+    cuts: isSame(before?.cuts, survey.cuts) ? null : survey.cuts,
   };
 }
 
@@ -41,5 +42,5 @@ function isSame(a: unknown, b: unknown, but?: ReadonlySet<string>): boolean {
     return Array.isArray(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]));
   const [one, other] = [a, b] as Readonly<Record<string, unknown>>[];
   for (const name in one) if (!but?.has(name) && !isSame(one[name], other?.[name])) return false;
-  return true;
+  return but !== undefined || Object.keys(a).length === Object.keys(b).length; // segments have optional fields
 }

@@ -144,7 +144,7 @@ export const lastSurvey = (framing: Framing, player: Player): Survey =>
 
 /** Paints the strip up to the present instant. */
 export function paintStrip({ strip }: Framing, { simulation }: Player): void {
-  if (simulation.now > strip.until) paint(strip, simulation.isServed(), simulation.now);
+  paint(strip, simulation.service(), simulation.now);
 }
 
 function isSurveyDue({ flights: { places }, stale, reset, surveyAge }: Framing): boolean {

@@ -8,7 +8,7 @@ import type { Course, Sample } from '../analysis/study/series';
 import type { Outcome, Plan } from '../analysis/study/plan';
 import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
-import type { ClientView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
+import type { ClientView, Cut, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
 
 export type RunNumber = number;
 
@@ -195,6 +195,7 @@ export interface Frame {
   /** Sent only when it changed, like the outlook. */
   readonly ring: readonly Segment[] | null;
   readonly outlook: readonly Outlook[] | null;
+  readonly cuts: readonly Cut[] | null;
   readonly clients: readonly ClientView[];
   readonly totals: Totals;
   readonly metrics: Float64Array;

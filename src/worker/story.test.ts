@@ -110,13 +110,13 @@ describe('the situation', () => {
 describe('the strip', () => {
   test('paints the stretches without service and the marks of the failover', () => {
     const strip = createStrip();
-    paint(strip, true, 100);
-    paint(strip, false, 200);
+    paint(strip, { outages: [], since: null }, 100);
+    paint(strip, { outages: [], since: 200 }, 200);
     markNote(strip, note('pfail', { n: 1, at: 250 }));
     markNote(strip, note('fail', { n: 2, at: 260, by: 'message' }));
-    paint(strip, false, 300);
+    paint(strip, { outages: [], since: 200 }, 300);
     expect(printStrip(strip, [])).toMatchObject({ unserved: [[200, 300]], open: true });
-    paint(strip, true, 400);
+    paint(strip, { outages: [[200, 400]], since: null }, 400);
     expect(printStrip(strip, [])).toEqual({
       marks: [{ at: 250, kind: 'pfail', n: 1, who: 'n2' }],
       unserved: [[200, 400]],
@@ -146,8 +146,8 @@ describe('the strip', () => {
     const strip = createStrip();
     for (let round = 0; round < 2; round++) {
       markNote(strip, note('promoted', { n: 7, at: 150 }));
-      paint(strip, false, 100);
-      paint(strip, true, 200);
+      paint(strip, { outages: [], since: 100 }, 100);
+      paint(strip, { outages: [[100, 200]], since: null }, 200);
     }
     const { marks, unserved } = printStrip(strip, []);
     expect(marks).toHaveLength(1);
@@ -156,12 +156,12 @@ describe('the strip', () => {
 
   test('of a branch has nothing of what lies after its beginning, and the old one keeps it', () => {
     const strip = createStrip();
-    paint(strip, false, 100);
-    paint(strip, false, 300);
+    paint(strip, { outages: [], since: 100 }, 100);
+    paint(strip, { outages: [], since: 100 }, 300);
     markNote(strip, note('promoted', { n: 7, at: 290 }));
     const branch = stripUpTo(strip, 200, 3);
     expect(printStrip(branch, [])).toMatchObject({ marks: [], unserved: [[100, 200]] });
-    paint(branch, true, 400);
+    paint(branch, { outages: [[100, 400]], since: null }, 400);
     expect(printStrip(branch, []).unserved).toEqual([[100, 400]]);
     expect(printStrip(strip, [])).toMatchObject({ marks: [{ at: 290 }], unserved: [[100, 300]] });
   });

@@ -1,5 +1,6 @@
 // The data of the timeline strip: marks, and stretches without service. It grows while the run moves into new time;
 // running again over known time adds nothing. Pure.
+import type { Service } from '../engine';
 import type { Action, Note, TimedAction } from '../engine/record';
 import type { Strip } from './protocol';
 
@@ -7,7 +8,7 @@ type Mark = Strip['marks'][number];
 
 export interface StripLog {
   marks: Mark[];
-  unserved: [from: number, to: number][];
+  unserved: Strip['unserved'];
   /** Whether the last look found a slot unserved. */
   open: boolean;
   /** The instant up to which it is painted. */
@@ -84,18 +85,18 @@ function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | '
   return before !== 'fail' && before !== kind;
 }
 
-/** Paints up to an instant, depending on whether every slot is served there. */
-export function paint(strip: StripLog, isServed: boolean, now: number): void {
-  if (now <= strip.until) return;
-  const isUnserved = !isServed;
-  const last = strip.unserved.at(-1);
-  if (isUnserved && strip.open && last) last[1] = now;
-  else if (isUnserved) strip.unserved.push([now, now]);
-  else if (strip.open && last) last[1] = now;
-  if (isUnserved !== strip.open) strip.changed = true;
-  else if (isUnserved) strip.grown = true;
-  strip.open = isUnserved;
-  strip.until = now;
+/** Copies the engine's outages up to the present, unless the strip knows more already. */
+export function paint(
+  strip: StripLog,
+  { outages, since }: Pick<Service, 'outages' | 'since'>,
+  now: number,
+): void {
+  if (now < strip.until) return;
+  const unserved = since === null ? outages : [...outages, [since, now] as const];
+  const open = since !== null;
+  if (open !== strip.open || unserved.length !== strip.unserved.length) strip.changed = true;
+  else if (open && now > strip.until) strip.grown = true;
+  Object.assign(strip, { unserved, open, until: now });
 }
 
 /** The strip of a branch that leaves here, without anything that was painted after this instant. */
@@ -140,7 +141,7 @@ export function printStrip(strip: StripLog, actions: readonly TimedAction[]): St
   strip.grown = false;
   return {
     marks: turnsOn(strip, actions),
-    unserved: strip.unserved.map(([from, to]) => [from, to] as const),
+    unserved: strip.unserved,
     open: strip.open,
     actions,
   };

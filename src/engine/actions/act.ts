@@ -12,7 +12,7 @@ import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
 import { tamper } from './tamper';
 import type { NoteNumber } from '../kernel/process';
-import { processAtIndex } from '../kernel/state';
+import { endpointAt, processAtIndex } from '../kernel/state';
 import { OPERATOR, interrupt } from './operator';
 import { redacted } from '../server/clients/redacted';
 import type { ProcessRecord } from '../kernel/state';
@@ -42,6 +42,7 @@ const does: Does = {
   chaos: changeChaos,
   add: addNode,
   workload: changeWorkload,
+  repoint,
   command,
   operate,
   type: toTerminal,
@@ -142,6 +143,23 @@ function changeWorkload(context: Context, action: Extract<Action, { type: 'workl
   const index = context.workload();
   const cause = noteAction(context, 'w1', { type: 'workloadChanged', ...change });
   loop.give(index, { type: 'action', action, cause });
+  return null;
+}
+
+/** C78. */
+function repoint(context: Context, action: Extract<Action, { type: 'repoint' }>): Refusal {
+  const { run, loop, config } = context;
+  const { id } = action;
+  const index = indexOf(run, id);
+  if (index === -1) return refuse('unknown', id);
+  if (!isServer(processAtIndex(run, index).kind)) return refuse('notNode', id);
+  if (config.deployment === 'cluster' || config.deployment === 'sentinel') return refuse('findsMaster', '');
+  run.endpoint = endpointAt(run, index);
+  const order = { type: 'repoint', to: run.endpoint };
+  const cause = noteAction(context, id, { type: 'repointed' });
+  run.processes.forEach(({ kind }, client) => {
+    if (kind === 'client' || kind === 'workload') loop.give(client, { type: 'action', action: order, cause });
+  });
   return null;
 }
 

@@ -119,6 +119,8 @@ export const actionTable = {
     note: 'workloadChanged',
     harmless: true,
   },
+  /** Gives all clients the address of this server as their master. Only without a cluster and without sentinels. */
+  repoint: { takes: server, note: 'repointed', harmless: true },
   /**
    * `id` is a client (c1: follows redirects), a node (n1: follows none) or another connection to it (n1#2).
    * With wait=no there is no timeout, however late the reply comes.

@@ -20,6 +20,7 @@ export type RefusalReason =
   | 'socketClosed'
   | 'tooManyNodes'
   | 'addressTaken'
+  | 'findsMaster'
   | 'noBus';
 
 export interface ActionRefusal {
@@ -51,6 +52,7 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
   socketClosed: (about) => `socket ${about} is not open`,
   tooManyNodes: (about) => `there are ${about} nodes already`,
   addressTaken: (about) => `another process listens at ${about}`,
+  findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
   noBus: (about) => `${about} has no bus`,
 };
 

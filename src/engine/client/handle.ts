@@ -6,7 +6,7 @@ import { after } from '../kernel/time';
 import type { Reply } from '../server/reply';
 import type { ReplyMessage, ServerMessage } from '../server/messages';
 import { ask, askByTable, beginExchange, expire, onAnswer, onNodeLost, onRetry } from './exchange';
-import { SLOTS_ANSWER, closeLink, forgetConnection, linkAt } from './links';
+import { SLOTS_ANSWER, closeLink, forgetConnection, learnNode, linkAt } from './links';
 import { LISTEN_TIMER, commandsAgain, isOver, listenAgainSoon } from './listening';
 import { sayTrouble, tell } from './said';
 import {
@@ -29,7 +29,7 @@ import {
 import { TRANSACTION, nodeAt } from './sessions';
 import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
 import { SESSIONS, exchangeOf, forgetExchange } from './state';
-import type { ClientState, Exchange, Link } from './state';
+import type { ClientState, Exchange, KnownNode, Link } from './state';
 import { HELD_TIMER, onHeldTimer } from './transaction';
 import { changeWorkload, onRequestDue, startWorkload } from './workload';
 
@@ -55,6 +55,7 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
 }
 
 type Asked =
+  | { readonly type: 'repoint'; readonly to: KnownNode }
   | { readonly type: 'command'; readonly argv: readonly string[]; readonly wait?: false }
   | { readonly type: 'workload'; readonly rate?: number; readonly keys?: number; readonly reads?: number };
 
@@ -69,7 +70,20 @@ function onAction(
     const exchange = beginExchange(client, asked, cause, out);
     if (client.kind === 'plain') ask(client, exchange, 0, out);
     else askByTable(client, exchange, out);
-  } else if (client.workload) changeWorkload(client.workload, asked, out);
+  } else if (asked.type === 'repoint') repoint(client, asked.to, cause, out);
+  else if (client.workload) changeWorkload(client.workload, asked, out);
+}
+
+/** C78. The two servers change places. Requests that wait at the old master go to the new one. */
+function repoint(client: ClientState, to: KnownNode, cause: NoteNumber, out: Outbox): void {
+  const { group } = client;
+  const master = learnNode(client, to);
+  if (group === null || group.master === master) return;
+  const old = group.master;
+  group.master = master;
+  group.replicas = group.replicas.map((node) => (node === master ? old : node));
+  client.why = cause;
+  sendAway(client, old, closeLink(linkAt(client, old), out), cause, out);
 }
 
 /**

@@ -122,6 +122,10 @@ const lastOf = ({ firsts }: Ownership, run: number): number => (firsts[run + 1] 
 export const ownerOf = (ownership: Ownership, slot: number): number =>
   ownership.owners[runOf(ownership, slot)] as number;
 
+/** The last slot from this one on that has the same owner. */
+export const lastOfRun = (ownership: Ownership, slot: number): number =>
+  lastOf(ownership, runOf(ownership, slot));
+
 /** Calls `visit` for every run, unowned ones too, in order. */
 export function eachRun(
   ownership: Ownership,

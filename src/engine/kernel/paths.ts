@@ -87,6 +87,13 @@ export function cutProcesses(paths: Paths): Set<number> {
   return cut;
 }
 
+export function eachCut({ cuts }: Paths, visit: (from: number, to: number, isMutual: boolean) => void): void {
+  for (const key of cuts.keys()) {
+    const [from, to] = [Math.floor(key / 0x1_0000), key % 0x1_0000];
+    visit(from, to, cuts.has(pair(to, from)));
+  }
+}
+
 /** The first instant at or after `now` of the schedule since + w, since + 3w, since + 7w … (each wait twice the last). */
 export function nextRetransmission(since: number, now: number, firstWait: number): number {
   let at = since + firstWait;

@@ -52,6 +52,11 @@ export interface Chaos {
   dueAt: number;
 }
 
+/** The address of a process at one time, with its name. */
+export interface Endpoint extends Address {
+  readonly name: string;
+}
+
 export interface RunState {
   readonly seed: number;
   now: number;
@@ -76,6 +81,8 @@ export interface RunState {
   outside: number;
   /** Interned id -> process index. */
   readonly claims: Map<number, number>;
+  /** C78. The server that a person has pointed the clients at, or null. */
+  endpoint: Endpoint | null;
   /** N13. Chaos: actions that the run does by itself, or null. */
   chaos: Chaos | null;
   readonly chance: Stream;
@@ -100,6 +107,7 @@ export const createRunState = (seed: number, usual: Path): RunState => ({
   interned: new Map(),
   outside: -1,
   claims: new Map(),
+  endpoint: null,
   chaos: null,
   chance: createStream(seed, 0xfffe, 'chaos'),
   observed: null,
@@ -155,6 +163,11 @@ export function processAtIndex(run: RunState, index: number): ProcessRecord {
   const process = run.processes[index];
   if (!process) throw new Error(`no process ${index}`);
   return process;
+}
+
+export function endpointAt(run: RunState, index: number): Endpoint {
+  const { addresses, name } = processAtIndex(run, index);
+  return { ...addresses.client, name };
 }
 
 export function streamOf(run: RunState, index: number, name: string): Stream {

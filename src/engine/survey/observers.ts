@@ -4,37 +4,41 @@ import { afterAction, afterInput, createCheckers, memoriesIn, onNote, violations
 import type { CheckerState, PromiseChecks, Violation, Watch } from '../checkers';
 import { atRest } from '../checkers/rest';
 import { stalenessOf } from '../checkers/staleness';
-import { isServer, serversOf } from '../checkers/world';
+import { isServer } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { Config } from '../config';
 import type { Loop } from '../kernel/loop';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
-import { isCut } from '../kernel/paths';
+import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
-import type { Instant } from '../kernel/time';
 import type { TerminalState } from '../terminal/state';
-import { isWhollyServed } from './ring';
-import { isReplica } from '../server';
-
-import type { LedgerTotals, Totals } from './view';
+import { indexOf } from '../actions/context';
+import type { Action } from '../record';
+import { checkAfterAction, checkAfterInput, createMonitor, markChange } from '../service/monitor';
+import type { Monitor } from '../service/monitor';
+import { totalAt } from '../service/outages';
+import type { Period } from '../service/outages';
+import { EVERYBODY, namesOf } from '../world/zones';
+import { cutsIn } from './cuts';
+import type { Blocker, Cut, LedgerTotals, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { writesAtRisk } from '../checkers/risk';
 import { placesOf, rowsFrom } from '../checkers/rows';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
 
 interface Observed {
-  /** The time since which some slot has not been served, or null. */
-  unservedSince: number | null;
-  /** µs of earlier stretches without service. */
-  unserved: number;
+  readonly monitor: Monitor;
+  /** The totals when the last incident began. */
+  before: { readonly unserved: number; readonly lost: number };
+  network: { readonly immutable: true; readonly cuts: readonly Cut[] };
   readonly checkers: CheckerState;
   /** The shard of each node by its index. It decides the colour, and changes when the node changes its master. */
   readonly shards: Map<number, number>;
 }
 
 /** Notes after which service may have been lost or restored. */
-const turns: readonly string[] = [
+const turns: ReadonlySet<string> = new Set([
   'promoted',
   'demoted',
   'becameMaster',
@@ -48,12 +52,31 @@ const turns: readonly string[] = [
   'clusterDown',
   'clusterUp',
   'exited',
-];
+  'slotOpened',
+  'slotClosed',
+  'foundMaster',
+  'slotTableUpdated',
+  'clientError',
+  'clientTimeout',
+  '+promoted-slave',
+  '+switch-master',
+]);
+
+/** Notes that begin an incident, unless an outage is going on. */
+const incidents: ReadonlySet<string> = new Set([
+  'killed',
+  'unplugged',
+  'exited',
+  'frozen',
+  'cut',
+  'diskStalled',
+  'manualFailoverStarted',
+]);
 
 export interface Observers {
   onNote(n: NoteNumber, process: string, body: NoteBody): void;
   onHandled(process: number, input: Input): void;
-  onAct(): void;
+  onAct(action: Action, isRefused: boolean): void;
   /** The run has been restored to another instant. */
   onRestored(): void;
 }
@@ -71,31 +94,39 @@ export function createObservers(
     if (isServer(kind)) shards.set(index, shards.size);
   });
   for (const [index, number] of shards) shards.set(index, firstShard(config, number));
-  held.run.observed = { unservedSince: null, unserved: 0, checkers, shards } satisfies Observed;
+  held.run.observed = {
+    monitor: createMonitor(held.run, config),
+    before: { unserved: 0, lost: 0 },
+    network: { immutable: true, cuts: [] },
+    checkers,
+    shards,
+  } satisfies Observed;
   const watch: { -readonly [Part in keyof Watch]: Watch[Part] } = {
     world: held.run, // set before each use, since a getter is slow
     say: (process, note) => loop.note(process, note),
     checks,
     memories: memoriesIn(held.run),
   };
-  // Set and cleared within one event: service is checked when the handler has returned and all states are complete.
-  let turned = false;
   return {
     onNote(n, process, body) {
-      if (turns.includes(body.type)) turned = true;
+      const state = stateOf(held.run);
+      const { writes } = state.monitor;
+      if (turns.has(body.type)) markChange(state.monitor, held.run.now);
+      if (writes.since === null && incidents.has(body.type))
+        state.before = { unserved: writes.total, lost: state.checkers.ledger.lost };
       followShard(held.run, config, process, body);
-      onNote(stateOf(held.run).checkers, n, process, body);
+      onNote(state.checkers, n, process, body);
     },
     onHandled(process, input) {
       watch.world = held.run;
-      if (turned) lookAtService(held.run);
-      turned = false;
+      checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
-    onAct() {
+    onAct(action, isRefused) {
       watch.world = held.run;
-      lookAtService(held.run);
-      turned = false;
+      if (!isRefused && (action.type === 'cut' || action.type === 'heal'))
+        followCuts(held.run, config, action);
+      if (!isRefused) checkAfterAction(monitorOf(held.run), held.run);
       afterAction(stateOf(held.run).checkers, watch);
     },
     onRestored() {
@@ -124,11 +155,10 @@ function firstShard({ masters, replicas, formed }: Config, number: number): numb
 
 function followShard(run: RunState, config: Config, name: string, body: NoteBody): void {
   const { shards } = stateOf(run);
-  const indexOf = (wanted: string): number => run.processes.findIndex((process) => process.name === wanted);
-  if (body.type === 'added') shards.set(indexOf(name), firstShard(config, shards.size));
+  if (body.type === 'added') shards.set(indexOf(run, name), firstShard(config, shards.size));
   if (!('master' in body) || !moves.includes(body.type)) return;
-  const shard = shards.get(indexOf(body.master as string));
-  if (shard !== undefined) shards.set(indexOf(name), shard);
+  const shard = shards.get(indexOf(run, body.master as string));
+  if (shard !== undefined) shards.set(indexOf(run, name), shard);
 }
 
 /** Notes of a node that begins to copy another master. */
@@ -136,39 +166,43 @@ const moves: readonly string[] = ['demoted', 'replicates', 'replicaMigrated'];
 
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 
-function lookAtService(run: RunState): void {
-  const state = stateOf(run);
-  const served = everySlotServed(run);
-  if (!served && state.unservedSince === null) state.unservedSince = run.now;
-  else if (served && state.unservedSince !== null) {
-    state.unserved += run.now - state.unservedSince;
-    state.unservedSince = null;
-  }
-}
+// ── Service ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function everySlotServed(run: RunState): boolean {
-  if (run.processes.some(({ kind }) => kind === 'node')) return isWhollyServed(run);
-  const masters = serversOf(run).filter(({ status, server }) => status === 'up' && !isReplica(server));
-  const asking = run.processes.flatMap(({ kind }, index) =>
-    kind === 'client' || kind === 'workload' ? [index] : [],
-  );
-  const reaches = (from: number, to: number): boolean =>
-    !isCut(run.paths, from, to) && !isCut(run.paths, to, from);
-  return masters.some(({ index }) => asking.length === 0 || asking.some((client) => reaches(client, index)));
+export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
+export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
+
+/** V1. The assumed client is among the processes that `*` stands for. */
+function followCuts(run: RunState, config: Config, action: Extract<Action, { type: 'cut' | 'heal' }>): void {
+  const state = stateOf(run);
+  const { isolated } = state.monitor;
+  const { from = [], to = [] } = action;
+  const opposite = from.includes(EVERYBODY) ? to : to.includes(EVERYBODY) ? from : [];
+  for (const name of namesOf(run, config, opposite, []))
+    isolated[action.type === 'cut' ? 'add' : 'delete'](indexOf(run, name));
+  const cut = cutProcesses(run.paths);
+  for (const index of isolated) if (!cut.has(index)) isolated.delete(index);
+  state.network = { immutable: true, cuts: cutsIn(run) };
 }
 
 export interface Service {
-  /** µs in which not every slot was served. Without a cluster: in which no master could be asked. */
+  /** µs in which some client could not write to some slot, and could not read from one. */
   readonly missing: number;
-  /** Since when it has been so, or null. */
-  readonly since: Instant | null;
+  readonly missingReads: number;
+  /** Since when writes fail and why, or null. */
+  readonly since: number | null;
+  readonly blocker: Blocker | null;
+  /** The earlier periods in which writes failed. */
+  readonly outages: readonly Period[];
 }
 
 export function service({ run }: { readonly run: RunState }): Service {
-  const { unserved, unservedSince } = stateOf(run);
+  const { writes, reads, blocker } = monitorOf(run);
   return {
-    missing: unserved + (unservedSince === null ? 0 : run.now - unservedSince),
-    since: unservedSince as Instant | null,
+    missing: totalAt(writes, run.now),
+    missingReads: totalAt(reads, run.now),
+    since: writes.since,
+    blocker,
+    outages: writes.ended,
   };
 }
 
@@ -219,7 +253,8 @@ const terminalsOf = (run: RunState): TerminalState[] =>
 
 /** The totals that the page shows. */
 export function totals(run: RunState): Totals {
-  const { unserved, unservedSince, checkers } = stateOf(run);
+  const { monitor, before, checkers } = stateOf(run);
+  const unserved = totalAt(monitor.writes, run.now);
   const writesLost = checkers.ledger.lost;
   const sum = { requests: 0, redirects: 0, errors: 0, writesAcknowledged: 0 };
   for (const client of clientsOf(run)) {
@@ -232,6 +267,9 @@ export function totals(run: RunState): Totals {
     ...sum,
     writesLost,
     writesAtRisk: writesAtRisk(checkers.ledger, run),
-    unserved: unserved + (unservedSince === null ? 0 : run.now - unservedSince),
+    unserved,
+    unreadable: totalAt(monitor.reads, run.now),
+    unservedInIncident: unserved - before.unserved,
+    lostInIncident: writesLost - before.lost,
   };
 }

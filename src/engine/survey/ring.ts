@@ -4,11 +4,7 @@
 import type { Ownership } from '../cluster/slots';
 import { NOBODY, SLOTS, eachRun } from '../cluster/slots';
 import type { PeerTable } from '../cluster/table';
-import { nodeAt } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
-import { iAmMaster } from '../cluster/cluster';
-import type { NodeState } from '../cluster/cluster';
-import type { RunState } from '../kernel/state';
 import type { Range } from './view';
 
 /** A range of slots with one owner, or with NOBODY. */
@@ -40,21 +36,9 @@ export function highestClaims(nodes: readonly SeenNode[]): Claims {
     const before = runs.at(-1);
     if (before && before.owner === owner) before.last = last;
     else runs.push({ first, last, owner });
-    return true;
   });
   const slots = byOwner(runs);
   return { runs, slots, owners: slots.size };
-}
-
-/** Whether every slot is served by its owner. Stops at the first one that is not. */
-export function isWhollyServed(run: RunState): boolean {
-  const running = run.processes.filter(({ kind, status }) => kind === 'node' && status === 'up');
-  const opinions = distinct(running.map(({ state }) => (state as NodeState).cluster));
-  const isServing = (owner: number): boolean => {
-    const seen = nodeAt(run, run.claims.get(owner) ?? -1);
-    return seen !== null && serves(seen);
-  };
-  return opinions.length > 0 && goRound(opinions, (_first, _last, owner) => isServing(owner));
 }
 
 /** Nodes share one slot map until one of them learns something else, so few maps differ. */
@@ -69,19 +53,18 @@ function distinct(clusters: readonly Opinion[]): Opinion[] {
   return [...seen.values()];
 }
 
-/** Goes round the ring, with a place in each opinion, while `visit` returns true. Returns whether it reached the end. */
+/** Goes round the ring, with a place in each opinion. */
 function goRound(
   opinions: readonly Opinion[],
-  visit: (first: number, last: number, owner: number) => boolean,
-): boolean {
+  visit: (first: number, last: number, owner: number) => void,
+): void {
   const places = opinions.map(() => 0);
   const endOf = (i: number): number => opinions[i]?.ownership.firsts[(places[i] as number) + 1] ?? SLOTS;
   for (let first = 0, next = SLOTS; first < SLOTS; first = next, next = SLOTS) {
     for (let i = 0; i < places.length; i++) next = Math.min(next, endOf(i));
-    if (!visit(first, next - 1, highest(opinions, places))) return false;
+    visit(first, next - 1, highest(opinions, places));
     for (let i = 0; i < places.length; i++) if (endOf(i) === next) places[i] = (places[i] as number) + 1;
   }
-  return true;
 }
 
 /** The owner with the highest config epoch in any opinion; of equal ones the first. */
@@ -116,7 +99,3 @@ export function rangesByOwner(ownership: Ownership): ReadonlyMap<number, readonl
   eachRun(ownership, (first, last, owner) => void runs.push({ first, last, owner }));
   return byOwner(runs);
 }
-
-/** A node serves its slots if it runs, believes that it is a master, and considers the cluster up. */
-export const serves = ({ status, node: { cluster } }: SeenNode): boolean =>
-  status === 'up' && iAmMaster(cluster) && cluster.state === 'ok';

@@ -11,9 +11,9 @@ import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
-import { shardOf, staleness, totals } from './observers';
+import { cutsOf, monitorOf, shardOf, staleness, totals } from './observers';
 import { toInstant, outlook } from './outlook';
-import { highestClaims, isWhollyServed, rangesByOwner, serves } from './ring';
+import { highestClaims, rangesByOwner } from './ring';
 import type { Claims } from './ring';
 import {
   copyProgress,
@@ -29,13 +29,18 @@ import { zoneOf } from '../world/zones';
 import type { ClientView, ElectionView, Range, Segment, ServerView, Survey } from './view';
 import { withoutSlots } from './withoutSlots';
 import type { ServerAlone } from './withoutSlots';
+import { inEffect } from '../service/condition';
+import { withService } from './served';
 
 export function survey(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {
     const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config) : [];
+    const { ring, ...processes } = withoutSlots(serverViews(run, config), sentinels);
     return {
-      ...withoutSlots(serverViews(run, config), sentinels),
+      ...processes,
+      ring: withService(run, ring),
       outlook: [],
+      cuts: cutsOf(run),
       clients: clients(run),
       totals: totals(run),
       operating: false,
@@ -51,19 +56,14 @@ export function survey(run: RunState, config: Config): Survey {
   return {
     nodes: views,
     sentinels: [],
-    ring: segments(byId, claims, views),
+    ring: withService(run, segments(byId, claims, views)),
     outlook: outlook(run, nodes, claims, views),
+    cuts: cutsOf(run),
     clients: clients(run),
     totals: totals(run),
     operating: isOperating(run),
   };
 }
-
-/** What a survey's ring would say: every slot is served or, without slots, a master runs. */
-export const isServed = (run: RunState, { deployment }: Config): boolean =>
-  deployment === 'cluster'
-    ? isWhollyServed(run)
-    : serversOf(run).some(({ status, server }) => status === 'up' && !isReplica(server));
 
 /** The views of servers without a cluster, each by itself. */
 function serverViews(run: RunState, config: Config): ServerAlone[] {
@@ -99,6 +99,9 @@ const blank: ServerView = {
   behind: null,
   linkUp: false,
   refusesWrites: false,
+  condition: null,
+  busyWith: null,
+  diskStalled: false,
   copying: null,
   keys: 0,
   maxmemory: 0,
@@ -136,6 +139,9 @@ type OwnView = Pick<
   | 'behind'
   | 'linkUp'
   | 'refusesWrites'
+  | 'condition'
+  | 'busyWith'
+  | 'diskStalled'
   | 'copying'
   | 'keys'
   | 'maxmemory'
@@ -150,6 +156,7 @@ function ownView(
   head: SeenServer | null = master,
 ): OwnView {
   const { index, name, status, server, cluster } = seen;
+  const episode = status === 'up' ? inEffect(monitorOf(run).episodes[index], run.now) : null;
   const lag = lagOf(seen, master);
   const isMaster = cluster === null ? !isReplica(server) : iAmMaster(cluster);
   return {
@@ -164,6 +171,9 @@ function ownView(
     behind: behindOf(run, seen, head, head === master ? lag : null),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
+    condition: episode?.condition ?? null,
+    busyWith: episode?.command ?? null,
+    diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     copying: copyProgress(server),
     keys: keyCount(server),
     maxmemory: server.parameters.maxmemory,
@@ -298,7 +308,7 @@ function segments(
   byId: ReadonlyMap<number, SeenNode>,
   claims: Claims,
   views: readonly ServerView[],
-): Segment[] {
+): Omit<Segment, 'served'>[] {
   const shards = new Map(views.map(({ name, shard }) => [name, shard]));
   return claims.runs.map(({ first, last, owner }) => {
     const found = byId.get(owner);
@@ -307,7 +317,6 @@ function segments(
       last,
       owner: found?.name ?? null,
       shard: shards.get(found?.name ?? '') ?? 0,
-      served: found !== undefined && serves(found),
     };
   });
 }

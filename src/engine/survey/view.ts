@@ -55,6 +55,11 @@ export interface ServerView extends ProcessView {
   readonly linkUp: boolean;
   /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
   readonly refusesWrites: boolean;
+  /** Null unless its process is up. With `busy`, the command in capitals, if a client has sent it. */
+  readonly condition: ServerCondition | null;
+  readonly busyWith: string | null;
+  /** Its disk syncs nothing. It may go on serving meanwhile. */
+  readonly diskStalled: boolean;
   /** Progress of a full copy, 0…1, or null. */
   readonly copying: number | null;
   readonly clusterState: 'ok' | 'fail';
@@ -91,8 +96,54 @@ export interface Segment {
   /** The node with the highest claim, or null if no node claims it. */
   readonly owner: string | null;
   readonly shard: number;
-  /** The owner runs, believes that it owns the slots, and considers the cluster up, so it would serve a request. */
+  /** V1. Every client would get its write acknowledged, though perhaps by a master that is being replaced. */
   readonly served: boolean;
+  /** Why writes fail, and why reads do. Each is absent while they succeed. */
+  readonly blocker?: Blocker;
+  readonly readBlocker?: Blocker;
+}
+
+/** V2. Why a running server answers late, not at all, or refuses writes. */
+export type ServerCondition =
+  | 'loading' // it reads its data set
+  | 'diskStalled' // it waits for its disk, or would at its next write
+  | 'busy' // with one long command
+  | 'paused' // by CLIENT PAUSE, a manual failover or a shutdown
+  | 'overloaded' // requests queue up; clients fail only when the queue is longer than they wait
+  | 'outOfMemory'
+  | 'noReplicas'; // min-replicas-to-write
+
+/** V2. Why a client's request fails. */
+export type OutageCause =
+  | ServerCondition
+  | 'noOwner' // no node claims the slot by its own table
+  | 'dead'
+  | 'frozen'
+  | 'unreachable' // a cut between client and server
+  | 'retransmission' // the network works again, but TCP has not sent the request again yet
+  | 'slowLink' // the reply would come after the client's timeout
+  | 'oldAddress' // the master is no longer at the address that the client has, and nothing tells it the new one
+  | 'noSentinel' // the client needs a master, and reaches no sentinel that names one
+  | 'clusterDown'
+  | 'redirectLoop' // a slot migrates to a node that does not import it
+  | 'readOnly' // the server is a replica
+  | 'masterDown' // replica-serve-stale-data
+  | 'noAuth'
+  | 'maxClients';
+
+export interface Blocker {
+  readonly cause: OutageCause;
+  /** The process at which the request fails. It need not be the owner: a client may still wait at an old master or a sentinel. */
+  readonly node: string | null;
+  /** The first client that is affected; null for the assumed client of a world without clients. */
+  readonly client: string | null;
+}
+
+/** No process in `from` can send to one in `to`. Unless it is one way, `from` is the smaller side. Cuts do not overlap. */
+export interface Cut {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly oneWay: boolean;
 }
 
 /** Whether the slots of a master that does not serve will be taken over, or why not. One for each such master. */
@@ -155,8 +206,12 @@ export interface Totals {
   readonly writesLost: number;
   /** W11. Acknowledged writes that will be lost if things go on as they are. */
   readonly writesAtRisk: number;
-  /** Virtual time during which some slot was not served, µs. */
+  /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */
   readonly unserved: number;
+  readonly unreadable: number;
+  /** The parts of `unserved` and `writesLost` since the last fault or manual failover that began while all was served. */
+  readonly unservedInIncident: number;
+  readonly lostInIncident: number;
 }
 
 /** What a sentinel believes, and the truth about its process. */
@@ -201,6 +256,7 @@ export interface Survey {
   readonly sentinels: readonly SentinelView[];
   readonly ring: readonly Segment[];
   readonly outlook: readonly Outlook[];
+  readonly cuts: readonly Cut[];
   readonly clients: readonly ClientView[];
   readonly totals: Totals;
   /** A person's redis-cli --cluster is at work. */

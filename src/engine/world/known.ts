@@ -13,7 +13,9 @@ import type { ProcessRecord, RunState } from '../kernel/state';
 export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kind'> {
   if (config.deployment === 'cluster') return knownInCluster(run, config);
   const members = config.masters * (1 + config.replicas);
-  const seeds = Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index)));
+  const servers = Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index)));
+  const { endpoint } = run;
+  const seeds = endpoint ? [endpoint, ...servers.filter(({ name }) => name !== endpoint.name)] : servers;
   const sentinels = run.processes.filter(({ kind }) => kind === 'sentinel').map(placeOf);
   const group = { readFrom: config['read-from'], members, sentinels };
   return { seeds, group, slotTable: new Int16Array(0), timeout: config['client-timeout'] };

@@ -69,6 +69,7 @@ export const notes: NoteTexts = {
       : how === 'delay'
         ? say`delayed a ${kind} from ${from} to ${to} by ${length(delay)}`
         : say`doubled a ${kind} from ${from} to ${to}`,
+  repointed: ({ process }) => say`pointed the clients at ${process}`,
   diskStalled: ({ process, stall }) => say`stalled the disk of ${process} for ${length(stall)}`,
   chaosChanged: ({ rate, may }) =>
     rate === 0

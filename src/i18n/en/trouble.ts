@@ -21,6 +21,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   socketClosed: (about) => `connection ${about} is not open`,
   tooManyNodes: (about) => `there are ${about} nodes already`,
   addressTaken: (about) => `another process listens at ${about}`,
+  findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
   noBus: (about) => `${about} has no bus`,
 };
 

@@ -16,18 +16,15 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
   const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };
   let losses = noLosses;
   return () => {
-    const { totals, outlook, nodes, sentinels, ring } = simulation.survey();
-    paint(
-      strip,
-      ring.every(({ served }) => served),
-      simulation.now,
-    );
+    const { totals, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
+    paint(strip, simulation.service(), simulation.now);
     losses = lossesNow(losses, notes, totals.writesLost);
     return {
       run,
       nodes,
       sentinels,
       outlook,
+      cuts,
       ring,
       notes: [...notes],
       strip: printStrip(strip, []),

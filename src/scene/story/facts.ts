@@ -4,7 +4,7 @@ import type { Away, Cost, CutLine } from '../../i18n';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView } from '../run';
 import { hasSeat } from '../../engine/names';
 
-export type Known = Pick<RunView, 'ring' | 'outlook' | 'notes' | 'strip'> & {
+export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes' | 'strip'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly run: RunInfo;

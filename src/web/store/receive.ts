@@ -84,6 +84,7 @@ function changes(frame: Frame, state: State): Partial<State> {
     changed.nodes = merged(frame.reset ? [] : state.nodes, frame.nodes);
   if (frame.ring) changed.ring = frame.ring;
   if (frame.outlook) changed.outlook = frame.outlook;
+  if (frame.cuts) changed.cuts = frame.cuts;
   if (frame.strip) changed.strip = frame.strip;
   if (frame.branches) changed.branches = frame.branches;
   if (frame.processes && state.run) changed.run = { ...state.run, processes: frame.processes };

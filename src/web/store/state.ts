@@ -155,6 +155,9 @@ export const noTotals: Totals = {
   writesLost: 0,
   writesAtRisk: 0,
   unserved: 0,
+  unreadable: 0,
+  unservedInIncident: 0,
+  lostInIncident: 0,
 };
 
 export const defaultSettings: Settings = {

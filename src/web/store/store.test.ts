@@ -33,6 +33,9 @@ const totals = {
   writesLost: 0,
   writesAtRisk: 0,
   unserved: 0,
+  unreadable: 0,
+  unservedInIncident: 0,
+  lostInIncident: 0,
 };
 const quiet: Frame = {
   at: 1,
@@ -48,6 +51,7 @@ const quiet: Frame = {
   nodes: [],
   ring: null,
   outlook: null,
+  cuts: null,
   clients: [],
   totals,
   end: 1,

@@ -11,6 +11,7 @@ export const emptyRun = {
   nodes: [],
   ring: [],
   outlook: [],
+  cuts: [],
   notes: [],
   strip: { marks: [], unserved: [], open: false, actions: [] },
   branches: { current: 1, given: 0, all: [], undo: null, redo: null },

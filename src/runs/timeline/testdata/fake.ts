@@ -32,12 +32,16 @@ const totals = {
   writesLost: 0,
   writesAtRisk: 0,
   unserved: 0,
+  unreadable: 0,
+  unservedInIncident: 0,
+  lostInIncident: 0,
 };
 const survey: Survey = {
   nodes: [],
   sentinels: [],
   ring: [],
   outlook: [],
+  cuts: [],
   clients: [],
   totals,
   operating: false,
@@ -105,7 +109,7 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       state = { ...(checkpoint.state as FakeState) };
     },
     survey: () => survey,
-    isServed: () => true,
+    service: () => ({ missing: 0, missingReads: 0, since: null, blocker: null, outages: [] }),
     read() {
       throw new Error('a fake cannot be looked into');
     },

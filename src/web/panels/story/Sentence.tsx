@@ -23,6 +23,7 @@ function useHeadline(): Headline | null {
   const nodes = useRunState((state) => state.nodes);
   const ring = useRunState((state) => state.ring);
   const outlook = useRunState((state) => state.outlook);
+  const cuts = useRunState((state) => state.cuts);
   const notes = useRunState((state) => state.notes);
   const strip = useRunState((state) => state.strip);
   const lost = useLostSince(notes);
@@ -30,7 +31,19 @@ function useHeadline(): Headline | null {
   const now = useRunLive(({ at }) => justFrom(notes, at));
   if (nodes.length === 0 || !run) return null;
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
-  const known = { run, nodes: servers, sentinels, ring, outlook, notes, strip, lost, atRisk, justFrom: now };
+  const known = {
+    run,
+    nodes: servers,
+    sentinels,
+    ring,
+    outlook,
+    cuts,
+    notes,
+    strip,
+    lost,
+    atRisk,
+    justFrom: now,
+  };
   return headlineOf(known, words);
 }
 

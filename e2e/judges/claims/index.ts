@@ -1,0 +1,4 @@
+// All judges of the page's words, in the order in which a screen is read.
+import type { ClaimJudge } from './claim';
+
+export const claimJudges: readonly ClaimJudge[] = [];

@@ -1,0 +1,80 @@
+// `npm run judge -- claims|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
+import { parseArgs } from 'node:util';
+import { catalogue as en } from '../../src/i18n/en';
+import { catalogue as ko } from '../../src/i18n/ko';
+import { parseCount } from '../../src/node/cli/options';
+import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { checkClaims } from './checkClaims';
+import type { Finding } from './checkClaims';
+import { claimJudges } from './claims';
+import { randomRun, transcriptOf } from './randomRun';
+import { screensOf } from './screens';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seeds: { type: 'string', default: '100' },
+    from: { type: 'string', default: '1' },
+    only: { type: 'string', multiple: true },
+    show: { type: 'string', default: '1' },
+  },
+});
+const first = parseCount('from', values.from);
+const seeds = Array.from({ length: parseCount('seeds', values.seeds) }, (_, index) => first + index);
+const judges = claimJudges.filter(({ name }) => values.only?.includes(name) ?? true);
+if (judges.length === 0)
+  throw new Error(`--only: expected ${claimJudges.map(({ name }) => name).join(', ')}`);
+const print = (text: string): boolean => process.stdout.write(`${text}\n`);
+
+/** Prints the shortest runs of each kind. */
+function report(findings: readonly Finding[]): void {
+  for (const kind of new Set(findings.map((each) => each.kind))) {
+    const runs = findings.filter((each) => each.kind === kind).map(({ transcript }) => transcript);
+    print(`${kind}: ${runs.length} runs`);
+    runs
+      .toSorted((a, b) => a.length - b.length)
+      .slice(0, parseCount('show', values.show))
+      .forEach((run) => print(run));
+  }
+  print(`${seeds.length} seeds, ${findings.length} findings`);
+  if (findings.length > 0) process.exitCode = 1;
+}
+
+function claims(): void {
+  const reached = new Map<string, number>();
+  const findings = seeds.flatMap((seed) => checkClaims(randomRun(seed), judges, reached));
+  const kinds = judges.flatMap(({ name, kinds: own }) => own.map((kind) => `${name}/${kind}`));
+  print(
+    `${[...reached.values()].reduce((sum, count) => sum + count, 0)} statements of ${reached.size} kinds`,
+  );
+  print(`not reached: ${kinds.filter((kind) => !reached.has(kind)).join(', ') || 'none'}`);
+  report(findings);
+}
+
+/** One random screen of each seed, in both languages, for a person to read. */
+function read(): void {
+  for (const seed of seeds) {
+    const chance = chanceFrom(~seed);
+    let [count, chosen] = [0, ''];
+    for (const screen of screensOf(randomRun(seed))) {
+      if (chance(++count) > 0) continue;
+      const lines = judges
+        .filter(({ deployments }) => deployments.includes(screen.run.simulation.config.deployment))
+        .flatMap((judge) =>
+          [en, ko].map(
+            (words) =>
+              `${judge.name}: ${judge
+                .statements(screen)
+                .map((each) => each.text(words))
+                .join(' ¦ ')}`,
+          ),
+        );
+      chosen = [transcriptOf(screen.run, `seed ${seed}`).trim(), ...lines, ''].join('\n');
+    }
+    print(chosen);
+  }
+}
+
+const command = new Map(Object.entries({ claims, read })).get(positionals[0] ?? '');
+if (!command) throw new Error('expected claims or read');
+command();

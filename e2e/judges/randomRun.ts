@@ -1,0 +1,86 @@
+// The run of one seed: a random world, and up to seven moves. Moves come alone, several at once, or in the middle of an election.
+import { create } from '../../src/engine';
+import type { Action, Config, Instant, Note, Simulation, TimedAction } from '../../src/engine';
+import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { copyRun, isMistake, parseTimed } from '../../src/runs/transcript';
+import { drawLines } from './randomActions';
+import { drawWorld, oneOf } from './randomWorld';
+import { messagesUnderWay } from '../../src/engine/kernel/tamper';
+
+export interface RandomRun {
+  readonly simulation: Simulation;
+  /** All notes and all accepted actions so far. */
+  readonly notes: readonly Note[];
+  readonly timeline: readonly TimedAction[];
+  /** Makes one event or one move, or lets time pass until then. Returns false at the end of the run. */
+  step(until: number): boolean;
+}
+
+export interface RunOptions {
+  /** Replaces settings of the world. */
+  readonly config?: Partial<Config>;
+  readonly allows?: (action: Action) => boolean;
+}
+
+export function actionOf(line: string): Action {
+  const parsed = parseTimed(`0s ${line}`);
+  if (isMistake(parsed)) throw new Error(`${line}: ${parsed.message}`);
+  return parsed.action;
+}
+
+const LAST_WAIT = 14_000_000;
+const electing: ReadonlySet<Note['type']> = new Set([
+  'fail',
+  'electionStarted',
+  'promoted',
+  '+odown',
+  '+try-failover',
+  '+selected-slave',
+  '+promoted-slave',
+] as const);
+
+export function randomRun(seed: number, { config, allows = () => true }: RunOptions = {}): RandomRun {
+  const chance = chanceFrom(seed);
+  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
+  let left = 1 + chance(7);
+  let dueAt = 1_000_000 + chance(2_000_000);
+  const note = (heard: Note): void => {
+    notes.push(heard);
+    if (left > 0 && electing.has(heard.type) && chance(8) === 0)
+      dueAt = Math.min(dueAt, heard.at + 1 + chance(400));
+  };
+  const simulation = create({ ...drawWorld(seed, chance), ...config }, seed, { listener: { note } });
+  const message = (): number | null => messagesUnderWay(simulation.state)[0]?.number ?? null;
+  function move(): void {
+    for (const line of drawLines({
+      chance,
+      config: simulation.config,
+      survey: simulation.survey(),
+      message,
+    })) {
+      const action = actionOf(line);
+      if (allows(action) && simulation.act(action) === null) timeline.push({ at: simulation.now, action });
+    }
+    left -= 1;
+    dueAt +=
+      left === 0
+        ? LAST_WAIT
+        : oneOf(chance, [0, chance(2_000_000), 3_000_000 + chance(9_000_000), 8_000_000]);
+  }
+  function step(until: number): boolean {
+    const end = Math.min(until, dueAt) as Instant;
+    if (simulation.step(end)) return true;
+    simulation.runUntil(end);
+    if (end < dueAt) return true;
+    if (left === 0) return false;
+    move();
+    return true;
+  }
+  return { simulation, notes, timeline, step };
+}
+
+/** The run so far, to drop on the page or to give to `hashslot run`. */
+export const transcriptOf = (
+  { simulation: { config, seed, now }, timeline }: RandomRun,
+  title: string,
+): string => copyRun({ config, seed, timeline, end: now }, title);

@@ -1,0 +1,61 @@
+// The screens of a run: what the page would hold at many instants, beside the engine's own state.
+import { create } from '../../src/engine';
+import type { Instant, Note, Simulation } from '../../src/engine';
+import { eyes } from '../../src/scene/story/eyes';
+import type { Look } from '../../src/scene/story/eyes';
+import { isShown } from '../../src/worker/story';
+import { createStrip, markNote } from '../../src/worker/strip';
+import type { RandomRun } from './randomRun';
+
+export interface Screen {
+  /** What the page knows. Only the code under test may read it. */
+  readonly look: Look;
+  /** The truth, for claims: `simulation.state`, all notes and all actions. Valid until the next screen. */
+  readonly run: RandomRun;
+}
+
+/** At least so often, µs; and after each event that the page tells. */
+const EVERY = 500_000;
+
+export function* screensOf(run: RandomRun): Generator<Screen> {
+  const { simulation, notes } = run;
+  const [counts, strip, shown] = [new Map<string, number>(), createStrip(), [] as Note[]];
+  const look = eyes(simulation, strip, shown);
+  for (let read = 0, next = EVERY; run.step(next);) {
+    const before = shown.length;
+    for (; read < notes.length; read++) {
+      const note = notes[read] as Note;
+      markNote(strip, note);
+      if (isShown(note, counts)) shown.push(note);
+    }
+    if (simulation.now >= next) next += EVERY;
+    else if (shown.length === before) continue;
+    yield { look: look(), run };
+  }
+}
+
+export interface Fork {
+  readonly simulation: Simulation;
+  /** The notes since the fork. */
+  readonly notes: readonly Note[];
+  /** Runs until a note fits, or for so many µs. */
+  waitFor(fits: (note: Note) => boolean, within: number): Note | null;
+}
+
+/** A copy of the run in which nobody does anything more: for claims about what will happen, or would. */
+export function fork({ run: { simulation: original } }: Screen): Fork {
+  const notes: Note[] = [];
+  const simulation = create(original.config, original.seed);
+  simulation.restore(original.checkpoint());
+  if (simulation.state.chaos) simulation.act({ type: 'chaos', rate: 0 });
+  simulation.listen({ note: (note) => notes.push(note) });
+  function waitFor(fits: (note: Note) => boolean, within: number): Note | null {
+    const end = (simulation.now + within) as Instant;
+    let read = 0;
+    do for (; read < notes.length; read++) if (fits(notes[read] as Note)) return notes[read] as Note;
+    while (simulation.step(end));
+    simulation.runUntil(end);
+    return null;
+  }
+  return { simulation, notes, waitFor };
+}

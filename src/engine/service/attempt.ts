@@ -1,0 +1,137 @@
+// What one request of one client would get from one server right now. Source: SPEC V1 to V3.
+// Boundary: reads only. cluster.ts and group.ts say which servers the client would ask.
+import type { ClientState, Link } from '../client/state';
+import { MOST_UNANSWERED } from '../client/workload';
+import type { NodeState } from '../cluster/cluster';
+import { busConnections } from '../cluster/table';
+import { CLIENT, SERVER, lastArrival, processAt } from '../kernel/connections';
+import { RETRANSMISSION_US, isCut, pathBetween } from '../kernel/paths';
+import type { Path } from '../kernel/paths';
+import { listenerAt, processAtIndex } from '../kernel/state';
+import type { ProcessRecord, RunState } from '../kernel/state';
+import { countClients } from '../server/clients/client';
+import { pausedNow } from '../server/clients/pause';
+import type { Blocker, OutageCause } from '../survey/view';
+import { inEffect, queueTime, refusalOf, serverOf } from './condition';
+import type { Episode } from './condition';
+
+/** A client that wants to write or read. */
+export interface Caller {
+  readonly run: RunState;
+  /** Its process, or -1 for the assumed client of a world without clients. */
+  readonly index: number;
+  /** Null for the assumed client and for real programs. They know all addresses and passwords. */
+  readonly client: ClientState | null;
+  readonly writes: boolean;
+  readonly timeout: number;
+  /** By process index. */
+  readonly episodes: readonly (Episode | null)[];
+  /** The processes that are cut off from `*`, and so from the assumed client. */
+  readonly isolated: ReadonlySet<number>;
+}
+
+export const blocker = ({ run, index }: Caller, cause: OutageCause, at: number): Blocker => ({
+  cause,
+  node: run.processes[at]?.name ?? null,
+  client: run.processes[index]?.name ?? null,
+});
+
+/** The process at the other end of the link, or -1. */
+export const peerOf = (run: RunState, link: Link): number =>
+  link.connection === null ? listenerAt(run, link) : processAt(run.connections, link.connection, SERVER);
+
+/** N1, N2. Half of all round trips take at least so long. */
+function roundTrip({ latency, jitter, loss }: Path): number {
+  let time = 2 * latency + jitter;
+  for (let lost = loss, wait = RETRANSMISSION_US; (1 - lost) * (1 - lost) < 0.5 && wait < 1e9; wait *= 2) {
+    time += wait;
+    lost *= loss;
+  }
+  return time;
+}
+
+/** Why no bytes would get to the process and back in time. */
+export function networkCause(caller: Caller, at: number, link: Link | null): OutageCause | null {
+  const { run, index, timeout, isolated } = caller;
+  const { paths, connections } = run;
+  const process = run.processes[at];
+  if (!process) return 'oldAddress';
+  if (process.status !== 'up') return process.status;
+  if (index < 0 ? isolated.has(at) : isCut(paths, index, at) || isCut(paths, at, index)) return 'unreachable';
+  const trip = roundTrip(index < 0 ? paths.usual : pathBetween(paths, index, at));
+  if (link === null) return trip >= timeout ? 'slowLink' : null;
+  const { connection, waiting } = link;
+  if (trip >= timeout) return 'slowLink';
+  if (connection === null || waiting.length === 0) return null;
+  const { held } = connections;
+  if (held.has(connection * 2 + CLIENT) || held.has(connection * 2 + SERVER)) return 'retransmission';
+  const arrival = Math.max(
+    lastArrival(connections, connection, CLIENT),
+    lastArrival(connections, connection, SERVER),
+  );
+  return arrival - Math.max(run.now, process.busyUntil) >= timeout ? 'slowLink' : null;
+}
+
+/** C30. Its queue is longer than the client waits, or so long that the client drops requests. */
+function isTooSlow({ client, timeout }: Caller, process: ProcessRecord): boolean {
+  const isFull = client !== null && client.exchanges.length >= 0.9 * MOST_UNANSWERED;
+  return isFull || queueTime(process, timeout) >= timeout;
+}
+
+/** C33, C89. */
+function admissionCause({ client }: Caller, process: ProcessRecord, link: Link | null): OutageCause | null {
+  const server = serverOf(process);
+  const { maxclients, requirepass } = server.parameters;
+  if (client === null) return null;
+  const known = link?.connection == null ? undefined : server.clients.get(link.connection);
+  const bus = process.kind === 'node' ? busConnections((process.state as NodeState).cluster.table) : 0;
+  if (!known && countClients(server) + bus >= maxclients) return 'maxClients';
+  return requirepass === '' || known?.authenticated ? null : 'noAuth';
+}
+
+/** Why the server would not even look at the key of a request. */
+export function contactCause(caller: Caller, at: number, link: Link | null): OutageCause | null {
+  const cause = networkCause(caller, at, link);
+  if (cause !== null) return cause;
+  const { run, episodes, writes, timeout } = caller;
+  const process = processAtIndex(run, at);
+  if (process.kind === 'sentinel') return 'oldAddress';
+  const condition = inEffect(episodes[at], run.now)?.condition;
+  if (condition === 'busy' || condition === 'loading') return condition;
+  if (condition === 'diskStalled' && (writes || process.busyUntil > run.now)) return condition;
+  if (condition === 'overloaded' && isTooSlow(caller, process)) return condition;
+  if (serverOf(process).serviceTime.command >= timeout) return 'overloaded';
+  return admissionCause(caller, process, link);
+}
+
+/** C2. Why the server would refuse or postpone a request for one of its own keys. */
+export function commandCause(
+  { run, writes, episodes }: Caller,
+  at: number,
+  link: Link | null,
+): OutageCause | null {
+  const server = serverOf(processAtIndex(run, at));
+  const { master, parameters } = server;
+  const refusal = writes ? refusalOf(server) : null;
+  if (refusal !== null) return refusal;
+  if (master !== null) {
+    if (writes && parameters['replica-read-only']) return 'readOnly';
+    if (master.state !== 'connected' && !parameters['replica-serve-stale-data']) return 'masterDown';
+  }
+  if (inEffect(episodes[at], run.now)?.condition !== 'paused') return null;
+  // A read waits behind a postponed write of its connection.
+  const isBehind = link?.connection != null && server.clients.get(link.connection)?.blocked != null;
+  return writes || isBehind || pausedNow(server) === 'all' ? 'paused' : null;
+}
+
+/** Errors that a client passes on to its application. It tries no other server. */
+const final: ReadonlySet<OutageCause> = new Set(['outOfMemory', 'noReplicas', 'noAuth', 'masterDown']);
+/** Answers that come at once and make a client look elsewhere. */
+const prompt: ReadonlySet<OutageCause> = new Set(['clusterDown', 'readOnly', 'oldAddress', 'redirectLoop']);
+
+/** V3. The client stays at this server for now: it gets a final error, or its requests wait there for an answer. */
+export function staysAt({ run, index }: Caller, cause: OutageCause, at: number, link: Link): boolean {
+  if (final.has(cause)) return true;
+  if (cause === 'dead' && !isCut(run.paths, index, at) && !isCut(run.paths, at, index)) return false;
+  return link.waiting.length > 0 && !prompt.has(cause);
+}

@@ -1,0 +1,119 @@
+// The way of a request through a cluster: to the node in the client's table, and on to a node that claims the slot.
+// Source: SPEC V3, C22 to C26, S11, M4. Boundary: reads only.
+import type { Link } from '../client/state';
+import { endpointOf } from '../cluster/announce';
+import type { NodeState } from '../cluster/cluster';
+import { peerAddress } from '../cluster/links';
+import { SLOTS, lastOfRun, ownerOf } from '../cluster/slots';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { Blocker, OutageCause } from '../survey/view';
+import { blocker, commandCause, contactCause, peerOf, staysAt } from './attempt';
+import type { Caller } from './attempt';
+
+/** The verdict for the slots from the one that was asked for up to `last`. */
+export interface Stretch {
+  readonly last: number;
+  readonly blocker: Blocker | null;
+}
+
+function nodeAt({ processes }: RunState, index: number): NodeState | null {
+  const process = processes[index];
+  return process?.kind === 'node' ? (process.state as NodeState) : null;
+}
+
+const claims = ({ cluster }: NodeState, slot: number): boolean =>
+  ownerOf(cluster.ownership, slot) === cluster.id;
+
+const linkTo = ({ run, client }: Caller, at: number): Link | null =>
+  client?.nodes.find((link) => link.connection !== null && peerOf(run, link) === at) ?? null;
+
+/** The last slot that the node treats like this one. */
+function lastAlike({ cluster }: NodeState, slot: number): number {
+  let last = lastOfRun(cluster.ownership, slot);
+  if (cluster.migrating.size > 0)
+    for (const open of cluster.migrating.keys())
+      if (open >= slot) last = Math.min(last, Math.max(slot, open - 1));
+  return last;
+}
+
+function routingCause(caller: Caller, node: NodeState, at: number, link: Link | null): OutageCause | null {
+  const mayRead = !caller.writes && node.server.parameters['cluster-allow-reads-when-down'];
+  return contactCause(caller, at, link) ?? (node.cluster.state === 'ok' || mayRead ? null : 'clusterDown');
+}
+
+/** What a node that claims the slot would do. M4: while the slot migrates, a new key belongs to the other end. */
+function atClaimant(caller: Caller, at: number, slot: number, link: Link | null): Blocker | null {
+  const node = nodeAt(caller.run, at) as NodeState;
+  const cause = routingCause(caller, node, at, link) ?? commandCause(caller, at, link);
+  if (cause !== null) return blocker(caller, cause, at);
+  const open = node.cluster.migrating.get(slot);
+  if (open === undefined) return null;
+  const to = caller.run.claims.get(open.peer) ?? -1;
+  const target = nodeAt(caller.run, to);
+  if (target === null) return blocker(caller, 'redirectLoop', at);
+  const next = linkTo(caller, to);
+  const accepts = target.cluster.importing.has(slot) || claims(target, slot);
+  const there =
+    routingCause(caller, target, to, next) ?? (accepts ? commandCause(caller, to, next) : 'redirectLoop');
+  return there === null ? null : blocker(caller, there, to);
+}
+
+/** Some node that the client knows and reaches would give it the address of this one. */
+function canFind(caller: Caller, at: number, slot: number): boolean {
+  const { run, client } = caller;
+  const texts = { textOf: (interned: number): string => run.texts[interned] ?? '' };
+  const tells = (link: Link): boolean => {
+    const asked = peerOf(run, link);
+    const node = nodeAt(run, asked);
+    if (node === null || contactCause(caller, asked, link) !== null) return false;
+    const owner = ownerOf(node.cluster.ownership, slot);
+    if (run.claims.get(owner) !== at) return false;
+    const { port } = peerAddress(node.cluster.table, owner, texts);
+    return listenerAt(run, { ip: endpointOf(node, owner, texts) || link.ip, port }) === at;
+  };
+  return client === null || client.nodes.some(tells);
+}
+
+/** The first node that the client would ask. Returns null if the client would look elsewhere. */
+function firstTry(caller: Caller, slot: number): Stretch | null {
+  const { run, client } = caller;
+  const link = client?.nodes[client.table[slot] ?? -1] ?? null;
+  const at = link ? peerOf(run, link) : client ? -1 : likelyOwner(run, slot);
+  const node = nodeAt(run, at);
+  if (node === null) return null;
+  const last = lastAlike(node, slot);
+  if (!claims(node, slot)) {
+    const cause = contactCause(caller, at, link);
+    return link && cause && staysAt(caller, cause, at, link)
+      ? { last, blocker: blocker(caller, cause, at) }
+      : null;
+  }
+  const found = atClaimant(caller, at, slot, link);
+  return found === null || (link && staysAt(caller, found.cause, at, link)) ? { last, blocker: found } : null;
+}
+
+function likelyOwner(run: RunState, slot: number): number {
+  const running = run.processes.find(({ kind, status }) => kind === 'node' && status === 'up');
+  return running ? (run.claims.get(ownerOf((running.state as NodeState).cluster.ownership, slot)) ?? -1) : -1;
+}
+
+/** Any node that claims the slot will do. If none serves it, the cause is that of the claim with the highest config epoch. */
+function search(caller: Caller, slot: number): Stretch {
+  const { run } = caller;
+  let [last, highest, worst] = [SLOTS - 1, -1, blocker(caller, 'noOwner', -1)];
+  for (let at = 0; at < run.processes.length; at++) {
+    const node = nodeAt(run, at);
+    if (node === null || node.cluster.table.slots[node.cluster.id] === 0) continue;
+    last = Math.min(last, lastAlike(node, slot));
+    if (!claims(node, slot)) continue;
+    const found = atClaimant(caller, at, slot, linkTo(caller, at));
+    if (found === null && canFind(caller, at, slot)) return { last: lastAlike(node, slot), blocker: null };
+    const epoch = node.cluster.table.configEpoch[node.cluster.id] as number;
+    if (epoch > highest) [highest, worst] = [epoch, found ?? blocker(caller, 'oldAddress', at)];
+  }
+  return { last, blocker: worst };
+}
+
+export const stretchFrom = (caller: Caller, slot: number): Stretch =>
+  firstTry(caller, slot) ?? search(caller, slot);

@@ -1,0 +1,103 @@
+// Why a running server answers late, not at all, or refuses writes, whoever asks. Source: SPEC V2.
+// Boundary: reads one server after each of its inputs, so the usual case must cost almost nothing.
+import type { Input } from '../kernel/process';
+import type { ProcessRecord } from '../kernel/state';
+import { EVERYBODY } from '../kernel/turns';
+import { lacksReplicas } from '../server';
+import type { Request } from '../server/messages';
+import { isOutOfMemory } from '../server/reports/memory';
+import type { ServerProcess, ServerState } from '../server/state';
+import type { ServerCondition } from '../survey/view';
+
+/** A shorter wait is latency, not an outage, µs. */
+export const LONG_WAIT = 100_000;
+/** Fewer waiting requests are no queue, however long each of them takes. */
+const SHORTEST_QUEUE = 8;
+
+/** A period in which a server has one condition. */
+export interface Episode {
+  readonly immutable: true;
+  readonly condition: ServerCondition;
+  /** It counts from then on. A wait of unknown length counts once it is long. */
+  readonly from: number;
+  /** The command that keeps the server busy, in capitals, or null. */
+  readonly command: string | null;
+}
+
+export const serverOf = ({ state }: ProcessRecord): ServerState => (state as ServerProcess).server;
+
+const isRequest = (input: Input): boolean => input.type === 'message' && input.message.kind === 'request';
+
+/** How long a new request would wait for those before it, µs. Counting stops at `limit`. */
+export function queueTime(process: ProcessRecord, limit: number): number {
+  const { command } = serverOf(process).serviceTime;
+  let time = 0;
+  for (const input of process.backlog) if (isRequest(input) && (time += command) >= limit) break;
+  return time;
+}
+
+/** A queue has to shrink to a quarter before it is over, so that the condition does not flicker. */
+function isOverloaded(
+  process: ProcessRecord,
+  { serviceTime }: ServerState,
+  before: ServerCondition | null,
+): boolean {
+  const { length } = process.backlog;
+  if (length === 0) return false;
+  const long = Math.max(LONG_WAIT / 2, SHORTEST_QUEUE * serviceTime.command);
+  const limit = before === 'overloaded' ? long / 4 : long;
+  return length * serviceTime.command >= limit && queueTime(process, limit) >= limit;
+}
+
+/** Why it would refuse a write whose turn has come. */
+export function refusalOf(server: ServerState): ServerCondition | null {
+  if (isOutOfMemory(server)) return 'outOfMemory';
+  return lacksReplicas(server) ? 'noReplicas' : null;
+}
+
+/** D14. It waits for its disk, or would at its next write. */
+function waitsForDisk({ busyUntil }: ProcessRecord, { persistence, parameters }: ServerState): boolean {
+  const { aof, stalledUntil } = persistence;
+  const isWaiting = busyUntil >= stalledUntil && busyUntil < stalledUntil + LONG_WAIT;
+  return isWaiting || (aof.state === 'on' && parameters.appendfsync === 'always');
+}
+
+function conditionOf(
+  process: ProcessRecord,
+  now: number,
+  before: ServerCondition | null,
+): ServerCondition | null {
+  const server = serverOf(process);
+  const { loading, stalledUntil } = server.persistence;
+  if (loading !== null) return 'loading';
+  if (stalledUntil > now && waitsForDisk(process, server)) return 'diskStalled';
+  if (process.attending !== EVERYBODY) return 'busy';
+  if (process.busyUntil - now >= LONG_WAIT + server.serviceTime.command) return 'busy';
+  if (server.pauses.size > 0) return 'paused';
+  return isOverloaded(process, server, before) ? 'overloaded' : refusalOf(server);
+}
+
+/** The episode after an input, or after an action if `input` is null. Returns `before` itself if it goes on. */
+export function nextEpisode(
+  process: ProcessRecord,
+  now: number,
+  before: Episode | null,
+  input: Input | null,
+): Episode | null {
+  if (process.status === 'dead') return null;
+  if (input === null && before?.condition === 'busy' && process.busyUntil > now) return before;
+  const condition = conditionOf(process, now, before === null ? null : before.condition);
+  if (condition === null) return null;
+  const request =
+    condition === 'busy' && input?.type === 'message' && isRequest(input) ? input.message : null;
+  if (condition === before?.condition && request === null) return before;
+  const end =
+    condition === 'busy' ? process.busyUntil : (serverOf(process).pauses.get('command')?.until ?? now);
+  const mayBeShort = (condition === 'busy' || condition === 'paused') && end - now < LONG_WAIT;
+  const command = (request as Request | null)?.argv[0]?.toUpperCase() ?? null;
+  return { immutable: true, condition, from: mayBeShort ? now + LONG_WAIT : now, command };
+}
+
+/** The episode, if it counts at that instant. */
+export const inEffect = (episode: Episode | null | undefined, now: number): Episode | null =>
+  episode && episode.from <= now ? episode : null;

@@ -1,0 +1,153 @@
+// The one definition of service: which slots clients can write and read now, and for how long they could not.
+// Source: SPEC V1, V4. Boundary: its memory is plain data in the run's state. It makes no notes and touches no process.
+import { isServer } from '../checkers/world';
+import type { ClientState } from '../client/state';
+import { SLOTS } from '../cluster/slots';
+import type { Config } from '../config';
+import type { Input } from '../kernel/process';
+import { endpointAt } from '../kernel/state';
+import type { Endpoint, RunState } from '../kernel/state';
+import type { Blocker } from '../survey/view';
+import type { Caller } from './attempt';
+import { stretchFrom } from './cluster';
+import type { Stretch } from './cluster';
+import { LONG_WAIT, nextEpisode, serverOf } from './condition';
+import type { Episode } from './condition';
+import { attemptInGroup } from './group';
+import { noOutages, record } from './outages';
+import type { Outages } from './outages';
+
+export interface Monitor {
+  readonly isCluster: boolean;
+  readonly timeout: number;
+  /** Reads can fail while writes succeed. */
+  readonly readsElsewhere: boolean;
+  writes: Outages;
+  reads: Outages;
+  /** Why writes fail, and a slot at which they do. The next check begins there. */
+  blocker: Blocker | null;
+  slot: number;
+  readonly episodes: (Episode | null)[];
+  /** Of the assumed client: the processes that it cannot reach, and without a cluster the master that it is connected to. */
+  readonly isolated: Set<number>;
+  master: Endpoint;
+  changedAt: number;
+  checkAt: number;
+}
+
+/** V4. Besides at each change, service is checked so often: during an outage, for a while after a change, and at rest. µs. */
+const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 };
+const SETTLES_AFTER = 60_000_000;
+
+export function createMonitor(run: RunState, config: Config): Monitor {
+  const master = run.processes.findIndex((each) => isServer(each.kind) && serverOf(each).master === null);
+  const monitor: Monitor = {
+    isCluster: config.deployment === 'cluster',
+    timeout: config['client-timeout'],
+    readsElsewhere: config['read-from'] !== 'master',
+    writes: noOutages,
+    reads: noOutages,
+    blocker: null,
+    slot: 0,
+    episodes: [],
+    isolated: new Set(),
+    master: endpointAt(run, Math.max(0, master)),
+    changedAt: 0,
+    checkAt: 0,
+  };
+  checkAfterAction(monitor, run);
+  return monitor;
+}
+
+/** V1. A person's redis-cli talks to one server of their choice, so it does not count. */
+export function callersIn(
+  { timeout, episodes, isolated }: Monitor,
+  run: RunState,
+  writes: boolean,
+): Caller[] {
+  const callers: Caller[] = [];
+  const add = (index: number, client: ClientState | null): number =>
+    callers.push({ run, index, client, writes, timeout, episodes, isolated });
+  run.processes.forEach(({ kind, state }, index) => {
+    if (kind === 'client' || kind === 'workload') add(index, state as ClientState);
+    else if (kind === 'sockets') add(index, null);
+  });
+  if (callers.length === 0) add(-1, null);
+  return callers;
+}
+
+/** The worst that one of the callers gets from this slot on. */
+export function worstFrom({ isCluster, master }: Monitor, callers: readonly Caller[], slot: number): Stretch {
+  let last = SLOTS - 1;
+  for (const caller of callers) {
+    const stretch = isCluster
+      ? stretchFrom(caller, slot)
+      : { last, blocker: attemptInGroup(caller, caller.run.endpoint ?? master).blocker };
+    if (stretch.blocker !== null) return stretch;
+    last = Math.min(last, stretch.last);
+  }
+  return { last, blocker: null };
+}
+
+function anyBlocker(monitor: Monitor, callers: readonly Caller[]): Blocker | null {
+  const still = monitor.blocker && worstFrom(monitor, callers, monitor.slot).blocker;
+  if (still) return still;
+  for (let slot = 0; slot < SLOTS;) {
+    const { last, blocker } = worstFrom(monitor, callers, slot);
+    if (blocker !== null) {
+      monitor.slot = slot;
+      return blocker;
+    }
+    slot = last + 1;
+  }
+  return null;
+}
+
+function check(monitor: Monitor, run: RunState): void {
+  const { now } = run;
+  const callers = callersIn(monitor, run, true);
+  monitor.blocker = anyBlocker(monitor, callers);
+  const isDown = monitor.blocker !== null;
+  const mayFail = isDown || monitor.readsElsewhere;
+  monitor.writes = record(monitor.writes, isDown, now);
+  monitor.reads = record(
+    monitor.reads,
+    mayFail && anyBlocker(monitor, callersIn(monitor, run, false)) !== null,
+    now,
+  );
+  const assumed = monitor.isCluster ? undefined : callers.find(({ client }) => client === null);
+  const found = assumed && attemptInGroup(assumed, monitor.master);
+  if (found?.blocker === null) monitor.master = endpointAt(run, found.at);
+  const isSettled = now - monitor.changedAt > SETTLES_AFTER;
+  monitor.checkAt = now + (isSettled ? EVERY.settled : isDown ? EVERY.outage : EVERY.unsettled);
+}
+
+/** Makes a check due when the present handler has returned and all states are complete. */
+export function markChange(monitor: Monitor, now: number): void {
+  monitor.changedAt = now;
+  monitor.checkAt = now;
+}
+
+export function checkAfterInput(monitor: Monitor, run: RunState, index: number, input: Input): void {
+  const process = run.processes[index];
+  if (process !== undefined && isServer(process.kind)) {
+    const before = monitor.episodes[index] ?? null;
+    const episode = nextEpisode(process, run.now, before, input);
+    if (episode !== before) {
+      monitor.episodes[index] = episode;
+      markChange(monitor, run.now);
+    }
+  }
+  if (run.now >= monitor.checkAt) check(monitor, run);
+}
+
+export function checkAfterAction(monitor: Monitor, run: RunState): void {
+  const { episodes } = monitor;
+  run.processes.forEach((process, index) => {
+    episodes[index] = isServer(process.kind)
+      ? nextEpisode(process, run.now, episodes[index] ?? null, null)
+      : null;
+  });
+  markChange(monitor, run.now);
+  check(monitor, run);
+}

@@ -1,0 +1,24 @@
+// The periods without service, as an immutable value that checkpoints share. Source: SPEC V4.
+export type Period = readonly [from: number, to: number];
+
+export interface Outages {
+  readonly immutable: true;
+  readonly ended: readonly Period[];
+  /** The sum of those that have ended, µs. */
+  readonly total: number;
+  /** The beginning of the present one, or null. */
+  readonly since: number | null;
+}
+
+export const noOutages: Outages = { immutable: true, ended: [], total: 0, since: null };
+
+/** Returns `outages` itself if nothing has changed. */
+export function record(outages: Outages, isDown: boolean, now: number): Outages {
+  const { ended, total, since } = outages;
+  if (since === null) return isDown ? { ...outages, since: now } : outages;
+  if (isDown) return outages;
+  if (since === now) return { ...outages, since: null };
+  return { immutable: true, ended: [...ended, [since, now]], total: total + now - since, since: null };
+}
+
+export const totalAt = ({ total, since }: Outages, now: number): number => total + now - (since ?? now);
