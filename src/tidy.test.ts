@@ -70,10 +70,10 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/actions/fields': ['engine/actions/ranges'],
   'engine/actions/refusals': [],
   'engine/actions': [...inWorld, 'engine/record', 'engine/actions/fields', 'type:engine/actions/refusals'],
-  'engine/service': [...inWorld, 'type:engine/survey/view'],
+  'engine/availability': [...inWorld, 'type:engine/survey/view'],
   'engine/survey': [
     ...inWorld,
-    'engine/service',
+    'engine/availability',
     'type:engine/record',
     'engine/actions',
     'engine/survey/facts',

@@ -1,4 +1,4 @@
-// `npm run judge -- claims|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
+// `npm run judge -- claims|service|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
 import { parseArgs } from 'node:util';
 import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
@@ -9,6 +9,8 @@ import type { Finding } from './checkClaims';
 import { claimJudges } from './claims';
 import { randomRun, transcriptOf } from './randomRun';
 import { screensOf } from './screens';
+import { checkService } from './probes';
+import { quantile } from '../../src/analysis/study/summary';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -22,7 +24,7 @@ const { values, positionals } = parseArgs({
 const first = parseCount('from', values.from);
 const seeds = Array.from({ length: parseCount('seeds', values.seeds) }, (_, index) => first + index);
 const judges = claimJudges.filter(({ name }) => values.only?.includes(name) ?? true);
-if (judges.length === 0)
+if (values.only && judges.length < values.only.length)
   throw new Error(`--only: expected ${claimJudges.map(({ name }) => name).join(', ')}`);
 const print = (text: string): boolean => process.stdout.write(`${text}\n`);
 
@@ -51,6 +53,16 @@ function claims(): void {
   report(findings);
 }
 
+function service(): void {
+  const runs = seeds.map(checkService);
+  const differences = runs
+    .map(({ computed, observed }) => Math.abs(computed - observed) / 1e6)
+    .toSorted((a, b) => a - b);
+  const [median, high, most] = [0.5, 0.95, 1].map((share) => quantile(differences, share).toFixed(2));
+  print(`figure and probes differ by ${median} s (median), ${high} s (95th percentile), ${most} s (most)`);
+  report(runs.flatMap(({ findings }) => findings));
+}
+
 /** One random screen of each seed, in both languages, for a person to read. */
 function read(): void {
   for (const seed of seeds) {
@@ -75,6 +87,6 @@ function read(): void {
   }
 }
 
-const command = new Map(Object.entries({ claims, read })).get(positionals[0] ?? '');
-if (!command) throw new Error('expected claims or read');
+const command = new Map(Object.entries({ claims, service, read })).get(positionals[0] ?? '');
+if (!command) throw new Error('expected claims, service or read');
 command();

@@ -1,6 +1,6 @@
-// Adds to the ring what clients get. Source: SPEC V1. Boundary: engine/service decides; this splits and joins segments.
+// Adds to the ring what clients get. Source: SPEC V1. Boundary: engine/availability decides; this splits and joins segments.
 import type { RunState } from '../kernel/state';
-import { callersIn, worstFrom } from '../service/monitor';
+import { callersIn, worstFrom } from '../availability/monitor';
 import { monitorOf } from './observers';
 import type { Blocker, Segment } from './view';
 

@@ -29,7 +29,7 @@ import { zoneOf } from '../world/zones';
 import type { ClientView, ElectionView, Range, Segment, ServerView, Survey } from './view';
 import { withoutSlots } from './withoutSlots';
 import type { ServerAlone } from './withoutSlots';
-import { inEffect } from '../service/condition';
+import { inEffect } from '../availability/condition';
 import { withService } from './served';
 
 export function survey(run: RunState, config: Config): Survey {

@@ -36,7 +36,7 @@ export interface Monitor {
 }
 
 /** V4. Besides at each change, service is checked so often: during an outage, for a while after a change, and at rest. µs. */
-const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 };
+const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 } as const;
 const SETTLES_AFTER = 60_000_000;
 
 export function createMonitor(run: RunState, config: Config): Monitor {
