@@ -91,6 +91,28 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
   await expect(node(page, 'n3')).toHaveAttribute('aria-label', /replica of n2/);
 });
 
+test('replication: pressing only what is offered ends the errors', async ({ page }) => {
+  await openPage(page, '?scenario=replicas&speed=10');
+  await button(page, 'Kill n1').click();
+  const next = page.locator('.next-acts .primary');
+  for (const name of ['Make n2 the master', 'Point the clients at n2', 'Make n3 a replica of n2']) {
+    await expect(next).toHaveText(name, told);
+    await next.click();
+  }
+  await expect(node(page, 'n3')).toHaveAttribute('aria-label', /replica of n2/, told);
+  const clock = page.getByRole('slider').first();
+  const letTimePass = async () => {
+    const ms = async () => Number(await clock.getAttribute('aria-valuenow'));
+    await expect.poll(ms, told).toBeGreaterThan((await ms()) + 5000);
+  };
+  await letTimePass();
+  const errors = page.locator('[data-figure="errors"] dd');
+  const counted = await errors.innerText();
+  expect(counted).not.toBe('0');
+  await letTimePass();
+  await expect(errors).toHaveText(counted);
+});
+
 test('sentinel: sdown, odown, a leader, a promotion, and the client is led there', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&speed=10&autoplay=no');
   await expect(node(page, 's1')).toHaveAttribute('data-role', 'sentinel');

@@ -20,6 +20,7 @@ export type OfferKind =
   | 'detach'
   | 'follow'
   | 'replace'
+  | 'repoint'
   // Members of a cluster, and their slots.
   | 'join'
   | 'joinAsReplica'

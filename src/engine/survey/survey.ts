@@ -8,6 +8,7 @@ import type { Ownership } from '../cluster/slots';
 import { FAIL, eachNode, hasFlag } from '../cluster/table';
 import type { Config } from '../config';
 import { cutProcesses } from '../kernel/paths';
+import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
@@ -70,8 +71,10 @@ function serverViews(run: RunState, config: Config): ServerAlone[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const cut = cutProcesses(run.paths);
+  const endpoint = listenerAt(run, run.endpoint ?? monitorOf(run).master);
   return servers.map((seen) => ({
     ...blank,
+    ...(config.deployment !== 'sentinel' && { isEndpoint: seen.index === endpoint }),
     ...ownView(run, seen, masterOf(seen), headOf(seen, masterOf)),
     zone: zoneOf(config, seen.name),
     id: seen.server.runId,

@@ -76,6 +76,8 @@ export interface ServerView extends ProcessView {
   readonly election: ElectionView | null;
   /** A sentinel has chosen it as the next master. */
   readonly chosen: boolean;
+  /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */
+  readonly isEndpoint?: boolean;
 }
 
 export interface ElectionView {

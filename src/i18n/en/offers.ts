@@ -26,6 +26,7 @@ export const offers: OfferTexts = {
     detach: ({ who, whom }) => `Detach ${who} from ${whom}`,
     follow: ({ who, whom }) => `Make ${who} a replica of ${whom}`,
     replace: ({ who }) => `Let the sentinels replace ${who}`,
+    repoint: ({ who }) => `Point the clients at ${who}`,
     join: ({ who }) => `Add ${who} to the cluster`,
     joinAsReplica: ({ who, whom }) => `Add ${who} as a replica of ${whom}`,
     meet: ({ who, whom }) => `Introduce ${who} to ${whom}`,

@@ -84,6 +84,7 @@ const does: Readonly<Record<OfferKind, (offer: Offer, outcome: Outcome) => boole
   detach: isMaster,
   follow: follows,
   replace: ({ who }, { after }) => after.nodes.some(({ name, role }) => name !== who && role === 'master'),
+  repoint: ({ who }, { after }) => whoIn(after, who).isEndpoint === true,
   join: ({ who }, { after }) => whoIn(after, who).knows === after.nodes.length,
   joinAsReplica: follows,
   meet: ({ who, whom }, { after }) => whoIn(after, who).knows === whoIn(after, whom).knows,

@@ -18,6 +18,7 @@ interface Guide {
 const kill = (who: string): Suggestion => ({ kind: 'kill', who });
 const restart = (who: string): Suggestion => ({ kind: 'restart', who });
 const promote = (who: string): Suggestion => ({ kind: 'promote', who });
+const repoint = (who: string): Suggestion => ({ kind: 'repoint', who });
 const follow = (who: string): Suggestion => ({ kind: 'follow', who });
 const heal: Suggestion = { kind: 'healAll', who: '' };
 
@@ -25,8 +26,8 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   alone: { steps: [kill('n1'), restart('n1')], shows: 'lost' },
   'alone-rdb': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
   'alone-aof': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
-  replicas: { steps: [kill('n1'), promote('n2'), follow('n3')], shows: 'master' },
-  'stale-reads': { steps: [kill('n1'), promote('n3'), follow('n2')], shows: 'stale' },
+  replicas: { steps: [kill('n1'), promote('n2'), repoint('n2'), follow('n3')], shows: 'master' },
+  'stale-reads': { steps: [kill('n1'), promote('n3'), repoint('n3'), follow('n2')], shows: 'stale' },
   chain: { steps: [kill('n2'), follow('n3')], shows: 'follows' },
   'min-replicas': { steps: [kill('n2'), restart('n2')], shows: 'refused' },
   sentinel: { steps: [kill('n1'), restart('n1')], shows: 'told' },

@@ -29,7 +29,7 @@ export const isGrave = ({ kind }: Offer): boolean => grave.has(kind);
 
 const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
   process: ['kill', 'restart', 'freeze', 'thaw', 'cutOff', 'heal', 'healAll'],
-  role: ['promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach'],
+  role: ['repoint', 'promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach'],
   members: ['add', 'join', 'joinAsReplica', 'meet', 'empty', 'remove', 'forget', 'rebalance', 'repair'],
   promises: ['wait', 'guard', 'keepNothing', 'keepRdb', 'keepAof', 'memory'],
   machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk'],

@@ -15,6 +15,7 @@ const order: readonly OfferKind[] = [
   'thaw',
   'heal',
   'healAll',
+  'repoint',
   'join',
   'joinAsReplica',
   'kill',

@@ -52,6 +52,12 @@ function replaced(
 export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] =>
   isUp(sentinel) ? replaced(serverNamed(context, sentinel.follows), sentinel, context) : [];
 
+/** Without sentinels, only a person can tell the clients of another master. */
+const repointing = (node: ServerView): readonly Offer[] =>
+  isMaster(node) && node.isEndpoint === false
+    ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
+    : [];
+
 export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node))
     return replicasOf(node, context)
@@ -69,6 +75,7 @@ export function slotlessRoles(node: ServerView, context: OfferContext): readonly
   );
   return [
     ...(isReplica(node) ? ofReplica(node, context) : copies.map((copy) => handedOver(copy, node, context))),
+    ...repointing(node),
     ...replaced(node, teller, context),
     ...heads.map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom)))),
   ];
