@@ -27,6 +27,7 @@ export type { LearnTexts } from './learn';
 export type { Reading } from './reading';
 export type { ShareTexts } from './share';
 export type { NetworkTexts } from './network';
+export type { Outage } from './outage';
 export type { Away, Cost, CutLine, Refused, Returning, Said, Situation } from './situation';
 export type { SlotTexts } from './slots';
 export type { StageTexts } from './stage';

@@ -1,6 +1,7 @@
 // Everything that can be going on in a cluster, as data. The page says it in a short sentence, with a quieter line below it.
 // Boundary: types only; panels/story finds out which one holds.
 import type { Range } from '../engine/survey/view';
+import type { Away, Outage } from './outage';
 
 /** The page's text. The headline begins with its subject and has at most about 45 characters. */
 export interface Said {
@@ -9,27 +10,37 @@ export interface Said {
   readonly line: string;
 }
 
-/** Why a process is away. */
-export type Away = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
+export type { Away };
 
 /** The keys that clients cannot read or write meanwhile: all, those of the masters in question, or none. */
 export type Refused = 'all' | 'own' | 'none';
 
-/** Some lines are cut, and no process misses another one yet. */
+/** A cut that is in force. Each side lists its servers and sentinels; an empty side stands for a client. */
 export interface CutLine {
   readonly type: 'cutLine';
   readonly from: readonly string[];
   readonly to: readonly string[];
+  readonly oneWay: boolean;
+  /** There are other cuts. */
+  readonly more: boolean;
+  /** Clients can read and write all keys. */
+  readonly served: boolean;
+  readonly atRisk: number;
 }
 
-/** What a failure has cost so far. */
+/** What the last incident has cost. */
 export interface Cost {
-  /** µs without service. */
+  /** µs without service, rounded as the counter rounds. */
   readonly unserved: number;
-  /** Acknowledged writes that are certainly lost; null if only the total of the whole run is known. */
-  readonly lost: number | null;
+  /** Writes still fail, so `unserved` is not final. */
+  readonly ongoing: boolean;
+  /** Acknowledged writes that are certainly lost. */
+  readonly lost: number;
   /** Acknowledged writes that may still be lost. */
   readonly atRisk: number;
+  /** The counters show more, because they include earlier incidents. */
+  readonly earlierOutage: boolean;
+  readonly earlierLoss: boolean;
 }
 
 /** It still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves. */
@@ -58,6 +69,7 @@ export type Situation =
   /** A running replica has heard nothing from its master for a second or more. */
   | { readonly type: 'unfed'; readonly node: string; readonly master: string }
   | CutLine
+  | Outage
 
   // A master is away, and the others have to agree on it.
   /** `timeout` is how long they wait, µs, if it is the same for all. */

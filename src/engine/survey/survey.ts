@@ -8,10 +8,11 @@ import type { Ownership } from '../cluster/slots';
 import { FAIL, eachNode, hasFlag } from '../cluster/table';
 import type { Config } from '../config';
 import { cutProcesses } from '../kernel/paths';
-import { listenerAt } from '../kernel/state';
+import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
+import { hotKeyOf } from './hotKey';
 import { cutsOf, monitorOf, shardOf, staleness, totals } from './observers';
 import { toInstant, outlook } from './outlook';
 import { highestClaims, rangesByOwner } from './ring';
@@ -104,6 +105,8 @@ const blank: ServerView = {
   refusesWrites: false,
   condition: null,
   busyWith: null,
+  hotKey: null,
+  pausedBy: null,
   diskStalled: false,
   copying: null,
   keys: 0,
@@ -144,6 +147,8 @@ type OwnView = Pick<
   | 'refusesWrites'
   | 'condition'
   | 'busyWith'
+  | 'hotKey'
+  | 'pausedBy'
   | 'diskStalled'
   | 'copying'
   | 'keys'
@@ -176,6 +181,8 @@ function ownView(
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,
+    hotKey: episode?.condition === 'overloaded' ? hotKeyOf(processAtIndex(run, index)) : null,
+    pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     copying: copyProgress(server),
     keys: keyCount(server),

@@ -58,6 +58,9 @@ export interface ServerView extends ProcessView {
   /** Null unless its process is up. With `busy`, the command in capitals, if a client has sent it. */
   readonly condition: ServerCondition | null;
   readonly busyWith: string | null;
+  /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
+  readonly hotKey: string | null;
+  readonly pausedBy: 'command' | 'failover' | 'shutdown' | null;
   /** Its disk syncs nothing. It may go on serving meanwhile. */
   readonly diskStalled: boolean;
   /** Progress of a full copy, 0…1, or null. */

@@ -41,26 +41,36 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `${count(writes, 'acknowledged write is', 'acknowledged writes are')} at risk.`;
 
-/** Empty where only the total of the whole run is known. */
-export function lossOf({ lost, atRisk: open }: Pick<Cost, 'lost' | 'atRisk'>): string {
-  if (lost) {
-    const sure = `${count(lost, 'acknowledged write was', 'acknowledged writes were')} lost`;
-    return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
-  }
-  if (open > 0) return atRisk(open);
-  return lost === 0 ? 'No acknowledged write was lost.' : '';
+export function lossOf({
+  lost,
+  atRisk: open,
+  earlierLoss,
+}: Pick<Cost, 'lost' | 'atRisk' | 'earlierLoss'>): string {
+  const write = `${earlierLoss ? 'further ' : ''}acknowledged write`;
+  if (!lost) return open > 0 ? atRisk(open) : `No ${write} was lost.`;
+  const sure = `${count(lost, `${write} was`, `${write}s were`)} lost`;
+  return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
 }
 
-/** "7.8 s without service. No acknowledged write was lost." `steady` is what to say where the service went on. */
+/** "7.8 s without service. No acknowledged write was lost." `steady` is what to say if the service has never stopped. */
 export function costOf(cost: Cost, steady: string): string {
-  const gap = cost.unserved > 0 ? `${length(cost.unserved)} without service.` : steady;
+  const { unserved, ongoing, earlierOutage, lost } = cost;
+  if (ongoing) return `Service is not back yet. ${lost + cost.atRisk > 0 ? lossOf(cost) : ''}`.trim();
+  const without = `${length(unserved)} without service${earlierOutage ? ' this time' : ''}.`;
+  const gap = unserved > 0 ? without : earlierOutage ? 'No outage this time.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }
 
-export const lineIsCut = ({ from, to }: CutLine): Said => ({
-  headline:
-    from.length === 1 && to.length === 1
-      ? `The link between ${from[0]} and ${to[0]} is cut`
-      : `${capital(names(from, 'processes'))} no longer ${from.length === 1 ? 'reaches' : 'reach'} ${names(to, 'others')}`,
-  line: 'No process has noticed yet.',
-});
+function cutOf({ from, to, oneWay }: CutLine): string {
+  const here = names(from) || 'a client';
+  const there = (from.length > 1 && to.length > 2 ? `${to.length} others` : names(to)) || 'a client';
+  if (oneWay) return `Nothing gets from ${here} to ${there}`;
+  if (from.length <= 1 && to.length <= 1) return `The link between ${here} and ${there} is cut`;
+  return `${names(from) || 'A client'} ${from.length > 1 ? 'are' : 'is'} cut off from ${there}`;
+}
+
+export function lineIsCut(cut: CutLine): Said {
+  const service = cut.served ? 'Clients can still read and write all keys.' : 'Some requests fail.';
+  const more = cut.more ? 'Other links are cut, too.' : '';
+  return { headline: cutOf(cut), line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim() };
+}

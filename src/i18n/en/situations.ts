@@ -3,6 +3,7 @@ import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import type { Refused, SituationOf } from '../situation';
 import { number } from './format';
+import { outage } from './outages';
 import {
   atRisk,
   capital,
@@ -100,6 +101,7 @@ export const situations: SituationTexts = {
     line: `Clients notice nothing: ${master} still answers them.`,
   }),
   cutLine: lineIsCut,
+  outage,
 
   unnoticed: (gone) => ({ headline: isAway(gone.nodes, gone.away), line: missing(gone) }),
   suspected: (suspect) => ({

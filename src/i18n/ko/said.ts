@@ -28,23 +28,37 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `OK 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
 
-/** Empty where only the total of the whole run is known. */
-export function lossOf({ lost, atRisk: open }: Pick<Cost, 'lost' | 'atRisk'>): string {
-  if (lost) {
-    const sure = `OK 응답을 받은 쓰기 ${number(lost)}개가 유실됐`;
-    return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
-  }
-  if (open > 0) return atRisk(open);
-  return lost === 0 ? 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.' : '';
+export function lossOf({
+  lost,
+  atRisk: open,
+  earlierLoss,
+}: Pick<Cost, 'lost' | 'atRisk' | 'earlierLoss'>): string {
+  const none = earlierLoss
+    ? '추가로 유실된 쓰기는 없습니다.'
+    : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
+  if (!lost) return open > 0 ? atRisk(open) : none;
+  const sure = `OK 응답을 받은 쓰기 ${number(lost)}개가 ${earlierLoss ? '추가로 ' : ''}유실됐`;
+  return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
 }
 
 /** 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
 export function costOf(cost: Cost, steady: string): string {
-  const gap = cost.unserved > 0 ? `서비스 중단 ${length(cost.unserved)}.` : steady;
+  const { unserved, ongoing, earlierOutage, lost } = cost;
+  if (ongoing)
+    return `서비스가 아직 복구되지 않았습니다. ${lost + cost.atRisk > 0 ? lossOf(cost) : ''}`.trim();
+  const without = `${earlierOutage ? '이번 ' : ''}서비스 중단 ${length(unserved)}.`;
+  const gap = unserved > 0 ? without : earlierOutage ? '이번에는 서비스 중단이 없었습니다.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }
 
-export const lineIsCut = ({ from, to }: CutLine): Said => ({
-  headline: `${josa(names(from, '프로세스'), '과/와')} ${names(to, '프로세스')} 사이의 연결이 끊겼습니다`,
-  line: '아직 감지한 프로세스가 없습니다.',
-});
+export function lineIsCut(cut: CutLine): Said {
+  const [here, there] = [names(cut.from) || '클라이언트', names(cut.to) || '클라이언트'];
+  const service = cut.served ? '클라이언트는 모든 키를 읽고 쓸 수 있습니다.' : '일부 요청이 실패합니다.';
+  const more = cut.more ? '끊긴 연결이 더 있습니다.' : '';
+  return {
+    headline: cut.oneWay
+      ? `${here}에서 ${josa(there, '으로/로')} 가는 연결이 끊겼습니다`
+      : `${josa(here, '과/와')} ${there} 사이의 연결이 끊겼습니다`,
+    line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim(),
+  };
+}

@@ -4,6 +4,7 @@ import { rangeText } from '../format';
 import { josa } from '../josa';
 import type { Refused, SituationOf } from '../situation';
 import { number } from './format';
+import { outage } from './outages';
 import { atRisk, costOf, isAway, lineIsCut, lossOf, names, replicaIsAway, waiting } from './said';
 
 const STEADY = '서비스 중단은 없었습니다.';
@@ -81,6 +82,7 @@ export const situations: SituationTexts = {
     line: `${josa(master, '이/가')} 계속 응답하므로 클라이언트에는 이상이 드러나지 않습니다.`,
   }),
   cutLine: lineIsCut,
+  outage,
 
   unnoticed: (gone) => ({ headline: isAway(gone.nodes, gone.away), line: missing(gone) }),
   suspected: (suspect) => ({

@@ -42,7 +42,13 @@ const one =
   /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client)$/;
 const oneOrMany = /^(?:who|from|to|by)$/;
 /** Where only words of ours will do. */
-const ours: Readonly<Record<string, string>> = { away: 'killed', did: 'killed', why: 'unreplicated' };
+const ours: Readonly<Record<string, string>> = {
+  away: 'killed',
+  did: 'killed',
+  cause: 'diskStalled',
+  fails: 'both',
+  why: 'unreplicated',
+};
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */

@@ -3,22 +3,20 @@
 import type { Note, Simulation } from '../../engine';
 import { paint, printStrip } from '../../worker/strip';
 import type { StripLog } from '../../worker/strip';
+import type { RunView } from '../run';
+import { figuresOf, justFrom } from './facts';
 import type { Known } from './facts';
-import { atRiskIn, justFrom, lossesNow, lostOf, noLosses } from './since';
 
-export interface Look extends Known {
+export interface Look extends Known, Pick<RunView, 'strip'> {
   readonly at: number;
 }
 
-/** Each look counts, since losses are compared with those of the look before. */
 export function eyes(simulation: Simulation, strip: StripLog, notes: readonly Note[]): () => Look {
   const config = simulation.config;
   const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };
-  let losses = noLosses;
   return () => {
     const { totals, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
     paint(strip, simulation.service(), simulation.now);
-    losses = lossesNow(losses, notes, totals.writesLost);
     return {
       run,
       nodes,
@@ -29,8 +27,7 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
       notes: [...notes],
       strip: printStrip(strip, []),
       at: simulation.now,
-      lost: lostOf(losses),
-      atRisk: atRiskIn(totals),
+      ...figuresOf(totals),
       justFrom: justFrom(notes, simulation.now),
     };
   };

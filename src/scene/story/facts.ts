@@ -1,16 +1,36 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
 import { isFault } from '../../engine/actions/notes';
 import type { Away, Cost, CutLine } from '../../i18n';
-import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView } from '../run';
+import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from '../run';
 import { hasSeat } from '../../engine/names';
 
-export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes' | 'strip'> & {
+export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly run: RunInfo;
   /** Number of the first note that is still new. What passes quickly is shown for a moment only. */
   readonly justFrom: number;
-} & Pick<Cost, 'lost' | 'atRisk'>;
+} & Figures;
+
+type Figures = Omit<Cost, 'ongoing'>;
+
+/** No figure of a run is read in µs. */
+export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
+
+/** The numbers in sentences, from the totals that the counters show. */
+export const figuresOf = (totals: Totals): Figures => ({
+  unserved: toWholeMs(totals.unservedInIncident),
+  lost: totals.lostInIncident,
+  atRisk: totals.writesAtRisk,
+  earlierOutage: toWholeMs(totals.unserved) > toWholeMs(totals.unservedInIncident),
+  earlierLoss: totals.writesLost > totals.lostInIncident,
+});
+
+/** How long a redirect or a stale read is shown, µs of virtual time. */
+const MOMENT = 1_000_000;
+
+export const justFrom = (notes: readonly Note[], at: number): number =>
+  notes[notes.findLastIndex((note) => at - note.at >= MOMENT) + 1]?.n ?? Infinity;
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 
@@ -31,12 +51,14 @@ export const isLoss = ({ type }: Note): boolean =>
 export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): readonly string[] =>
   from.length <= to.length ? from : to;
 
-/** A cut between servers or sentinels that is still there. Clients notice theirs at once. */
-export function cutLine(notes: readonly Note[]): CutLine | null {
-  const line = latest(notes, 'cut', 'healed');
-  return line?.type === 'cut' && [...line.from, ...line.to].every(hasSeat)
-    ? { type: 'cutLine', from: line.from, to: line.to }
-    : null;
+/** The widest cut that is in force. */
+export function cutLine({ cuts, ring, atRisk }: Known): CutLine | null {
+  const seen = cuts
+    .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
+    .filter(({ from, to }) => from.length + to.length > 0);
+  const [widest] = seen.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
+  const served = ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+  return widest ? { type: 'cutLine', ...widest, more: seen.length > 1, served, atRisk } : null;
 }
 
 /** Why a process is away, according to the notes. */
@@ -50,13 +72,8 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
   return end ? (end.type as Away) : 'killed';
 }
 
-/** Adds up all interruptions that ended after the last fault or still go on, each from its own beginning. */
-export function costOf({ notes, strip, lost, atRisk }: Known): Cost {
-  const from = notes.findLast(isFault)?.at ?? 0;
-  const unserved = strip.unserved
-    .filter(([, to]) => to > from)
-    .reduce((sum, [start, to]) => sum + to - start, 0);
-  return { unserved, lost, atRisk };
+export function costOf({ ring, unserved, lost, atRisk, earlierOutage, earlierLoss }: Known): Cost {
+  return { unserved, ongoing: ring.some(({ served }) => !served), lost, atRisk, earlierOutage, earlierLoss };
 }
 
 /** With this delay or more, or with any loss, a replica falls behind visibly, µs. */

@@ -53,6 +53,7 @@ const situationTone: Readonly<Record<Situation['type'], Tone>> = {
   lagging: 'redirected',
   unfed: 'ink',
   cutLine: 'ink',
+  outage: 'failed',
   unnoticed: 'ink',
   suspected: 'suspected',
   failed: 'failed',

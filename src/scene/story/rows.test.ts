@@ -1,7 +1,6 @@
 // The story folds repeated notes into one row, and knows which processes took part.
 import { describe, expect, test } from 'vitest';
 import type { Note } from '../run';
-import { lossesNow, lostOf, noLosses } from './since';
 import { participantsOf, rowsOf } from './rows';
 
 const note = (n: number, process: string, content: object, causes: number[] = []): Note =>
@@ -35,19 +34,4 @@ test('the named processes and those that caused it took part', () => {
   const pfail = note(1, 'n3', { type: 'pfail', about: 'n1', silence: 1 });
   const fail = note(2, 'n2', { type: 'fail', about: 'n1', by: 'quorum' }, [1]);
   expect(participantsOf(fail, (n) => (n === 1 ? pfail : null))).toEqual(['n2', 'n1', 'n3']);
-});
-
-describe('writes that were lost', () => {
-  const told = [note(1, 'n1', { type: 'killed' }), note(2, 'n1', { type: 'writeLost' })];
-  const restarted = note(3, 'n1', { type: 'restarted' });
-  const killed = note(4, 'n1', { type: 'killed' });
-  test('belong to the fault before them, also when the node has come back', () => {
-    const lost = lossesNow(noLosses, told, 149);
-    expect(lostOf(lost)).toBe(149);
-    expect(lostOf(lossesNow(lost, [...told, restarted], 149))).toBe(149);
-  });
-  test('are counted anew from the next fault on', () => {
-    const lost = lossesNow(noLosses, told, 149);
-    expect(lostOf(lossesNow(lost, [...told, restarted, killed], 149))).toBe(0);
-  });
 });

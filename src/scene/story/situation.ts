@@ -7,10 +7,18 @@ import type { Outlook, ServerView } from '../run';
 import { awayOf, costOf, cutLine, isLoss, isSlow, latest, sinceFault, smallerSide, waitOf } from './facts';
 import type { Known } from './facts';
 import { ordered, redirected } from './ordered';
+import { outageOf, strainOf } from './outage';
 import { inOrder } from '../../engine/names';
 
 export const situationOf = (known: Known): Situation =>
-  failover(known) ?? ordered(known) ?? outcome(known) ?? trouble(known) ?? passing(known) ?? calm(known);
+  failover(known) ??
+  ordered(known) ??
+  outcome(known) ??
+  trouble(known) ??
+  outageOf(known) ??
+  strainOf(known) ??
+  passing(known) ??
+  calm(known);
 
 // ── A master is away ───────────────────────────────────────────────────────────────────────────────────────────
 
@@ -205,7 +213,7 @@ const UNFED_US = 1_000_000;
 
 function calm(known: Known): Situation {
   const { nodes, notes } = known;
-  const line = cutLine(notes);
+  const line = cutLine(known);
   const unfed = line && nodes.find((node) => node.process === 'up' && (node.behind ?? 0) >= UNFED_US);
   if (unfed) return { type: 'unfed', node: unfed.name, master: unfed.master ?? '' };
   if (line) return line;

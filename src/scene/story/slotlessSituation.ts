@@ -223,7 +223,7 @@ function trouble(group: Group): SlotlessSituation | null {
 
 function calm(group: Group): SlotlessSituation {
   const { servers, sentinels, master, notes, run } = group;
-  const line = cutLine(notes);
+  const line = cutLine(group);
   if (line) return line;
   if (notes.some(isLoss)) return { type: 'well', ...costOf(group) };
   const node = master.name;

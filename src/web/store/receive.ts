@@ -46,7 +46,13 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   const state = store.getState();
   const { at, end, speed, totals, clients } = frame;
   const now = performance.now();
-  if (frame.reset || !frame.playing || now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS) {
+  // When service returns, the headline states the cost, so the totals must be those of the same frame.
+  if (
+    frame.reset ||
+    frame.ring ||
+    !frame.playing ||
+    now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS
+  ) {
     shownAt.set(stores, now);
     live.setState({ at, end, speed, totals, clients });
   }

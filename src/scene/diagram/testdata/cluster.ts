@@ -56,6 +56,8 @@ function node(index: number, { masters }: Sizes, slots: [number, number] | undef
     refusesWrites: false,
     condition: null,
     busyWith: null,
+    hotKey: null,
+    pausedBy: null,
     diskStalled: false,
     copying: null,
     clusterState: 'ok',

@@ -2,6 +2,7 @@
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
+import { toWholeMs } from '../../../scene/story/facts';
 import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
@@ -27,9 +28,7 @@ const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
 export const metricText = (words: Catalogue, totals: Totals, of: Metric): string =>
-  of === 'unserved'
-    ? words.length(Math.round(totals.unserved / 1000) * 1000) // no figure of a run is read in µs
-    : words.number(totals[totalOf[of]]);
+  of === 'unserved' ? words.length(toWholeMs(totals.unserved)) : words.number(totals[totalOf[of]]);
 
 interface CounterProps {
   readonly of: Metric;

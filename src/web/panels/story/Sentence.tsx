@@ -1,20 +1,11 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
-import { useState } from 'react';
-import type { Note } from '../../store';
+import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { atRiskIn, justFrom, lossesNow, lostOf, noLosses } from '../../../scene/story/since';
+import { figuresOf, justFrom } from '../../../scene/story/facts';
 import { headlineOf } from '../../../scene/story/headline';
 import type { Headline } from '../../../scene/story/headline';
-
-function useLostSince(notes: readonly Note[]): number | null {
-  const total = useRunLive(({ totals }) => totals.writesLost);
-  const [before, setBefore] = useState(noLosses);
-  const now = lossesNow(before, notes, total);
-  if (now !== before) setBefore(now);
-  return lostOf(now);
-}
 
 /** Null while there is nothing to say. */
 function useHeadline(): Headline | null {
@@ -25,9 +16,7 @@ function useHeadline(): Headline | null {
   const outlook = useRunState((state) => state.outlook);
   const cuts = useRunState((state) => state.cuts);
   const notes = useRunState((state) => state.notes);
-  const strip = useRunState((state) => state.strip);
-  const lost = useLostSince(notes);
-  const atRisk = useRunLive(({ totals }) => atRiskIn(totals));
+  const figures = useRunLive(useShallow(({ totals }) => figuresOf(totals)));
   const now = useRunLive(({ at }) => justFrom(notes, at));
   if (nodes.length === 0 || !run) return null;
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
@@ -39,9 +28,7 @@ function useHeadline(): Headline | null {
     outlook,
     cuts,
     notes,
-    strip,
-    lost,
-    atRisk,
+    ...figures,
     justFrom: now,
   };
   return headlineOf(known, words);

@@ -1,0 +1,27 @@
+// The claims of "7.8 s without service. No acknowledged write was lost."
+import { totals } from '../../../../src/engine/survey/observers';
+import type { Cost } from '../../../../src/i18n';
+import type { Screen } from '../../screens';
+import type { Clauses } from './truth';
+
+export const riskClauses = (atRisk: number, { run }: Screen): Clauses => ({
+  'so many writes are at risk': atRisk === totals(run.simulation.state).writesAtRisk,
+});
+
+export function costClauses(cost: Cost, screen: Screen): Clauses {
+  const { simulation } = screen.run;
+  const { missing, since, outages } = simulation.service();
+  const { writesLost, lostInIncident } = totals(simulation.state);
+  const tails = [simulation.now - (since ?? simulation.now)];
+  for (const [from, to] of outages.toReversed()) tails.push((tails.at(-1) ?? 0) + to - from);
+  const isShownAs = (us: number): boolean => Math.abs(us - cost.unserved) <= 500;
+  return {
+    'the time is that of the last outages': tails.some(isShownAs),
+    'the time is that of the counter, or is marked as a part': cost.earlierOutage || isShownAs(missing),
+    'there was an earlier outage': !cost.earlierOutage || missing > cost.unserved,
+    'the outage is over': cost.ongoing || screen.look.ring.every(({ served }) => served),
+    'so many writes were lost': cost.lost === lostInIncident,
+    'the loss is that of the counter, or is marked as a part': cost.earlierLoss === cost.lost < writesLost,
+    ...riskClauses(cost.atRisk, screen),
+  };
+}

@@ -1,0 +1,104 @@
+// The claims of each cause of an outage. That requests fail is the engine's verdict; the cause is checked against the state.
+import type { NodeState } from '../../../../src/engine/cluster/cluster';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import { EVERYBODY } from '../../../../src/engine/kernel/turns';
+import { nodesOf } from '../../../../src/engine/checkers/world';
+import { memoryUse } from '../../../../src/engine/server';
+import type { Request } from '../../../../src/engine/server/messages';
+import type { OutageCause, Segment } from '../../../../src/engine/survey/view';
+import type { Outage } from '../../../../src/i18n';
+import type { Screen } from '../../screens';
+import { endedAs, isBlocked, processOf, serverOf, serviceOf } from './truth';
+import type { Clauses } from './truth';
+
+const stateOf = ({ run }: Screen) => run.simulation.state;
+
+const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen) => boolean>> = {
+  loading: ({ node }, screen) => serverOf(screen, node).persistence.loading !== null,
+  diskStalled: ({ node }, screen) =>
+    Math.max(serverOf(screen, node).persistence.stalledUntil, processOf(screen, node).busyUntil) >=
+    stateOf(screen).now,
+  busy({ node, command }, screen) {
+    const { busyUntil, attending } = processOf(screen, node);
+    const asked = JSON.stringify(screen.run.timeline).toUpperCase();
+    const isByTool = /^(?:MIGRATE|RESTORE|GET$|SET$)/.test(command ?? '');
+    const isBusy = busyUntil >= stateOf(screen).now || attending !== EVERYBODY;
+    return isBusy && (command === null || isByTool || asked.includes(command));
+  },
+  paused: ({ node, pausedBy }, screen) => pausedBy !== null && serverOf(screen, node).pauses.has(pausedBy),
+  overloaded({ node, key }, screen) {
+    const keys = processOf(screen, node).backlog.flatMap((input) =>
+      input.type === 'message' && input.message.kind === 'request'
+        ? [(input.message as Request).argv[1]]
+        : [],
+    );
+    const wait = (keys.length + 1) * serverOf(screen, node).serviceTime.command;
+    return wait >= 10_000 && (key === null || keys.filter((one) => one === key).length > keys.length / 4);
+  },
+  outOfMemory({ node }, screen) {
+    const server = serverOf(screen, node);
+    return memoryUse(server).total > (server.parameters.maxmemory || Infinity);
+  },
+  noReplicas({ node }, screen) {
+    const { goodReplicas, parameters } = serverOf(screen, node);
+    return goodReplicas < parameters['min-replicas-to-write'];
+  },
+  noOwner: (_, screen) =>
+    serviceOf(screen).some(({ first }) =>
+      nodesOf(stateOf(screen)).every(
+        ({ status, cluster }) => status !== 'up' || ownerOf(cluster.ownership, first) !== cluster.id,
+      ),
+    ),
+  dead: ({ node, away }, screen) => endedAs(screen, node, away),
+  frozen: ({ node }, screen) => endedAs(screen, node, 'frozen'),
+  unreachable: ({ node }, screen) =>
+    stateOf(screen).processes.some(
+      ({ name }) => isBlocked(screen, name, node) || isBlocked(screen, node, name),
+    ),
+  retransmission: (_, screen) => stateOf(screen).connections.held.size > 0,
+  slowLink(_, screen) {
+    const { special, usual } = stateOf(screen).paths;
+    return special.size > 0 || usual.loss > 0 || usual.latency >= 10_000;
+  },
+  oldAddress: (_, { run }) =>
+    run.notes.some(({ type }) =>
+      ['restarted', 'becameMaster', 'becameReplica', 'promoted', 'repointed'].includes(type),
+    ),
+  noSentinel: (_, { run }) => run.simulation.config.deployment === 'sentinel',
+  clusterDown: ({ node }, screen) => (processOf(screen, node).state as NodeState).cluster.state === 'fail',
+  redirectLoop(_, screen) {
+    const clusters = nodesOf(stateOf(screen)).map(({ cluster }) => cluster);
+    return clusters
+      .flatMap(({ migrating }) => [...migrating])
+      .some(([slot, { peer }]) => !clusters.some(({ id, importing }) => id === peer && importing.has(slot)));
+  },
+  readOnly: ({ node }, screen) => serverOf(screen, node).master !== null,
+  masterDown({ node }, screen) {
+    const { master, parameters } = serverOf(screen, node);
+    return master !== null && master.state !== 'connected' && !parameters['replica-serve-stale-data'];
+  },
+  noAuth: ({ node }, screen) => serverOf(screen, node).parameters.requirepass !== '',
+  maxClients({ node }, screen) {
+    const { clients, parameters } = serverOf(screen, node);
+    return clients.size + 2 * nodesOf(stateOf(screen)).length >= parameters.maxclients;
+  },
+};
+
+export const outageKind = (cause: string): string => `outage:${cause}`;
+export const outageKinds: readonly string[] = Object.keys(causes).map(outageKind);
+
+const failing = ({ blocker, readBlocker }: Segment): Outage['fails'] =>
+  blocker ? (readBlocker ? 'both' : 'writes') : readBlocker ? 'reads' : 'none';
+
+export function outageClauses(said: Outage, screen: Screen): Clauses {
+  const { cause, node, fails, allKeys } = said;
+  const alike = serviceOf(screen).filter((segment) => failing(segment) === fails);
+  const blockers = alike.flatMap(({ blocker, readBlocker }) => [blocker, readBlocker]);
+  return {
+    [`the state shows the cause ${cause}`]: causes[cause](said, screen),
+    'requests fail there for that cause':
+      fails === 'none' || blockers.some((one) => one?.cause === cause && (one.node ?? '') === node),
+    'it is the same for all keys':
+      (allKeys || fails === 'none') === (alike.length === serviceOf(screen).length),
+  };
+}

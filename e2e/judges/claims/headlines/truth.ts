@@ -1,0 +1,43 @@
+// What claims about headlines read from the engine's state, in any deployment.
+import { isCut } from '../../../../src/engine/kernel/paths';
+import type { ProcessRecord } from '../../../../src/engine/kernel/state';
+import type { ServerProcess, ServerState } from '../../../../src/engine/server/state';
+import type { Segment } from '../../../../src/engine/survey/view';
+import type { Away } from '../../../../src/i18n';
+import type { Screen } from '../../screens';
+
+/** What a sentence says, clause by clause, and whether each holds. */
+export type Clauses = Readonly<Record<string, boolean>>;
+
+export function firstFalse(clauses: Clauses): string | null {
+  const wrong = Object.keys(clauses).find((clause) => !clauses[clause]);
+  return wrong === undefined ? null : `it is not true that ${wrong}`;
+}
+
+export const indexOf = ({ run }: Screen, name: string): number =>
+  run.simulation.state.processes.findIndex((process) => process.name === name);
+
+export function processOf(screen: Screen, name: string): ProcessRecord {
+  const process = screen.run.simulation.state.processes[indexOf(screen, name)];
+  if (!process) throw new Error(`the page names "${name}", which is no process`);
+  return process;
+}
+
+export const serverOf = (screen: Screen, name: string): ServerState =>
+  (processOf(screen, name).state as ServerProcess).server;
+
+export const isBlocked = (screen: Screen, from: string, to: string): boolean =>
+  isCut(screen.run.simulation.state.paths, indexOf(screen, from), indexOf(screen, to));
+
+/** What clients get. The page's ring is the engine's own, and probing clients judge it. */
+export const serviceOf = ({ look }: Screen): readonly Segment[] => look.ring;
+
+export const isAllServed = (screen: Screen): boolean =>
+  serviceOf(screen).every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+
+/** For a process that does not run. */
+export function endedAs(screen: Screen, name: string, away: Away | null): boolean {
+  const { status, fault } = processOf(screen, name);
+  if (away === 'frozen') return status === 'frozen';
+  return status === 'dead' && screen.run.notes.findLast(({ n }) => n === fault)?.type === away;
+}

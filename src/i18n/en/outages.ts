@@ -1,0 +1,63 @@
+// Why requests fail, in any deployment, in English: the cause, a sentence about it, and what clients get.
+import { isWait } from '../outage';
+import type { Outage, OutageTexts } from '../outage';
+import type { Said } from '../situation';
+import { isAway } from './said';
+
+const pauses = {
+  command: 'CLIENT PAUSE is in force.',
+  failover: 'It was told to hand over to a replica.',
+  shutdown: 'It waits for its replicas before it shuts down.',
+} as const;
+
+const causes: OutageTexts = {
+  loading: ({ node }) => [`${node} is loading its data`, 'It serves no keys until it is done.'],
+  diskStalled: ({ node, fails }) => [
+    `The disk of ${node} is stalled`,
+    fails === 'none' ? 'Nothing new can be synced to it.' : `${node} has to wait for it.`,
+  ],
+  busy: ({ node, command }) => [
+    `${node} is busy${command ? ` with ${command}` : ''}`,
+    'Redis runs one command at a time.',
+  ],
+  paused: ({ node, pausedBy }) => [`${node} has paused its clients`, pauses[pausedBy ?? 'command']],
+  overloaded: ({ node, key }) =>
+    key
+      ? [`A hot key overloads ${node}`, `Requests for ${key} queue up there.`]
+      : [`${node} is overloaded`, 'Its answers come late.'],
+  outOfMemory: ({ node }) => [`${node} is out of memory`, 'It uses more than maxmemory allows.'],
+  noReplicas: ({ node }) => [`${node} refuses writes`, 'Too few replicas keep up (min-replicas-to-write).'],
+  noOwner: () => ['Some slots have no master', ''],
+  dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
+  frozen: ({ node }) => [isAway([node], 'frozen'), ''],
+  unreachable: ({ node }) => [`A client cannot reach ${node}`, 'The network between them is cut.'],
+  retransmission: ({ node }) => [
+    `A client still waits for ${node}`,
+    'TCP has not resent the lost packets yet.',
+  ],
+  slowLink: ({ node }) => [`A client's link to ${node} is too slow`, 'Answers do not arrive in time.'],
+  oldAddress: () => ['A client still uses an old address', 'It has not learned where the master is now.'],
+  noSentinel: () => ['A client cannot find the master', 'It reaches no sentinel that names one.'],
+  clusterDown: ({ node }) => [`${node} answers CLUSTERDOWN`, ''],
+  redirectLoop: () => ['A slot move is only half set up', 'The target does not import the slot.'],
+  readOnly: ({ node }) => [`A client is sent to replica ${node}`, 'It needs a master.'],
+  masterDown: ({ node }) => [
+    `Replica ${node} refuses to answer`,
+    'It has no link to its master (replica-serve-stale-data).',
+  ],
+  noAuth: ({ node }) => [`${node} asks for a password`, 'The client has none (requirepass).'],
+  maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],
+};
+
+function effect({ cause, fails, allKeys }: Outage): string {
+  if (fails === 'none') return '';
+  const requests = { both: 'Reads and writes', writes: 'Writes', reads: 'Reads' }[fails];
+  const fate = isWait(cause) ? 'are held up' : 'fail';
+  if (!allKeys) return `${requests} ${fate} for some keys.`;
+  return `${requests} ${fate}${{ both: '', writes: ', but reads work', reads: ', but writes work' }[fails]}.`;
+}
+
+export function outage(found: Outage): Said {
+  const [headline, why] = causes[found.cause](found);
+  return { headline, line: `${why} ${effect(found)}`.trim() };
+}

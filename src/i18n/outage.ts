@@ -1,0 +1,31 @@
+// The situation that all deployments share: requests fail for a cause, or a server is under strain.
+// Boundary: scene/story/outage.ts finds it, and outages.ts of each language has the words.
+import type { OutageCause, ServerView } from '../engine/survey/view';
+
+/** Why a process is away. */
+export type Away = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
+
+export interface Outage {
+  readonly type: 'outage';
+  readonly cause: OutageCause;
+  /** Where requests fail. Empty if that is no process. */
+  readonly node: string;
+  /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
+  readonly fails: 'both' | 'writes' | 'reads' | 'none';
+  /** It is the same for every key. */
+  readonly allKeys: boolean;
+  /** How a dead process ended. */
+  readonly away: Away | null;
+  /** The long command of a busy server, and the hot key of an overloaded one. */
+  readonly command: string | null;
+  readonly key: string | null;
+  readonly pausedBy: ServerView['pausedBy'];
+}
+
+export type OutageTexts = Readonly<
+  Record<OutageCause, (outage: Outage) => readonly [headline: string, why: string]>
+>;
+
+/** Requests wait, and succeed if the cause ends before the client's timeout. */
+export const isWait = (cause: OutageCause): boolean =>
+  ['busy', 'paused', 'diskStalled', 'frozen', 'retransmission'].includes(cause);

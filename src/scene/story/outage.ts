@@ -1,0 +1,49 @@
+// Why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the causes, and i18n the words.
+import type { Blocker } from '../../engine/survey/view';
+import type { Outage } from '../../i18n';
+import { awayOf } from './facts';
+import type { Known } from './facts';
+
+/** The first cause that fits for which writes fail, or else reads. */
+export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
+  const { ring } = known;
+  for (const side of ['blocker', 'readBlocker'] as const) {
+    const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
+    if (!first) continue;
+    const hit = ring.filter((one) => one[side]?.cause === first.cause && one[side].node === first.node);
+    const both = hit.filter(({ blocker, readBlocker }) => blocker && readBlocker);
+    const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
+    const allKeys = ring.every(
+      ({ blocker, readBlocker }) => !blocker === (fails === 'reads') && !readBlocker === (fails === 'writes'),
+    );
+    return { ...detailsOf(first, known), fails, allKeys };
+  }
+  return null;
+}
+
+/** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. */
+export function strainOf(known: Known): Outage | null {
+  for (const { name: node, process, condition, diskStalled } of known.nodes) {
+    const isStrain = condition === 'busy' || condition === 'overloaded' || condition === 'loading';
+    const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
+    if (cause) return { ...detailsOf({ cause, node }, known), fails: 'none', allKeys: false };
+  }
+  return null;
+}
+
+function detailsOf(
+  { cause, node }: Pick<Blocker, 'cause' | 'node'>,
+  { nodes, sentinels, notes }: Known,
+): Omit<Outage, 'fails' | 'allKeys'> {
+  const server = nodes.find(({ name }) => name === node);
+  const process = server ?? sentinels.find(({ name }) => name === node);
+  return {
+    type: 'outage',
+    cause,
+    node: node ?? '',
+    away: cause === 'dead' && process ? awayOf(process, notes) : null,
+    command: server?.busyWith ?? null,
+    key: server?.hotKey ?? null,
+    pausedBy: server?.pausedBy ?? null,
+  };
+}
