@@ -11,7 +11,7 @@ import { linkName } from './picked';
 import type { Seat } from './seating';
 import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
-import { isLineCut } from './walls';
+import { cutTest } from './cuts';
 
 const smooth = (share: number) => share * share * (3 - 2 * share);
 
@@ -39,17 +39,18 @@ const partOf = (path: Path, from: number, to: number): string =>
   to <= from ? '' : pathThrough(stretch(path, from, to));
 
 function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkShape['state'] {
-  if (node.copying !== null) return 'copying';
+  if (node.copying !== null && !isCut) return 'copying';
   if (!node.linkUp || isCut) return 'parted';
   return isStale(behind) ? 'behind' : 'follows';
 }
 
 /** A dead master or a dead replica has no arrow. */
 export function linkShapes(
-  { nodes, notes, metrics, selection, texts }: StageInput,
+  { nodes, cuts, metrics, selection, texts }: StageInput,
   { seats, geometry }: Layout,
   head: number,
 ): LinkShape[] {
+  const isCut = cutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
   return nodes.flatMap((node) => {
     if (node.role !== 'replica' || node.master === null) return [];
@@ -61,7 +62,7 @@ export function linkShapes(
     const length = lengthOf(path);
     const size = Math.min(head, length * 0.5);
     const end = Math.max(0, 1 - (size * 0.8) / length);
-    const state = stateOf(node, metricsOf(node, metrics).behind, isLineCut(node, notes));
+    const state = stateOf(node, metricsOf(node, metrics).behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * end : 0;
     const [middle, before] = [pointAt(path, 0.5), pointAt(path, 0.46)];
@@ -69,6 +70,7 @@ export function linkShapes(
     return [
       {
         key: name,
+        master,
         name: picked,
         shard,
         state,

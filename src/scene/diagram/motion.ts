@@ -37,7 +37,7 @@ export interface Mover {
 }
 
 /** The places where a cut crosses the track. */
-type Walls = readonly Pick<WallShape, 'angle'>[];
+type Walls = readonly Pick<WallShape, 'names' | 'crossings'>[];
 
 export interface Motion {
   movers: Mover[];
@@ -163,7 +163,8 @@ function endOf(from: string, to: string, path: Path, { seats, geometry }: Layout
   if (!a || !b) return 0.5;
   const turn = turnTo(a.angle, b.angle);
   const ahead = walls
-    .map(({ angle }) => normal((angle - a.angle) * Math.sign(turn)))
+    .flatMap(({ names, crossings }) => (names.includes(from) === names.includes(to) ? [] : crossings))
+    .map((angle) => normal((angle - a.angle) * Math.sign(turn)))
     .filter((away) => away < Math.abs(turn));
   if (ahead.length === 0) return 0.5;
   const stub = Math.abs(distance(a, geometry) - geometry.road) - a.r;

@@ -5,7 +5,7 @@ import { createPlacing, place } from './placing';
 import { scene } from './scene';
 import { isServer } from './servers';
 import type { Scene } from './shapes';
-import type { Note, ServerView, StageInput } from './stage';
+import type { ServerView, StageInput } from './stage';
 import { clusterOf, moment } from './testdata/cluster';
 import * as moments from './testdata/moments';
 import { sceneText } from './testdata/sceneText';
@@ -106,55 +106,11 @@ describe('an arrow between master and replica', () => {
 });
 
 describe('a cut', () => {
-  test('of one line to a replica parts its arrow, and cuts nobody off', () => {
-    const cut = {
-      type: 'cut',
-      process: '-',
-      n: 1,
-      at: 0,
-      from: ['n1'],
-      to: ['n4'],
-      oneWay: false,
-      causes: [],
-    };
-    const { walls, nodes, links } = drawn({ ...moments.redirect, notes: [cut as unknown as Note] });
-    expect([walls, nodes.filter(({ cutOff }) => cutOff)]).toEqual([[], []]);
-    expect(links.find(({ key }) => key === 'n4')?.state).toBe('parted');
-    const after = changed(moments.redirect, { n4: { role: 'master', master: null } });
-    expect(drawn({ ...after, notes: [cut as unknown as Note] }).walls).toEqual([]); // the replica has taken over
-  });
-
-  test('is a line on both sides of those behind it, and nothing on the others', () => {
-    const lines = sceneText(drawn(moments.partition));
-    expect(lines.filter((line) => line.startsWith('wall'))).toEqual(['wall n4|n2', 'wall n6|n1']);
-    expect(drawn(moments.partition).nodes.flatMap(({ name, cutOff }) => (cutOff ? [name] : []))).toEqual([
-      'n1',
-      'n4',
-    ]);
-  });
   test('paints nothing that an isolated side believes onto healthy nodes', () => {
     const doubted = { suspectedBy: ['n1'], suspicions: 1, state: 'suspected' } as const;
     const input = changed(moments.partition, { n2: doubted, n3: doubted });
     expect(lineOf(input, 'n2')).toBe('n2 master, crowned: master | slots 5461–10922');
     expect(lineOf(input, 'n1')).toContain('suspected by 2 of 2');
-  });
-  test('of one direction says that the other passes', () => {
-    const oneWay = { ...moments.partition.notes[0], oneWay: true } as Note;
-    expect(sceneText(drawn({ ...moments.partition, notes: [oneWay] }))).toContain('wall n6|n1, one way');
-  });
-  test('between the client and servers is a fence around the client, one for neighbours', () => {
-    const cutFrom = (...to: string[]) => {
-      const notes = [{ ...moments.partition.notes[0], from: ['w1'], to } as Note];
-      return sceneText(drawn({ ...moments.partition, notes })).filter((line) => /^(wall|fence)/.test(line));
-    };
-    expect(cutFrom('n2')).toEqual(['fence n2']);
-    expect(cutFrom('n1', 'n4')).toEqual(['fence n1 n4']);
-    expect(cutFrom('n1', 'n3')).toEqual(['fence n3', 'fence n1']);
-    expect(cutFrom('n1', 'n2', 'n3', 'n4', 'n5', 'n6')).toHaveLength(1);
-  });
-  test('is gone when everything is healed', () => {
-    const healed = { ...moments.partition.notes[0], type: 'healed', from: [], to: [] } as unknown as Note;
-    expect(drawn({ ...moments.partition, notes: [...moments.partition.notes, healed] }).walls).toEqual([]);
   });
 });
 

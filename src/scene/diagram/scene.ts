@@ -16,7 +16,8 @@ import type { Scene, SegmentShape, SpokeShape } from './shapes';
 import type { Exchange, NodeView, Segment, ServerView, StageInput } from './stage';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
-import { fencesOf, sidesOf, wallsOf } from './walls';
+import { divisionOf } from './cuts';
+import { wallsOf } from './walls';
 
 interface SceneRequest {
   readonly input: StageInput;
@@ -121,8 +122,10 @@ function clientOf({ processes, selection, texts }: StageInput, exchange: Exchang
 
 export function scene(request: SceneRequest): Scene {
   const { input, layout, type, exchange, quiet = false, head = 11, measure = roughly } = request;
-  const sides = sidesOf(input.notes, (name) => layout.seats.has(name), input.nodes);
-  const walled = new Set(sides.flatMap(({ names }) => [...names]));
+  const { walled } = divisionOf(input.cuts, input.nodes);
+  const drawn = { layout, texts: input.texts, type, measure };
+  const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout, head);
+  const client = clientOf(input, exchange, layout);
   return {
     layout,
     segments: segmentShapes(
@@ -131,12 +134,11 @@ export function scene(request: SceneRequest): Scene {
       layout.detail === 'bands',
     ),
     spokes: spokeShapes(input, layout),
-    links: input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout, head),
+    links,
     thread: threadOf(input, layout),
     nodes: nodeShapes({ input, layout, type, measure, walled }),
-    walls: wallsOf(sides, layout, input.texts),
-    fences: fencesOf(input.notes, input.processes, layout),
-    ...clientShapes(exchange, quiet, { layout, texts: input.texts, type, measure }),
-    client: clientOf(input, exchange, layout),
+    walls: wallsOf(input, { client: client?.name ?? null, arrows: links }, drawn),
+    ...clientShapes(exchange, quiet, drawn),
+    client,
   };
 }

@@ -57,7 +57,7 @@ export interface NodeShape {
   readonly votes: { readonly have: number; readonly need: number } | null;
   /** Ballots stand below a node, or above it where its label is below. */
   readonly ballots: 1 | -1;
-  /** It is on the smaller side of a cut. */
+  /** It is walled off from the largest side. */
   readonly cutOff: boolean;
   readonly selected: boolean;
   readonly highlighted: boolean;
@@ -95,6 +95,7 @@ export interface SpokeShape {
 export interface LinkShape {
   /** The replica's name. */
   readonly key: string;
+  readonly master: string;
   /** Its name in a selection. */
   readonly name: string;
   readonly shard: number;
@@ -110,22 +111,26 @@ export interface LinkShape {
   readonly middle: Point & { readonly turn: number };
 }
 
-export interface WallShape {
-  readonly key: string;
-  readonly angle: number;
-  readonly from: Point;
-  readonly to: Point;
-  /** Messages still pass clockwise (1), counterclockwise (-1), or not at all. */
-  readonly passes: -1 | 0 | 1;
-  readonly text: string;
-  readonly names: readonly string[];
+/** A cross, a tick, or an arrow in the direction that still passes. `turn` is in degrees. */
+export interface WallSign extends Point {
+  readonly kind: 'cut' | 'open' | 'passes';
+  readonly turn: number;
 }
 
-/** A line between the client in the middle and servers that it cannot reach. */
-export interface FenceShape {
-  readonly key: string;
+export interface WallShape {
+  /**
+   * A `border` surrounds nodes that are cut from all others, apart from `open` links; a `partial` one, nodes that are cut from
+   * those in its words. A `fence` stands between the client and nodes.
+   */
+  readonly kind: 'border' | 'partial' | 'link' | 'open' | 'fence';
   readonly names: readonly string[];
   readonly path: string;
+  /** It has so many turns that it needs a thin line. */
+  readonly fine: boolean;
+  /** The angles at which it crosses the track. */
+  readonly crossings: readonly number[];
+  readonly signs: readonly WallSign[];
+  readonly words: (Point & { readonly text: string }) | null;
 }
 
 export type RayKind = 'request' | 'again' | 'answer' | 'stale' | 'moved' | 'ask' | 'error' | 'lost';
@@ -175,7 +180,6 @@ export interface Scene {
   readonly thread: readonly Point[] | null;
   readonly nodes: readonly NodeShape[];
   readonly walls: readonly WallShape[];
-  readonly fences: readonly FenceShape[];
   readonly rays: readonly RayShape[];
   /** One at most. */
   readonly pills: readonly PillShape[];

@@ -2,7 +2,7 @@
 // Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
-import type { Exchange, NodeView, Note, Segment, RunInfo } from '../run';
+import type { Cut, Exchange, NodeView, Segment, RunInfo } from '../run';
 
 export type {
   Doubt,
@@ -14,11 +14,11 @@ export type {
   WatchKind,
 } from '../../i18n/stage';
 export type {
+  Cut,
   Exchange,
   FlightKind,
   Hop,
   NodeView,
-  Note,
   Range,
   Segment,
   SentinelView,
@@ -46,8 +46,7 @@ export interface StageInput {
   /** Messages on the wire (see Latest.flights). A message that comes again is recognised. */
   readonly flights: Float64Array;
   readonly exchanges: readonly Exchange[];
-  /** Notes, from which cuts and their healing are read; others are ignored. */
-  readonly notes: readonly Note[];
+  readonly cuts: readonly Cut[];
   readonly selection: string | null;
   /** The processes of the note that a person is reading. */
   readonly highlight: readonly string[];

@@ -1,153 +1,179 @@
-// A cut in the network: a line between the sides, with a gap in the track if nothing passes; and a fence around the client,
-// towards the servers that it cannot reach. Source: the notes `cut` and `healed`. Boundary: pure.
-import { TURN, normal, pathThrough, polar, turnTo } from './geometry';
-import type { Geometry, Point } from './geometry';
-import type { Layout } from './layout';
-import type { Seat } from './seating';
-import { isServer } from './servers';
-import type { FenceShape, WallShape } from './shapes';
-import type { NodeView, Note, ServerView, StageTexts } from './stage';
+// Cuts as shapes: one border around a side, a crossed line for one link, and a fence between the client and the servers that it
+// cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
+import { cutTest, divisionOf } from './cuts';
+import type { Border } from './cuts';
+import { TURN, overlaps, pathThrough, polar, touchesCircle } from './geometry';
+import type { Box, Point } from './geometry';
+import { linkPath } from './links';
+import { shownName } from './marks';
+import { marginOf, outlineOf, rowsOf } from './outline';
+import { pointAt } from './paths';
+import type { Drawn } from './pill';
+import type { LinkShape, WallShape, WallSign } from './shapes';
+import type { NodeView, StageInput } from './stage';
 
-interface Cut {
-  readonly from: readonly string[];
-  readonly to: readonly string[];
-  readonly oneWay: boolean;
-  /** Pairs that are still apart, as `n1 n2`. */
-  readonly isolated: ReadonlySet<string>;
+type Shape = Omit<WallShape, 'words'> & { readonly text: string };
+
+const degrees = (angle: number): number => (angle * 180) / Math.PI;
+const mostNames = 3;
+/** With more lobes than this, a border is drawn with a thin line. */
+const mostLobes = 8;
+
+/** The zone that consists of exactly these nodes. */
+function zoneOf(names: readonly string[], nodes: readonly NodeView[]): string | null {
+  const zone = nodes.find(({ name }) => name === names[0])?.zone ?? null;
+  const members = new Set(nodes.flatMap((node) => (node.zone === zone ? node.name : [])));
+  return members.size === names.length && names.every((name) => members.has(name)) ? zone : null;
 }
 
-/** Cuts in which at least one pair is still apart. */
-function activeCuts(notes: readonly Note[]): Cut[] {
-  const cuts: { cut: Omit<Cut, 'isolated'>; isolated: Set<string> }[] = [];
-  for (const note of notes) {
-    if (note.type === 'cut') {
-      const { from, to, oneWay } = note;
-      const isolated = new Set(from.flatMap((a) => to.map((b) => `${a} ${b}`)));
-      cuts.push({ cut: { from, to, oneWay }, isolated });
-    } else if (note.type === 'healed') {
-      const everything = note.from.length === 0 && note.to.length === 0;
-      for (const { isolated } of cuts) {
-        if (everything) isolated.clear();
-        for (const a of note.from)
-          for (const b of note.to) [`${a} ${b}`, `${b} ${a}`].forEach((pair) => isolated.delete(pair));
-      }
-    }
-  }
-  return cuts.filter(({ isolated }) => isolated.size > 0).map(({ cut, isolated }) => ({ ...cut, isolated }));
+function wordsOf({ inside, against, letsIn, letsOut }: Border, { nodes, texts }: StageInput): string {
+  const listed = (names: readonly string[]): string =>
+    names.slice(0, mostNames).map(shownName).join(' ') +
+    (names.length > mostNames ? ` +${names.length - mostNames}` : '');
+  const others = against && `× ${zoneOf(against, nodes) ?? listed(against)}`;
+  return [zoneOf(inside, nodes), others, texts.cut(letsIn || letsOut)].filter(Boolean).join(' ');
 }
 
-export interface Side {
-  readonly names: ReadonlySet<string>;
-  readonly oneWay: boolean;
-  /** In a cut of one direction: whether the other side still hears this one. */
-  readonly isHeard: boolean;
-}
-
-/** Whether only the line between a replica and its master is cut. The arrow between them shows that, and no wall is needed. */
-export const isLineCut = (
-  { name, master }: Pick<ServerView, 'name' | 'master'>,
-  notes: readonly Note[],
-): boolean => master !== null && activeCuts(notes).some(({ from, to }) => isPair(from, to, [name, master]));
-
-const isPair = (from: readonly string[], to: readonly string[], pair: readonly string[]): boolean =>
-  from.length === 1 && to.length === 1 && pair.includes(from[0] ?? '') && pair.includes(to[0] ?? '');
-
-/**
- * The smaller side of each cut. Clients have no place on the circle, so a server that only they cannot reach gets a fence. Nobody
- * is cut off by a line between two servers of one shard, also after the replica has taken over.
- */
-export function sidesOf(
-  notes: readonly Note[],
-  seated: (name: string) => boolean,
-  nodes: readonly NodeView[] = [],
-): Side[] {
-  const shards = new Map(nodes.filter(isServer).map(({ name, shard }) => [name, shard]));
-  const isArrow = ([a = '', ...others]: readonly string[], [b = '', ...rest]: readonly string[]) =>
-    others.length + rest.length === 0 && shards.has(a) && shards.get(a) === shards.get(b);
-  return activeCuts(notes).flatMap(({ from, to, oneWay, isolated }) => {
-    if (isArrow(from, to)) return [];
-    const isIsolated = (a: string, b: string) =>
-      seated(a) && seated(b) && (isolated.has(`${a} ${b}`) || isolated.has(`${b} ${a}`));
-    const known = (names: readonly string[], others: readonly string[]) =>
-      new Set(names.filter((name) => others.some((other) => isIsolated(name, other))));
-    const [ours, theirs] = [known(from, to), known(to, from)];
-    if (ours.size === 0) return [];
-    const isOurs = ours.size <= theirs.size;
-    return [{ names: isOurs ? ours : theirs, oneWay, isHeard: !isOurs }];
-  });
-}
-
-/** The length of a line from the middle to the edge of the stage, or to the circle of the nodes. */
-function reachOf(angle: number, { geometry, width, height }: Layout): number {
-  const [across, down] = [Math.sin(angle), -Math.cos(angle)];
-  const toSide = (across > 0 ? width - geometry.x : geometry.x) / Math.max(1e-6, Math.abs(across));
-  const toEnd = (down > 0 ? height - geometry.y : geometry.y) / Math.max(1e-6, Math.abs(down));
-  return Math.min(geometry.nodes + geometry.masterRadius, toSide - 8, toEnd - 8);
-}
-
-/** The middle of a wall's words. */
-export const wordsOfWall = ({ angle }: Pick<WallShape, 'angle'>, geometry: Geometry): Point =>
-  polar(geometry, angle, geometry.nodes + geometry.masterRadius * 1.3 + 10);
-
-/** Walls stand between neighbours of which only one is behind the cut. */
-export function wallsOf(sides: readonly Side[], layout: Layout, texts: StageTexts): WallShape[] {
-  const { geometry, seats } = layout;
-  const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
-  const drawn = new Map<string, WallShape>();
-  for (const { names, oneWay, isHeard } of sides) {
-    round.forEach((seat, place) => {
-      const next = round[(place + 1) % round.length] ?? seat;
-      if (names.has(seat.name) === names.has(next.name)) return;
-      const angle = normal(seat.angle + normal(turnTo(seat.angle, next.angle)) / 2);
-      // Messages pass out of the side that is heard, or into the one that is not.
-      const forward = names.has(seat.name) === isHeard;
-      drawn.set(`${seat.name}|${next.name}`, {
-        key: `${seat.name}|${next.name}`,
-        angle,
-        from: polar(geometry, angle, geometry.ring * 1.05),
-        to: polar(geometry, angle, reachOf(angle, layout)),
-        passes: oneWay ? (forward ? 1 : -1) : 0,
-        text: texts.cut(oneWay),
-        names: [...names],
-      });
+function borderShapes(borders: readonly Border[], input: StageInput, { layout }: Drawn): Shape[] {
+  const { geometry } = layout;
+  return borders.map((border, lane) => {
+    const rows = rowsOf(border.inside, layout, marginOf(geometry) / geometry.nodes);
+    const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0];
+    const arrow = (angle: number, isClockwise: boolean): WallSign => ({
+      ...polar(geometry, angle, geometry.road),
+      kind: 'passes',
+      turn: degrees(angle) + (isClockwise ? 0 : 180),
     });
-  }
-  return [...drawn.values()];
-}
-
-/** Fences around the client, towards servers that no client of the workload can reach. Neighbouring servers share one. */
-export function fencesOf(notes: readonly Note[], processes: readonly string[], layout: Layout): FenceShape[] {
-  const clients = processes.filter((name) => /^w\d+$/.test(name));
-  const cuts = activeCuts(notes);
-  const isIsolated = (server: string) =>
-    clients.length > 0 &&
-    clients.every((client) =>
-      cuts.some(({ isolated }) => isolated.has(`${client} ${server}`) || isolated.has(`${server} ${client}`)),
-    );
-  const round = [...layout.seats.values()].toSorted((a, b) => a.angle - b.angle);
-  const behind = round.filter(({ name }) => isIsolated(name));
-  if (behind.length === 0) return [];
-  if (behind.length === round.length) return [fenceOf(0, TURN, behind, layout)];
-  const first = round.findIndex(({ name }) => !isIsolated(name));
-  const runs: Seat[][] = [[]];
-  for (const seat of [...round.slice(first), ...round.slice(0, first)]) {
-    if (isIsolated(seat.name)) runs.at(-1)?.push(seat);
-    else if (runs.at(-1)?.length) runs.push([]);
-  }
-  const aside = Math.min(0.35, (TURN / round.length) * 0.4);
-  return runs.flatMap((run) => {
-    const [from, to] = [run[0]?.angle, run.at(-1)?.angle];
-    if (from === undefined || to === undefined) return [];
-    return [fenceOf(from - aside, from + normal(to - from) + aside, run, layout)];
+    const { letsIn, letsOut } = border;
+    return {
+      kind: border.against ? 'partial' : 'border',
+      names: border.inside,
+      path: `${pathThrough(outlineOf(rows, geometry, { lane, lanes: borders.length }))}Z`,
+      fine: rows.length > mostLobes,
+      crossings: rows.flatMap(({ from, to }) => [from, to]),
+      signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],
+      text: wordsOf(border, input),
+    };
   });
 }
 
-function fenceOf(from: number, to: number, seats: readonly Seat[], { geometry }: Layout): FenceShape {
+function linkShape(
+  [a, b]: readonly [string, string],
+  { cuts, texts }: StageInput,
+  { layout }: Drawn,
+): Shape[] {
+  const isCut = cutTest(cuts);
+  const names = isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b];
+  const [from, to] = names.map((name) => layout.seats.get(name));
+  if (!from || !to) return [];
+  const kind = isCut(from.name, to.name) ? 'cut' : isCut(to.name, from.name) ? 'passes' : 'open';
+  const path = linkPath(from, to, layout.geometry);
+  // Half way there may be another node, to which the sign would seem to belong.
+  const isClear = (share: number): boolean => {
+    const { x, y } = pointAt(path, share);
+    return [...layout.seats.values()].every((seat) => Math.hypot(seat.x - x, seat.y - y) > seat.r * 2.6);
+  };
+  const share = [0.5, 0.6, 0.4, 0.7, 0.3].find(isClear) ?? 0.5;
+  const [at, before] = [pointAt(path, share), pointAt(path, share - 0.02)];
+  const turn = kind === 'passes' ? degrees(Math.atan2(at.y - before.y, at.x - before.x)) : 0;
+  return [
+    {
+      kind: kind === 'open' ? 'open' : 'link',
+      names,
+      path: pathThrough(path.points),
+      fine: false,
+      crossings: [],
+      signs: [{ ...at, kind, turn }],
+      text: kind === 'passes' ? texts.cut(true) : '',
+    },
+  ];
+}
+
+/** Neighbouring servers share a stretch of the fence. */
+function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Drawn): Shape[] {
+  const { geometry } = layout;
+  const isCut = cutTest(cuts);
+  const names = nodes.flatMap(({ name }) => (isCut(client, name) || isCut(name, client) ? name : []));
+  if (names.length === 0) return [];
   const radius = geometry.client + (geometry.ringInner - geometry.client) * 0.3;
-  const steps = Math.ceil((to - from) * 12);
-  const points = Array.from({ length: steps + 1 }, (_, step) =>
-    polar(geometry, from + ((to - from) * step) / steps, radius),
+  const rows = rowsOf(names, layout, 0.3);
+  const arcs = rows.map(({ from, to }) => {
+    const steps = Math.ceil((to - from) * 12);
+    return Array.from({ length: steps + 1 }, (_, i) =>
+      polar(geometry, from + ((to - from) * i) / steps, radius),
+    );
+  });
+  const signs = rows.slice(0, mostLobes).flatMap((row): WallSign[] => {
+    const name = row.names.find((each) => isCut(client, each) !== isCut(each, client));
+    if (name === undefined) return [];
+    const angle = layout.seats.get(name)?.angle ?? 0;
+    return [
+      {
+        ...polar(geometry, angle, radius),
+        kind: 'passes',
+        turn: degrees(angle) + (isCut(client, name) ? 90 : -90),
+      },
+    ];
+  });
+  const path = arcs.map(pathThrough).join('');
+  return [{ kind: 'fence', names, path, fine: rows.length > mostLobes, crossings: [], signs, text: '' }];
+}
+
+/** Beside the shape, clear of nodes, labels and other words; else inside the ring. Null where there is no room. */
+function placeWords(
+  { text, crossings, signs }: Shape,
+  taken: Box[],
+  { layout, type, measure }: Drawn,
+): Point | null {
+  const { geometry, width, height, seats } = layout;
+  const [across, down] = [measure(text, 'plain', type.facts) / 2 + 4, type.facts * 0.75];
+  const reach = (angle: number) => Math.abs(Math.sin(angle)) * across + Math.abs(Math.cos(angle)) * down;
+  const angles =
+    crossings.length > 0 ? crossings : signs.map(({ x, y }) => Math.atan2(x - geometry.x, geometry.y - y));
+  const places = [
+    ...angles.map((angle, index) => {
+      const aside = crossings.length > 0 ? (reach(angle + TURN / 4) + 4) / geometry.nodes : 0;
+      return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
+    }),
+    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
+    ...angles.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
+  ];
+  for (const { x, y } of places) {
+    const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
+    if (box.left < 0 || box.top < 0 || box.right > width || box.bottom > height) continue;
+    if (taken.some((other) => overlaps(box, other))) continue;
+    if ([...seats.values(), { ...geometry, r: geometry.client }].some((each) => touchesCircle(box, each)))
+      continue;
+    taken.push(box);
+    return { x, y };
+  }
+  return null;
+}
+
+interface Beside {
+  /** The process in the middle. */
+  readonly client: string | null;
+  /** A parted replication arrow shows its cut by itself. */
+  readonly arrows: readonly LinkShape[];
+}
+
+export function wallsOf(input: StageInput, { client, arrows }: Beside, drawn: Drawn): WallShape[] {
+  if (input.cuts.length === 0) return [];
+  const { borders, links } = divisionOf(input.cuts, input.nodes);
+  const isArrow = ({ names, signs }: Shape): boolean =>
+    signs[0]?.kind === 'cut' &&
+    arrows.some(({ key, master }) => names.includes(key) && names.includes(master));
+  const lines = [...links, ...borders.flatMap(({ open }) => open)].flatMap((pair) =>
+    linkShape(pair, input, drawn),
   );
-  const names = seats.map(({ name }) => name);
-  return { key: names.join(), names, path: pathThrough(points) };
+  const taken = [...drawn.layout.labels.values()].map(({ box }) => box);
+  return [
+    ...borderShapes(borders, input, drawn),
+    ...lines.filter((line) => !isArrow(line)),
+    ...(client === null ? [] : fenceShapes(client, input, drawn)),
+  ].map((shape) => {
+    const { text, ...wall } = shape;
+    const at = text === '' ? null : placeWords(shape, taken, drawn);
+    return { ...wall, words: at && { ...at, text } };
+  });
 }

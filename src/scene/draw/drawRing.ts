@@ -1,15 +1,13 @@
-// Draws the slot ring, its numbers, the track, spokes, walls and the mark of a key's slot as SVG.
+// Draws the slot ring, its numbers, the track, spokes and the mark of a key's slot as SVG.
 // Boundary: draws shapes as they come; decides nothing.
-import { mend, setAttribute, setLine, settle, write } from './brush';
+import { mend, setLine, settle } from './brush';
 import type { Brush, Layer } from './brush';
 import { pathThrough, polar, ringNumbers, ringSlice } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { arrowHead } from '../diagram/paths';
-import type { FenceShape, Scene, SegmentShape, SpokeShape, WallShape } from '../diagram/shapes';
+import type { Scene, SegmentShape, SpokeShape } from '../diagram/shapes';
 import { fade } from './tween';
 import type { TypeScale } from '../diagram/type';
-import { wordsOfWall } from '../diagram/walls';
 
 /** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
 export const mostSegments = 500;
@@ -128,7 +126,7 @@ export function drawClientButton(layer: Layer, { client, layout }: Scene): void 
     .attr('r', r + 4);
 }
 
-// ── The key's slot, and cuts ───────────────────────────────────────────────────────────────────────────────────
+// ── The key's slot ─────────────────────────────────────────────────────────────────────────────────────────────
 
 export function drawMark(layer: Layer, { mark, layout }: Scene, brush: Brush): void {
   const { geometry } = layout;
@@ -146,47 +144,5 @@ export function drawMark(layer: Layer, { mark, layout }: Scene, brush: Brush): v
     });
   marks.each(function put({ angle }) {
     setLine(this, polar(geometry, angle, ringInner - 4), polar(geometry, angle, ring + 4));
-  });
-}
-
-export function drawFences(layer: Layer, { fences }: Scene): void {
-  layer
-    .selectAll<SVGPathElement, FenceShape>('path.hs-fence')
-    .data(fences, ({ key }) => key)
-    .join((enter) => enter.append('path').attr('class', 'hs-fence'))
-    .attr('d', ({ path }) => path);
-}
-
-export function drawWalls(layer: Layer, { walls, layout }: Scene, { type }: Brush): void {
-  const { geometry } = layout;
-  const { road, lane } = geometry;
-  const groups = layer
-    .selectAll<SVGGElement, WallShape>('g.hs-wall')
-    .data(walls, ({ key }) => key)
-    .join((enter) => {
-      const group = enter.append('g').attr('class', 'hs-wall');
-      group.append('line').attr('class', 'hs-wall-gap').attr('stroke-width', 16);
-      group.append('line').attr('class', 'hs-wall-line');
-      group.append('path');
-      group.append('text');
-      return group;
-    });
-  groups.each(function put({ angle, from, to, passes, text }) {
-    setAttribute(this, 'data-one-way', `${passes !== 0}`);
-    const [open, wall, pass, words] = this.children;
-    setLine(open ?? null, polar(geometry, angle, road - lane - 1), polar(geometry, angle, road + lane + 1));
-    setLine(wall ?? null, from, to);
-    const tip = polar(geometry, angle + (passes * 13) / road, road);
-    const tail = polar(geometry, angle - (passes * 13) / road, road);
-    setAttribute(
-      pass ?? null,
-      'd',
-      passes === 0 ? null : `${pathThrough([tail, tip])}${arrowHead(tip, tail, 10)}`,
-    );
-    const at = wordsOfWall({ angle }, geometry);
-    setAttribute(words ?? null, 'x', at.x.toFixed(1));
-    setAttribute(words ?? null, 'y', at.y.toFixed(1));
-    setAttribute(words ?? null, 'font-size', `${type.facts}`);
-    write(words ?? null, text);
   });
 }

@@ -4,7 +4,8 @@ import type { Brush } from './brush';
 import { drawClient, drawPills, drawRays } from './drawExchange';
 import { drawLabels, drawLinks } from './drawLabels';
 import { drawNodes } from './drawNodes';
-import { drawClientButton, drawFences, drawMark, drawSegments, drawSpokes, drawWalls } from './drawRing';
+import { drawClientButton, drawMark, drawSegments, drawSpokes } from './drawRing';
+import { drawWalls } from './drawWalls';
 import type { Scene } from '../diagram/shapes';
 import type { Layers } from './layers';
 
@@ -12,7 +13,6 @@ export function drawScene(layers: Layers, picture: Scene, brush: Brush): void {
   drawSpokes(layers.spokes, picture, brush);
   drawSegments(layers.segments, picture);
   drawWalls(layers.walls, picture, brush);
-  drawFences(layers.walls, picture);
   drawLinks(layers.links, picture);
   drawMark(layers.mark, picture, brush);
   drawClientButton(layers['client-button'], picture);

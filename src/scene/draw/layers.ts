@@ -3,7 +3,7 @@ import type { Selection } from 'd3';
 import type { Layer } from './brush';
 
 const below = [
-  ...(['ground', 'spokes', 'segments', 'walls', 'links', 'mark', 'rays', 'client-button', 'nodes'] as const),
+  ...(['ground', 'spokes', 'segments', 'links', 'walls', 'mark', 'rays', 'client-button', 'nodes'] as const),
 ] as const;
 /** These layers are above the dots, so that words stay readable while messages pass. */
 const above = ['sayings', 'labels', 'client', 'pills'] as const;

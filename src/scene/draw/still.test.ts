@@ -33,10 +33,10 @@ test('keeps text as text', () => {
   expect(svg).toContain('>GET &lt;b&gt;&amp;</text>');
 });
 
-test('leaves out the words of a cut where they would be cut off themselves', () => {
+test('says the words of a cut once, clear of the edge', () => {
   const texts = { ...partition.texts, cut: () => 'nothing passes' };
   const { svg, scene } = createStill({ width: 350, height: 430 })({ ...partition, texts }, '');
-  expect(scene.walls.map(({ text }) => text).toSorted()).toEqual(['', 'nothing passes']); // at the right, and at the top
+  expect(Math.abs((scene.walls[0]?.words?.x ?? 0) - 175)).toBeLessThan(135);
   expect(svg.match(/>nothing passes</g)).toHaveLength(1);
 });
 

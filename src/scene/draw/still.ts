@@ -5,17 +5,15 @@ import colors from './colors.css?raw';
 import { drawGround } from './drawRing';
 import { drawScene } from './drawScene';
 import nodes from './nodes.css?raw';
-import type { Layout } from '../diagram/layout';
 import { createPlacing, place } from '../diagram/placing';
 import { scene } from '../diagram/scene';
-import type { Scene, WallShape } from '../diagram/shapes';
+import type { Scene } from '../diagram/shapes';
 import { SheetElement } from './sheet';
 import type { StageInput } from '../diagram/stage';
 import stage from './stage.css?raw';
 import { addLayers } from './layers';
 import { roughly, typeScale } from '../diagram/type';
 import type { TypeScale } from '../diagram/type';
-import { wordsOfWall } from '../diagram/walls';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
 interface StillSize {
@@ -39,8 +37,7 @@ export function createStill({ width, height }: StillSize): Draw {
   return (input, title) => {
     const layout = place(placing, input, { width, height }, roughly);
     const type = typeScale(width, input.settings.theme);
-    const whole = scene({ input, layout, type, head: HEAD, exchange: input.exchanges[0] ?? null });
-    const picture = { ...whole, walls: whole.walls.map((wall) => fitted(wall, layout, type)) };
+    const picture = scene({ input, layout, type, head: HEAD, exchange: input.exchanges[0] ?? null });
     const drawn = drawnOf(picture, input, type);
     return {
       scene: picture,
@@ -58,14 +55,6 @@ function drawnOf(picture: Scene, { deployment }: StageInput, type: TypeScale): s
   drawGround(layers.ground, picture.layout.geometry, type);
   drawScene(layers, picture, { type, head: HEAD, still: true });
   return sheet.print();
-}
-
-/** Without its words, if they would be cut off at the edge. */
-function fitted(wall: WallShape, { geometry, width, height }: Layout, { facts }: TypeScale): WallShape {
-  const { x, y } = wordsOfWall(wall, geometry);
-  const half = roughly(wall.text, 'plain', facts) / 2;
-  const fits = Math.min(x, width - x) > half && Math.min(y, height - y) > facts / 2;
-  return fits ? wall : { ...wall, text: '' };
 }
 
 const own = ':root{color-scheme:light;background:var(--hs-paper)}';

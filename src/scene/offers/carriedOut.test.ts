@@ -17,9 +17,9 @@ interface Stage {
   readonly notes: Note[];
 }
 
-const look = ({ simulation, notes }: Stage): OfferContext => {
-  const { nodes, sentinels } = simulation.survey();
-  return offerContextOf({ nodes: [...nodes, ...sentinels], run: simulation }, isolatedIn(notes));
+const look = ({ simulation }: Stage): OfferContext => {
+  const { cuts, nodes, sentinels } = simulation.survey();
+  return offerContextOf({ nodes: [...nodes, ...sentinels], run: simulation }, isolatedIn(cuts));
 };
 
 const wait = ({ simulation }: Stage, seconds: number): void =>

@@ -1,12 +1,14 @@
 // Makes the world of offers from what the page knows. Pure.
 import { isServer } from '../diagram/servers';
-import { sidesOf } from '../diagram/walls';
+import { divisionOf } from '../diagram/cuts';
 import type { RunInfo, RunView } from '../run';
 import type { OfferContext } from './offer';
 
-/** The nodes on the smaller side of a cut. Given the nodes, a line within a shard cuts nobody off, as on the stage. */
-export const isolatedIn = (notes: RunView['notes'], nodes?: RunView['nodes']): readonly string[] =>
-  sidesOf(notes, () => true, nodes).flatMap(({ names }) => [...names]);
+/** The processes on the smaller side of each cut. Given the nodes, only those that are walled off, as on the stage. */
+export const isolatedIn = (cuts: RunView['cuts'], nodes?: RunView['nodes']): readonly string[] =>
+  nodes
+    ? [...divisionOf(cuts, nodes).walled]
+    : cuts.flatMap(({ from, to }) => (from.length <= to.length ? from : to));
 
 export const offerContextOf = (
   { nodes, run }: Pick<RunView, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },

@@ -26,7 +26,7 @@ describe.each(presetNames)('%s', (name) => {
       const coming = comingOf(chapters, now);
       const hasShown = chapters.some(({ summary }) => summary.type === shows) || coming.never?.why === shows;
       if (hasShown) return;
-      const context = offerContextOf(now, isolatedIn(now.notes));
+      const context = offerContextOf(now, isolatedIn(now.cuts));
       const prompted = promptIn(context, { notes: now.notes, preset: name });
       const isResting = hasBegun(chapters) && isAtRest(coming);
       const offer = prompted ?? (isResting ? nextOffers(context, name, taken)[0] : undefined);

@@ -50,10 +50,10 @@ function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
 }
 
 function inputFrom({ look, processes, exchange, triple }: Moment, texts: StageTexts): StageInput {
-  const { at, notes, nodes, sentinels, ring } = look;
+  const { at, cuts, nodes, sentinels, ring } = look;
   return {
     at,
-    notes,
+    cuts,
     ring,
     processes,
     texts,

@@ -78,7 +78,7 @@ export interface Shared {
  */
 export type Belief = (
   latest: Latest,
-) => Pick<Latest, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'notes'>;
+) => Pick<Latest, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'cuts'>;
 
 export interface State extends RunView {
   readonly run: RunInfo | null;

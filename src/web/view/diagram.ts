@@ -90,7 +90,7 @@ function isStale({ drawn, drawnAt }: Running, now: StageInput, wall: number): bo
     now.disputed !== drawn.disputed ||
     !sameSettings(now, drawn) ||
     now.texts !== drawn.texts ||
-    now.notes !== drawn.notes ||
+    now.cuts !== drawn.cuts ||
     (now.metrics !== drawn.metrics && (wall - drawnAt > metricsEveryMs || !now.playing))
   );
 }

@@ -97,7 +97,7 @@ describe('a message', () => {
     const seats = [layout.seats.get('n1'), layout.seats.get('n4')];
     const angle = ((seats[0]?.angle ?? 0) + (seats[1]?.angle ?? 0)) / 2;
     const motion = createMotion();
-    takeIn(motion, input, layout, [{ angle }]);
+    takeIn(motion, input, layout, [{ names: ['n1'], crossings: [angle] }]);
     pass(motion, 600);
     const [mover] = motion.movers;
     const at = pointAt(mover?.path ?? { points: [], lengths: [] }, mover?.progress ?? 0);

@@ -8,7 +8,7 @@ import type {
   Exchange,
   FlightKind,
   NodeView,
-  Note,
+  Cut,
   Segment,
   SentinelView,
   ServerView,
@@ -187,10 +187,10 @@ export interface Told {
   readonly ring?: readonly Segment[];
   readonly sent?: readonly Sent[];
   readonly exchange?: Exchange;
-  readonly notes?: readonly Note[];
+  readonly cuts?: readonly Cut[];
 }
 
-export function moment({ nodes, ring = ringOf(nodes), sent = [], exchange, notes = [] }: Told): StageInput {
+export function moment({ nodes, ring = ringOf(nodes), sent = [], exchange, cuts = [] }: Told): StageInput {
   const processes = [...nodes.map(({ name }) => name), 'w1', 'c1'];
   return {
     at: now,
@@ -202,7 +202,7 @@ export function moment({ nodes, ring = ringOf(nodes), sent = [], exchange, notes
     processes,
     nodes,
     ring,
-    notes,
+    cuts,
     metrics: metricsFor(nodes),
     flights: flightsOf(sent, processes),
     exchanges: exchange ? [exchange] : [],

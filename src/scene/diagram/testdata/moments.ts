@@ -1,6 +1,6 @@
 // Moments of one cluster as the stage is handed them: a redirect, a suspicion, an election, a promotion, a partition.
 // For tests and for gallery.html; the figures are those of the drawings that the stage was designed by.
-import type { Exchange, ServerView, Note, StageInput } from '../stage';
+import type { Exchange, ServerView, StageInput } from '../stage';
 import { clusterOf, moment, now, ringOf, servers, watchers } from './cluster';
 import type { Sent } from './cluster';
 
@@ -186,16 +186,7 @@ export const comeback = moment({
   sent: [{ from: 'n3', to: 'n1', kind: 'update', ago: 400 }, ...heartbeats],
 });
 
-const cutNote = {
-  type: 'cut',
-  n: 1,
-  at: now - 1_000_000,
-  process: '-',
-  causes: [],
-  from: ['n1', 'n4'],
-  to: ['n2', 'n3', 'n5', 'n6'],
-  oneWay: false,
-} as unknown as Note;
+const cut = { from: ['n1', 'n4'], to: ['n2', 'n3', 'n5', 'n6'], oneWay: false };
 
 export const partition = moment({
   nodes: change(six, {
@@ -206,7 +197,7 @@ export const partition = moment({
     n5: { cutOff: true },
     n6: { cutOff: true },
   }),
-  notes: [cutNote],
+  cuts: [cut],
   sent: [
     { from: 'n2', to: 'n1', kind: 'ping', lost: true },
     { from: 'n1', to: 'n3', kind: 'ping', lost: true },
@@ -237,7 +228,7 @@ const sixMasters = moment({
   ]),
 });
 
-const oneWay = { ...partition, notes: [{ ...cutNote, oneWay: true } as Note] };
+const oneWay = { ...partition, cuts: [{ ...cut, oneWay: true }] };
 
 const zones = moment({
   nodes: six.map((node, index) => ({ ...node, zone: `z${(index % 3) + 1}` })),

@@ -13,7 +13,6 @@ export function sceneText({
   centre,
   mark,
   walls,
-  fences,
 }: Scene): string[] {
   return [
     ...segments.map(
@@ -31,8 +30,10 @@ export function sceneText({
     ...links.map(({ name, state }) => `arrow ${name} ${state}`),
     ...rays.map(({ kind, past }) => `ray ${kind}${past ? ', past' : ''}`),
     ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' / ')}"`),
-    ...fences.map(({ names }) => `fence ${names.join(' ')}`),
-    ...walls.map(({ key, passes }) => `wall ${key}${passes === 0 ? '' : ', one way'}`),
+    ...walls.map(
+      ({ kind, names, signs, words }) =>
+        `wall ${kind} ${names.join(' ')}${signs[0] ? `, ${signs[0].kind}` : ''}${words ? ` "${words.text}"` : ''}`,
+    ),
     ...(mark ? [`mark at ${degrees(mark.angle)}`] : []),
     `client ${centre.lines.map(({ text }) => `"${text}"`).join(' ')}`,
   ];

@@ -26,18 +26,18 @@ import { isolatedIn } from '../../../scene/offers/context';
 const narrow = 560;
 const rowFor = (width: number): number => (width < 350 ? 2 : 3);
 
-interface About extends Pick<State, 'notes' | 'nodes'> {
+interface About extends Pick<State, 'cuts' | 'nodes'> {
   readonly node: NodeView;
 }
 
 /** The scene's text about it: "master", "dead", "copies everything: 40 %". */
-function lineAbout({ node, notes, nodes }: About, texts: StageTexts): string {
+function lineAbout({ node, cuts, nodes }: About, texts: StageTexts): string {
   if (isSentinel(node)) {
     const kind = watchOf(node);
     const [state] = kind === 'up' ? [] : (texts.sentinel?.state(kind, node) ?? []);
     return state ?? texts.sentinel?.role(node) ?? '';
   }
-  const standings = standingsIn(nodes, new Set(isolatedIn(notes, nodes)));
+  const standings = standingsIn(nodes, new Set(isolatedIn(cuts, nodes)));
   const doubt = doubtOf(node, standings);
   const kind = stateOf(node, node, doubt, standings);
   const [state] = kind === 'up' ? [] : texts.state(kind, node, { ...node, doubt });
@@ -60,7 +60,7 @@ export function NodeMenu({ layout, node, close }: Props) {
   const { offers: texts, stage, slotless } = useWords();
   const context = useOfferContext();
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
-  const line = useRunState(({ notes, nodes }) => lineAbout({ node, notes, nodes }, stageTexts));
+  const line = useRunState(({ cuts, nodes }) => lineAbout({ node, cuts, nodes }, stageTexts));
   const isBroad = layout.width < narrow;
   const showAll = () => {
     controls.show('details');

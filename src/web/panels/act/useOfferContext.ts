@@ -7,7 +7,7 @@ import { isolatedIn, offerContextOf } from '../../../scene/offers/context';
 export function useOfferContext(): OfferContext {
   const nodes = useRunState((state) => state.nodes);
   const run = useRunState((state) => state.run);
-  const isolated = useRunState(({ notes }) => isolatedIn(notes).join(' '));
+  const isolated = useRunState(({ cuts }) => isolatedIn(cuts).join(' '));
   return useMemo(
     () => offerContextOf({ nodes, run }, isolated === '' ? [] : isolated.split(' ')),
     [nodes, run, isolated],

@@ -1,9 +1,9 @@
 // The scene as one process believes it to be: its beliefs, the messages that it sends or gets, and no cuts, since no
 // process sees them.
-import type { Belief, Beliefs, Note } from '../../store';
+import type { Belief, Beliefs, State } from '../../store';
 import { METRIC_STRIDE, FLIGHT_STRIDE } from '../../../worker/protocol';
 
-const noNotes: readonly Note[] = [];
+const noCuts: State['cuts'] = [];
 
 export function asBelieved(beliefs: Beliefs, processes: number): Belief {
   const { as, index, nodes: servers, sentinels, ring } = beliefs;
@@ -24,7 +24,7 @@ export function asBelieved(beliefs: Beliefs, processes: number): Belief {
       metrics,
       flights: Float64Array.from(own),
       exchanges: exchanges.filter(({ client, hops }) => client === as || hops.some(({ to }) => to === as)),
-      notes: noNotes,
+      cuts: noCuts,
     };
   };
 }

@@ -16,13 +16,13 @@ export const isReduced = (motion: State['settings']['motion']): boolean =>
   motion === 'reduced' || (motion === 'auto' && calmer.matches);
 
 function inputFrom({ state }: RunStores, latest: Latest, texts: StageTexts, generation: number): StageInput {
-  const { run, notes, nodes, ring, selection, highlight, settings, belief, disputed } = state.getState();
+  const { run, cuts, nodes, ring, selection, highlight, settings, belief, disputed } = state.getState();
   const { heartbeats, theme, motion } = settings;
   return {
     ...latest,
     generation,
     deployment: run?.config.deployment ?? 'cluster',
-    notes,
+    cuts,
     nodes,
     ring,
     selection,

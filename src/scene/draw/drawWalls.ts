@@ -1,0 +1,47 @@
+// Draws cuts as SVG: borders, cut links and the client's fence, with their signs and words.
+// Boundary: draws shapes as they come; decides nothing.
+import { mend } from './brush';
+import type { Brush, Layer } from './brush';
+import { rounded } from '../diagram/geometry';
+import type { Scene, WallShape, WallSign } from '../diagram/shapes';
+
+/** Within a circle of radius 10. */
+const glyphs: Readonly<Record<WallSign['kind'], string>> = {
+  cut: 'M-4,-4L4,4M-4,4L4,-4',
+  passes: 'M-5,0H5M1,-4L5,0L1,4',
+  open: 'M-4.4,0.2L-1.3,3.5L4.6,-3.2',
+};
+
+export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, WallShape>('g.hs-wall')
+    .data(walls)
+    .join('g')
+    .attr('class', 'hs-wall');
+  mend(
+    groups,
+    (wall) => `${type.facts} ${JSON.stringify(wall)}`,
+    (group, { kind, names, path, fine, signs, words }) => {
+      group.text('').attr('data-wall', kind).attr('data-names', names.join(' ')).attr('data-fine', `${fine}`);
+      group.append('path').attr('class', 'hs-wall-line').attr('d', path);
+      for (const { x, y, turn, kind: glyph } of signs) {
+        const sign = group
+          .append('g')
+          .attr('class', 'hs-wall-sign')
+          .attr(
+            'transform',
+            `translate(${rounded(x)},${rounded(y)}) rotate(${rounded(turn)}) scale(${rounded(type.facts / 14)})`,
+          );
+        sign.append('circle').attr('r', 10);
+        sign.append('path').attr('d', glyphs[glyph]);
+      }
+      if (words)
+        group
+          .append('text')
+          .attr('x', rounded(words.x))
+          .attr('y', rounded(words.y))
+          .attr('font-size', type.facts)
+          .text(words.text);
+    },
+  );
+}
