@@ -1,6 +1,6 @@
 // Everything that can be going on in a cluster, as data. The page says it in a short sentence, with a quieter line below it.
 // Boundary: types only; panels/story finds out which one holds.
-import type { Range } from '../engine/survey/view';
+import type { CopyLoop, Range } from '../engine/survey/view';
 import type { Away, Outage } from './outage';
 
 /** The page's text. The headline begins with its subject and has at most about 45 characters. */
@@ -26,6 +26,13 @@ export interface CutLine {
   /** Clients can read and write all keys. */
   readonly served: boolean;
   readonly atRisk: number;
+}
+
+/** The full copy from `master` to `node` starts again and again. */
+export interface RepeatedCopy extends CopyLoop {
+  readonly type: 'repeatedCopy';
+  readonly node: string;
+  readonly master: string;
 }
 
 /** What the last incident has cost. */

@@ -2,7 +2,7 @@
 // Boundary: types only.
 import type { Config } from '../engine/config';
 import type { PresetName } from './labels';
-import type { Away, Cost, CutLine, Said } from './situation';
+import type { Away, Cost, CutLine, RepeatedCopy, Said } from './situation';
 import type { StageTexts } from './stage';
 
 export type Deployment = Config['deployment'];
@@ -93,6 +93,7 @@ export type SlotlessSituation =
   | { readonly type: 'tilt'; readonly sentinel: string }
   | (Cost & { readonly type: 'follows'; readonly node: string; readonly master: string })
   | CutLine
+  | RepeatedCopy
   | (Cost & { readonly type: 'well' });
 
 /** What a crash leaves: nothing, a snapshot, or an append-only file with all writes or with all but the last second or so. */

@@ -88,6 +88,8 @@ const unknown = {
   lag: null,
   linkUp: true,
   copying: null,
+  copyLoop: null,
+  sentinelOutlook: null,
   clusterState: 'ok',
   knows: 0,
   keys: 0,

@@ -20,6 +20,10 @@ import type { Monitor } from '../availability/monitor';
 import { totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
+import { followCopies } from './copyLoops';
+import type { CopyLoops } from './copyLoops';
+import { createRoles, followRoles } from './roles';
+import type { Roles } from './roles';
 import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
@@ -33,6 +37,8 @@ interface Observed {
   before: { readonly unserved: number; readonly lost: number };
   network: { readonly immutable: true; readonly cuts: readonly Cut[] };
   readonly checkers: CheckerState;
+  readonly roles: Roles;
+  readonly copyLoops: CopyLoops;
   /** The shard of each node by its index. It decides the colour, and changes when the node changes its master. */
   readonly shards: Map<number, number>;
 }
@@ -99,6 +105,8 @@ export function createObservers(
     before: { unserved: 0, lost: 0 },
     network: { immutable: true, cuts: [] },
     checkers,
+    roles: createRoles(),
+    copyLoops: new Map(),
     shards,
   } satisfies Observed;
   const watch: { -readonly [Part in keyof Watch]: Watch[Part] } = {
@@ -114,6 +122,8 @@ export function createObservers(
       if (turns.has(body.type)) markChange(state.monitor, held.run.now);
       if (writes.since === null && incidents.has(body.type))
         state.before = { unserved: writes.total, lost: state.checkers.ledger.lost };
+      followCopies(state.copyLoops, process, body);
+      if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
       followShard(held.run, config, process, body);
       onNote(state.checkers, n, process, body);
     },
@@ -143,6 +153,8 @@ export const whatIsWrongAtRest = (run: RunState): true | string =>
   atRest(run, stateOf(run).checkers.ledger, stateOf(run).checkers.strangers);
 
 const stateOf = (run: RunState): Observed => run.observed as Observed;
+export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
+export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 
 // ── Shards ─────────────────────────────────────────────────────────────────────────────────────────────────────
 

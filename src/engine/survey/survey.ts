@@ -13,7 +13,10 @@ import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
 import { hotKeyOf } from './hotKey';
-import { cutsOf, monitorOf, shardOf, staleness, totals } from './observers';
+import { sentinelOutlook } from '../checkers/sentinelOutlook';
+import { copyLoopOf } from './copyLoops';
+import { actingMaster, lastRole } from './roles';
+import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, staleness, totals } from './observers';
 import { toInstant, outlook } from './outlook';
 import { highestClaims, rangesByOwner } from './ring';
 import type { Claims } from './ring';
@@ -37,7 +40,8 @@ import { withService } from './served';
 export function survey(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {
     const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config) : [];
-    const { ring, ...processes } = withoutSlots(serverViews(run, config), sentinels);
+    const master = actingMaster(run, rolesOf(run), monitorOf(run))?.name ?? null;
+    const { ring, ...processes } = withoutSlots(serverViews(run, config, master), sentinels, master);
     return {
       ...processes,
       ring: withService(run, ring),
@@ -68,7 +72,7 @@ export function survey(run: RunState, config: Config): Survey {
 }
 
 /** The views of servers without a cluster, each by itself. */
-function serverViews(run: RunState, config: Config): ServerAlone[] {
+function serverViews(run: RunState, config: Config, master: string | null): ServerAlone[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const cut = cutProcesses(run.paths);
@@ -77,6 +81,9 @@ function serverViews(run: RunState, config: Config): ServerAlone[] {
     ...blank,
     ...(config.deployment !== 'sentinel' && { isEndpoint: seen.index === endpoint }),
     ...ownView(run, seen, masterOf(seen), headOf(seen, masterOf)),
+    ...lastRole(rolesOf(run), seen),
+    spare: rolesOf(run).spares.has(seen.name),
+    sentinelOutlook: seen.name === master ? sentinelOutlook(run) : null,
     zone: zoneOf(config, seen.name),
     id: seen.server.runId,
     shard: 0,
@@ -109,6 +116,9 @@ const blank: ServerView = {
   pausedBy: null,
   diskStalled: false,
   copying: null,
+  copyLoop: null,
+  sentinelOutlook: null,
+  spare: false,
   keys: 0,
   maxmemory: 0,
   commandTime: 0,
@@ -151,6 +161,7 @@ type OwnView = Pick<
   | 'pausedBy'
   | 'diskStalled'
   | 'copying'
+  | 'copyLoop'
   | 'keys'
   | 'maxmemory'
   | 'commandTime'
@@ -185,6 +196,7 @@ function ownView(
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     copying: copyProgress(server),
+    copyLoop: copyLoopOf(copyLoopsOf(run), name, server),
     keys: keyCount(server),
     maxmemory: server.parameters.maxmemory,
     commandTime: server.serviceTime.command,

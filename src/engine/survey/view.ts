@@ -1,7 +1,10 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
 import type { Why as LossReason } from '../checkers/row';
+import type { SentinelOutlook } from '../checkers/sentinelOutlook';
 
+export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
+export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { LossReason };
 
@@ -65,6 +68,8 @@ export interface ServerView extends ProcessView {
   readonly diskStalled: boolean;
   /** Progress of a full copy, 0…1, or null. */
   readonly copying: number | null;
+  /** From its second full copy in a row on, also between the attempts. */
+  readonly copyLoop: CopyLoop | null;
   readonly clusterState: 'ok' | 'fail';
   /** How many nodes it knows, itself included; 0 without a cluster. */
   readonly knows: number;
@@ -79,8 +84,20 @@ export interface ServerView extends ProcessView {
   readonly election: ElectionView | null;
   /** A sentinel has chosen it as the next master. */
   readonly chosen: boolean;
+  /** Only on the acting master of a world with sentinels, and null while they have nothing to do. */
+  readonly sentinelOutlook: SentinelOutlook | null;
+  /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
+  readonly spare: boolean;
   /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */
   readonly isEndpoint?: boolean;
+}
+
+/** A full copy that starts again and again. */
+export interface CopyLoop {
+  /** How many have begun. */
+  readonly attempts: number;
+  /** What ended the one before the last: client-output-buffer-limit, or anything else that closes the link. */
+  readonly cause: 'outputLimit' | 'linkLost';
 }
 
 export interface ElectionView {

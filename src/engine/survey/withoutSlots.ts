@@ -12,14 +12,16 @@ const everything: readonly Range[] = [[0, 16_383]];
 export function withoutSlots(
   servers: readonly ServerAlone[],
   sentinels: readonly SentinelAlone[],
+  acting = servers.find(({ role }) => role === 'master')?.name ?? null,
 ): Pick<Survey, 'nodes' | 'sentinels' | 'ring'> {
-  const master = acting(servers, sentinels);
+  const master = servers.find(({ name }) => name === acting);
   const chosen = new Set(sentinels.map(({ failover }) => failover?.promoted));
   const served = servers.some(({ role, process }) => role === 'master' && process === 'up');
   return {
     nodes: servers.map((server) => {
       const doubts = doubtsOf(server, sentinels);
-      const isRival = server.role === 'master' && server.process !== 'dead' && server !== master;
+      const isRival =
+        server.role === 'master' && server.process !== 'dead' && server !== master && !server.spare;
       return {
         ...server,
         ...doubts,
@@ -32,22 +34,6 @@ export function withoutSlots(
     sentinels: sentinels.map((sentinel) => ({ ...sentinel, ...doubtsOf(sentinel, sentinels) })),
     ring: master ? [{ first: 0, last: 16_383, owner: master.name, shard: master.shard, served }] : [],
   };
-}
-
-/** The master that most sentinels follow. Without sentinels a running master; of several, the one with the most replicas. */
-function acting(
-  servers: readonly ServerAlone[],
-  sentinels: readonly SentinelAlone[],
-): ServerAlone | undefined {
-  const weights = new Map<string | null, number>();
-  const add = (name: string | null, weight: number) => weights.set(name, (weights.get(name) ?? 0) + weight);
-  for (const { follows } of sentinels) add(follows, 4);
-  for (const { name, role, process, master } of servers) {
-    add(master, 2);
-    add(name, role === 'replica' ? -1 : process === 'up' && sentinels.length === 0 ? 1001 : 1);
-  }
-  const weightOf = ({ name }: ServerAlone): number => weights.get(name) ?? 0;
-  return servers.toSorted((a, b) => weightOf(b) - weightOf(a))[0];
 }
 
 /** Which sentinels hold it sdown, and whether one of them holds it odown. */

@@ -15,6 +15,7 @@ import {
   waitOf,
   wordsOf,
 } from './facts';
+import { repeatedCopyOf } from './copyLoop';
 import type { Known } from './facts';
 import type { Tone } from './tone';
 
@@ -23,7 +24,14 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
   const master = servers.find(({ slots }) => slots.length > 0) ?? servers[0];
   if (!master) return { type: 'well', ...costOf(known) };
   const group = { ...known, servers, master };
-  return failover(group) ?? silence(group) ?? aftermath(group) ?? trouble(group) ?? calm(group);
+  return (
+    failover(group) ??
+    silence(group) ??
+    repeatedCopyOf(group) ??
+    aftermath(group) ??
+    trouble(group) ??
+    calm(group)
+  );
 }
 
 interface Group extends Known {
@@ -268,5 +276,6 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   tilt: 'redirected',
   follows: 'agreed',
   cutLine: 'ink',
+  repeatedCopy: 'suspected',
   well: 'agreed',
 };

@@ -10,6 +10,7 @@ import {
   isAway,
   lineIsCut,
   lossOf,
+  repeatedCopy,
   names,
   replicaIsAway,
   some,
@@ -169,5 +170,6 @@ export const situations: SlotlessSituationTexts = {
     line: cost.lost || cost.atRisk > 0 ? lossOf(cost) : `It copies what ${master} has.`,
   }),
   cutLine: lineIsCut,
+  repeatedCopy,
   well: (cost) => ({ headline: 'All servers are back', line: costOf(cost, STEADY) }),
 };

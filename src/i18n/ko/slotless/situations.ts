@@ -2,7 +2,17 @@
 import type { SlotlessSituationTexts, Keeps } from '../../slotless';
 import { josa } from '../../josa';
 import { number } from '../format';
-import { atRisk, costOf, isAway, lineIsCut, lossOf, names, replicaIsAway, waiting } from '../said';
+import {
+  atRisk,
+  costOf,
+  isAway,
+  lineIsCut,
+  lossOf,
+  repeatedCopy,
+  names,
+  replicaIsAway,
+  waiting,
+} from '../said';
 
 const keeping: Readonly<Record<Keeps, string>> = {
   nothing: '디스크에 저장하지 않아, 비정상 종료되면 모든 데이터가 유실됩니다.',
@@ -158,5 +168,6 @@ export const situations: SlotlessSituationTexts = {
     line: cost.lost || cost.atRisk > 0 ? lossOf(cost) : `${master}의 데이터를 복제합니다.`,
   }),
   cutLine: lineIsCut,
+  repeatedCopy,
   well: (cost) => ({ headline: '모든 서버가 복귀했습니다', line: costOf(cost, STEADY) }),
 };

@@ -1,0 +1,197 @@
+// Whether the sentinels will replace their master, how far they are, or why they will not. Source: SPEC Q5 to Q9.
+// Boundary: a forecast from outside, for a run in which no person does anything more. It changes nothing.
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { currentAddress, promotedOf } from '../sentinel/addresses';
+import type { FailoverState } from '../sentinel/state';
+import { votesFor, votesNeeded } from '../sentinel/vote';
+import { answerOf, newestOf, peersOf, toInstant, unsuitability, watchersIn } from './sentinelReach';
+import type { Unsuitable, Watcher } from './sentinelReach';
+import { serverAt } from './world';
+
+export type SentinelStep =
+  | 'unnoticed' // no sentinel holds the master down yet
+  | 'sdown'
+  | 'odown' // a quorum holds it down, and no sentinel stands for election
+  | 'election'
+  | 'selection' // the leader chooses a replica
+  | 'promotion'
+  | 'reconfiguration'; // the new master is confirmed, and the other replicas are told
+
+/** Why the master will not be replaced. */
+export type SentinelObstacle =
+  /** Only `have` sentinels miss the master (none, if it is back), and the quorum is `need`. */
+  | { readonly type: 'answers'; readonly have: number; readonly need: number }
+  /** Too few run and watch it, can talk to each other, or know each other. `agree`: they still reach the quorum (ODOWN). */
+  | {
+      readonly type: 'tooFew';
+      readonly why: 'stopped' | 'split' | 'unknown';
+      readonly have: number;
+      readonly need: number;
+      readonly agree: boolean;
+    }
+  | { readonly type: 'noReplica'; readonly why: Unsuitable }
+  /** The chosen replica does not answer the leader. This attempt will time out; a later one may succeed. */
+  | { readonly type: 'replicaLost' };
+
+export interface SentinelOutlook {
+  /** The server that is being replaced, or would be. Null if no server is at the address that the sentinels watch. */
+  readonly master: string | null;
+  readonly step: SentinelStep;
+  /** By SENTINEL FAILOVER, which needs neither agreement nor votes. */
+  readonly forced: boolean;
+  /** The candidate with the most votes, or the leader; and the replica that it has chosen. */
+  readonly leader: string | null;
+  readonly replica: string | null;
+  /** Sentinels that hold the master down, and the quorum. From the election on: votes. */
+  readonly have: number;
+  readonly need: number;
+  /** Running sentinels that get no valid answer from the master, or hear that it is a replica, even if they do not know yet. */
+  readonly missedBy: readonly string[];
+  /** Their down-after-milliseconds in µs, if it is the same for all. */
+  readonly timeout: number | null;
+  readonly obstacle: SentinelObstacle | null;
+  /** No new attempt begins before then (µs): twice failover-timeout after the last one, or at the end of TILT. */
+  readonly delay: { readonly why: 'retry' | 'tilt'; readonly until: number } | null;
+  /** False if timing decides, as with a busy server, a slow link or a cut that has just healed. Then promise nothing. */
+  readonly certain: boolean;
+}
+
+const steps: Readonly<Record<FailoverState, SentinelStep | null>> = {
+  none: null,
+  wait_start: 'election',
+  select_slave: 'selection',
+  send_slaveof_noone: 'promotion',
+  wait_promotion: 'promotion',
+  reconf_slaves: 'reconfiguration',
+  update_config: 'reconfiguration',
+};
+const order = Object.values(steps);
+const stepOf = ({ group: { failover, forced } }: Watcher): SentinelStep | null =>
+  forced && failover === 'wait_start' ? 'selection' : steps[failover];
+const votesOf = ({ sentinel, group }: Watcher): number => votesFor(sentinel, group, sentinel.myId);
+const nameAt = (run: RunState, index: number): string | null => run.processes[index]?.name ?? null;
+
+/** Null while the master answers all running sentinels, and none of them doubts or replaces it. */
+export function sentinelOutlook(run: RunState): SentinelOutlook | null {
+  const all = watchersIn(run);
+  const newest = newestOf(all);
+  if (!newest) return null;
+  const at = listenerAt(run, currentAddress(newest.group));
+  const running = all.filter(({ status }) => status === 'up');
+  const current = running.filter(({ group }) => listenerAt(run, group.address) === at);
+  const down = current.filter(({ group }) => group.sdown);
+  const missing = running.filter((each) => misses(run, each, at, down.includes(each)));
+  const [leader] = running
+    .filter((each) => stepOf(each) !== null && listenerAt(run, currentAddress(each.group)) === at)
+    .filter((each) => stepOf(each) !== 'reconfiguration' || !missing.includes(each))
+    .toSorted((a, b) => order.indexOf(stepOf(b)) - order.indexOf(stepOf(a)) || votesOf(b) - votesOf(a));
+  if (!leader && missing.length + down.length === 0 && run.processes[at]?.status === 'up') return null;
+  const [timeout = null, ...others] = new Set(missing.map(({ group }) => Number(group.downAfter) * 1000));
+  const agreed = down.filter(({ group }) => group.odown);
+  const counting = [agreed, down, missing].find(({ length }) => length > 0) ?? all;
+  const outlook: SentinelOutlook = {
+    master: nameAt(run, at),
+    step: agreed.length > 0 ? 'odown' : down.length > 0 ? 'sdown' : 'unnoticed',
+    forced: false,
+    leader: null,
+    replica: null,
+    have: down.length,
+    need: Math.min(...counting.map(({ group }) => group.quorum)),
+    missedBy: missing.map(({ name }) => name),
+    timeout: others.length === 0 ? timeout : null,
+    ...forecast(run, all, missing, at),
+    certain:
+      down.every((each) => missing.includes(each)) &&
+      missing.every((each) => current.includes(each)) &&
+      isPredictable(run, running),
+  };
+  return leader ? { ...outlook, ...attemptOf(run, leader, running) } : outlook;
+}
+
+/** What would keep the sentinels from replacing this server if it died now, and how long they would wait. */
+export function readiness(run: RunState, master: number): Forecast & { readonly certain: boolean } {
+  const all = watchersIn(run);
+  const running = all.filter(({ status }) => status === 'up');
+  return { ...forecast(run, all, running, master), certain: isPredictable(run, running) };
+}
+
+function misses(run: RunState, watcher: Watcher, at: number, isDown: boolean): boolean {
+  const answer = answerOf(run, watcher, at);
+  return answer === 'none' || (answer === 'late' && isDown) || serverAt(run, at)?.server.master != null;
+}
+
+const isPredictable = (run: RunState, running: readonly Watcher[]): boolean =>
+  running.every((watcher) =>
+    [watcher.group, ...watcher.group.replicas.values(), ...watcher.group.sentinels.values()].every(
+      ({ address, sdown, role }) => {
+        const answer = answerOf(run, watcher, listenerAt(run, address));
+        return answer === 'none' || (answer === 'prompt' && (!sdown || role === 'master'));
+      },
+    ),
+  );
+
+/** An elected leader needs no other sentinel, and goes on even if the master is back. */
+function attemptOf(run: RunState, leader: Watcher, running: readonly Watcher[]): Partial<SentinelOutlook> {
+  const { group, name } = leader;
+  const step = stepOf(leader) ?? 'election';
+  const [have, need] = [votesOf(leader), votesNeeded(group)];
+  const attempt = { step, forced: group.forced, leader: name, have, need, delay: null };
+  if (step === 'election' && have < need) return attempt;
+  const master = listenerAt(run, group.address);
+  const led = { ...attempt, master: nameAt(run, master), certain: isPredictable(run, running) };
+  const chosen = promotedOf(group);
+  if (chosen === null) {
+    const why = unsuitability(run, leader, master);
+    return { ...led, obstacle: why && { type: 'noReplica', why } };
+  }
+  const at = listenerAt(run, chosen.address);
+  const isLost = answerOf(run, leader, at) === 'none';
+  return { ...led, replica: nameAt(run, at), obstacle: isLost ? { type: 'replicaLost' } : null };
+}
+
+type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay'>;
+
+/** Q6 to Q8. A sentinel needs 1) a quorum that misses the master, 2) the votes of a majority, 3) a suitable replica. */
+function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watcher[], at: number): Forecast {
+  const running = all.filter(({ status }) => status === 'up');
+  const never = (obstacle: SentinelObstacle): Forecast => ({ obstacle, delay: null });
+  const quorum = Math.min(...(missing.length > 0 ? missing : all).map(({ group }) => group.quorum));
+  if (missing.length < running.length && missing.length < quorum)
+    return never({ type: 'answers', have: missing.length, need: quorum });
+  const candidates = missing.map((watcher) => {
+    const voters = [watcher, ...peersOf(run, watcher, running, at)];
+    const witnesses = voters.filter((each) => missing.includes(each));
+    const agree = witnesses.length >= watcher.group.quorum;
+    return { watcher, witnesses, agree, have: voters.length, need: votesNeeded(watcher.group) };
+  });
+  const electable = candidates.filter(({ agree, have, need }) => agree && have >= need);
+  if (electable.length === 0) {
+    const agree = candidates.some((each) => each.agree);
+    const [best] = candidates.toSorted((a, b) => b.have - b.need - (a.have - a.need));
+    const need = best?.need ?? Math.max(1, ...all.map(({ group }) => votesNeeded(group)));
+    if (!best || running.length < need)
+      return never({ type: 'tooFew', why: 'stopped', have: running.length, need, agree });
+    const { watcher, witnesses, have } = best;
+    if (have >= need) return never({ type: 'answers', have: witnesses.length, need: watcher.group.quorum });
+    const reached = running.filter(({ index }) => answerOf(run, watcher, index) !== 'none');
+    return never({ type: 'tooFew', why: reached.length > have ? 'unknown' : 'split', have, need, agree });
+  }
+  const reasons = electable.map(({ watcher }) => unsuitability(run, watcher, at));
+  const [why] = reasons;
+  if (why && !reasons.includes(null)) return never({ type: 'noReplica', why });
+  const [delay] = electable
+    .map(({ watcher, witnesses }) => earliestAttempt(watcher, witnesses))
+    .toSorted((a, b) => a.until - b.until);
+  return { obstacle: null, delay: delay && delay.until > run.now ? delay : null };
+}
+
+/** Q7, Q13. A sentinel in TILT neither begins a failover nor tells others that the master is down. */
+function earliestAttempt(watcher: Watcher, witnesses: readonly Watcher[]): NonNullable<Forecast['delay']> {
+  const { failoverStartAt, failoverTimeout, quorum } = watcher.group;
+  const tiltEnd = (each: Watcher): number =>
+    each.sentinel.tilt ? toInstant(each, each.sentinel.tiltAt + Number(each.sentinel.periods.tilt)) : 0;
+  const tilt = Math.max(tiltEnd(watcher), witnesses.map(tiltEnd).toSorted((a, b) => a - b)[quorum - 1] ?? 0);
+  const retry = toInstant(watcher, failoverStartAt + 2 * Number(failoverTimeout));
+  return retry > tilt ? { why: 'retry', until: retry } : { why: 'tilt', until: tilt };
+}

@@ -1,0 +1,127 @@
+// What one sentinel can count on in a failover: who answers it, which sentinels it can ask, and whether it has a replica to promote.
+// Source: SPEC Q2, Q4, Q8. Boundary: reads the true state of processes and paths, which no sentinel knows.
+import { CLIENT, SERVER } from '../kernel/connections';
+import { isCut, pathBetween } from '../kernel/paths';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { SentinelProcess, SentinelState } from '../sentinel';
+import { linkOf } from '../sentinel/links';
+import type { Master, Replica } from '../sentinel/state';
+import type { ServerProcess } from '../server';
+import { countClients } from '../server/clients/client';
+import { serverAt, serversOf } from './world';
+
+/** A sentinel, and the first group that it watches. */
+export interface Watcher {
+  readonly index: number;
+  readonly name: string;
+  readonly status: 'up' | 'frozen' | 'dead';
+  readonly sentinel: SentinelState;
+  readonly group: Master;
+  readonly startTimeMs: number;
+}
+
+export const watchersIn = ({ processes }: RunState): Watcher[] =>
+  processes.flatMap(({ kind, name, status, state }, index) => {
+    if (kind !== 'sentinel') return [];
+    const { sentinel, server } = state as SentinelProcess;
+    const [group] = sentinel.masters.values();
+    return group ? [{ index, name, status, sentinel, group, startTimeMs: server.startTimeMs }] : [];
+  });
+
+/** Q4. The running sentinel with the newest configuration; any sentinel if none runs. */
+export const newestOf = (watchers: readonly Watcher[]): Watcher | undefined =>
+  watchers.toSorted(
+    (a, b) =>
+      Number(b.status === 'up') - Number(a.status === 'up') ||
+      Number(b.group.configEpoch) - Number(a.group.configEpoch),
+  )[0];
+
+export const toInstant = ({ startTimeMs }: Watcher, clockMs: number): number =>
+  (clockMs - startTimeMs) * 1000;
+
+/** A longer wait for an answer can change the course of a failover, µs. */
+const PROMPT = 200_000;
+
+/** What a PING from the sentinel to that process would get. `late`: an answer, but perhaps not in time. */
+export function answerOf(run: RunState, watcher: Watcher, at: number): 'prompt' | 'late' | 'none' {
+  const { index, group, sentinel } = watcher;
+  const { paths, now, connections } = run;
+  const process = run.processes[at];
+  if (at === index) return 'prompt';
+  if (process?.status !== 'up' || isCut(paths, index, at) || isCut(paths, at, index)) return 'none';
+  const { latency, loss } = pathBetween(paths, index, at);
+  const { server } = process.state as ServerProcess;
+  const instance = [group, ...group.replicas.values(), ...group.sentinels.values()].find(
+    ({ address }) => listenerAt(run, address) === at,
+  );
+  const connection = instance ? linkOf(sentinel, instance).command : null;
+  const client = connection === null ? undefined : server.clients.get(connection);
+  const { requirepass, maxclients } = server.parameters;
+  const isLocked = process.kind !== 'sentinel' && requirepass !== '' && requirepass !== group.authPass;
+  if (loss >= 1 || (isLocked && !client?.authenticated)) return 'none';
+  const isHeld =
+    connection !== null && [CLIENT, SERVER].some((end) => connections.held.has(connection * 2 + end));
+  const wait = Math.max(process.busyUntil - now, 2 * latency, server.serviceTime.command);
+  const isHindered = isLocked || server.pauses.size > 0 || countClients(server) >= maxclients;
+  return loss > 0 || wait > PROMPT || isHeld || isHindered ? 'late' : 'prompt';
+}
+
+/** Q4. The other sentinels that it can ask: it knows them, or will from a hello, sent directly or through a replica. */
+export function peersOf(
+  run: RunState,
+  watcher: Watcher,
+  running: readonly Watcher[],
+  master: number,
+): Watcher[] {
+  const knows = ({ group }: Watcher, { index }: Watcher): boolean =>
+    [...group.sentinels.values()].some(({ address }) => listenerAt(run, address) === index);
+  const channels = (each: Watcher): number[] =>
+    [...each.group.replicas.values()]
+      .map(({ address }) => listenerAt(run, address))
+      .filter((at) => at !== master && answerOf(run, each, at) !== 'none');
+  return running.filter(
+    (other) =>
+      other !== watcher &&
+      answerOf(run, watcher, other.index) !== 'none' &&
+      (knows(watcher, other) ||
+        knows(other, watcher) ||
+        channels(watcher).some((at) => channels(other).includes(at))),
+  );
+}
+
+/** Q8. Why no replica is suitable. Of several reasons, that of the replica that comes closest counts. */
+const reasons = [
+  'priority', // replica-priority 0
+  'stale', // it lost its link more than ten times down-after before the master was down
+  'unknown', // it runs, but the sentinel does not know its address
+  'unreachable', // it runs, but does not answer the sentinel
+  'stopped', // dead or frozen
+  'none',
+] as const;
+export type Unsuitable = (typeof reasons)[number];
+
+function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): Unsuitable | null {
+  const seen = serverAt(run, listenerAt(run, replica.address));
+  if (seen?.status !== 'up') return seen ? 'stopped' : 'none';
+  if (answerOf(run, watcher, seen.index) === 'none') return 'unreachable';
+  const { master, parameters } = seen.server;
+  if ((master ? parameters['replica-priority'] : replica.priority) === 0) return 'priority';
+  if (!master || master.state === 'connected' || master.downSince === null) return null;
+  const { sdown, sdownSince, downAfter } = watcher.group;
+  const downAt = sdown ? toInstant(watcher, sdownSince) : run.now;
+  return downAt - master.downSince > Number(downAfter) * 10_000 ? 'stale' : null;
+}
+
+/** Null if the sentinel has a replica that it could promote in the place of `master`. */
+export function unsuitability(run: RunState, watcher: Watcher, master: number): Unsuitable | null {
+  const known = new Map(
+    [...watcher.group.replicas.values()].map((each) => [listenerAt(run, each.address), each]),
+  );
+  const found = serversOf(run).map(({ index, status, server }) => {
+    const replica = known.get(index);
+    if (index === master || (!replica && server.master === null)) return 'none';
+    return replica ? reasonAgainst(run, watcher, replica) : status === 'up' ? 'unknown' : 'stopped';
+  });
+  return found.includes(null) ? null : (reasons.find((reason) => found.includes(reason)) ?? 'none');
+}
