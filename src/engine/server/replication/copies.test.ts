@@ -85,6 +85,17 @@ describe('a copy from memory to the sockets', () => {
     expect(servers.notes.filter(({ type }) => type === 'fullResync')).toHaveLength(1);
   });
 
+  test('[R10] a key that expires in the turn in which the copy begins is not deleted twice', () => {
+    const servers = createServers({ replicas: 1, parameters: { 'repl-diskless-sync-delay': 2 } });
+    for (let ms = 50; ms < 4000; ms += 50) said(servers, 1, `SET k${ms} 1 PX ${ms}`);
+    servers.promote(2);
+    said(servers, 2, 'SET own 1');
+    servers.follow(2, 1);
+    servers.run(6000);
+    expect(info(servers, 1, 'sync_full')).toBe('1');
+    expect(servers.server(2).offset).toBe(servers.server(1).offset);
+  });
+
   test('[R10] [R15] the stream waits until the replica has read its copy', () => {
     const servers = copying({ 'key-load-delay': 20_000 });
     servers.run(520);

@@ -109,5 +109,5 @@ const GETACK: readonly string[] = ['REPLCONF', 'GETACK', '*'];
 
 /** R9. For clients that wait for replicas: asks every replica for its offset. Source: sendGetackToReplicas. */
 export function askForAcknowledgements(server: ServerState): void {
-  append(server, GETACK);
+  if (server.master === null) append(server, GETACK);
 }

@@ -16,7 +16,7 @@ import { createReply } from '../resp';
 import type { AttachedReplica, ServerState } from '../state';
 import { countGoodReplicas, isAttached, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
-import { sendHeldStream } from './stream';
+import { flushStream, sendHeldStream } from './stream';
 
 /** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
 export const BYTES_PER_US = 100;
@@ -86,6 +86,7 @@ export function joinCopy(server: ServerState, client: AttachedClient, out: Outbo
 /** From here on the stream is held back for the replica. */
 function beginCopy(server: ServerState, client: AttachedClient, file: RdbFile, out: Outbox): void {
   const { connection, replica } = client;
+  flushStream(server, out); // keys that have expired in this turn are gone from the copy already
   replica.state = 'waitEnd';
   replica.file = file;
   replica.sent = 0;
