@@ -18,6 +18,7 @@ import {
   createObservers,
   ledgerRows,
   ledgerTotals,
+  monitorOf,
   service,
   violations,
   wholeLedger,
@@ -135,7 +136,7 @@ export function begin(config: Config, seed: number, kinds: Behaviours, options: 
       observers.onRestored();
     },
     survey: () => survey(held.run, config),
-    isServed: () => service(held).since === null,
+    isServed: () => monitorOf(held.run).blocker === null,
     service: () => service(held),
     read: (reader) => reader({ run: held.run, config }),
     ledger: () => ledgerTotals(held.run),

@@ -78,6 +78,10 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
     { masters: ['n1'], needed: 2, running: 1 },
     { masters: five, needed: 1, running: 0 },
   ],
+  noSpareReplica: [
+    { masters: ['n1'], needed: 2 },
+    { masters: five, needed: 1 },
+  ],
   noPersistence: [{}],
   noFailover: [{}],
   nodeTimeout: [{ ms: 500 }],

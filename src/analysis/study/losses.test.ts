@@ -79,6 +79,15 @@ test('sentinels: the page says what brings a master without slots back', () => {
 test.each<[string, Config]>([
   ['two masters, two replicas each', world({ masters: 2, replicas: 2 })],
   ['three masters, one without a replica', cacheWithout('cache-4')],
+  ['writes need the only replica', { ...cache, parameters: { 'min-replicas-to-write': '1' } }],
+  [
+    'writes need both replicas',
+    world({ masters: 3, replicas: 2, parameters: { 'min-slaves-to-write': '2' } }),
+  ],
+  [
+    'writes need a replica, and others can spare one',
+    world({ masters: 3, replicas: 2, parameters: { 'min-replicas-to-write': '1' } }),
+  ],
   ['partial coverage', { ...cache, 'cluster-require-full-coverage': false }],
 ])('the run ends as the rules say: %s', (_, input) => {
   const config = input.servers.length > 0 ? input : listed(input);
@@ -92,6 +101,7 @@ test.each<[string, Config]>([
       open: 'comes back',
       noMajority: 'stays down',
       noReplica: 'stays down',
+      minReplicas: 'stays down',
     };
     expect([lost, ends]).toEqual([lost, expected[ruling.rule]]);
   }
@@ -128,7 +138,9 @@ test('a quorum above the majority: the master cannot be lost with any sentinel, 
 test('plain replication does not wait for sentinels', () => {
   const config = world({ deployment: 'replication', servers: [{ name: 'm' }, { name: 'r', master: 'm' }] });
   const { effect, loss } = firstRow({ config });
-  expect(yours.effect(effect, loss)).toBe('Down until the master returns, or until you promote a replica.');
+  expect(yours.effect(effect, loss)).toBe(
+    'Down until the master returns, or until you promote a replica and point the clients at it.',
+  );
   expect(judge(config, new Set(['m', 'r'])).rule).toBe('noReplica');
 });
 

@@ -28,12 +28,15 @@ export type Ruling =
       readonly slots: number;
       readonly all: boolean;
     }
-  /** Replicas can take over: runs say how long that takes. `kind` is the same for losses that go the same way. */
+  /** The shards of these masters are left with fewer than `need` replicas, so they refuse writes (min-replicas-to-write). */
+  | { readonly rule: 'minReplicas'; readonly masters: readonly string[]; readonly need: number }
+  /** Replicas can take over, or a spare one may move to a master that needs it: runs say how long that takes. */
   | {
       readonly rule: 'open';
       readonly masters: readonly string[];
       /** Without service until then. */
       readonly slots: number;
+      /** The same for losses that go the same way. */
       readonly kind: string;
     };
 
@@ -44,9 +47,12 @@ interface Layout {
   /** Replicas by the name of their master. */
   readonly heirs: ReadonlyMap<string, readonly PlacedServer[]>;
   readonly masterOf: ReadonlyMap<string, string>;
+  /** Masters that refuse writes before any loss. */
+  readonly short: readonly string[];
 }
 
-export function layoutOf({ servers: all, deployment }: Config): Layout {
+export function layoutOf(config: Config): Layout {
+  const { servers: all, deployment } = config;
   const servers = all.filter(({ name }) => !isSentinelName(name));
   const serving = servers.filter(
     (server) => server.master === null && (deployment !== 'cluster' || slotsOf(server) > 0),
@@ -58,6 +64,9 @@ export function layoutOf({ servers: all, deployment }: Config): Layout {
     sentinels: new Set(all.map(({ name }) => name).filter(isSentinelName)),
     serving: new Map(serving.map((server) => [server.name, server])),
     heirs,
+    short: serving
+      .filter((one) => (heirs.get(one.name)?.length ?? 0) < minReplicasOf(one, config))
+      .map(({ name }) => name),
     masterOf: new Map(
       servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master] as const])),
     ),
@@ -67,12 +76,26 @@ export function layoutOf({ servers: all, deployment }: Config): Layout {
 const slotsOf = ({ slots }: PlacedServer): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-export const canTakeOver = ({ parameters }: PlacedServer, config: Config): boolean => {
-  const directives = { ...config.parameters, ...parameters };
-  const noFailover = directives['cluster-replica-no-failover'] ?? directives['cluster-slave-no-failover'];
-  const priority = directives['replica-priority'] ?? directives['slave-priority'];
-  return config.deployment === 'cluster' ? noFailover !== 'yes' : priority !== '0';
-};
+/** By its name since Redis 5, or by the older one. */
+export function directiveOf(
+  { parameters }: Pick<PlacedServer, 'parameters'>,
+  config: Config,
+  name: string,
+): string | undefined {
+  const older = name.replace('replica', 'slave');
+  return parameters[name] ?? parameters[older] ?? config.parameters[name] ?? config.parameters[older];
+}
+
+export const canTakeOver = (server: PlacedServer, config: Config): boolean =>
+  config.deployment === 'cluster'
+    ? directiveOf(server, config, 'cluster-replica-no-failover') !== 'yes'
+    : directiveOf(server, config, 'replica-priority') !== '0';
+
+/** R17. How many replicas it needs in order to take writes. */
+export function minReplicasOf(server: Pick<PlacedServer, 'parameters'>, config: Config): number {
+  if (directiveOf(server, config, 'min-replicas-max-lag') === '0') return 0;
+  return Number(directiveOf(server, config, 'min-replicas-to-write') ?? 0);
+}
 
 export function votesAfter(
   config: Config,
@@ -90,6 +113,34 @@ export function votesAfter(
 
 /** Looks only at what is lost: there may be a thousand servers, and a thousand losses. */
 export function judge(config: Config, lost: ReadonlySet<string>, layout = layoutOf(config)): Ruling {
+  const ruling = judgeFailover(config, lost, layout);
+  if (ruling.rule !== 'served' && ruling.rule !== 'open') return ruling;
+  const { serving, heirs, masterOf } = layout;
+  /** The master after the loss, then its replicas. */
+  const shardOf = (name: string): readonly PlacedServer[] =>
+    [serving.get(name) ?? [], heirs.get(name) ?? []].flat().filter((server) => !lost.has(server.name));
+  const affected = new Set([...layout.short, ...[...lost].map((name) => masterOf.get(name) ?? name)]);
+  const short = [...affected].flatMap((name) => {
+    const [master, ...replicas] = serving.has(name) ? shardOf(name) : [];
+    const need = master ? minReplicasOf(master, config) : 0;
+    return replicas.length < need ? [{ name, need }] : [];
+  });
+  if (short.length === 0) return ruling;
+  const need = Math.max(...short.map((each) => each.need));
+  const canSpare = (name: string): boolean => {
+    const [, replica, ...others] = shardOf(name);
+    return (
+      replica !== undefined &&
+      others.length >= Number(directiveOf(replica, config, 'cluster-migration-barrier') ?? 1)
+    );
+  };
+  if (config.deployment !== 'cluster' || need > 1 || ![...serving.keys()].some(canSpare))
+    return { rule: 'minReplicas', masters: short.map(({ name }) => name), need };
+  const open = ruling.rule === 'open' ? ruling : { masters: [], slots: 0, kind: '' };
+  return { ...open, rule: 'open', kind: `${open.kind} short ${short.length}` };
+}
+
+function judgeFailover(config: Config, lost: ReadonlySet<string>, layout: Layout): Ruling {
   const { serving, heirs, masterOf } = layout;
   const isCluster = config.deployment === 'cluster';
   const heirsOf = (master: string): readonly PlacedServer[] =>

@@ -1,6 +1,6 @@
 // Measures one run: how long some slot was not served, which writes are lost, when all agreed again, who took over.
 // Boundary: watches a run that the caller drives, and changes nothing in it.
-import { answer, service } from '../../engine';
+import { answer } from '../../engine';
 import type { Simulation } from '../../engine';
 import type { Instant, Note } from '../../engine/record';
 import type { Outcome } from './plan';
@@ -51,14 +51,16 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   /** The sides of the last dispute, without the nodes that have changed since. Comparing all tables after each note is cubic. */
   let sides: readonly Set<string>[] = [];
   let turned = true;
+  let wasServed = true;
   let lostAt: number | null = null;
   let partedAt: number | null = null;
   let agreedAt: number | null = null;
   const look = (): void => {
-    if (!turned) return;
+    if (!turned && wasServed === simulation.isServed()) return;
+    wasServed = simulation.isServed();
     turned = false;
     if (isGossipOnly && sides.filter(({ size }) => size > 0).length > 1) return;
-    const isServed = down.size === 0 && simulation.read(service).since === null;
+    const isServed = down.size === 0 && wasServed;
     sides = isServed ? disputeIn(simulation) : [];
     const isAgreed = isServed && sides.length === 0 && sentinelsAgree(simulation);
     if (isAgreed) agreedAt ??= simulation.now;
@@ -81,7 +83,7 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
     settledFor: () => (agreedAt === null ? -1 : simulation.now - agreedAt),
     outcome() {
       look();
-      const { missing, since } = simulation.read(service);
+      const { missing, since } = simulation.service();
       const writesLost = simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation);
       const from = lostAt ?? partedAt ?? 0;
       return {

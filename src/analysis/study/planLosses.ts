@@ -4,7 +4,7 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import type { Plan } from './plan';
-import { canTakeOver, judge, layoutOf, votesAfter } from './losses';
+import { canTakeOver, judge, layoutOf, minReplicasOf, votesAfter } from './losses';
 import type { Ruling } from './losses';
 
 const roles = ['master', 'replica', 'sentinel'] as const;
@@ -72,7 +72,7 @@ export function planLosses({
   }
   const running = config.servers.filter(({ name }) => !dead.includes(name));
   const zones = [...new Set(running.flatMap(({ zone }) => zone ?? []))].toSorted();
-  const stops = (names: Names): boolean => ['noMajority', 'noReplica'].includes(planToday(names).ruling.rule);
+  const stops = (names: Names): boolean => !['served', 'open'].includes(planToday(names).ruling.rule);
   const harmless = running.filter(({ name }) => !stops([name]));
   return [
     ...rows('chosen', chosen.length > 0 ? [chosen] : []),
@@ -110,16 +110,22 @@ function kindOf({ ruling }: JudgedPlan): string {
 
 /**
  * A thousand servers make half a million pairs, too many to judge. Two losses add up in two ways only: they leave too few votes to
- * replace a master, or they take the last two servers that could serve a shard.
+ * replace a master, or they leave a shard too few servers to take writes.
  */
 function riskyPairs(config: Config, servers: readonly PlacedServer[], dead: Names): readonly Names[] {
   const { have, need } = votesAfter(config, new Set(dead));
   const voting = have - 2 < need ? namesOf(servers.filter(({ master }) => master === null)) : [];
-  const shards = new Map<string, Names>();
-  for (const { name, master } of servers.filter((each) => each.master === null || canTakeOver(each, config)))
-    shards.set(master ?? name, [...(shards.get(master ?? name) ?? []), name]);
-  return [
-    ...voting.flatMap((a, i) => voting.slice(i + 1).map((b) => [a, b])),
-    ...[...shards.values()].filter((names) => names.length === 2),
-  ];
+  const shards = new Map<string, readonly PlacedServer[]>();
+  for (const server of servers) {
+    const master = server.master ?? server.name;
+    shards.set(master, [...(shards.get(master) ?? []), server]);
+  }
+  const needed = [...shards.values()].map((shard) => {
+    if (shard.some((server) => shard.length <= minReplicasOf(server, config) + 2)) return namesOf(shard);
+    const candidates = shard.filter((server) => server.master === null || canTakeOver(server, config));
+    return candidates.length === 2 ? namesOf(candidates) : [];
+  });
+  return [voting, ...needed].flatMap((names) =>
+    names.flatMap((a, i) => names.slice(i + 1).map((b) => [a, b])),
+  );
 }

@@ -6,6 +6,7 @@ import { observe, observed } from './observe';
 import type { Observer } from './observe';
 import { deadlineOf, LOST_AT, timelineOf, timeoutOf } from './plan';
 import type { Outcome, Plan } from './plan';
+import { directiveOf, minReplicasOf } from './losses';
 
 export interface Trial {
   readonly simulation: Simulation;
@@ -28,8 +29,9 @@ export function startTrial(
     onNote?.(note);
   };
   const simulation = create(config, seed, { listener: { note: hear } });
-  const endsEarly = actions.every(({ type }) => immediate.has(type)) && isReliable(config);
-  observer = observe(simulation, endsEarly);
+  const isGossipOnly = actions.every(({ type }) => immediate.has(type)) && isReliable(config);
+  const endsEarly = isGossipOnly && !mayRefuseLater(config, actions);
+  observer = observe(simulation, isGossipOnly);
   const isOver = (acted: number): boolean =>
     endsEarly && acted === actions.length && observer.settledFor() >= SETTLED;
   return { simulation: observed(simulation, observer, isOver), outcome: () => observer.outcome() };
@@ -46,6 +48,17 @@ export function runTrial({ config, lost }: Plan, seed: number): Outcome {
 
 /** These have their whole effect at once. Other actions may have one long after all processes have agreed. */
 const immediate: ReadonlySet<string> = new Set(['kill', 'unplug', 'freeze', 'workload']);
+
+/** Servers that agree may still run out of replicas, of memory or of time. */
+function mayRefuseLater(config: Config, actions: readonly Action[]): boolean {
+  const rate =
+    actions.flatMap((action) => (action.type === 'workload' ? (action.rate ?? []) : [])).at(-1) ??
+    config.rate;
+  const isLimited = (server: Pick<Config, 'parameters'>): boolean =>
+    minReplicasOf(server, config) > 0 ||
+    (rate > 0 && (directiveOf(server, config, 'maxmemory') ?? '0') !== '0');
+  return rate * config['command-time'] >= 500_000 || [config, ...config.servers].some(isLimited);
+}
 
 /** A sentinel may take a second and a tick to connect to the new master. With a shorter timeout, it can fail that one over, too. */
 const RECONNECT_MS = 1200;

@@ -87,6 +87,7 @@ export interface FindingData {
     readonly needed: number;
     readonly running: number;
   };
+  readonly noSpareReplica: { readonly masters: Names; readonly needed: number };
   readonly noPersistence: object;
   readonly noFailover: object;
   readonly nodeTimeout: { readonly ms: number };

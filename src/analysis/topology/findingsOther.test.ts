@@ -19,7 +19,12 @@ describe('settings of a cluster', () => {
       { 'cluster-replica-validity-factor': '10' },
     ],
     ['validityFactor', { 'cluster-slave-validity-factor': '2' }, { 'cluster-slave-validity-factor': '5' }],
-    ['fewerThanMinReplicas', { 'min-replicas-to-write': '2' }, { 'min-replicas-to-write': '1' }],
+    ['fewerThanMinReplicas', { 'min-replicas-to-write': '2' }, { 'min-replicas-to-write': '0' }],
+    [
+      'noSpareReplica',
+      { 'min-replicas-to-write': '1' },
+      { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '0' },
+    ],
     ['noPersistence', { appendonly: 'no', save: '' }, { appendonly: 'no', save: '3600 1' }],
     ['noFailover', { 'cluster-replica-no-failover': 'yes' }, { 'cluster-replica-no-failover': 'no' }],
   ])('%s', (type, bad, good) => {

@@ -51,7 +51,7 @@ function atClaimant(caller: Caller, at: number, slot: number, link: Link | null)
   if (open === undefined) return null;
   const to = caller.run.claims.get(open.peer) ?? -1;
   const target = nodeAt(caller.run, to);
-  if (target === null) return blocker(caller, 'redirectLoop', at);
+  if (target === null || to === at) return blocker(caller, 'redirectLoop', at);
   const next = linkTo(caller, to);
   const accepts = target.cluster.importing.has(slot) || claims(target, slot);
   const there =

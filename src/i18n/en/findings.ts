@@ -222,6 +222,12 @@ export const findings: FindingTexts = {
       rule: 'A master accepts writes only while that many replicas have answered within min-replicas-max-lag.',
       todo: `Start or add replicas. Until then, this accepts writes with ${running === 0 ? 'no replica' : count(running, 'replica', 'replicas')}. ${restart}`,
     }),
+    noSpareReplica: ({ masters, needed }) => ({
+      title: `${names(masters)} ${has(masters)} only as many replicas as min-replicas-to-write asks for (${needed})`,
+      cost: 'If the master or a replica is lost, writes there are refused with NOREPLICAS until another replica is ready.',
+      rule: 'A promoted replica needs that many replicas, too, so a failover does not bring writes back.',
+      todo: `Add a replica to each of them. Or lower the setting, at a higher risk of lost writes. ${restart}`,
+    }),
     noPersistence: () => ({
       title: 'Nothing is written to disk: appendonly is no, and save is empty',
       cost: 'A master that crashes and restarts at once is empty, and its replicas then delete their data, too.',

@@ -44,8 +44,9 @@ function measured({ outage: { low, median, high }, lost, stuck, runs }: Summary)
 
 const withoutVotes = {
   masters: 'Down until enough masters return, or until you force a takeover.',
-  sentinels: 'Down until the master or enough sentinels return, or until you promote a replica.',
-  none: 'Down until the master returns, or until you promote a replica.',
+  sentinels:
+    'Down until the master or enough sentinels return, or until you promote a replica and point the clients at it.',
+  none: 'Down until the master returns, or until you promote a replica and point the clients at it.',
 };
 
 function effect({ ruling, summary }: Effect, { cases }: Loss): string {
@@ -61,8 +62,11 @@ function effect({ ruling, summary }: Effect, { cases }: Loss): string {
       if (ruling.slots === 0) return `Down until ${back(ruling.masters)}.`;
       if (ruling.all) return `Down until ${back(ruling.masters)}: full coverage is required.`;
       return `${cases.length > 1 ? `The slots of ${counted(ruling.masters.length, 'master')} are` : counted(ruling.slots, 'slot')} without service until ${back(ruling.masters)}. The others go on.`;
+    case 'minReplicas':
+      return `${counted(ruling.masters.length, 'master refuses', 'masters refuse')} writes until enough replicas are back.`;
     case 'open':
-      return summary ? measured(summary) : 'A replica takes over. Measuring how long that takes …';
+      if (summary) return measured(summary);
+      return `${ruling.masters.length > 0 ? 'A replica takes over' : 'Writes need another replica'}. Measuring how long that takes …`;
   }
 }
 
@@ -77,7 +81,11 @@ function because({ ruling }: Effect): string {
       return `A new master needs ${counted(ruling.need, 'vote')}, and ${ruling.have === 0 ? 'no voter' : `only ${ruling.have} of the voters`} ${ruling.have > 1 ? 'are' : 'is'} left.`;
     case 'noReplica':
       return `${few(ruling.masters)}: no replica is left that could be elected.`;
+    case 'minReplicas':
+      return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')}. With fewer, every write to the keys of ${few(ruling.masters)} gets NOREPLICAS.`;
     case 'open':
+      if (ruling.masters.length === 0)
+        return 'min-replicas-to-write asks for a replica. Writes are refused until a spare one has moved over from another master.';
       return `The voters that are left can replace ${few(ruling.masters)}. ${ruling.slots > 0 ? `Meanwhile ${counted(ruling.slots, 'slot')} ${ruling.slots === 1 ? 'has' : 'have'} no service.` : ''}`.trimEnd();
   }
 }
@@ -92,8 +100,10 @@ function todo({ ruling, summary }: Effect): string {
       return `Start the lost servers again. If they do not come back: ${
         ruling.voters === 'masters'
           ? 'CLUSTER FAILOVER TAKEOVER on a replica of each lost master.'
-          : 'REPLICAOF NO ONE on one replica, and let the others follow it.'
+          : 'REPLICAOF NO ONE on one replica. Then point the other replicas and the clients at it.'
       }`;
+    case 'minReplicas':
+      return 'Start the lost servers again, add a replica, or lower min-replicas-to-write.';
     case 'noReplica':
       return 'Start the lost master again. Only what it saved to disk is left.';
   }

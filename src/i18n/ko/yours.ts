@@ -41,8 +41,9 @@ function measured({ outage: { low, median, high }, lost, stuck, runs }: Summary)
 
 const withoutVotes = {
   masters: '복구하거나 레플리카를 강제로 승격할 때까지 중단됩니다.',
-  sentinels: '마스터나 필요한 수의 센티널을 복구하거나 레플리카를 직접 승격할 때까지 중단됩니다.',
-  none: '마스터를 복구하거나 레플리카를 직접 승격할 때까지 중단됩니다.',
+  sentinels:
+    '마스터나 필요한 수의 센티널을 복구하거나 레플리카를 직접 승격하고 클라이언트를 연결할 때까지 중단됩니다.',
+  none: '마스터를 복구하거나 레플리카를 직접 승격하고 클라이언트를 연결할 때까지 중단됩니다.',
 };
 
 function effect({ ruling, summary }: Effect, { cases }: Loss): string {
@@ -59,8 +60,11 @@ function effect({ ruling, summary }: Effect, { cases }: Loss): string {
       if (ruling.slots === 0) return '복구될 때까지 중단됩니다.';
       if (ruling.all) return '복구될 때까지 전체가 중단됩니다. 모든 슬롯이 있어야 하는 설정입니다.';
       return `복구될 때까지 ${cases.length > 1 ? `마스터 ${ruling.masters.length}대의 슬롯이` : `슬롯 ${number(ruling.slots)}개가`} 중단됩니다. 나머지는 계속 동작합니다.`;
+    case 'minReplicas':
+      return `레플리카가 복구될 때까지 마스터 ${number(ruling.masters.length)}대가 쓰기를 거부합니다.`;
     case 'open':
-      return summary ? measured(summary) : '레플리카가 승격됩니다. 걸리는 시간을 측정하는 중…';
+      if (summary) return measured(summary);
+      return `${ruling.masters.length > 0 ? '레플리카가 승격됩니다' : '쓰기를 받으려면 다른 레플리카가 필요합니다'}. 걸리는 시간을 측정하는 중…`;
   }
 }
 
@@ -73,7 +77,11 @@ function because({ ruling }: Effect): string {
       return `새 마스터가 되려면 ${ruling.need}표가 필요한데, 투표할 서버가 ${ruling.have === 0 ? '남지 않습니다' : `${ruling.have}대만 남습니다`}.`;
     case 'noReplica':
       return `${few(ruling.masters)}에는 승격할 수 있는 레플리카가 남지 않습니다.`;
+    case 'minReplicas':
+      return `min-replicas-to-write 설정상 레플리카 ${ruling.need}대가 필요합니다. 그보다 적으면 ${few(ruling.masters)}의 키에 대한 쓰기가 모두 NOREPLICAS 오류로 거부됩니다.`;
     case 'open':
+      if (ruling.masters.length === 0)
+        return 'min-replicas-to-write 설정상 레플리카가 필요합니다. 다른 마스터의 여분 레플리카가 옮겨 올 때까지 쓰기가 거부됩니다.';
       return `남은 과반수의 투표로 ${josa(few(ruling.masters), '을/를')} 대신할 레플리카를 승격할 수 있습니다.${ruling.slots > 0 ? ` 그동안 슬롯 ${number(ruling.slots)}개가 중단됩니다.` : ''}`;
   }
 }
@@ -89,8 +97,10 @@ function todo({ ruling, summary }: Effect): string {
       return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${
         ruling.voters === 'masters'
           ? '종료된 마스터의 레플리카마다 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
-          : '레플리카 하나에서 REPLICAOF NO ONE을 실행하고, 나머지는 그 서버를 복제하게 하세요.'
+          : '레플리카 하나에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
       }`;
+    case 'minReplicas':
+      return '종료된 서버를 다시 시작하거나, 레플리카를 추가하거나, min-replicas-to-write를 낮추세요.';
     case 'noReplica':
       return '종료된 마스터를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
   }

@@ -16,17 +16,29 @@ function numberOf(topology: Topology, name: string): number | null {
 const isYes = (topology: Topology, name: string): boolean =>
   topology.deployment === 'cluster' && settingOf(topology, name) === 'yes';
 
-/** Writes are refused now, not after the next fault. */
+/** Writes are refused now, or after the loss of any one server of a shard. */
 export const fewerThanMinReplicas: Rule = (topology) => {
   const name = 'min-replicas-to-write';
   const needed = numberOf(topology, name) ?? 0;
   if (!namesReplicas(topology) || numberOf(topology, 'min-replicas-max-lag') === 0) return [];
-  const short = topology.servers
+  const shards = topology.servers
     .filter((one) => one.role === 'master' && runs(one))
     .filter((one) => topology.deployment !== 'cluster' || one.slots.length > 0)
-    .map((one) => ({ name: one.name, running: heirsOf(topology, one.name).length }))
-    .filter(({ running }) => running < needed);
-  if (short.length === 0) return [];
+    .map((one) => ({ name: one.name, running: heirsOf(topology, one.name).length }));
+  const short = shards.filter(({ running }) => running < needed);
+  if (short.length === 0) {
+    const masters = shards.filter(({ running }) => running === needed).map((one) => one.name);
+    if (needed === 0 || masters.length === 0) return [];
+    return [
+      {
+        type: 'noSpareReplica',
+        severity: 'risk',
+        masters,
+        needed,
+        mend: configure(topology, name, String(needed - 1)),
+      },
+    ];
+  }
   const running = Math.min(...short.map((one) => one.running));
   const masters = short.map((one) => one.name);
   const mend = configure(topology, name, String(running));
