@@ -5,6 +5,7 @@ import type { Action as EngineAction } from '../engine/record';
 import { openBridge } from '../node/bridge';
 import type { ServeOptions } from '../node/bridge/world';
 import type { Action, Note } from './engine';
+import { isWrongAction, readAction } from '../runs/transcript';
 
 export type { Action, Note, ServeOptions };
 export type { WorldOptions } from '../runs/transcript/options';
@@ -40,8 +41,9 @@ export async function serve(options: ServeOptions = {}): Promise<Served> {
     addresses: bridge.addresses(),
     act(action) {
       const result = bridge.act(action as EngineAction); // a program's times are plain numbers
-      if ('error' in result) throw new Error(result.error);
-      return result.at;
+      if ('at' in result) return result.at;
+      const read = readAction(action);
+      throw new Error(isWrongAction(read) ? read.wrong : result.error);
     },
     notes: (follower) => bridge.notes.follow((note) => notify(follower, note)),
     timeline: () => bridge.timeline(),

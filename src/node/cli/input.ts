@@ -1,5 +1,6 @@
 // The text that a command is given: a file, or standard input.
 import { readFileSync } from 'node:fs';
+import { getSystemErrorMap } from 'node:util';
 import { describeNotText, isNotText, readText } from '../../runs/transcript';
 import { UsageError } from './options';
 
@@ -17,10 +18,16 @@ export function textIn(file: string, encoding?: string): Input {
   return { name, text };
 }
 
+/** "ENOENT (no such file or directory)" */
+function reasonOf(error: unknown): string {
+  const [code, text] = getSystemErrorMap().get((error as NodeJS.ErrnoException).errno ?? 0) ?? [];
+  return code ? `${code} (${text})` : String(error);
+}
+
 function contentOf(file: string): Uint8Array {
   try {
     return readFileSync(file === '-' ? 0 : file);
   } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${(error as NodeJS.ErrnoException).code ?? String(error)}`);
+    throw new UsageError(`cannot read ${file}: ${reasonOf(error)}`);
   }
 }

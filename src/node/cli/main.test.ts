@@ -147,7 +147,7 @@ describe('hashslot', () => {
 
 test.each([
   [[], 'a FILE is missing'],
-  [['/nowhere/x.txt'], 'cannot read /nowhere/x.txt: ENOENT'],
+  [['/nowhere/x.txt'], 'cannot read /nowhere/x.txt: ENOENT (no such file or directory)'],
   [['-', '--ledger', 'x.csv', '--seeds', '1..2'], '--ledger and --seeds cannot be used together'],
   [['-', '--ledger', '/nowhere/x.csv'], 'cannot write /nowhere/x.csv: ENOENT'],
   [['-', '--ledger', folder], `cannot write ${folder}: EISDIR`],

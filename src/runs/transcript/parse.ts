@@ -204,9 +204,10 @@ function parseRun(tokens: readonly Token[], end: number): Statement {
   if (name === undefined) throw new Wrong(token.column, `${expected}, not ${token.text}`);
   const isNote = name === 'until' && isNoteType(value);
   const extra = isNote ? surplus : limit;
-  if (extra) throw new Wrong(extra.column, `expected the end of the line, not ${extra.text}`);
-  if (isNote) return { type: 'runUntilNote', note: value, within: parseWithin(limit) };
   const us = parseTime(value);
+  if (extra && (isNote || us !== null))
+    throw new Wrong(extra.column, `expected the end of the line, not ${extra.text}`);
+  if (isNote) return { type: 'runUntilNote', note: value, within: parseWithin(limit) };
   if (us === null) {
     const example = name === 'for' ? TIME_EXAMPLE : `${TIME_EXAMPLE}, or a type of note such as promoted`;
     throw new Wrong(token.column, `${name}: expected ${example}, not ${value || 'nothing'}`);
