@@ -51,7 +51,7 @@ test('the four are chosen from one place, and keep seed and workload; only a clu
   }
   await expect(page.locator('.hs-number').first()).toBeHidden();
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '');
-  await expect(page.locator('.counters')).toContainText('without a master');
+  await expect(page.locator('.counters')).toContainText('without service');
   await expect(page.locator('.panels')).not.toContainText(/slot/i);
 });
 

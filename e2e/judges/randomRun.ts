@@ -76,7 +76,19 @@ export function randomRun(seed: number, { config, allows = () => true }: RunOpti
     move();
     return true;
   }
-  return { simulation, notes, timeline, step };
+  const run: RandomRun = {
+    simulation,
+    notes,
+    timeline,
+    step(until) {
+      try {
+        return step(until);
+      } catch (cause) {
+        throw new Error(transcriptOf(run, `seed ${seed}: the engine threw`), { cause });
+      }
+    },
+  };
+  return run;
 }
 
 /** The run so far, to drop on the page or to give to `hashslot run`. */

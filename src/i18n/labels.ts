@@ -60,6 +60,8 @@ export interface Labels {
     readonly redirects: string;
     readonly errors: string;
     readonly unserved: string;
+    readonly unwritable: string;
+    readonly unreadable: string;
     readonly acknowledged: string;
     readonly lost: string;
     readonly atRisk: string;

@@ -173,7 +173,6 @@ export interface SlotlessLabels {
     readonly older: (hidden: number) => string;
   };
   readonly memoryOf: (copies: number) => string;
-  readonly withoutMaster: string;
 }
 
 export interface SlotlessTexts {

@@ -78,6 +78,8 @@ export const labels: Labels = {
     redirects: 'redirects followed',
     errors: 'errors seen',
     unserved: 'without service',
+    unwritable: 'without writes',
+    unreadable: 'without reads',
     acknowledged: 'writes acknowledged',
     lost: 'writes lost',
     atRisk: 'writes at risk',

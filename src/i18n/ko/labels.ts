@@ -78,6 +78,8 @@ export const labels: Labels = {
     redirects: '리다이렉트',
     errors: '클라이언트 오류',
     unserved: '서비스 중단',
+    unwritable: '쓰기 중단',
+    unreadable: '읽기 중단',
     acknowledged: 'OK 받은 쓰기',
     lost: 'OK 받고 유실',
     atRisk: '유실 위험',

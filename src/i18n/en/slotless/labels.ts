@@ -112,5 +112,4 @@ export const labels: SlotlessLabels = {
     older: (hidden) => `${count(hidden, 'older line is', 'older lines are')} not shown; Copy takes all`,
   },
   memoryOf: (copies) => `memory of ${count(copies, 'copy', 'copies')}`,
-  withoutMaster: 'without a master',
 };

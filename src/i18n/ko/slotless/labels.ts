@@ -106,5 +106,4 @@ export const labels: SlotlessLabels = {
     older: (hidden) => `이전 ${hidden}줄은 생략됐습니다. 복사하면 모두 포함됩니다`,
   },
   memoryOf: (copies) => `서버 ${copies}대의 메모리`,
-  withoutMaster: '마스터 없음',
 };

@@ -1,4 +1,4 @@
-// Three figures that sum up a run for its clients. They change all the time and go past React.
+// The numbers that sum up a run for its clients. They change all the time and go past React.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
@@ -6,11 +6,19 @@ import { toWholeMs } from '../../../scene/story/facts';
 import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
-import { useRunState, useRunLive } from '../../ui/runStores';
+import { useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 /** All counters, in the order in which two runs are compared. */
-export const metrics = ['requests', 'redirects', 'errors', 'unserved', 'acknowledged', 'lost'] as const;
+export const metrics = [
+  'requests',
+  'redirects',
+  'errors',
+  'unserved',
+  'unreadable',
+  'acknowledged',
+  'lost',
+] as const;
 type Metric = (typeof metrics)[number] | 'atRisk';
 
 const totalOf: Readonly<Record<Metric, keyof Totals>> = {
@@ -18,6 +26,7 @@ const totalOf: Readonly<Record<Metric, keyof Totals>> = {
   redirects: 'redirects',
   errors: 'errors',
   unserved: 'unserved',
+  unreadable: 'unreadable',
   acknowledged: 'writesAcknowledged',
   lost: 'writesLost',
   atRisk: 'writesAtRisk',
@@ -28,7 +37,9 @@ const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
 export const metricText = (words: Catalogue, totals: Totals, of: Metric): string =>
-  of === 'unserved' ? words.length(toWholeMs(totals.unserved)) : words.number(totals[totalOf[of]]);
+  of === 'unserved' || of === 'unreadable'
+    ? words.length(toWholeMs(totals[of]))
+    : words.number(totals[totalOf[of]]);
 
 interface CounterProps {
   readonly of: Metric;
@@ -63,13 +74,17 @@ function Writes() {
   );
 }
 
+/** Reads get a counter of their own when they differ that much from writes. */
+const NOTABLE_US = 500_000;
+
 export function Counters() {
-  const { labels, slotless } = useWords();
+  const { labels } = useWords();
   const { counters } = labels;
-  const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   return (
     <dl className="counters" aria-label={counters.name}>
-      <Counter of="unserved">{slotted ? counters.unserved : slotless.labels.withoutMaster}</Counter>
+      <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
+      {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
       <Counter of="errors">{counters.errors}</Counter>
       <Writes />
     </dl>

@@ -18,3 +18,16 @@ test('leaves out what both branches had before they parted', () => {
   expect(failoverTime(notes, 1000)).toBe(500);
   expect(failoverTime([note(100, 'killed')], 0)).toBeNull();
 });
+
+test('faults of other servers do not count', () => {
+  const of = (process: string, at: number, type: Note['type'], about = ''): Note =>
+    ({ ...note(at, type), process, about }) as Note;
+  const notes = [
+    of('n5', 100, 'killed'),
+    of('n1', 5000, 'killed'),
+    of('n6', 5100, 'killed'),
+    of('n2', 5500, 'fail', 'n1'),
+    of('n4', 5800, 'promoted'),
+  ];
+  expect(failoverTime(notes, 0)).toBe(800);
+});
