@@ -115,3 +115,10 @@ test('a figure can be for watching only', async ({ page, site }) => {
   await expect(page.getByRole('button', { name: /Kill/ })).toHaveCount(0);
   await expect(page.locator('.transport')).toHaveCount(0);
 });
+
+test('a mistake in the allowed actions is shown on the stage @long', async ({ page, site }) => {
+  await page.goto(`${site}embed.html?autoplay=0&actions=kil+n1`);
+  const notice = page.locator('.notice', { hasText: 'kil n1' });
+  await expect(notice).toBeInViewport({ ratio: 1 });
+  await notice.click({ trial: true }); // nothing covers it
+});

@@ -261,3 +261,11 @@ function listed({ masters, replicas }: Config): Config {
     ],
   });
 }
+
+test('a new master without a replica answers reads, and never takes a write', () => {
+  const config = { ...cache, parameters: { 'min-replicas-to-write': '1' } };
+  const summary = summarise([runTrial({ config, lost: ['cache-0'] }, 1)]);
+  expect(summary).toMatchObject({ stuck: 1, outage: { median: null } });
+  expect(summary?.readOutage?.median).toBeGreaterThan(1_000_000);
+  expect(summary?.readOutage?.median).toBeLessThan(4_000_000);
+});

@@ -83,12 +83,14 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
     settledFor: () => (agreedAt === null ? -1 : simulation.now - agreedAt),
     outcome() {
       look();
-      const { missing, since } = simulation.service();
+      const { missing, since, missingReads, readsFail } = simulation.service();
+      const [outage, readOutage] = [since === null ? missing : null, readsFail ? null : missingReads];
       const writesLost = simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation);
       const from = lostAt ?? partedAt ?? 0;
       return {
         seed: simulation.seed,
-        outage: since === null ? missing : null,
+        outage,
+        ...(readOutage !== outage && { readOutage }),
         writesLost,
         agreement: agreedAt === null ? null : Math.max(0, agreedAt - from),
         elected,

@@ -11,8 +11,10 @@ export interface Plan {
 
 export interface Outcome {
   readonly seed: number;
-  /** µs in which some slot was not served. Null if one was still not served at the end. */
+  /** µs in which clients could not write to some slot. Null if they still could not at the end. */
   readonly outage: number | null;
+  /** The same for reads. Absent if it equals `outage`. */
+  readonly readOutage?: number | null;
   /** Acknowledged writes that are lost, or will be if nothing changes. */
   readonly writesLost: number;
   /** µs from the first loss until all running processes agreed on who serves what. Null if they never did. */

@@ -17,6 +17,8 @@ export interface Summary {
   /** Runs in which some slot was not served at the end. */
   readonly stuck: number;
   readonly outage: Metric;
+  /** Absent if reads fared like writes in every run. */
+  readonly readOutage?: Metric;
   readonly lost: Metric;
   readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */
@@ -57,6 +59,9 @@ export function summarise(outcomes: readonly Outcome[]): Summary | null {
     runs: outcomes.length,
     stuck: outcomes.filter(({ outage }) => outage === null).length,
     outage: outages,
+    ...(outcomes.some(({ readOutage }) => readOutage !== undefined) && {
+      readOutage: metricOf(outcomes, ({ outage, readOutage = outage }) => readOutage),
+    }),
     lost: metricOf(outcomes, ({ writesLost }) => writesLost),
     agreement: metricOf(outcomes, ({ agreement }) => agreement),
     elected: electedIn(outcomes),

@@ -200,6 +200,7 @@ export interface Service {
   /** µs in which some client could not write to some slot, and could not read from one. */
   readonly missing: number;
   readonly missingReads: number;
+  readonly readsFail: boolean;
   /** Since when writes fail and why, or null. */
   readonly since: number | null;
   readonly blocker: Blocker | null;
@@ -212,6 +213,7 @@ export function service({ run }: { readonly run: RunState }): Service {
   return {
     missing: totalAt(writes, run.now),
     missingReads: totalAt(reads, run.now),
+    readsFail: reads.since !== null,
     since: writes.since,
     blocker,
     outages: writes.ended,

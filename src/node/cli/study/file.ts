@@ -16,8 +16,8 @@ export const headLine = (study: Study, shard: Shard): string => `${JSON.stringif
 
 export const runLine = ({ blocks }: Study, done: Done): string => {
   const setting = blocks[done.block]?.setting ?? '';
-  const { block, seed, outage, writesLost: lost, agreement, elected } = done;
-  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, lost, agreement, elected })}\n`;
+  const { block, seed, outage, readOutage, writesLost: lost, agreement, elected } = done;
+  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, agreement, elected })}\n`;
 };
 
 /** Null if the file is not there yet, or empty. A file that is appended to must be UTF-8. */
@@ -34,8 +34,16 @@ export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | 
         throw new UsageError(`${file} has runs of two versions: ${head.study.by} and ${value.study.by}`);
       head = value;
     } else if (head && isRun(value)) {
-      const { block, seed, outage, lost: writesLost, agreement, elected } = value;
-      done.push({ block, seed, outage, writesLost, agreement, elected });
+      const { block, seed, outage, readOutage, lost: writesLost, agreement, elected } = value;
+      done.push({
+        block,
+        seed,
+        outage,
+        ...(readOutage !== undefined && { readOutage }),
+        writesLost,
+        agreement,
+        elected,
+      });
     }
   }
   if (head) return { file, ...head, done };
@@ -90,6 +98,7 @@ interface Run {
   readonly block: number;
   readonly seed: number;
   readonly outage: number | null;
+  readonly readOutage?: number | null;
   readonly lost: number;
   readonly agreement: number | null;
   readonly elected: readonly string[];
@@ -99,7 +108,7 @@ const isCount = (value: unknown, least = 0): boolean => Number.isInteger(value) 
 
 const isRun = (run: Partial<Run>): run is Run =>
   [run.block, run.seed, run.lost].every((value) => isCount(value)) &&
-  [run.outage, run.agreement].every((time) => time === null || isCount(time)) &&
+  [run.outage, run.readOutage ?? null, run.agreement].every((time) => time === null || isCount(time)) &&
   Array.isArray(run.elected);
 
 function isHead(head: Partial<Saved>): head is Pick<Saved, 'study' | 'shard'> {

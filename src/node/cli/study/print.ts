@@ -75,13 +75,19 @@ function linesOf(summary: Summary): readonly string[] {
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
 /** Each metric with its name. */
-export function cellsOf({ outage, lost, agreement }: Summary): readonly (readonly [string, ...string[]])[] {
+export function cellsOf({
+  outage,
+  readOutage,
+  lost,
+  agreement,
+}: Summary): readonly (readonly [string, ...string[]])[] {
   const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {
     const values = [metric.median, metric.low, metric.high, metric.worst].map(print);
     return [name, ...values, metric.worst === 0 ? '' : String(metric.seed)] as const;
   };
   return [
     cells('time without service', outage, seconds),
+    ...(readOutage ? [cells('time without reads', readOutage, seconds)] : []),
     cells('acknowledged writes lost', lost, count),
     cells('time to agreement', agreement, seconds),
   ];
@@ -105,7 +111,7 @@ const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
 
 export function printCsv(study: Study, done: readonly Done[]): string {
   const lines = rowsOf(study, done).flatMap(({ setting, summary }) => {
-    const { outage, lost, agreement, elected, nobody, stuck } = summary;
+    const { outage, readOutage, lost, agreement, elected, nobody, stuck } = summary;
     const line = (name: string, unit: string, { median, low, high, worst, seed }: Metric) => {
       const values = [median, low, high, worst].map((value) =>
         value === null ? 'never' : unit === 's' ? value / 1_000_000 : value,
@@ -115,6 +121,7 @@ export function printCsv(study: Study, done: readonly Done[]): string {
     const runsWith = (name: string, times: number) => [setting, name, 'runs', '', '', '', '', '', times];
     return [
       line('time without service', 's', outage),
+      ...(readOutage ? [line('time without reads', 's', readOutage)] : []),
       line('acknowledged writes lost', 'writes', lost),
       line('time to agreement', 's', agreement),
       ...Object.entries(elected).map(([name, times]) => runsWith(`elected ${name}`, times)),

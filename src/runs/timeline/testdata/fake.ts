@@ -109,7 +109,14 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       state = { ...(checkpoint.state as FakeState) };
     },
     survey: () => survey,
-    service: () => ({ missing: 0, missingReads: 0, since: null, blocker: null, outages: [] }),
+    service: () => ({
+      missing: 0,
+      missingReads: 0,
+      readsFail: false,
+      since: null,
+      blocker: null,
+      outages: [],
+    }),
     read() {
       throw new Error('a fake cannot be looked into');
     },

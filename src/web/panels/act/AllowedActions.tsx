@@ -34,7 +34,12 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   const atPressed = now.filter(({ node }) => node === pressed);
   const shown = atPressed.length > 0 ? atPressed : now.slice(0, 1);
   const place = shown[0]?.node ?? context.nodes[0]?.name;
-  if (wrong.length > 0) return <Notices fallen={wrong} />;
+  if (wrong.length > 0)
+    return (
+      <div className="trouble" role="status">
+        <Notices fallen={wrong} />
+      </div>
+    );
   if (shown.length === 0 || place === undefined) return null;
   return (
     <Beside layout={layout} node={place} className="prompt">
