@@ -26,7 +26,7 @@ async function linkOf(site: string, seed: number, solved: boolean): Promise<stri
   const { triple, hash } = finished;
   const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
   const run = { ...triple, rules: RULES, at: triple.end, hash, view };
-  return (await printHandedIn(site, { lesson: 'lost', part: number, said: [1] }, run)) ?? '';
+  return (await printHandedIn(site, { version: 1, lesson: 'lost', part: number, said: [1] }, run)) ?? '';
 }
 
 test('pasted links become rows, one after the other, and the table can be copied', async ({

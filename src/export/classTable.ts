@@ -10,11 +10,11 @@ export function cellsOf({ row, beside, verdict }: Row, texts: ClassTexts): Cells
   const known = { row: String(row), beside };
   if (verdict.kind !== 'judged')
     return { ...known, goal: '', predictions: '', actions: '', seed: '', remarks: texts.unjudged(verdict) };
-  const { reached, predictions, actions, seed, remarks } = verdict;
+  const { goal, predictions, actions, seed, remarks } = verdict;
   const right = predictions.filter((one) => one === 'right').length;
   return {
     ...known,
-    goal: texts.goal[reached === null ? 'none' : reached ? 'reached' : 'missed'],
+    goal: texts.goal[goal],
     predictions: predictions.length > 0 ? texts.predictions(right, predictions.length) : '',
     actions: String(actions),
     seed: String(seed),

@@ -1,5 +1,5 @@
 // The shape of a language's texts for classes: handing in a run, and the table of what a class has handed in.
-import type { Remark, Verdict } from '../lessons/verdict';
+import type { Judged, Remark, Verdict } from '../lessons/verdict';
 
 export type Unjudged = Exclude<Verdict, { readonly kind: 'judged' }>;
 
@@ -38,7 +38,7 @@ export interface ClassTexts {
     readonly seed: string;
     readonly remarks: string;
   };
-  readonly goal: { readonly reached: string; readonly missed: string; readonly none: string };
+  readonly goal: Readonly<Record<Judged['goal'], string>>;
   readonly predictions: (right: number, all: number) => string;
   readonly unjudged: (verdict: Unjudged) => string;
   readonly remark: (remark: Remark) => string;

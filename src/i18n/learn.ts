@@ -10,7 +10,8 @@ export interface LearnTexts {
   readonly finished: string;
   readonly halfway: (steps: number, all: number) => string;
   readonly noLesson: (name: string) => string;
-  readonly noStep: (step: number, all: number) => string;
+  readonly noStep: (step: number | string, all: number) => string;
+  readonly stepGone: string;
   readonly allLessons: string;
   readonly step: (step: number, all: number) => string;
   readonly back: string;

@@ -5,6 +5,8 @@ import type { Fact } from '../engine';
 export interface Lesson {
   readonly title: string;
   readonly minutes: number;
+  /** From 1. Handed-in work is judged by the version with which it was made. */
+  readonly version: number;
   /** What the lesson is about, in a sentence or two: the text before the first world. */
   readonly summary: string;
   /** The lines that define links, such as `[spec]: https://…`. Any text of the lesson may use them. */
@@ -22,6 +24,8 @@ export interface Part {
 
 /** One step on the page: something to read, perhaps a question, then the button, the scene's answer, and why. */
 export interface Step {
+  /** The same in every version and language. A part goes by the name of its first step. */
+  readonly name: string | null;
   /** The line on which it begins, from 1. */
   readonly line: number;
   /** Passages of Markdown, as written. markdown.ts reads them. */
@@ -39,6 +43,8 @@ export interface Question {
 }
 
 export interface Answer {
+  /** The same in every version and language, and that of no other answer in the lesson. */
+  readonly name: string | null;
   readonly text: string;
   readonly isRight: boolean;
   /** Holds after the step if the answer is right, and must not if it is wrong. A wrong one may have none. */

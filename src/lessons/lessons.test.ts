@@ -11,12 +11,14 @@ import { lessonNames } from './order';
 const originals = [...builtInLessons('en')];
 
 /** What happens in a lesson, without its words. */
-const behaviourOf = ({ minutes, parts }: Lesson): object => ({
+const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   minutes,
+  version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ question, does, challenge }) => ({
-      answers: question?.answers.map(({ isRight, fact }) => ({ isRight, fact: fact?.fact })),
+    steps: steps.map(({ name, question, does, challenge }) => ({
+      name,
+      answers: question?.answers.map((answer) => [answer.name, answer.isRight, answer.fact?.fact]),
       does: does?.lines,
       goal: challenge?.goal.map(({ fact }) => fact),
       hints: challenge?.hints.length,

@@ -14,6 +14,7 @@ const markers = [
   ['rule', /^(?:(?:[-–—]\s*){3,}|(?:\*\s*){3,}|(?:_\s*){3,}|[–—]-?)$/],
   ['title', /^#\s+/],
   ['part', /^##\s+/],
+  ['name', /^(?=\{\\?#[^{}]*\}$)/],
   ['question', /^[?？]\s+/],
   ['bullet', /^[-*+•]\s+/],
   ['number', /^\d{1,2}[.)]\s+/],
@@ -62,7 +63,7 @@ function markerOf(line = ''): Pick<Segment, 'marker' | 'begin'> {
 }
 
 function lastLine(marker: Segment['marker'], lines: readonly string[], start: number): number {
-  if (['blank', 'rule', 'title', 'part'].includes(marker)) return start;
+  if (['blank', 'rule', 'title', 'part', 'name'].includes(marker)) return start;
   if (marker === 'fence') return closingFence(lines, start);
   if (marker === 'comment') {
     for (let i = start; i < lines.length; i++) if (lines[i]?.includes('-->')) return i;
@@ -70,6 +71,8 @@ function lastLine(marker: Segment['marker'], lines: readonly string[], start: nu
   }
   let last = start;
   while (markerOf(lines[last + 1]).marker === 'text') last++;
+  const isItem = marker === 'bullet' || marker === 'number';
+  if (isItem && markerOf(lines[last + 1]).marker === 'name') last++; // an answer was wrapped before its name
   return last;
 }
 

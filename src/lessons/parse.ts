@@ -5,6 +5,7 @@ import { Wrong } from '../runs/transcript/script';
 import { parseFact, plainFact } from './facts';
 import type { Answer, Block, Challenge, Lesson, Part, Question, Step, WrittenFact } from './lesson';
 import { definitionsIn } from './markdown';
+import { takeName } from './names';
 import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline';
 import type { Segment } from './outline';
 import { scriptOfBlocks } from './script';
@@ -26,6 +27,8 @@ interface OpenPart {
 interface Draft {
   title: string;
   minutes: number;
+  version: number;
+  readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
   readonly parts: OpenPart[];
   /** The passages to which the next prose belongs. */
@@ -52,7 +55,17 @@ export function parseLesson(text: string): Lesson | Mistake {
   if (text.length > LONGEST)
     return { line: 1, column: 1, message: `expected a lesson of at most ${LONGEST} characters` };
   const summary: string[] = [];
-  const draft: Draft = { title: '', minutes: 0, summary, parts: [], into: summary, open: null };
+  const names = { steps: new Set<string>(), answers: new Set<string>() };
+  const draft: Draft = {
+    title: '',
+    minutes: 0,
+    version: 1,
+    names,
+    summary,
+    parts: [],
+    into: summary,
+    open: null,
+  };
   try {
     const lines = linesOf(text.replaceAll(NO_WIDTH, ' '));
     for (const segment of segmentsOf(lines)) {
@@ -81,6 +94,7 @@ function readWithPosition(draft: Draft, segment: Segment): void {
 const UNKNOWN = 0;
 
 const emptyStep = (line: number): OpenStep => ({
+  name: null,
   line,
   text: [],
   question: null,
@@ -95,6 +109,20 @@ function beginStep(draft: Draft, line: number): void {
   const step = emptyStep(line);
   partOf(draft, '---').steps.push(step);
   draft.into = step.text;
+}
+
+function beginPart(draft: Draft, { text, begin, line }: Segment): void {
+  const heading = takeName(withoutEnd(text), draft.names.steps);
+  draft.parts.push({ title: heading.text.slice(begin), line, world: null, steps: [] });
+  beginStep(draft, line);
+  stepOf(draft, '##').name = heading.name;
+}
+
+function nameStep(draft: Draft, text: string): void {
+  const step = stepOf(draft, 'the name of a step');
+  if (step.name !== null) throw new Wrong(1, 'a step has one name; --- begins another step');
+  step.name = takeName(text, draft.names.steps).name;
+  if (step.name === null) throw new Wrong(1, 'expected a name of a-z, 0-9 and -, such as {#kill-n1}');
 }
 
 function partOf({ parts }: Draft, marker: string): OpenPart {
@@ -118,8 +146,9 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'title':
       return readTitle(draft, words, begin);
     case 'part':
-      draft.parts.push({ title: withoutEnd(words), line, world: null, steps: [] });
-      return beginStep(draft, line);
+      return beginPart(draft, segment);
+    case 'name':
+      return nameStep(draft, text);
     case 'rule':
       return beginStep(draft, UNKNOWN);
     case 'question':
@@ -139,7 +168,7 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'bullet':
     case 'number':
       if (isAsking(draft) || (marker === 'bullet' && ANSWER.test(words)))
-        return answer(stepOf(draft, 'an answer'), segment);
+        return answer(stepOf(draft, 'an answer'), segment, draft.names.answers);
       break;
     case 'fence': {
       const [, , name = '', label = ''] = FENCE.exec(text.slice(0, begin)) ?? [];
@@ -157,7 +186,7 @@ function readSegment(draft: Draft, segment: Segment): void {
 const COMMENT = '<!---->';
 
 /** A list item that ends with a fact is a misplaced answer. A hash tag such as {user} is no fact. */
-const ANSWER = /\{\s*(?:[ns]\d+ |[\w-]+ *[=!<>])[^{}]*\}$/;
+const ANSWER = /\{\s*(?:[ns]\d+ |[\w-]+ *[=!<>])[^{}]*\}(?: \{#[\w-]+\})?$/;
 
 const indentOf = (line = ''): number => line.length - line.trimStart().length;
 
@@ -198,12 +227,14 @@ const withoutEnd = (text: string): string => text.replace(/(?<!\s)\s+#+$/, '');
 function readTitle(draft: Draft, text: string, begin: number): void {
   if (draft.title !== '') throw new Wrong(1, 'a lesson has one title; ## begins a part');
   const words = withoutEnd(text);
-  const length = /[(（]\s*(\d{1,3})\s*(?:minutes?|min|분)\s*[)）]$/i.exec(words);
+  const length =
+    /[(（]\s*(\d{1,3})\s*(?:minutes?|min|분)(?:,\s*(?:version|버전)\s*([1-9]\d{0,2}))?\s*[)）]$/i.exec(words);
   const title = words.slice(0, length?.index ?? 0).trimEnd();
   if (title === '')
     throw new Wrong(begin + words.length + 1, 'expected a title, and its length at the end: (8 minutes)');
   draft.title = title;
   draft.minutes = Number(length?.[1]);
+  draft.version = Number(length?.[2] ?? 1);
 }
 
 function ask(step: OpenStep, text: string): void {
@@ -215,10 +246,11 @@ function ask(step: OpenStep, text: string): void {
 /** Editors turn the star into another bullet, or into a checkbox. */
 const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
 
-function answer({ question, does }: OpenStep, segment: Segment): void {
+function answer({ question, does }: OpenStep, segment: Segment, names: Set<string>): void {
   if (!question) throw new Wrong(1, 'expected a question before its answers: a line that begins with ?');
   if (does) throw new Wrong(1, 'answers come before the do block');
-  const { text, begin } = segment;
+  const { begin } = segment;
+  const { text, name } = takeName(segment.text, names);
   const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
   const isRight = mark !== '';
   const fact = /\{([^{}]*)\}$/.exec(text);
@@ -228,6 +260,7 @@ function answer({ question, does }: OpenStep, segment: Segment): void {
     throw new Wrong(begin + 1, 'a question has one right answer');
   const words = text.slice(begin + mark.length, fact?.index).replace(/^\[ \]\s+/, '');
   question.answers.push({
+    name,
     text: words.trimEnd(),
     isRight,
     fact: fact && writtenFact(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)),
@@ -292,7 +325,7 @@ function readGoal({ line, lines }: Block): readonly WrittenFact[] {
   );
 }
 
-function finish({ title, minutes, summary, parts }: Draft, definitions: string): Lesson {
+function finish({ title, minutes, version, summary, parts }: Draft, definitions: string): Lesson {
   if (title === '') throw wrongAt(1, 'expected a title: # Acknowledged, then lost (8 minutes)');
   let world: Block | null = null;
   const read: Part[] = [];
@@ -307,7 +340,7 @@ function finish({ title, minutes, summary, parts }: Draft, definitions: string):
     if (does) check(does);
     if (challenge) check(challenge.solution);
   }
-  return { title, minutes, summary: summary.join('\n\n'), definitions, parts: read };
+  return { title, minutes, version, summary: summary.join('\n\n'), definitions, parts: read };
 }
 
 const wrongAt = (line: number, message: string): WrongLine => new WrongLine(line, 1, message);

@@ -4,7 +4,7 @@ import { linksIn } from './pasted';
 
 const LINK = `d1:2s.${'Ab3_-'.repeat(20)}`;
 const ADDRESS = `https://site.example/hashslot/?handed=lost.2&said=1.0.-#${LINK}`;
-const task = { lesson: 'lost', part: 2, said: [1, 0, null] };
+const task = { lesson: 'lost', version: 1, part: 2, said: [1, 0, null] };
 const escaped = encodeURIComponent(ADDRESS);
 const quoted = ADDRESS.replaceAll('=', '=3D').replace(/.{70}/, '$&=\n');
 
@@ -30,6 +30,15 @@ test.each<[how: string, text: string, beside: string]>([
 ])('%s', (_, text, beside) => {
   expect(linksIn(text)).toEqual([{ line: expect.any(Number), beside, task, link: expect.any(String) }]);
   expect(decodeURIComponent(linksIn(text)[0]?.link ?? '')).toBe(LINK);
+});
+
+test('an address with names may be broken anywhere after its question mark', () => {
+  const address = `https://site.example/?handed=lost.task&v=2&said=gone.-#${LINK}`;
+  const named = { lesson: 'lost', version: 2, part: 'task', said: ['gone', null] };
+  for (let i = address.indexOf('?') + 1; i < address.length; i++)
+    expect(linksIn(`Ada ${address.slice(0, i)}\n> ${address.slice(i)}`)).toEqual([
+      { line: 1, beside: 'Ada', task: named, link: LINK },
+    ]);
 });
 
 test('a link that was cut short takes nothing from the line below', () => {

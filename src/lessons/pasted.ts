@@ -31,8 +31,8 @@ const ADDRESS = new RegExp(
   `(?<!${WITHIN})${WITHIN}*(?:${LINK.source}(?:&${WITHIN}*)?|${HANDED}${WITHIN}*)`,
   'gi',
 );
-/** The end of a line on which an address was broken before its payload. */
-const BROKEN_HEAD = /[?&](?:handed|said)(?:=|%(?:25)*3d)[^\s#]*$/i;
+/** An address from its query to its payload. */
+const HEAD = /[?&]handed=[^\s#]{1,999}#[dj]\d{1,3}(?::|%3a)[0-9a-z]{1,6}\.[\w-]/i;
 
 export function linksIn(text: string): readonly Pasted[] {
   const rows = rejoinLines(linesOf(plain(text)).map((line, i) => ({ line: i + 1, text: line })));
@@ -75,13 +75,26 @@ function rejoinLines(rows: readonly Row[]): readonly Row[] {
   const all: Row[] = [];
   for (let i = 0; i < rows.length; i++) {
     const row = { ...(rows[i] as Row) };
-    if (BROKEN_HEAD.test(row.text) && /^[>\s]*[^\s#]*#[dj]\d/.test(rows[i + 1]?.text ?? ''))
-      row.text = row.text.trimEnd() + unindented(rows[++i]);
+    const heads = linesOfHead(row.text, rows.slice(i + 1, i + 4));
+    for (let more = 0; more < heads; more++) row.text = row.text.trimEnd() + unindented(rows[++i]);
     const count = linesOfPayload(row.text, rows.slice(i + 1, i + 1 + MOST_LINES));
     for (let more = 0; more < count; more++) row.text = row.text.trimEnd() + unindented(rows[++i]);
     all.push(row);
   }
   return all;
+}
+
+/** How many of the next lines belong to an address that is broken before its payload. */
+function linesOfHead(text: string, next: readonly Row[]): number {
+  let address = text.trimEnd().split(/\s/).at(-1) ?? '';
+  if (!/[?&]/.test(address) || HEAD.test(address)) return 0;
+  for (const [i, row] of next.entries()) {
+    const [word = ''] = unindented(row).split(/\s/);
+    if (/[?/]/.test(word.split('#')[0] ?? '')) return 0; // another address
+    address += word;
+    if (HEAD.test(address)) return i + 1;
+  }
+  return 0;
 }
 
 /** No program breaks lines after less than 50 characters; 10 KB are 200 such lines. */

@@ -1,19 +1,17 @@
 // Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
 // command line call the same function. Boundary: verdicts are data; src/i18n has the words.
 import { readLink } from '../runs/share/codec';
-import { isSameWorld } from '../runs/share/address';
 import type { ShareRefusal } from '../runs/share/refusal';
 import { isRefusal } from '../runs/share/refusal';
-import { RULES, isSameRun } from '../runs/share/rules';
 import type { SharedRun } from '../runs/share/run';
 import type { TimedAction } from '../engine/record';
-import { isMistake } from '../runs/transcript';
-import type { Triple } from '../runs/transcript';
+import { play } from './goal';
+import type { GoalRemark, Played } from './goal';
 import type { Task } from './handedIn';
-import type { Lesson, Part } from './lesson';
 import type { Pasted } from './pasted';
 import type { Engine } from './replay';
-import { scriptOf } from './script';
+import { stepsIn } from './rubric';
+import type { Rubric, RubricPart } from './rubric';
 
 export type Verdict =
   /** The link cannot be read: it was cut short, or changed. */
@@ -21,7 +19,9 @@ export type Verdict =
   /** A shared run that was not handed in from a lesson. */
   | { readonly kind: 'noLesson' }
   /** None of the lessons that count here. */
-  | { readonly kind: 'unknownLesson'; readonly lesson: string; readonly part: number }
+  | { readonly kind: 'unknownLesson'; readonly lesson: string; readonly part: Task['part'] }
+  /** The lesson is known, but not in the version with which the work was made. */
+  | { readonly kind: 'unknownVersion'; readonly lesson: string; readonly version: number }
   /** Longer than an hour of virtual time. */
   | { readonly kind: 'tooLong'; readonly at: number }
   /** The engine cannot replay it. */
@@ -31,10 +31,13 @@ export type Verdict =
 export interface Judged {
   readonly kind: 'judged';
   readonly lesson: string;
+  readonly version: number;
+  /** Its position in that version, from 1. */
   readonly part: number;
   readonly seed: number;
-  /** Whether the goal is reached at the end of the run. Null: the part has no task. */
+  /** Whether the goal is reached at the end of the run. Null: the part has no task, or it cannot be judged. */
   readonly reached: boolean | null;
+  readonly goal: Played['goal'];
   readonly predictions: readonly ('right' | 'wrong' | 'none')[];
   /** How many actions the student has carried out. */
   readonly actions: number;
@@ -42,10 +45,7 @@ export interface Judged {
 }
 
 export type Remark =
-  /** The run does not begin as the part does: another world, or its own actions are missing. */
-  | { readonly kind: 'otherWorld' | 'otherBeginning' }
-  /** The run comes to another hash than it says, under the same rules or under those of another release. */
-  | { readonly kind: 'otherHash' | 'otherRules' }
+  | GoalRemark
   /** The number is not one of those that were given out. */
   | { readonly kind: 'notOnList' }
   /** Most of the class have handed in something else. */
@@ -61,7 +61,7 @@ export interface Row extends Pick<Pasted, 'line' | 'beside' | 'link'> {
 
 export interface Course {
   readonly engine: Engine;
-  readonly lessonNamed: (name: string) => Lesson | null;
+  readonly versionsOf: (lesson: string) => readonly Rubric[];
   /** The numbers that students have as seeds. */
   readonly numbers: { readonly first: number; readonly last: number } | null;
 }
@@ -77,7 +77,7 @@ export const LONGEST_US = 3_600_000_000;
 
 /** One row for each link, as soon as it has been replayed. */
 export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGenerator<Row> {
-  const usual = usualTask(pasted);
+  const usual = usualTask(pasted, course);
   const engine = memoized(course.engine);
   const earlier: Earlier[] = [];
   for (const [i, { line, beside, task, link }] of pasted.entries()) {
@@ -86,7 +86,7 @@ export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGe
     const verdict = isRefusal(run)
       ? ({ kind: 'refused', refusal: run } as const)
       : await judgeRun(
-          { row, run, task, earlier, isUsual: task !== null && nameOf(task) === usual },
+          { row, run, task, earlier, isUsual: task !== null && nameOf(task, course) === usual },
           { ...course, engine },
         );
     yield { row, line, beside, link, verdict };
@@ -107,11 +107,22 @@ function memoized(engine: Engine): Engine {
   };
 }
 
-const nameOf = ({ lesson, part }: Task): string => `${lesson}.${part}`;
+/** The version and the part that a link names. */
+function locate({ lesson, version, part: named }: Task, course: Course) {
+  const rubric = course.versionsOf(lesson).find((each) => each.version === version);
+  const part = rubric?.parts.find(
+    ({ steps }, i) => named === i + 1 || steps.some(({ name }) => name === named),
+  );
+  return { rubric, part };
+}
+
+/** The same for a task in all versions, whether the link has its name or its position. */
+const nameOf = (task: Task, course: Course): string =>
+  `${task.lesson}.${locate(task, course).part?.steps.findLast(({ goal }) => goal)?.name ?? task.part}`;
 
 /** What most links name; of several, the first. */
-function usualTask(pasted: readonly Pasted[]): string | null {
-  const names = pasted.flatMap(({ task }) => (task ? [nameOf(task)] : []));
+function usualTask(pasted: readonly Pasted[], course: Course): string | null {
+  const names = pasted.flatMap(({ task }) => (task ? [nameOf(task, course)] : []));
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? null;
@@ -127,14 +138,14 @@ interface Submission {
 
 async function judgeRun({ row, run, task, earlier, isUsual }: Submission, course: Course): Promise<Verdict> {
   if (!task) return { kind: 'noLesson' };
-  const { lesson: name, part: number } = task;
-  const lesson = course.lessonNamed(name);
-  const part = lesson?.parts[number - 1];
-  if (!lesson || !part) return { kind: 'unknownLesson', lesson: name, part: number };
+  const { lesson: name, version } = task;
+  const { rubric, part } = locate(task, course);
+  if (!rubric && course.versionsOf(name).length > 0) return { kind: 'unknownVersion', lesson: name, version };
+  if (!rubric || !part) return { kind: 'unknownLesson', lesson: name, part: task.part };
   if (run.at > LONGEST_US) return { kind: 'tooLong', at: run.at };
   try {
-    const played = await play(part, run, course.engine);
-    const { own, remarks } = played;
+    const step = typeof task.part === 'string' ? task.part : null;
+    const { goal, own, remarks } = await play(part, step, run, course.engine);
     const others = duplicateRemarks(run, own, earlier, part);
     earlier.push({ row, run, own });
     const { numbers } = course;
@@ -142,10 +153,12 @@ async function judgeRun({ row, run, task, earlier, isUsual }: Submission, course
     return {
       kind: 'judged',
       lesson: name,
-      part: number,
+      version,
+      part: rubric.parts.indexOf(part) + 1,
       seed: run.seed,
-      reached: played.reached,
-      predictions: predictionsIn(lesson, task),
+      reached: { reached: true, missed: false, unknown: null, none: null }[goal],
+      goal,
+      predictions: predictionsIn(rubric, task),
       actions: own.length,
       remarks: [
         ...(isUsual ? [] : [{ kind: 'otherTask' } as const]),
@@ -159,66 +172,13 @@ async function judgeRun({ row, run, task, earlier, isUsual }: Submission, course
   }
 }
 
-interface Played {
-  readonly reached: boolean | null;
-  readonly own: readonly TimedAction[];
-  readonly remarks: readonly Remark[];
-}
-
-async function play(part: Part, run: SharedRun, engine: Engine): Promise<Played> {
-  const { end, task } = await beginningOf(part, run, engine);
-  const done = run.timeline.filter(({ at }) => at <= run.at);
-  const isWorld = isSameWorld(onlyConfig(run), onlyConfig(end));
-  const common = end.timeline.findIndex((action, i) => !isSameAction(action, done[i]));
-  const begins = common < 0;
-  const { hash, holds } = await engine.replay(run, task?.goal.map(({ fact }) => fact) ?? []);
-  const isSame = run.hash !== null && isSameRun(hash, run.hash);
-  return {
-    reached: task && isWorld && begins && holds.every(Boolean),
-    own: done.slice(begins ? end.timeline.length : common),
-    remarks: [
-      ...(isWorld ? [] : [{ kind: 'otherWorld' } as const]),
-      ...(begins ? [] : [{ kind: 'otherBeginning' } as const]),
-      ...(isSame ? [] : [{ kind: run.rules === RULES ? 'otherHash' : 'otherRules' } as const]),
-    ],
-  };
-}
-
-const onlyConfig = ({ config }: Pick<Triple, 'config'>) => ({
-  config,
-  seed: 0,
-  preset: null,
-  timeline: [],
-  from: 0,
-});
-
-const isSameAction = (a: TimedAction, b: TimedAction | undefined): boolean =>
-  JSON.stringify(a) === JSON.stringify(b);
-
-/** The state in which the task begins. Of several tasks in a part, it is the last one whose beginning the run has. */
-async function beginningOf(part: Part, run: SharedRun, engine: Engine) {
-  const tasks = part.steps.flatMap(({ challenge }, i) =>
-    challenge ? [{ task: challenge, steps: i + 1 }] : [],
-  );
-  const all = tasks.length > 0 ? tasks.toReversed() : [{ task: null, steps: 0 }];
-  const ends = [];
-  for (const { task, steps } of all) {
-    const script = scriptOf(part, { steps, seed: run.seed });
-    if (isMistake(script)) throw new Error(script.message);
-    const done = await engine.carryOut(script);
-    if ('mistake' in done) throw new Error(done.mistake.message);
-    const end = done.triple;
-    if (end.timeline.every((action, i) => isSameAction(action, run.timeline[i]))) return { end, task };
-    ends.push({ end, task });
-  }
-  return ends.at(-1) as (typeof ends)[number]; // the shortest beginning
-}
-
-function predictionsIn({ parts }: Lesson, { said }: Task): Judged['predictions'] {
-  const questions = parts.flatMap(({ steps }) => steps.flatMap(({ question }) => question ?? []));
-  return questions.map(({ answers }, i) => {
-    const answer = answers[said[i] ?? -1];
-    return answer ? (answer.isRight ? 'right' : 'wrong') : 'none';
+function predictionsIn(rubric: Rubric, { said }: Task): Judged['predictions'] {
+  const questions = stepsIn(rubric).flatMap(({ answers }) => (answers ? [answers] : []));
+  return questions.map((answers, i) => {
+    const answer = answers.find(
+      ([name], position) => said[i] === position || (name !== null && said.includes(name)),
+    );
+    return answer ? (answer[1] ? 'right' : 'wrong') : 'none';
   });
 }
 
@@ -229,7 +189,7 @@ function duplicateRemarks(
   run: SharedRun,
   own: readonly TimedAction[],
   earlier: readonly Earlier[],
-  { world }: Part,
+  { world }: RubricPart,
 ): readonly Remark[] {
   const actions = JSON.stringify(own);
   const isSignificant = new Set(own.map(({ at }) => at)).size > 1;
@@ -240,7 +200,7 @@ function duplicateRemarks(
       (isSignificant || (other.run.seed === run.seed && other.run.at === run.at)),
   );
   if (copied) return [{ kind: 'copied', row: copied.row }];
-  const isNumber = !world.lines.some((line) => new RegExp(`\\bseed=${run.seed}\\b`).test(line));
+  const isNumber = !world.some((line) => new RegExp(`\\bseed=${run.seed}\\b`).test(line));
   const same = isNumber ? earlier.find((other) => other.run.seed === run.seed) : undefined;
   return same ? [{ kind: 'sameSeed', row: same.row }] : [];
 }

@@ -3,7 +3,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { serverNamed } from '../checkers/world';
 import { survey } from '../survey/survey';
-import { compare, quantities } from '../survey/facts';
+import { UNSERVED_BY_MASTERS, compare, quantities } from '../survey/facts';
 import type { Fact, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
 import type { Looked } from './looked';
@@ -77,11 +77,18 @@ const sizeOf = (ranges: readonly Range[]): number =>
 function numberOf(
   { count, name }: Extract<Fact, { kind: 'count' }>,
   seen: Survey,
-  { notes }: Looked,
+  { notes, config }: Looked,
 ): number | null {
   if (name !== null) {
     const server = seen.nodes.find((one) => one.name === name);
     return server ? numberOfServer(count as QuantityOfServer, server, seen.nodes) : null;
+  }
+  if (count === UNSERVED_BY_MASTERS) {
+    const masters = seen.nodes.filter(({ role, process }) => role === 'master' && process === 'up');
+    if (config.deployment !== 'cluster') return masters.length > 0 ? 0 : 16_384;
+    return (
+      16_384 - sizeOf(masters.flatMap(({ clusterState, slots }) => (clusterState === 'ok' ? slots : [])))
+    );
   }
   const isQuantity = (quantities as readonly string[]).includes(count);
   return isQuantity

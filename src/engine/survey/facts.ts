@@ -30,6 +30,8 @@ export const quantities = [
   'replicas',
   'unserved',
 ] as const;
+/** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */
+export const UNSERVED_BY_MASTERS = 'unserved-by-masters';
 export const quantitiesOfServers = ['keys', 'slots', 'replicas', 'behind', 'lag', 'memory'] as const;
 export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];

@@ -35,7 +35,7 @@ export const classTexts: ClassTexts = {
     seed: 'Number',
     remarks: 'Remarks',
   },
-  goal: { reached: 'reached', missed: 'not reached', none: 'no task' },
+  goal: { reached: 'reached', missed: 'not reached', unknown: 'cannot be judged', none: 'no task' },
   predictions: (right, all) => `${right} of ${all}`,
   unjudged: (verdict) => {
     switch (verdict.kind) {
@@ -45,6 +45,8 @@ export const classTexts: ClassTexts = {
         return 'a run that belongs to no lesson';
       case 'unknownLesson':
         return `another lesson: ${verdict.lesson}, part ${verdict.part}`;
+      case 'unknownVersion':
+        return `cannot be judged without version ${verdict.version} of the lesson`;
       case 'tooLong':
         return 'longer than an hour';
       case 'broken':
@@ -67,6 +69,8 @@ export const classTexts: ClassTexts = {
         return 'does not begin like the task';
       case 'otherHash':
         return 'does not match its hash: the link was changed';
+      case 'otherMeaning':
+        return 'made with a version of Hashslot that measured the goal differently';
       case 'otherRules':
         return 'made with another version of Hashslot, and may differ';
     }

@@ -10,6 +10,7 @@ export const learn: LearnTexts = {
   halfway: (steps, all) => `${steps} of ${all} steps done`,
   noLesson: (name) => `There is no lesson “${name}”. Choose one of these.`,
   noStep: (step, all) => `There is no step ${step}: this lesson has ${all}. It begins here.`,
+  stepGone: 'This lesson has changed, and that step is gone. It continues here.',
   allLessons: 'All lessons',
   step: (step, all) => `Step ${step} of ${all}`,
   back: 'Back',

@@ -35,7 +35,7 @@ export const classTexts: ClassTexts = {
     seed: '받은 번호',
     remarks: '비고',
   },
-  goal: { reached: '달성', missed: '미달성', none: '과제 없음' },
+  goal: { reached: '달성', missed: '미달성', unknown: '판정 불가', none: '과제 없음' },
   predictions: (right, all) => `${right}/${all}`,
   unjudged: (verdict) => {
     switch (verdict.kind) {
@@ -44,7 +44,9 @@ export const classTexts: ClassTexts = {
       case 'noLesson':
         return '레슨 과제가 아닌 실행';
       case 'unknownLesson':
-        return `다른 레슨의 과제(${verdict.lesson}, ${verdict.part}부)`;
+        return `다른 레슨의 과제(${verdict.lesson}, ${verdict.part}${typeof verdict.part === 'number' ? '부' : ''})`;
+      case 'unknownVersion':
+        return `판정 불가(레슨 버전 ${verdict.version} 필요)`;
       case 'tooLong':
         return '실행 시간 1시간 초과';
       case 'broken':
@@ -67,6 +69,8 @@ export const classTexts: ClassTexts = {
         return '과제와 다르게 시작';
       case 'otherHash':
         return '해시 불일치(링크가 수정됨)';
+      case 'otherMeaning':
+        return '목표의 측정 기준이 다른 버전의 Hashslot에서 만든 실행';
       case 'otherRules':
         return '다른 버전의 Hashslot에서 만들어 결과가 다를 수 있음';
     }

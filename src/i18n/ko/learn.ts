@@ -10,6 +10,7 @@ export const learn: LearnTexts = {
   halfway: (steps, all) => `${all}단계 중 ${steps}단계 완료`,
   noLesson: (name) => `“${name}” 레슨이 없습니다. 아래에서 골라 주세요.`,
   noStep: (step, all) => `${step}단계가 없습니다. 이 레슨은 ${all}단계까지 있어 처음부터 시작합니다.`,
+  stepGone: '레슨이 바뀌어 해당 단계가 없어졌습니다. 여기서부터 이어집니다.',
   allLessons: '전체 레슨',
   step: (step, all) => `${all}단계 중 ${step}단계`,
   back: '이전',

@@ -13,6 +13,7 @@ import type { Task } from '../../lessons/handedIn';
 import { parseLesson } from '../../lessons/parse';
 import { linksIn } from '../../lessons/pasted';
 import { engineOver } from '../../lessons/replay';
+import { rubricOf } from '../../lessons/rubric';
 import { cellsOf } from '../../export/classTable';
 import { judge } from '../../lessons/verdict';
 import type { Row } from '../../lessons/verdict';
@@ -87,7 +88,7 @@ async function linkOf({
   if (isMistake(finished)) throw new Error(finished.message);
   const { triple, hash } = finished;
   const run = { ...triple, rules: RULES, at: triple.end, hash, view };
-  const task = { lesson: 'down', part: 2, said: [1], ...more.task };
+  const task = { lesson: 'down', version: 1, part: 2, said: [1], ...more.task };
   const link = (await printHandedIn(PAGE, task, more.change?.(run) ?? run)) ?? '';
   return more.task === null ? link.replace(/\?.*#/, '#') : link;
 }
@@ -216,7 +217,7 @@ describe('thirty links of a class', async () => {
     const found: Row[] = [];
     const course = {
       engine: engineOver(createOnPage()),
-      lessonNamed: (name: string) => (name === 'down' ? lesson : null),
+      versionsOf: (name: string) => (name === 'down' ? [rubricOf(lesson)] : []),
       numbers: { first: 1, last: 30 },
     };
     for await (const row of judge(linksIn(text), course)) found.push(row);

@@ -3,15 +3,15 @@
 import { basename } from 'node:path';
 import { classTexts as texts } from '../../i18n/en/class';
 import { OWN } from '../../lessons/handedIn';
-import { builtInLessons } from '../../lessons/known';
-import type { Lesson } from '../../lessons/lesson';
+import { versionsOf } from '../../lessons/known';
+import { rubricOf } from '../../lessons/rubric';
 import { parseLesson } from '../../lessons/parse';
 import { linksIn } from '../../lessons/pasted';
 import { engineOver } from '../../lessons/replay';
 import { cellsOf, columns, printTable } from '../../export/classTable';
 import type { Cells } from '../../export/classTable';
 import { judge } from '../../lessons/verdict';
-import type { Row } from '../../lessons/verdict';
+import type { Course, Row } from '../../lessons/verdict';
 import { describeMistake, isMistake } from '../../runs/transcript';
 import { createOnPage } from '../../worker/onPage';
 import { textIn } from './input';
@@ -25,13 +25,13 @@ export async function check({ files: [file = '-'], flags, values }: Arguments): 
   if (flags.has('json') && flags.has('csv')) throw new UsageError('--json and --csv cannot be used together');
   const input = values.get('numbers');
   const numbers = input === undefined ? null : parseRange('numbers', input);
-  const lessonNamed = lessonsIn(values.get('lesson'));
+  const versions = lessonsIn(values.get('lesson'));
   const { name, text } = textIn(file, values.get('encoding'));
   const links = linksIn(text);
   if (links.length === 0) throw new UsageError(`${name}: expected links to runs, as https://…#d1:…`);
   const engine = engineOver(createOnPage(SLICE_MS));
   const rows: Row[] = [];
-  for await (const row of judge(links, { engine, lessonNamed, numbers })) {
+  for await (const row of judge(links, { engine, versionsOf: versions, numbers })) {
     rows.push(row);
     if (flags.has('json')) process.stdout.write(`${JSON.stringify(row)}\n`);
   }
@@ -41,13 +41,13 @@ export async function check({ files: [file = '-'], flags, values }: Arguments): 
 }
 
 /** A lesson from a file replaces the built-in ones. Links name it by its file, or not at all. */
-function lessonsIn(file: string | undefined): (name: string) => Lesson | null {
-  if (file === undefined) return (name) => builtInLessons('en').get(name) ?? null;
+function lessonsIn(file: string | undefined): Course['versionsOf'] {
+  if (file === undefined) return versionsOf;
   const { name, text } = textIn(file);
   const lesson = parseLesson(text);
   if (isMistake(lesson)) throw new UsageError(`${name}: ${describeMistake(lesson)}`);
   const names = [OWN, basename(file).replace(/\.[^.]*$/, '')];
-  return (wanted) => (names.includes(wanted) ? lesson : null);
+  return (wanted) => (names.includes(wanted) ? [rubricOf(lesson)] : []);
 }
 
 function aligned(rows: readonly Row[]): string {

@@ -56,7 +56,7 @@ describe('a link that is out in the world', () => {
 
   test.each(frozen.filter(([rules]) => rules === String(RULES)))(
     'gives the same run to the bit under the rules it was made under (else raise RULES: see above): rules %s, %s',
-    async (_, name, link) => {
+    async (_rules, _name, link) => {
       const run = await opened(link);
       expect(hashOf(run)).toBe(run.hash);
     },

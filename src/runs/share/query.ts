@@ -44,7 +44,7 @@ export interface Query {
   readonly selected: string | null;
   /** The lesson to open, by its name, and one of its steps, from 1. */
   readonly lesson: string | null;
-  readonly step: number | null;
+  readonly step: number | string | null;
   readonly problems: readonly QueryProblem[];
 }
 
@@ -106,7 +106,8 @@ const parseLines = (value: string): readonly string[] =>
 
 const MOST_STEPS = 999;
 
-function parseStep(value: string): number | null {
+function parseStep(value: string): Query['step'] {
+  if (/^[a-z][a-z0-9-]{0,39}$/.test(value)) return value;
   const step = parseInteger(value) ?? 0;
   return step >= 1 && step <= MOST_STEPS ? step : null;
 }
@@ -152,7 +153,7 @@ export function parseQuery(search: string): Query {
     actions: read('actions', parseLines, '', true),
     selected: read('selected', parseName, 'a process such as n1'),
     lesson: read('lesson', (value) => value, ''),
-    step: read('step', parseStep, `1 to ${MOST_STEPS}`),
+    step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
     problems,
   };
 }

@@ -1,6 +1,8 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
+import { versionsOf } from '../../lessons/known';
+import { storedStep } from '../../lessons/places';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
 import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
 import type { Links, Markup } from '../../lessons/markdown';
@@ -64,7 +66,7 @@ const folded = (summary: string, content: string): string =>
 export function lessonAddress({ language, name }: Pick<Article, 'language' | 'name'>, step?: number): string {
   const query = new URLSearchParams({
     lesson: name,
-    ...(step !== undefined && { step: String(step) }),
+    ...(step !== undefined && { step: String(storedStep(versionsOf(name), step)) }),
     ...(language !== 'en' && { lang: language }),
   });
   return escapeHtml(`${pathTo(folderOf(language, name), '')}?${query.toString()}`);

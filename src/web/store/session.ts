@@ -25,6 +25,8 @@ export interface LessonPlace {
   readonly id: string;
   /** From 1. */
   readonly step: number;
+  /** What an address calls the step, so that it leads there in later versions of the lesson, too. */
+  readonly stored?: number | string;
   /** Replaces the seed in the lesson. */
   readonly seed: number | null;
   /** The person has left the step to try something, and may come back. */

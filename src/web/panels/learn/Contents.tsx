@@ -2,27 +2,29 @@
 import type { MouseEvent } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, plainText } from '../../../lessons/markdown';
+import { stepsDone, storedStep } from '../../../lessons/places';
+import type { Done } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
 import { useDialogs } from '../../ui/dialogs';
-import { stepsOf } from './lessons';
 import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
 import { render } from './Prose';
 import { useProgress } from './progress';
 import { useWords } from '../../ui/words';
-import { builtInLessons } from '../../../lessons/known';
+import { builtInLessons, versionsOf } from '../../../lessons/known';
 
 interface EntryProps {
   readonly id: string;
   readonly lesson: Lesson;
-  /** How many steps have been done. */
-  readonly done: number;
+  readonly progress: Done;
 }
 
-function Entry({ id, lesson, done }: EntryProps) {
+function Entry({ id, lesson, progress }: EntryProps) {
   const texts = useWords().learn;
-  const all = stepsOf(lesson).length;
-  const step = done < all ? done + 1 : 1;
+  const versions = versionsOf(id);
+  const steps = stepsDone(versions, progress);
+  const [done, all] = [steps.filter(Boolean).length, steps.length];
+  const step = steps.indexOf(false) + 1 || 1;
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
     event.preventDefault();
@@ -30,7 +32,7 @@ function Entry({ id, lesson, done }: EntryProps) {
   };
   return (
     <li data-done={done >= all}>
-      <a href={`?lesson=${id}${step > 1 ? `&step=${step}` : ''}`} onClick={open}>
+      <a href={`?lesson=${id}${step > 1 ? `&step=${storedStep(versions, step)}` : ''}`} onClick={open}>
         {plainText(lesson.title)}
       </a>
       <span className="muted">{done >= all ? `✓ ${texts.finished}` : texts.minutes(lesson.minutes)}</span>
@@ -58,7 +60,7 @@ export function Contents() {
       )}
       <ol className="lessons">
         {[...lessons].map(([id, lesson]) => (
-          <Entry key={id} id={id} lesson={lesson} done={progress[id] ?? 0} />
+          <Entry key={id} id={id} lesson={lesson} progress={progress[id] ?? 0} />
         ))}
       </ol>
       <button type="button" className="quiet" onClick={() => dialogs.open('class')}>

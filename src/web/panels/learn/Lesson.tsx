@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { Lesson as Read } from '../../../lessons/lesson';
 import { parseLines, plainText } from '../../../lessons/markdown';
+import { findStep, nearestStep } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
@@ -9,7 +10,7 @@ import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
-import { stepsOf } from './lessons';
+import { stepsOf, versionsFor } from './lessons';
 import type { LocatedStep } from './lessons';
 import { goTo, isWanted, playbackError, tryFreely } from './moves';
 import type { After } from './Next';
@@ -100,7 +101,8 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
   if (!located) return null;
-  const asked = parseQuery(location.search).step ?? 1;
+  const asked = parseQuery(location.search).step;
+  const versions = versionsFor(place.id, lesson);
   return (
     <article className="lesson">
       <Bars step={place.step} of={steps.length} />
@@ -110,7 +112,13 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
       <p className="unseen" role="status">
         {phase === 'playing' ? texts.watch : texts.step(place.step, steps.length)}
       </p>
-      {asked > steps.length && <p className="refused">{texts.noStep(asked, steps.length)}</p>}
+      {asked !== null &&
+        findStep(versions, asked) === null &&
+        place.step === (nearestStep(versions, asked) ?? 1) && (
+          <p className="refused">
+            {nearestStep(versions, asked) ? texts.stepGone : texts.noStep(asked, steps.length)}
+          </p>
+        )}
       {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
       <Definitions value={lesson.definitions}>
         <Step key={place.step} located={located} place={place} after={after} />

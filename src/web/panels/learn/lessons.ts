@@ -1,8 +1,10 @@
 // The lessons that the page has, and those from a link or a file. Boundary: reads them; opens no run.
 import type { Language } from '../../../i18n';
-import { builtInLessons } from '../../../lessons/known';
+import { builtInLessons, versionsOf } from '../../../lessons/known';
 import type { Lesson, Part, Step } from '../../../lessons/lesson';
 import { parseLesson } from '../../../lessons/parse';
+import { rubricOf } from '../../../lessons/rubric';
+import type { Rubric } from '../../../lessons/rubric';
 import { readLessonLink } from '../../../runs/share/codec';
 import { isLessonLink } from '../../../runs/share/query';
 import { wrongLine } from '../../../runs/share/detectFormat';
@@ -26,6 +28,9 @@ export async function findLesson(id: string, language: Language): Promise<Lesson
   if (!isRefusal(lesson)) remember(id, lesson);
   return lesson;
 }
+
+export const versionsFor = (id: string, lesson: Lesson): readonly Rubric[] =>
+  isLessonLink(id) ? [rubricOf(lesson)] : versionsOf(id);
 
 /** A lesson from a link or a file. */
 export function readLesson(text: string): Lesson | ShareRefusal {

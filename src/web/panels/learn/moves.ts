@@ -1,6 +1,8 @@
 // What a student does in a lesson: goes to a step, has the scene answer, tries something else, comes back. Each of them is a jump to
 // an instant of the same run. Boundary: playing.ts knows the instants.
 import { languageFor } from '../../../i18n';
+import { versionsOf } from '../../../lessons/known';
+import { storedStep } from '../../../lessons/places';
 import { isLessonLink } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
@@ -37,7 +39,8 @@ export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   playbackError.setState(range && isMistake(range) ? range : null, true);
-  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson: place };
+  const lesson = { ...place, stored: storedStep(versionsOf(place.id), place.step) };
+  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson };
 }
 
 /** The latest place that was asked for: an earlier one may arrive later. */

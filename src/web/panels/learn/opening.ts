@@ -1,4 +1,5 @@
 // Opens the lesson that an address names, or that a text contains. Boundary: a refusal is a value, and changes nothing on the page.
+import { nearestStep } from '../../../lessons/places';
 import { wrongLine } from '../../../runs/share/detectFormat';
 import { printLessonLink } from '../../../runs/share/codec';
 import { isLessonLink } from '../../../runs/share/query';
@@ -9,13 +10,13 @@ import { isMistake } from '../../../runs/transcript';
 import { languageFor } from '../../../i18n';
 import { useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
-import { findLesson, readLesson, remember, stepsOf, wrongLineOf } from './lessons';
+import { findLesson, readLesson, remember, stepsOf, versionsFor, wrongLineOf } from './lessons';
 import type { Lesson } from '../../../lessons/lesson';
 import { beginningOf, goTo, playbackError } from './moves';
 import { firstOf } from './Next';
 import { rangeOf } from './playing';
 
-/** A step that the lesson does not have counts as the first. */
+/** A step that the lesson never had counts as the first. */
 async function placeOf(
   { lesson: name, step, seed }: Query,
   link: string,
@@ -23,8 +24,8 @@ async function placeOf(
   const id = isLessonLink(link) ? link : (name ?? '');
   const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
   if (!lesson || isRefusal(lesson)) return lesson;
-  const isThere = step !== null && step <= stepsOf(lesson).length;
-  return { ...firstOf(id, seed), step: isThere ? step : 1 };
+  const found = step === null ? null : nearestStep(versionsFor(id, lesson), step);
+  return { ...firstOf(id, seed), step: found ?? 1 };
 }
 
 export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {

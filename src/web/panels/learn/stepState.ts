@@ -1,6 +1,8 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
 // keeps the predictions, since they are handed in.
 import { createStore, useStore } from 'zustand';
+import { versionsOf } from '../../../lessons/known';
+import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
 
 export interface StepState {
@@ -26,14 +28,30 @@ const fresh: StepState = {
 
 const KEY = 'hashslot.predictions';
 
-/** The numbers of chosen answers, by step. */
+/** An entry as it is in today's version of its lesson; none if the step or the answer is gone. */
+function readEntry([key, answer]: [string, unknown]): readonly [string, StepState][] {
+  if (typeof answer !== 'string' && typeof answer !== 'number') return [];
+  const [id = '', stored = '', seed] = key.split(' ');
+  const versions = versionsOf(id);
+  const step = findStep(versions, Number(stored) || stored);
+  const chosen = step && findAnswer(versions, step, answer);
+  return chosen === null ? [] : [[`${id} ${step} ${seed}`, { ...fresh, chosen }]];
+}
+
+function printEntry(key: string, chosen: number): readonly [string, string | number] {
+  const [id = '', step, seed] = key.split(' ');
+  const versions = versionsOf(id);
+  return [
+    `${id} ${storedStep(versions, Number(step))} ${seed}`,
+    storedAnswer(versions, Number(step), chosen),
+  ];
+}
+
+/** The chosen answers, by lesson, step and seed. */
 export function readPredictions(text: string | null): ReadonlyMap<string, StepState> {
   try {
     const kept: unknown = JSON.parse(text ?? '{}');
-    const numbers = Object.entries(kept ?? {}).filter((entry): entry is [string, number] =>
-      Number.isSafeInteger(entry[1]),
-    );
-    return new Map(numbers.map(([key, chosen]) => [key, { ...fresh, chosen }]));
+    return new Map(Object.entries(kept ?? {}).flatMap(readEntry));
   } catch {
     return new Map();
   }
@@ -48,7 +66,9 @@ function load(): ReadonlyMap<string, StepState> {
 }
 
 function keep(states: ReadonlyMap<string, StepState>): void {
-  const chosen = [...states].flatMap(([key, one]) => (one.chosen === null ? [] : [[key, one.chosen]]));
+  const chosen = [...states].flatMap(([key, one]) =>
+    one.chosen === null ? [] : [printEntry(key, one.chosen)],
+  );
   try {
     sessionStorage.setItem(KEY, JSON.stringify(Object.fromEntries(chosen)));
   } catch {

@@ -44,9 +44,9 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
   return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
 }
 
-function stepNames({ id, step, seed }: LessonPlace): readonly [string, string] {
+function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
   const isOurs = !isLessonLink(id);
-  const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : step, seed });
+  const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : stored, seed });
   return [query, isOurs ? '' : `#${id}`];
 }
 

@@ -65,13 +65,13 @@ function YourNumber({ texts, begin }: { readonly texts: ClassTexts['handIn'] } &
   );
 }
 
-export function HandIn({ lesson, part, said, number, begin }: Props) {
+export function HandIn({ number, begin, ...task }: Props) {
   const texts = useWords().classTexts.handIn;
   /** Undefined until the link has been asked for. */
   const [link, setLink] = useState<string | null>();
   const [isCopied, setCopied] = useState(false);
   const handIn = async () => {
-    const made = await linkTo({ lesson, part, said });
+    const made = await linkTo(task);
     setCopied(made !== null && (await copy(made)));
     setLink(made);
   };

@@ -3,7 +3,7 @@ import { isRefusal } from '../../../../runs/share/refusal';
 import type { LessonPlace } from '../../../store';
 import { stepsOf } from '../lessons';
 import { goTo } from '../moves';
-import { stepStateAt } from '../stepState';
+import { stepStateAt, updateStepState } from '../stepState';
 import { useLesson } from '../useLesson';
 import { HandIn } from './HandIn';
 
@@ -11,17 +11,24 @@ export function HandInStep({ place }: { readonly place: LessonPlace }) {
   const lesson = useLesson(place.id)?.lesson;
   if (!lesson || isRefusal(lesson)) return null;
   const steps = stepsOf(lesson);
-  const part = steps[place.step - 1]?.part;
-  const said = steps.flatMap(({ step }, i) =>
-    step.question ? [stepStateAt({ ...place, step: i + 1 }).chosen] : [],
+  const here = steps[place.step - 1];
+  const questions = steps.flatMap(({ step: { question } }, i) =>
+    question ? [{ ...question, step: i + 1, chosen: stepStateAt({ ...place, step: i + 1 }).chosen }] : [],
   );
+  /** Only the task begins again, so the predictions stay. */
+  const begin = (seed: number) => {
+    for (const { step, chosen } of questions)
+      if (chosen !== null) updateStepState({ ...place, step, seed }, { chosen });
+    void goTo({ ...place, seed });
+  };
   return (
     <HandIn
       lesson={place.id}
-      part={lesson.parts.findIndex((one) => one === part) + 1}
-      said={said}
+      version={lesson.version}
+      part={here?.step.name ?? lesson.parts.findIndex((one) => one === here?.part) + 1}
+      said={questions.map(({ answers, chosen }) => answers[chosen ?? -1]?.name ?? chosen)}
       number={place.seed}
-      begin={(seed) => void goTo({ ...place, seed })}
+      begin={begin}
     />
   );
 }

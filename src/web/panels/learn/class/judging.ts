@@ -1,6 +1,6 @@
 // Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
 import { useEffect, useState } from 'react';
-import { builtInLessons } from '../../../../lessons/known';
+import { versionsOf } from '../../../../lessons/known';
 import type { Pasted } from '../../../../lessons/pasted';
 import { engineOver } from '../../../../lessons/replay';
 import type { Engine } from '../../../../lessons/replay';
@@ -13,8 +13,6 @@ export interface Judging {
   readonly hasFailed: boolean;
 }
 
-const lessonNamed: Course['lessonNamed'] = (name) => builtInLessons('en').get(name) ?? null;
-
 /** The rows come one after the other. Other links begin anew. */
 export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']): Judging {
   const [judging, setJudging] = useState<Judging>({ rows: [], hasFailed: false });
@@ -26,7 +24,7 @@ export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']
       const engine = engineOver(await startEngine());
       held.engine = engine;
       if (!held.isOver)
-        for await (const row of judge(links, { engine, lessonNamed, numbers })) {
+        for await (const row of judge(links, { engine, versionsOf, numbers })) {
           if (held.isOver) return;
           setJudging(({ rows }) => ({ rows: [...rows, row], hasFailed: false }));
         }

@@ -1,0 +1,73 @@
+// Finds stored steps, answers and progress in today's version of a lesson. What is stored is a name, or a position in version 1.
+// A position is written only while it still means the same. Source: docs/lessons.md. Boundary: values; the page stores them.
+import { stepsIn } from './rubric';
+import type { Rubric } from './rubric';
+
+/** Oldest first, and today's last. Without any, a position stands for itself: a lesson in a link never changes. */
+type Versions = readonly Rubric[];
+export type Stored = string | number;
+
+const namesIn = (rubric: Rubric | undefined) => stepsIn(rubric).map(({ name }) => name);
+
+const nameOf = (versions: Versions, stored: Stored): string | null =>
+  typeof stored === 'string' ? stored : (namesIn(versions[0])[stored - 1] ?? null);
+
+/** Steps count from 1. Null when today's version has no such step. */
+export function findStep(versions: Versions, stored: Stored): number | null {
+  const today = namesIn(versions.at(-1));
+  const name = nameOf(versions, stored);
+  if (name !== null) return today.indexOf(name) + 1 || null;
+  return versions.length === 0 || Number(stored) <= today.length ? Number(stored) : null;
+}
+
+/** For a step that was removed: the next one that is left, or the last. Null when no version had it. */
+export function nearestStep(versions: Versions, stored: Stored): number | null {
+  const name = nameOf(versions, stored);
+  const then = versions.map(namesIn).findLast((names) => name !== null && names.includes(name));
+  if (!then) return findStep(versions, stored);
+  const today = namesIn(versions.at(-1));
+  const next = then.slice(then.indexOf(name)).find((each) => today.includes(each));
+  return next ? today.indexOf(next) + 1 : today.length;
+}
+
+export function storedStep(versions: Versions, step: number): Stored {
+  const name = namesIn(versions.at(-1))[step - 1] ?? null;
+  return name === null || name === nameOf(versions, step) ? step : name;
+}
+
+/** The names of the answers of a step, in version 1 and today. */
+function answersOf(versions: Versions, step: number) {
+  const today = stepsIn(versions.at(-1))[step - 1];
+  const first = stepsIn(versions[0]).find(({ name }) => name === today?.name);
+  return [first, today].map((each) => each?.answers?.map(([name]) => name));
+}
+
+/** Answers count from 0. Null when today's step has no such answer. */
+export function findAnswer(versions: Versions, step: number, stored: Stored): number | null {
+  if (versions.length === 0) return typeof stored === 'number' ? stored : null;
+  const [first = [], today = []] = answersOf(versions, step);
+  const index = today.indexOf(typeof stored === 'number' ? (first[stored] ?? '') : stored);
+  return index < 0 ? null : index;
+}
+
+export function storedAnswer(versions: Versions, step: number, answer: number): Stored {
+  const [first = [], today = []] = answersOf(versions, step);
+  return first[answer] === today[answer] ? answer : (today[answer] ?? answer);
+}
+
+/** The steps that are done: the first so many of version 1, or their names. */
+export type Done = number | readonly string[];
+
+const namesDone = (versions: Versions, done: Done): readonly (string | null)[] =>
+  typeof done === 'number' ? namesIn(versions[0]).slice(0, Math.max(0, done)) : done;
+
+/** For each step of today, whether it is done. */
+export const stepsDone = (versions: Versions, done: Done): readonly boolean[] =>
+  namesIn(versions.at(-1)).map((name) => namesDone(versions, done).includes(name));
+
+/** Adds all steps up to this one. */
+export function doneUpTo(versions: Versions, done: Done, step: number): Done {
+  const names = [...new Set([...namesDone(versions, done), ...namesIn(versions.at(-1)).slice(0, step)])];
+  const first = namesDone(versions, names.length);
+  return names.every((name) => first.includes(name)) ? names.length : names.filter((name) => name !== null);
+}
