@@ -58,3 +58,36 @@ test('pasted links become rows, one after the other, and the table can be copied
   await dialog.getByLabel('Links').fill('nothing');
   await expect(dialog).toContainText('There is no link in this text.');
 });
+
+test('a student hands in by names, and keeps the predictions when she enters her number @long', async ({
+  page,
+}) => {
+  await page.addInitScript(() => sessionStorage.setItem('hashslot.predictions', '{"sentinels 2 null":1}'));
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  const solve = async () => {
+    await expect(page.getByText('Time stands still until you act.')).toBeVisible();
+    await page.locator('[data-node="s1"]').click();
+    await press(/^(Restart|Start s1)/);
+    await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
+  };
+  await openPage(page, '?lesson=sentinels&step=task&speed=100');
+  await solve();
+  await page.getByLabel('Your number').fill('12');
+  await page.getByLabel('Your number').press('Enter');
+  await expect(page).toHaveURL(/step=4&seed=12/);
+  await solve();
+  await press('Copy link for your teacher');
+  const link = await page.getByRole('textbox', { name: 'Hand it in' }).inputValue();
+  expect(link).toContain('?handed=sentinels.task&v=2&said=-.one.-#');
+  await openPage(page, '?class');
+  await page.getByLabel('Links').fill(`Ada ${link}`);
+  await expect(page.getByRole('dialog').getByRole('cell')).toHaveText([
+    '1',
+    'Ada',
+    'reached',
+    '1 of 3',
+    '1',
+    '12',
+    '',
+  ]);
+});

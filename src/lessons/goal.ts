@@ -44,8 +44,9 @@ export async function play(
   const replayed = await engine.replay(run, allFacts);
   const isSame = run.hash !== null && isSameRun(replayed.hash, run.hash);
   // A lesson waits for events, so under other rules its own actions come at other instants.
-  const { start, facts } =
-    tasks.findLast((task) => firstOther(task.start, done, isSame) < 0) ?? (tasks[0] as Begun);
+  const { start, facts } = tasks.reduce((before, task) =>
+    firstOther(task.start, done, isSame) < 0 ? task : before,
+  );
   const other = firstOther(start, done, isSame);
   const own = done.slice(other < 0 ? start.timeline.length : other);
   const isWorld = isSameWorld(onlyConfig(run), onlyConfig(start));

@@ -77,7 +77,7 @@ export function fact(one: Fact): string {
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
   if (name !== null) return ofServers[count as QuantityOfServer](name, than);
-  if (count === 'unserved' && isNone(than)) return 'every slot is served';
+  if (count === 'unserved' && isNone(than)) return 'clients can write every key';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return `${count} happened ${counted(['time', 'times'], than)}`;
   return isNone(than)

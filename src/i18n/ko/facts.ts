@@ -77,7 +77,7 @@ export function fact(one: Fact): string {
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
   if (name !== null) return ofServers[count as QuantityOfServer](name, than);
-  if (count === 'unserved' && isNone(than)) return '모든 슬롯 서비스 중';
+  if (count === 'unserved' && isNone(than)) return '클라이언트가 모든 키에 쓸 수 있음';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return counted([`${count} 이벤트`, '회'], than);
   return isNone(than) ? '서비스 중단 없음' : `서비스 중단 ${bounds[than.comparison](length(than.number))}`;
