@@ -63,11 +63,11 @@ test('a student hands in by names, and keeps the predictions when she enters her
   page,
 }) => {
   await page.addInitScript(() => sessionStorage.setItem('hashslot.predictions', '{"sentinels 2 null":1}'));
-  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  const press = (name: string) => page.getByRole('button', { name }).first().click();
   const solve = async () => {
     await expect(page.getByText('Time stands still until you act.')).toBeVisible();
     await page.locator('[data-node="s1"]').click();
-    await press(/^(Restart|Start s1)/);
+    await press('Bring s1 back');
     await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
   };
   await openPage(page, '?lesson=sentinels&step=task&speed=100');

@@ -34,3 +34,14 @@ for (const name of ['failover', 'slots', 'lost'])
     }
     await expect(page.getByText('That was the lesson.')).toBeVisible();
   });
+
+test('the task of the replica is solved only when the clients are pointed at it @long', async ({ page }) => {
+  const n2 = page.locator('[data-node="n2"]');
+  await openPage(page, '?lesson=replica&step=task');
+  await n2.click();
+  await page.getByRole('button', { name: 'Make n2 the master' }).click();
+  await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/clients can write every key/]);
+  if ((await n2.getAttribute('aria-pressed')) !== 'true') await n2.click();
+  await page.getByRole('button', { name: 'Point the clients at n2' }).click();
+  await expect(page.getByText('You did it.')).toBeVisible();
+});

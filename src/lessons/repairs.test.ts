@@ -33,7 +33,10 @@ test.each([
   ['replica', ['repoint n2', PROMOTE]],
   ['sentinels', ['restart s2']],
   ['sentinels', ['node s3 SENTINEL FAILOVER mymaster']],
-  ['failover', ['kill n4', 'run for=12s', 'restart n4']],
 ])('%s is solved by %j', (name, lines) => {
   expect(missingAfter(name, lines)).toEqual([]);
+});
+
+test('failover: n1 has its copy when the task begins, so it takes over when n4 dies', () => {
+  expect(missingAfter('failover', ['kill n4', 'run for=4s'])).toEqual(['n4 replica of n1']);
 });

@@ -43,12 +43,18 @@ test('every mark is as it was', { timeout: 300_000 }, async () => {
   expect((await changesBy(program)).changed).toEqual([]);
 });
 
-test('with elections 100 ms later, solved work stays solved', { timeout: 300_000 }, async () => {
-  const { changed, otherHashes } = await changesBy(withLaterElections(100));
-  expect(otherHashes).toBeGreaterThan(10);
-  const failedAttempts = released.filter((mark) => mark.includes('not reached') && !mark.endsWith(',0'));
-  for (const mark of changed) expect(unjudged(failedAttempts)).toContain(mark);
-});
+test(
+  'with elections 100 ms later, work that did not depend on luck stays solved',
+  { timeout: 300_000 },
+  async () => {
+    const { changed, otherHashes } = await changesBy(withLaterElections(100));
+    expect(otherHashes).toBeGreaterThan(10);
+    const failedAttempts = released.filter((mark) => mark.includes('not reached') && !mark.endsWith(',0'));
+    // In this one, n1 won an election just before its restarted master was trusted again.
+    const lucky = released.filter((mark) => mark.startsWith('failover lucky'));
+    for (const mark of changed) expect(unjudged([...failedAttempts, ...lucky])).toContain(mark);
+  },
+);
 
 test(
   'with elections 8 s later, work that misses its goal cannot be judged',
