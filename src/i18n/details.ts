@@ -1,5 +1,7 @@
 // The shape of a language's texts for the details of a node, a link or a message. Boundary: types only.
 import type { Held, SeenConnection } from '../engine';
+import type { Blocker, SentinelView, ServerView } from '../engine/survey/view';
+import type { Status, WatchStatus } from './stage';
 
 export type DetailsSection =
   | 'beliefs'
@@ -16,17 +18,6 @@ export type DetailsSection =
   | 'watched'
   | 'conf';
 
-/** The first sentence about a node. */
-export type NodeSummary = { readonly name: string } & (
-  | { readonly type: 'dead'; readonly slots: string; readonly successor: string | null }
-  | { readonly type: 'frozen' | 'apart' | 'willAsk' | 'chosen' | 'refuses' }
-  | { readonly type: 'master' | 'empty' | 'stranger' }
-  | { readonly type: 'asksVotes'; readonly votes: number; readonly needed: number }
-  | { readonly type: 'copies' | 'follows' | 'lostMaster'; readonly master: string }
-  | { readonly type: 'watches'; readonly master: string | null }
-  | { readonly type: 'serves'; readonly slots: string }
-);
-
 /** The kind of a message, and the node that it is about, if it names one. */
 export interface MessageSummary {
   readonly what: string;
@@ -38,11 +29,12 @@ export interface MessageSummary {
 export interface DetailsTexts {
   /** The first sentence about each thing that can be selected. */
   readonly says: {
-    readonly node: (summary: NodeSummary) => string;
+    readonly server: (server: ServerView, status: Status) => string;
+    readonly sentinel: (sentinel: SentinelView, status: WatchStatus) => string;
     readonly message: (summary: MessageSummary) => string;
     readonly link: (a: string, b: string, cut: 'none' | 'oneWay' | 'both') => string;
     readonly client: (name: string, requests: number, errors: number) => string;
-    readonly slots: (range: string, owner: string | null, served: boolean) => string;
+    readonly slots: (range: string, owner: string | null, blocker: Blocker | null) => string;
   };
   /** Names of the facts about a node. */
   readonly facts: {

@@ -153,28 +153,37 @@ describe('a node in words', () => {
     suspicions: 0,
     needed: 2,
   } as unknown as ServerView;
+  const status = {
+    offset: 8412,
+    lag: null,
+    behind: null,
+    kind: 'serves',
+    doubt: null,
+    blocker: null,
+    others: [],
+  } as const;
   test('holds all that the stage shows', () => {
-    expect(english.stage.serverName(node, { offset: 8412, lag: null, behind: null })).toBe(
+    expect(english.stage.serverName(node, status)).toBe(
       'n1, master, up, address 127.0.0.1:7000, slots 0 to 5460, epoch 1, offset 8412',
     );
-    expect(korean.stage.serverName(node, { offset: 8412, lag: null, behind: null })).toBe(
+    expect(korean.stage.serverName(node, status)).toBe(
       'n1, 마스터, 정상, 주소 127.0.0.1:7000, 슬롯 0부터 5460까지, config epoch 1, 오프셋 8412',
     );
   });
 
   const told = ({ stage }: Catalogue, some: Partial<ServerView>, standing: Standing, kind: StateKind) => {
     const whole = { ...node, zone: null, ...some };
-    const metrics = { offset: 8412, lag: 0, behind: 2_100_000, doubt: { have: 1, need: 2 } };
-    return [stage.role(whole, standing), stage.state(kind, whole, metrics)[0] ?? ''].join(' | ');
+    const metrics = { ...status, kind, lag: 0, behind: 2_100_000, doubt: { have: 1, need: 2 } };
+    return [stage.role(whole, standing), stage.state(whole, metrics)[0] ?? ''].join(' | ');
   };
   const replica = { name: 'n4', role: 'replica', master: 'n1', slots: [] } as const;
   test.each<[Partial<ServerView>, Standing, StateKind, string, string]>([
-    [{}, 'master', 'up', 'master | slots 0–5460', '마스터 | 슬롯 0–5460'],
+    [{}, 'master', 'serves', 'master | slots 0–5460', '마스터 | 슬롯 0–5460'],
     [replica, 'replica', 'up', 'replica of n1 | ', 'n1의 레플리카 | '],
     [replica, 'replica', 'behind', 'replica of n1 | 2 s behind', 'n1의 레플리카 | 2초 뒤처짐'],
     [{}, 'dead', 'unserved', 'dead | slots 0–5460 not served', '종료됨 | 슬롯 0–5460 서비스 중단'],
     [{ slots: [] }, 'former', 'dead', 'former master | dead', '이전 마스터 | 종료됨'],
-    [{ zone: 'z2' }, 'master', 'up', 'zone 2 · master | slots 0–5460', '존 2 · 마스터 | 슬롯 0–5460'],
+    [{ zone: 'z2' }, 'master', 'serves', 'zone 2 · master | slots 0–5460', '존 2 · 마스터 | 슬롯 0–5460'],
   ])('is two lines beside it, without figures that nobody asked for', (some, standing, kind, en, ko) => {
     expect(told(english, some, standing, kind)).toBe(en);
     expect(told(korean, some, standing, kind)).toBe(ko);

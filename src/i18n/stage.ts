@@ -1,30 +1,66 @@
 // The words on the stage: two lines beside a node, captions of messages, labels of cuts.
 // Boundary: types only; the view knows how much room there is.
-import type { Range, SentinelView, ServerView } from '../engine/survey/view';
+import type { Blocker, Range, SentinelView, ServerCondition, ServerView } from '../engine/survey/view';
 
-/** The role in a server's first line. `former` was replaced; `dead` is a master that still has its slots. */
-export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead';
+/**
+ * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
+ * `second` is a master beside the acting one, and `spare` a new server that has nothing to do with the others.
+ */
+export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 'second' | 'spare';
 
-/** The one thing that its second line says, the most important first. */
+/** What can be said of servers and sentinels alike. */
+export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';
+
+/** The one thing that a server's second line says. */
 export type StateKind =
+  | SharedKind
+  | ServerCondition
   | 'unserved'
-  | 'dead'
-  | 'frozen'
+  | 'suspected'
+  | 'failed'
+  | 'newAddress'
+  // Planned changes.
+  | 'handsOver'
+  | 'takesOver'
+  | 'shutsDown'
+  // Of a master.
+  | 'deposed'
+  | 'stillWrites'
+  | 'someWrites'
+  | 'allWrites'
+  | 'noWrites'
+  | 'blocked'
+  | 'serves'
+  | 'empty'
+  | 'stranger'
+  // Of a replica.
   | 'waitingVotes'
   | 'waitingDelay'
   | 'chosen'
-  | 'failed'
-  | 'suspected'
-  | 'deposed'
-  | 'cutOff'
-  | 'refuses'
+  | 'copiesAgain'
   | 'copying'
+  | 'noMaster'
   | 'parted'
   | 'behind'
+  | 'keepsUp'
+  // Nothing but its role.
   | 'up';
 
 /** The same for a sentinel: what it does, then what it believes of others. */
-export type WatchKind = 'dead' | 'frozen' | 'asksVotes' | 'leads' | 'tilt' | 'says' | 'up';
+export type WatchKind = SharedKind | 'asksVotes' | 'leads' | 'tilt' | 'says' | 'idle' | 'watches';
+
+export interface WatchStatus {
+  readonly kind: WatchKind;
+  /** With `linkCut`, the other ends; with `dead`, the master that has taken its place. */
+  readonly others: readonly string[];
+}
+
+export interface Status extends NodeMetrics, Omit<WatchStatus, 'kind'> {
+  readonly kind: StateKind;
+  readonly doubt: Doubt | null;
+  /** Why writes to its slots fail, or to some of them. */
+  readonly blocker: Blocker | null;
+}
 
 export interface NodeMetrics {
   readonly offset: number;
@@ -43,16 +79,13 @@ export interface Doubt {
 /** Messages with words beside their dot. */
 export type SaidKind = 'fail' | 'voteRequest' | 'vote' | 'update' | 'handover';
 
-export type StateText = (
-  server: ServerView,
-  values: NodeMetrics & { readonly doubt: Doubt | null },
-) => readonly string[];
+export type StateText = (server: ServerView, status: Status) => readonly string[];
 
 /** Texts for sentinels; see StageTexts. */
 export interface SentinelTexts {
-  name(sentinel: SentinelView): string;
+  name(sentinel: SentinelView, status: WatchStatus): string;
   role(sentinel: SentinelView): string;
-  state(kind: WatchKind, sentinel: SentinelView): readonly string[];
+  state(sentinel: SentinelView, status: WatchStatus): readonly string[];
 }
 
 /** Functions are pure. The object stays the same while the language does. */
@@ -60,10 +93,10 @@ export interface StageTexts {
   /** The accessible name of the whole picture. */
   readonly stage: string;
   /** The accessible name of a server: everything that the picture shows of it, and more. */
-  serverName(server: ServerView, metrics: NodeMetrics): string;
+  serverName(server: ServerView, status: Status): string;
   role(server: ServerView, standing: Standing): string;
   /** Several wordings, the longest first; the first one with room is used. Empty: there is nothing to say. */
-  state(kind: StateKind, ...values: Parameters<StateText>): readonly string[];
+  readonly state: StateText;
   /** Missing where there are no sentinels. */
   readonly sentinel?: SentinelTexts;
   /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */
@@ -86,6 +119,19 @@ export interface StageTexts {
   /** On the wall of a cut: two words at most. */
   cut(oneWay: boolean): string;
 }
+
+/** Kinds that an accessible name leaves out, because its other parts say them. */
+export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
+  'dead',
+  'frozen',
+  'cutOff',
+  'waitingVotes',
+  'serves',
+  'empty',
+  'behind',
+  'says',
+  'tilt',
+] as const);
 
 /** Seconds with one decimal, so that a text keeps its width while the figure moves. */
 export const tenths = (us: number): string => (us / 1_000_000).toFixed(1);

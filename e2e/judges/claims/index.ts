@@ -1,4 +1,5 @@
 // All judges of the page's words, in the order in which a screen is read.
 import type { ClaimJudge } from './claim';
+import { labels } from './labels';
 
-export const claimJudges: readonly ClaimJudge[] = [];
+export const claimJudges: readonly ClaimJudge[] = [labels];

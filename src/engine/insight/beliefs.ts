@@ -9,6 +9,7 @@ import { eachRun } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
 import { nameOfId, survey } from '../survey/survey';
 import type { Range, Segment, SentinelView, ServerView, Survey } from '../survey/view';
+import { noRelations } from '../survey/noRelations';
 import { withoutSlots } from '../survey/withoutSlots';
 import type { Looked } from './looked';
 
@@ -96,6 +97,10 @@ const unknown = {
   memory: 0,
   election: null,
   cutOff: false,
+  condition: null,
+  diskStalled: false,
+  refusesWrites: false,
+  relations: noRelations,
 } as const;
 
 /** A node knows nearly everything about itself, but not that it is cut off, nor what others hold against it. */
@@ -110,6 +115,7 @@ const itself = (truth: ServerView, { cluster }: SeenNode, slots: Slots): ServerV
   failed: false,
   state: truth.process === 'up' ? 'up' : truth.process,
   cutOff: false,
+  relations: noRelations,
 });
 
 function another(run: RunState, truth: ServerView, seen: SeenNode, id: number, slots: Slots): ServerView {

@@ -87,6 +87,10 @@ export function cutProcesses(paths: Paths): Set<number> {
   return cut;
 }
 
+export function eachSpecial({ special }: Paths, visit: (from: number, to: number, path: Path) => void): void {
+  for (const [key, path] of special) visit(Math.floor(key / 0x1_0000), key % 0x1_0000, path);
+}
+
 export function eachCut({ cuts }: Paths, visit: (from: number, to: number, isMutual: boolean) => void): void {
   for (const key of cuts.keys()) {
     const [from, to] = [Math.floor(key / 0x1_0000), key % 0x1_0000];

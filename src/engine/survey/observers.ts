@@ -24,6 +24,8 @@ import { followCopies } from './copyLoops';
 import type { CopyLoops } from './copyLoops';
 import { createRoles, followRoles } from './roles';
 import type { Roles } from './roles';
+import { createPast, followPast } from './past';
+import type { Past } from './past';
 import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
@@ -37,6 +39,7 @@ interface Observed {
   before: { readonly unserved: number; readonly lost: number };
   network: { readonly immutable: true; readonly cuts: readonly Cut[] };
   readonly checkers: CheckerState;
+  readonly past: Past;
   readonly roles: Roles;
   readonly copyLoops: CopyLoops;
   /** The shard of each node by its index. It decides the colour, and changes when the node changes its master. */
@@ -107,6 +110,7 @@ export function createObservers(
     checkers,
     roles: createRoles(),
     copyLoops: new Map(),
+    past: createPast(),
     shards,
   } satisfies Observed;
   const watch: { -readonly [Part in keyof Watch]: Watch[Part] } = {
@@ -124,6 +128,7 @@ export function createObservers(
         state.before = { unserved: writes.total, lost: state.checkers.ledger.lost };
       followCopies(state.copyLoops, process, body);
       if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
+      followPast(state.past, held.run, process, body);
       followShard(held.run, config, process, body);
       onNote(state.checkers, n, process, body);
     },
@@ -153,6 +158,7 @@ export const whatIsWrongAtRest = (run: RunState): true | string =>
   atRest(run, stateOf(run).checkers.ledger, stateOf(run).checkers.strangers);
 
 const stateOf = (run: RunState): Observed => run.observed as Observed;
+export const pastOf = (run: RunState): Past => stateOf(run).past;
 export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 

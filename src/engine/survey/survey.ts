@@ -35,9 +35,13 @@ import type { ClientView, ElectionView, Range, Segment, ServerView, Survey } fro
 import { withoutSlots } from './withoutSlots';
 import type { ServerAlone } from './withoutSlots';
 import { inEffect } from '../availability/condition';
+import { withRelations } from './relations';
+import { noRelations } from './noRelations';
 import { withService } from './served';
 
-export function survey(run: RunState, config: Config): Survey {
+export const survey = (run: RunState, config: Config): Survey => withRelations(run, observe(run, config));
+
+function observe(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {
     const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config) : [];
     const master = actingMaster(run, rolesOf(run), monitorOf(run))?.name ?? null;
@@ -139,6 +143,7 @@ const blank: ServerView = {
   election: null,
   chosen: false,
   cutOff: false,
+  relations: noRelations,
   memory: 0,
 };
 
@@ -294,7 +299,7 @@ function behindOf(
 function electionOf(run: RunState, { status, node: { cluster } }: SeenNode): ElectionView | null {
   const { election } = cluster;
   const standing = status === 'up' && !iAmMaster(cluster) && election.startsAt > 0 && !election.expired;
-  if (!standing || !hasFlag(cluster.table, myMaster(cluster), FAIL)) return null;
+  if (!standing || election.refusal !== null || !hasFlag(cluster.table, myMaster(cluster), FAIL)) return null;
   return {
     phase: election.asked ? 'waitingVotes' : 'waitingDelay',
     epoch: election.asked ? election.epoch : cluster.currentEpoch + 1,

@@ -35,6 +35,7 @@ interface ProcessView extends Doubts {
   readonly zone: string | null;
   /** A cut separates it from at least one other process. */
   readonly cutOff: boolean;
+  readonly relations: Relations;
 }
 
 export interface ServerView extends ProcessView {
@@ -98,6 +99,37 @@ export interface CopyLoop {
   readonly attempts: number;
   /** What ended the one before the last: client-output-buffer-limit, or anything else that closes the link. */
   readonly cause: 'outputLimit' | 'linkLost';
+}
+
+/** How a process stands to the others, and to a person who wants to command it. */
+export interface Relations {
+  /** A replica of it was promoted, and it has not taken another role since. */
+  readonly replaced: boolean;
+  /** N19. Its first address, if it has another one now; and whether a running peer still looks for it at an old one. */
+  readonly movedFrom: { readonly ip: string; readonly port: number } | null;
+  readonly addressUnknown: boolean;
+  /** The processes to which its link is much slower, or loses much more, than the usual one. */
+  readonly slowTo: readonly string[];
+  /** It turns new connections away: by requirepass or maxclients. */
+  readonly locked: boolean;
+  /** It would run a person's command now. */
+  readonly takesCommands: boolean;
+  /** It takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */
+  readonly manualFailover: boolean;
+  /** Without a cluster: the clients whose writes it would acknowledge. */
+  readonly writers: 'all' | 'some' | 'none' | null;
+  /** Q8. Of a sentinel: the replica that it would choose now. */
+  readonly wouldPromote: string | null;
+  /** Of a node that knows others: the first few members of the cluster that it does not know. */
+  readonly lacks: readonly string[];
+  /** The slots without an owner in its own table, and those that it migrates or imports. */
+  readonly freeSlots: readonly Range[];
+  readonly migrating: readonly number[];
+  readonly importing: readonly number[];
+  /** Its table gives every slot to the owner that the ring shows. */
+  readonly agrees: boolean;
+  /** E5, E6. Of a replica: its last election, or the last vote about its master, is too recent for a new one. */
+  readonly mustWait: boolean;
 }
 
 export interface ElectionView {

@@ -1,11 +1,12 @@
 // How an observer sees a world without a cluster: the acting master owns everything, and each process shows what the sentinels
 // hold against it. Source: SPEC R14.
 // Boundary: made from views, so that it also works with what one process believes.
+import { noRelations } from './noRelations';
 import type { Doubts, Range, SentinelView, ServerView, Survey } from './view';
 
 /** A process by itself, without the values that depend on the others. */
 export type ServerAlone = Omit<ServerView, keyof Doubts | 'slots' | 'claims' | 'failed' | 'chosen'>;
-type SentinelAlone = Omit<SentinelView, keyof Doubts>;
+type SentinelAlone = Omit<SentinelView, keyof Doubts | 'relations'>;
 
 const everything: readonly Range[] = [[0, 16_383]];
 
@@ -31,7 +32,11 @@ export function withoutSlots(
         chosen: chosen.has(server.name),
       };
     }),
-    sentinels: sentinels.map((sentinel) => ({ ...sentinel, ...doubtsOf(sentinel, sentinels) })),
+    sentinels: sentinels.map((sentinel) => ({
+      ...sentinel,
+      relations: noRelations,
+      ...doubtsOf(sentinel, sentinels),
+    })),
     ring: master ? [{ first: 0, last: 16_383, owner: master.name, shard: master.shard, served }] : [],
   };
 }

@@ -51,7 +51,10 @@ export function addSentinels(run: RunState, config: Config, random: (below: numb
 }
 
 /** What each sentinel believes, with processes by their names. */
-export function sentinelViews(run: RunState, config: Config): Omit<SentinelView, keyof Doubts>[] {
+export function sentinelViews(
+  run: RunState,
+  config: Config,
+): Omit<SentinelView, keyof Doubts | 'relations'>[] {
   const cut = cutProcesses(run.paths);
   const sentinels = run.processes.flatMap((process, index) =>
     process.kind === 'sentinel' ? [{ process, index, state: process.state as SentinelProcess }] : [],

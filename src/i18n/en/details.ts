@@ -1,45 +1,7 @@
 // English: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageSummary, NodeSummary } from '../details';
-import { count, number, namedSlots } from './format';
-
-function node(summary: NodeSummary): string {
-  const { name } = summary;
-  switch (summary.type) {
-    case 'dead':
-      if (summary.successor !== null) return `${name} is dead, and ${summary.successor} has taken its place`;
-      return summary.slots === ''
-        ? `${name} is dead`
-        : `${name} is dead: ${namedSlots(summary.slots)} ${/\D/.test(summary.slots) ? 'are' : 'is'} not served`;
-    case 'frozen':
-      return `${name} is frozen: it answers nothing`;
-    case 'apart':
-      return `${name} is cut off from others`;
-    case 'willAsk':
-      return `${name} is about to ask for votes`;
-    case 'chosen':
-      return `${name} is chosen to take over`;
-    case 'asksVotes':
-      return `${name} asks for votes: it has ${summary.votes} of ${summary.needed}`;
-    case 'copies':
-      return `${name} copies everything from ${summary.master}`;
-    case 'follows':
-      return `${name} follows ${summary.master}`;
-    case 'lostMaster':
-      return `${name} has lost its master ${summary.master}`;
-    case 'watches':
-      return summary.master === null ? `${name} watches no master` : `${name} watches ${summary.master}`;
-    case 'refuses':
-      return `${name} refuses writes: too few replicas keep up`;
-    case 'master':
-      return `${name} is the master`;
-    case 'serves':
-      return `${name} serves ${namedSlots(summary.slots)}`;
-    case 'empty':
-      return `${name} owns no slots`;
-    case 'stranger':
-      return `${name} knows no other node`;
-  }
-}
+import type { DetailsTexts, MessageSummary } from '../details';
+import { count, number } from './format';
+import { summaries } from './summaries';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} asks ${to} whether it is there`,
@@ -49,7 +11,7 @@ const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = 
   authRequest: ({ from, to }) => `${from} asks ${to} for its vote`,
   authAck: ({ from, to }) => `${from} votes for ${to}`,
   mfstart: ({ from, to }) => `${from} asks ${to} to hand over`,
-  update: ({ from, to, about }) => `${from} tells ${to} that its slots are on ${about} now`,
+  update: ({ from, to, about }) => `${from} tells ${to} which slots ${about} has now`,
   request: ({ from, to, about }) => `${from} sends ${about} to ${to}`,
   reply: ({ from, to }) => `${from} answers ${to}`,
   stream: ({ from, to }) => `${from} passes its writes on to ${to}`,
@@ -58,23 +20,17 @@ const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = 
 
 export const details: DetailsTexts = {
   says: {
-    node,
+    ...summaries,
     message: (summary) =>
       messages[summary.what]?.(summary) ?? `${summary.from} sends ${summary.to} a message (${summary.what})`,
     link: (a, b, cut) =>
       cut === 'none'
-        ? `${a} and ${b} can reach each other`
+        ? `The link between ${a} and ${b} is not cut`
         : cut === 'both'
           ? `${a} and ${b} cannot reach each other`
-          : `Messages between ${a} and ${b} arrive in one direction only`,
+          : `The link between ${a} and ${b} is cut in one direction`,
     client: (name, requests, errors) =>
       `${name} has sent ${count(requests, 'request', 'requests')}${errors > 0 ? `, and ${number(errors)} failed` : ''}`,
-    slots: (range, owner, served) =>
-      owner === null
-        ? `No node owns ${namedSlots(range)}`
-        : served
-          ? `${owner} serves ${namedSlots(range)}`
-          : `${owner} owns ${namedSlots(range)}, but does not serve now`,
   },
   facts: {
     address: 'Address',
@@ -83,7 +39,7 @@ export const details: DetailsTexts = {
     state: 'State',
     role: 'Role',
     slots: 'Slots',
-    claims: 'Still claims',
+    claims: 'Claims itself',
     configEpoch: 'Config epoch',
     currentEpoch: 'Current epoch',
     offset: 'Offset',
@@ -264,7 +220,7 @@ export const details: DetailsTexts = {
     client: 'client',
     slotTable: 'Its slot table',
     unknown: 'no node known',
-    writesTo: 'Writes to',
+    writesTo: 'Sends writes to',
   },
   slots: {
     owner: 'Master',

@@ -1,8 +1,8 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
-import type { NodeView, ServerView } from '../../engine/survey/view';
+import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
-import type { NodeMetrics, StageTexts, Standing, StateKind, StateText } from '../stage';
-import { percentOf, seconds, tenths } from '../stage';
+import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import { percentOf, seconds, spokenAnyway, tenths } from '../stage';
 import { list, namedSlots } from './format';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
@@ -34,8 +34,12 @@ export const lagOf = ({ lag, behind }: NodeMetrics): string =>
         ...(behind === null ? [] : [`${tenths(behind)} seconds`]),
       ].join(' and ')} behind`;
 
+/** The name has the slots already. */
+const spokenState = (node: ServerView, status: Status): string | undefined =>
+  states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
+
 /** Everything about a server in words. */
-function serverName(node: ServerView, metrics: NodeMetrics): string {
+function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
   return [
     node.name,
@@ -48,15 +52,15 @@ function serverName(node: ServerView, metrics: NodeMetrics): string {
     node.zone ? `zone ${node.zone}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,
-    `offset ${metrics.offset}`,
-    lagOf(metrics),
+    `offset ${status.offset}`,
+    lagOf(status),
+    spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
   ]
     .filter((part) => part !== '')
     .join(', ');
 }
 
-const slotsLine = ({ slots }: ServerView): string =>
-  slots.length === 0 ? 'no slots yet' : namedSlots(rangesText(slots, moreRanges));
+const slotsLine = (node: ServerView): string => namedSlots(slotsOf(node));
 
 /** z2 is zone 2. */
 export const inZone = ({ zone }: NodeView, role: string): string =>
@@ -67,39 +71,82 @@ export const roles: Readonly<Record<Exclude<Standing, 'replica'>, string>> = {
   candidate: 'candidate',
   former: 'former master',
   dead: 'dead',
+  second: 'second master',
+  spare: 'new server',
 };
 
-/** Those that are said alike with and without slots. */
-export const common = {
+export const shared: Readonly<
+  Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => readonly string[]>
+> = {
   dead: () => ['dead'],
   frozen: () => ['frozen'],
-  failed: () => ['marked as failed'],
   cutOff: () => ['cut off'],
-  refuses: () => ['refuses writes'],
-  copying: ({ copying }) => [
-    `copies everything: ${percentOf(copying ?? 0)}`,
-    `copies ${percentOf(copying ?? 0)}`,
-  ],
-  parted: () => ['lost its master'],
-  behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
-} satisfies Partial<Record<StateKind, StateText>>;
+  linkCut: (_, { others }) =>
+    others.length === 1
+      ? [`link to ${others[0]} is cut`, 'a link is cut']
+      : [`${others.length} links are cut`],
+};
 
-const states: Partial<Record<StateKind, StateText>> = {
-  ...common,
+/** Causes of failing writes that no other label tells, if they are at this server. */
+const blockers: Partial<Record<OutageCause, readonly string[]>> = {
+  unreachable: ['cut off from a client'],
+  slowLink: ['slow link to a client'],
+  noAuth: ['asks for a password'],
+  maxClients: ['too many clients'],
+  overloaded: ['overloaded'],
+};
+
+export const states: Readonly<Record<StateKind, StateText>> = {
+  ...shared,
   unserved: (node) => [`${slotsLine(node)} not served`, 'not served'],
   suspected: (_, { doubt }) => [
     `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'master' : 'masters'}`,
     'suspected',
   ],
+  failed: () => ['marked as failed'],
+  loading: () => ['loads its data', 'loading'],
+  diskStalled: () => ['its disk is stalled', 'disk stalled'],
+  busy: ({ busyWith }) => [...(busyWith === null ? [] : [`busy with ${busyWith}`]), 'busy'],
+  paused: () => ['writes are paused', 'paused'],
+  overloaded: ({ hotKey }) => [...(hotKey === null ? [] : ['overloaded by a hot key']), 'overloaded'],
+  outOfMemory: () => ['refuses writes: out of memory', 'out of memory'],
+  noReplicas: () => ['refuses writes: too few replicas', 'too few replicas'],
+  newAddress: () => ['new address, not known to all', 'new address'],
+  handsOver: () => ['pauses for a planned failover', 'planned failover'],
+  takesOver: () => ['told to take over'],
+  shutsDown: () => ['shutting down'],
+  deposed: () => ['does not know it yet', 'unaware'],
+  stillWrites: () => ['still takes writes'],
+  someWrites: () => ['takes some writes'],
+  allWrites: () => ['takes all writes'],
+  noWrites: () => ['no client writes to it', 'gets no writes'],
+  blocked(node, { blocker }) {
+    if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
+    if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'clients miss it'];
+    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['some writes fail'];
+    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), 'writes fail'];
+  },
+  serves: (node) => [slotsLine(node)],
+  empty: () => ['no slots'],
+  stranger: () => ['knows no other node', 'no slots'],
   waitingVotes: ({ election }) => {
     const { votes, needed } = election ?? { votes: 0, needed: 0 };
     return needed > 4
       ? [`${votes} of ${needed} votes`]
       : [`needs ${needed} ${needed === 1 ? 'vote' : 'votes'}`];
   },
-  waitingDelay: () => ['about to ask for votes', 'about to ask'],
-  deposed: () => ['does not know it yet', 'unaware'],
-  up: (node) => (node.role === 'master' ? [slotsLine(node)] : []),
+  waitingDelay: () => ['waits to ask for votes', 'waits to ask'],
+  chosen: () => ['chosen to take over', 'chosen'],
+  copiesAgain: ({ copyLoop }) => [`full copy again: attempt ${copyLoop?.attempts}`, 'full copy again'],
+  copying: ({ copying }) => [
+    `copies everything: ${percentOf(copying ?? 0)}`,
+    `copies ${percentOf(copying ?? 0)}`,
+  ],
+  noMaster: () => ['cannot find its master', 'no master'],
+  parted: () => ['not replicating'],
+  behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
+  keepsUp: () => [],
+  up: () => [],
 };
 
 export const stage: StageTexts = {
@@ -114,11 +161,11 @@ export const stage: StageTexts = {
           : `replica of ${node.master}`
         : roles[standing],
     ),
-  state: (kind, ...values) => states[kind]?.(...values) ?? [],
+  state: (node, status) => states[status.kind](node, status),
   segment: ([first, last], owner, isServed) =>
     `slots ${first} to ${last}, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   client: (name) => `client ${name}`,
-  link: (master, replica) => `${master} sends its writes to ${replica}`,
+  link: (master, replica) => `replication link from ${master} to ${replica}`,
   slot: (slot) => `slot ${slot}`,
   idle: 'clients',
   hop: (how) => ({ timeout: 'no answer', refused: 'no connection', disconnected: 'connection lost' })[how],

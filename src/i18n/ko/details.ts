@@ -1,44 +1,8 @@
 // Korean: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageSummary, NodeSummary } from '../details';
+import type { DetailsTexts, MessageSummary } from '../details';
 import { josa } from '../josa';
 import { number } from './format';
-
-function node(summary: NodeSummary): string {
-  const { name } = summary;
-  switch (summary.type) {
-    case 'dead':
-      if (summary.successor !== null) return `${name} 종료됨 · ${summary.successor} 승격됨`;
-      return summary.slots === '' ? `${name} 종료됨` : `${name} 종료됨 · 슬롯 ${summary.slots} 서비스 중단`;
-    case 'frozen':
-      return `${name} 정지됨 · 응답 없음`;
-    case 'apart':
-      return `${name} 네트워크 단절`;
-    case 'willAsk':
-      return `${name} · 곧 투표 요청`;
-    case 'chosen':
-      return `${name} · 승격 대상`;
-    case 'asksVotes':
-      return `${name} 투표 요청 중 · 필요한 ${summary.needed}표 중 ${summary.votes}표`;
-    case 'copies':
-      return `${name} · ${summary.master}의 전체 데이터 복사 중`;
-    case 'follows':
-      return `${name} · ${summary.master}의 레플리카`;
-    case 'lostMaster':
-      return `${name} · 마스터 ${summary.master} 연결 끊김`;
-    case 'watches':
-      return summary.master === null ? `${name} · 감시 대상 없음` : `${name} · ${summary.master} 감시 중`;
-    case 'refuses':
-      return `${name} 쓰기 거부 · 복제 중인 레플리카 부족`;
-    case 'master':
-      return `${name} · 마스터`;
-    case 'serves':
-      return `${name} · 슬롯 ${summary.slots} 담당`;
-    case 'empty':
-      return `${name} · 담당 슬롯 없음`;
-    case 'stranger':
-      return `${name} · 클러스터에 참여하지 않음`;
-  }
-}
+import { summaries } from './summaries';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} → ${to}: 응답 확인(PING)`,
@@ -57,23 +21,17 @@ const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = 
 
 export const details: DetailsTexts = {
   says: {
-    node,
+    ...summaries,
     message: (summary) =>
       messages[summary.what]?.(summary) ?? `${summary.from} → ${summary.to}: ${summary.what}`,
     link: (a, b, cut) =>
       cut === 'none'
-        ? `${a} ↔ ${b} 연결됨`
+        ? `${a} ↔ ${b} 차단 없음`
         : cut === 'both'
           ? `${a} ↔ ${b} 단절`
           : `${a} ↔ ${b} 한 방향만 단절`,
     client: (name, requests, errors) =>
       `${name} · 요청 ${number(requests)}개${errors > 0 ? `, 실패 ${number(errors)}개` : ''}`,
-    slots: (range, owner, served) =>
-      owner === null
-        ? `슬롯 ${range} · 담당 노드 없음`
-        : served
-          ? `슬롯 ${range} · ${owner} 담당`
-          : `슬롯 ${range} · ${owner} 담당, 서비스 중단`,
   },
   facts: {
     address: '주소',

@@ -1,9 +1,9 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
-import type { NodeView, ServerView } from '../../engine/survey/view';
+import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import { josa } from '../josa';
-import type { NodeMetrics, StageTexts, Standing, StateKind, StateText } from '../stage';
-import { percentOf, seconds, tenths } from '../stage';
+import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import { percentOf, seconds, spokenAnyway, tenths } from '../stage';
 import { list } from './format';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
@@ -47,8 +47,12 @@ export const lagOf = ({ lag, behind }: NodeMetrics): string =>
         ...(behind === null ? [] : [`${tenths(behind)}초`]),
       ].join(', ')} 뒤처짐`;
 
+/** The name has the slots already. */
+const spokenState = (node: ServerView, status: Status): string | undefined =>
+  states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
+
 /** Everything about a server in words. */
-function serverName(node: ServerView, metrics: NodeMetrics): string {
+function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first}부터 ${last}까지`));
   return [
     node.name,
@@ -61,15 +65,15 @@ function serverName(node: ServerView, metrics: NodeMetrics): string {
     node.zone ? `존 ${node.zone}` : '',
     slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
     `config epoch ${node.configEpoch}`,
-    `오프셋 ${metrics.offset}`,
-    lagOf(metrics),
+    `오프셋 ${status.offset}`,
+    lagOf(status),
+    spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
   ]
     .filter((part) => part !== '')
     .join(', ');
 }
 
-const slotsLine = ({ slots }: ServerView): string =>
-  slots.length === 0 ? '아직 슬롯 없음' : `슬롯 ${rangesText(slots, moreRanges)}`;
+const slotsLine = (node: ServerView): string => `슬롯 ${slotsOf(node)}`;
 
 export const inZone = ({ zone }: NodeView, standing: string): string =>
   zone === null ? standing : `존 ${zone.replace(/^z(?:one-)?/, '')} · ${standing}`;
@@ -80,31 +84,74 @@ export const roles: Readonly<Record<Standing, string>> = {
   candidate: '후보',
   former: '이전 마스터',
   dead: state.dead,
+  second: '또 다른 마스터',
+  spare: '새 서버',
 };
 
-/** Those that are said alike with and without slots. */
-export const common = {
+export const shared: Readonly<
+  Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => readonly string[]>
+> = {
   dead: () => [state.dead],
   frozen: () => [state.frozen],
-  failed: () => ['장애 확정'],
   cutOff: () => ['네트워크 단절', '단절'],
-  refuses: () => ['쓰기 거부 중'],
-  copying: ({ copying }) => [`전체 복사 ${percentOf(copying ?? 0)}`],
-  parted: () => ['마스터와 단절'],
-  behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
-} satisfies Partial<Record<StateKind, StateText>>;
+  linkCut: (_, { others }) => [
+    others.length === 1 ? `${others[0]} 쪽 링크 단절` : `링크 ${others.length}개 단절`,
+    '링크 단절',
+  ],
+};
 
-const states: Partial<Record<StateKind, StateText>> = {
-  ...common,
+/** Causes of failing writes that no other label tells, if they are at this server. */
+const blockers: Partial<Record<OutageCause, readonly string[]>> = {
+  unreachable: ['클라이언트와 단절'],
+  slowLink: ['클라이언트 링크 지연'],
+  noAuth: ['비밀번호 필요'],
+  maxClients: ['연결 수 초과'],
+  overloaded: ['과부하'],
+};
+
+export const states: Readonly<Record<StateKind, StateText>> = {
+  ...shared,
   unserved: (node) => [`${slotsLine(node)} 서비스 중단`, '서비스 중단'],
   suspected: (_, { doubt }) => [`장애 의심 · 마스터 ${doubt?.need ?? 0}대 필요`, '장애 의심'],
+  failed: () => ['장애 확정'],
+  loading: () => ['데이터 로딩 중', '로딩 중'],
+  diskStalled: () => ['디스크 정지'],
+  busy: ({ busyWith }) => [...(busyWith === null ? [] : [`${busyWith} 처리 중`]), '긴 작업 중'],
+  paused: () => ['쓰기 보류 중'],
+  overloaded: ({ hotKey }) => [...(hotKey === null ? [] : ['핫 키로 과부하']), '과부하'],
+  outOfMemory: () => ['메모리 부족으로 쓰기 거부', '메모리 부족'],
+  noReplicas: () => ['레플리카 부족으로 쓰기 거부', '레플리카 부족'],
+  newAddress: () => ['새 주소가 전파되지 않음', '주소 바뀜'],
+  handsOver: () => ['수동 페일오버로 쓰기 보류', '수동 페일오버'],
+  takesOver: () => ['수동 페일오버 시도 중', '수동 페일오버'],
+  shutsDown: () => ['종료 중'],
+  deposed: () => ['새 마스터를 아직 감지 못함', '새 마스터 미감지'],
+  stillWrites: () => ['아직 쓰기를 받음'],
+  someWrites: () => ['일부 쓰기 처리'],
+  allWrites: () => ['모든 쓰기 처리'],
+  noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
+  blocked(node, { blocker }) {
+    if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
+    if (blocker?.cause === 'oldAddress') return ['클라이언트는 이전 주소 사용', '쓰기 실패'];
+    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['일부 쓰기 실패'];
+    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), '쓰기 실패'];
+  },
+  serves: (node) => [slotsLine(node)],
+  empty: () => ['슬롯 없음'],
+  stranger: () => ['클러스터 미참여', '슬롯 없음'],
   waitingVotes: ({ election }) => {
     const { votes, needed } = election ?? { votes: 0, needed: 0 };
     return [needed > 4 ? `${needed}표 중 ${votes}표` : `${needed}표 필요`];
   },
-  waitingDelay: () => ['곧 투표 요청'],
-  deposed: () => ['새 마스터를 아직 감지 못함', '새 마스터 미감지'],
-  up: (node) => (node.role === 'master' ? [slotsLine(node)] : []),
+  waitingDelay: () => ['투표 요청 대기'],
+  chosen: () => ['승격 대상'],
+  copiesAgain: ({ copyLoop }) => [`전체 복사 반복 · ${copyLoop?.attempts}회째`, '전체 복사 반복'],
+  copying: ({ copying }) => [`전체 복사 ${percentOf(copying ?? 0)}`],
+  noMaster: () => ['마스터를 찾지 못함', '마스터 없음'],
+  parted: () => ['복제 연결 대기'],
+  behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
+  keepsUp: () => [],
+  up: () => [],
 };
 
 export const stage: StageTexts = {
@@ -117,11 +164,11 @@ export const stage: StageTexts = {
         ? `${node.master}의 ${role.replica}`
         : roles[standing],
     ),
-  state: (kind, ...values) => states[kind]?.(...values) ?? [],
+  state: (node, status) => states[status.kind](node, status),
   segment: ([first, last], owner, isServed) =>
     `슬롯 ${first}부터 ${last}까지, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   client: (name) => `클라이언트 ${name}`,
-  link: (master, replica) => `${josa(master, '이/가')} ${replica}에 쓰기를 복제`,
+  link: (master, replica) => `${master}에서 ${josa(replica, '으로/로')} 가는 복제 링크`,
   slot: (slot) => `슬롯 ${slot}`,
   idle: '클라이언트',
   hop: (how) => ({ timeout: '응답 없음', refused: '연결 실패', disconnected: '연결 끊김' })[how],

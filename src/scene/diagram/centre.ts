@@ -10,6 +10,8 @@ const least = 9;
 /** A circle below this radius has room for one word. */
 const tiny = 24;
 
+const seeksMaster = /^(SENTINEL) get-master-addr-by-name.*/i;
+
 /** The room for letters in a circle at this distance from its middle: its width, less a margin at the edge. */
 const chord = (radius: number, y: number) => 2 * Math.sqrt(Math.max(0, radius ** 2 - y ** 2)) * 0.9;
 
@@ -56,7 +58,6 @@ function detailOf(
   texts: StageTexts,
 ): Pick<CentreLine, 'text'> & Pick<CentreShape, 'tone'> {
   const last = hops.at(-1);
-  if (text.startsWith('SENTINEL ')) return { text: texts.seeks, tone: 'quiet' };
   switch (last?.how) {
     case 'timeout':
     case 'refused':
@@ -67,6 +68,7 @@ function detailOf(
     case 'stale':
       return { text: texts.stale(last.to), tone: 'quiet' };
     default:
+      if (seeksMaster.test(text)) return { text: texts.seeks, tone: 'quiet' };
       return { text: slot === null ? '' : texts.slot(slot), tone: 'quiet' };
   }
 }
@@ -77,7 +79,7 @@ export function centreOf(exchange: Exchange | null, drawn: Drawn): CentreShape {
   if (!exchange)
     return { idle: true, tone: 'quiet', lines: [fitted('command', texts.idle, 0, type.facts, drawn)] };
   const text = exchange.text
-    .replace(/^(SENTINEL) .*/, '$1') // the quiet line says what it asks
+    .replace(seeksMaster, '$1') // the quiet line says what it asks
     .replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
   const { text: detail, tone } = detailOf(exchange, texts);
   if (radius < tiny)

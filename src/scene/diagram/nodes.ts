@@ -10,13 +10,14 @@ import { isLong, markOf, shownName } from './marks';
 import type { Seat } from './seating';
 import type { Line, NodeLabel, NodeShape } from './shapes';
 import { isServer, shardOf } from './servers';
-import type { NodeView, Range, SentinelView, ServerView, StageInput, StateKind, WatchKind } from './stage';
+import type { NodeView, Range, SentinelView, ServerView, StageInput, Status, WatchStatus } from './stage';
 import {
   doubtOf,
   isStanding,
   lookOf,
   standingOf,
-  stateOf,
+  statusOf,
+  isUsual,
   toneOf,
   votesOf,
   watchOf,
@@ -33,13 +34,11 @@ interface NodesRequest {
   readonly layout: Layout;
   readonly type: TypeScale;
   readonly measure: Measure;
-  /** The nodes behind a cut. */
-  readonly walled: ReadonlySet<string>;
 }
 
 /** The words of a label. */
 interface Said {
-  readonly kind: StateKind | WatchKind;
+  readonly status: Status | WatchStatus;
   readonly role: string;
   /** The longest wording first. */
   readonly state: readonly string[];
@@ -50,16 +49,16 @@ function labelOf(
   name: string,
   seat: Seat,
   { anchor, beside, x, y, extent, lines }: Label,
-  { kind, role: standing, state: said }: Said,
+  { status, role: standing, state: said }: Said,
   { input, type, measure }: NodesRequest,
 ): NodeLabel | null {
   const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
   const own = isLong(name) ? shownName(name) : null;
   const role = own ?? (isNamed(seat, input.nodes.length) ? standing : `${name} · ${standing}`);
-  const state = (own && kind === 'up' ? [standing] : said).find((text) => fits(text, 'plain', type.facts));
+  const state = (own && isUsual(status) ? [standing] : said).find((text) => fits(text, 'plain', type.facts));
   const first: Line[] = fits(role, 'strong', type.title) ? [{ text: role, tone: 'ink' }] : [];
-  const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf[kind] }];
-  const shown = lines > 1 ? [...first, ...second] : kind === 'up' || second.length === 0 ? first : second;
+  const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf(status) }];
+  const shown = lines > 1 ? [...first, ...second] : isUsual(status) || second.length === 0 ? first : second;
   const side = anchor === 'start' ? 1 : -1;
   return shown.length === 0
     ? null
@@ -95,27 +94,35 @@ function ofServer(
   const { texts, deployment } = input;
   const slotted = deployment === 'cluster';
   const doubt = doubtOf(node, world);
-  const told = { ...metricsOf(node, input.metrics), doubt };
+  const metrics = metricsOf(node, input.metrics);
   const standing = standingOf(node, world);
-  const look = lookOf(node, standing === 'master' || standing === 'dead' ? 'master' : 'replica');
+  const look = lookOf(node, node.role === 'master' && standing !== 'former' ? 'master' : 'replica');
   const own: Own = {
     look,
     slots: slotted ? rangesText(node.slots) : '',
     claims: slotted && node.claims ? rangesText(node.claims) : null,
     watch: null,
     doubt: node.state === 'failed' ? null : doubt,
-    spoken: texts.serverName(node, told),
+    spoken: texts.serverName(
+      { ...node, cutOff: world.walled.has(node.name) },
+      statusOf(node, metrics, null, world),
+    ),
     crowned: look === 'master' && node.slots.length > 0 && layout.detail === 'labels',
   };
   const say = (): Said => {
-    const kind = stateOf(node, told, doubt, world);
-    return { kind, role: texts.role(node, standing), state: texts.state(kind, node, told) };
+    const status = statusOf(node, metrics, doubt, world);
+    return { status, role: texts.role(node, standing), state: texts.state(node, status) };
   };
   return [own, say];
 }
 
-function ofSentinel(node: SentinelView, { input: { texts } }: NodesRequest): [Own, () => Said] {
+function ofSentinel(
+  node: SentinelView,
+  world: StatusContext,
+  { input: { texts } }: NodesRequest,
+): [Own, () => Said] {
   const { verdicts, failover, tilt, follows } = node;
+  const status = watchOf(node, world);
   const own: Own = {
     look: lookOf(node, failover ? 'leader' : 'watcher'),
     slots: '',
@@ -127,13 +134,14 @@ function ofSentinel(node: SentinelView, { input: { texts } }: NodesRequest): [Ow
       follows,
     },
     doubt: null,
-    spoken: texts.sentinel?.name(node) ?? '',
+    spoken: texts.sentinel?.name({ ...node, cutOff: world.walled.has(node.name) }, status) ?? '',
     crowned: false,
   };
-  const say = (): Said => {
-    const kind = watchOf(node);
-    return { kind, role: texts.sentinel?.role(node) ?? '', state: texts.sentinel?.state(kind, node) ?? [] };
-  };
+  const say = (): Said => ({
+    status,
+    role: texts.sentinel?.role(node) ?? '',
+    state: texts.sentinel?.state(node, status) ?? [],
+  });
   return [own, say];
 }
 
@@ -142,9 +150,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Node
   const { name, role, process, state, needed, suspectedBy } = node;
   const place = layout.labels.get(name);
   const cutOff = world.walled.has(name);
-  const [own, say] = isServer(node)
-    ? ofServer({ ...node, cutOff }, world, request)
-    : ofSentinel({ ...node, cutOff }, request);
+  const [own, say] = isServer(node) ? ofServer(node, world, request) : ofSentinel(node, world, request);
   const shard = shardOf(node);
   return {
     ...own,
@@ -179,8 +185,8 @@ const isNotable = (node: NodeView, { selection, highlight }: StageInput): boolea
   highlight.includes(node.name);
 
 export function nodeShapes(request: NodesRequest): NodeShape[] {
-  const { input, layout, walled } = request;
-  const world = statusContextOf(input.nodes, walled);
+  const { input, layout } = request;
+  const world = statusContextOf(input, input.deployment);
   return input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);

@@ -84,14 +84,22 @@ function spacesFor(
 ): Space[] {
   const server = nodes.find(isServer);
   if (!server || nodes.length >= crowdFrom) return [{ width: facts * 8, height: line * 2, lines: 2 }];
-  const calm = { offset: 0, lag: 0, behind: 0, doubt: null };
+  const calm = {
+    offset: 0,
+    lag: 0,
+    behind: 0,
+    doubt: null,
+    kind: 'serves',
+    blocker: null,
+    others: [],
+  } as const;
   const roles = nodes.map(({ name, zone }) => {
     const role = texts.role({ ...server, zone, master: 'n1' }, 'replica');
     return isLong(name)
       ? Math.max(measure(shownName(name), 'strong', title), measure(role, 'plain', facts))
       : measure(role, 'strong', title);
   });
-  const [state = ''] = texts.state('up', { ...server, role: 'master', slots: [[10_923, 16_383]] }, calm);
+  const [state = ''] = texts.state({ ...server, role: 'master', slots: [[10_923, 16_383]] }, calm);
   const role = Math.max(...roles) + 2;
   return [
     { width: Math.max(role, measure(state, 'plain', facts) + 2), height: line * 2, lines: 2 },

@@ -16,7 +16,6 @@ import type { Scene, SegmentShape, SpokeShape } from './shapes';
 import type { Exchange, NodeView, Segment, ServerView, StageInput } from './stage';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
-import { divisionOf } from './cuts';
 import { wallsOf } from './walls';
 
 interface SceneRequest {
@@ -122,7 +121,6 @@ function clientOf({ processes, selection, texts }: StageInput, exchange: Exchang
 
 export function scene(request: SceneRequest): Scene {
   const { input, layout, type, exchange, quiet = false, head = 11, measure = roughly } = request;
-  const { walled } = divisionOf(input.cuts, input.nodes);
   const drawn = { layout, texts: input.texts, type, measure };
   const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout, head);
   const client = clientOf(input, exchange, layout);
@@ -136,7 +134,7 @@ export function scene(request: SceneRequest): Scene {
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),
-    nodes: nodeShapes({ input, layout, type, measure, walled }),
+    nodes: nodeShapes({ input, layout, type, measure }),
     walls: wallsOf(input, { client: client?.name ?? null, arrows: links }, drawn),
     ...clientShapes(exchange, quiet, drawn),
     client,

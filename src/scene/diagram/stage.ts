@@ -11,7 +11,9 @@ export type {
   StageTexts,
   Standing,
   StateKind,
+  Status,
   WatchKind,
+  WatchStatus,
 } from '../../i18n/stage';
 export type {
   Cut,

@@ -1,9 +1,12 @@
 // What to say of a node: its role, the one thing that matters now, and how many suspect it.
 // Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
-import type { Look, Tone } from './shapes';
 import { isStale } from '../../i18n/stage';
-import { ownedShards } from './servers';
+import type { Blocker, RunView, Segment } from '../run';
+import { cutTest, divisionOf } from './cuts';
+import { isServer } from './servers';
+import type { Look, Tone } from './shapes';
 import type {
+  Deployment,
   Doubt,
   NodeMetrics,
   NodeView,
@@ -11,76 +14,177 @@ import type {
   ServerView,
   Standing,
   StateKind,
+  Status,
   WatchKind,
+  WatchStatus,
 } from './stage';
 
 /** What holds for all nodes at one instant. */
 export interface StatusContext {
+  readonly slotted: boolean;
   readonly nodes: ReadonlyMap<string, NodeView>;
-  readonly owned: ReadonlySet<number>;
-  /** The nodes on the smaller side of a cut. */
+  /** The master with the slots of each shard, and the segments of each master. */
+  readonly owners: ReadonlyMap<number, string>;
+  readonly segments: ReadonlyMap<string | null, readonly Segment[]>;
+  /** The nodes without a way to the largest side of the network. */
   readonly walled: ReadonlySet<string>;
+  /** The nodes at the other end of its cut links. A walled node says so itself, unless it is this one's master. */
+  cutFrom(node: NodeView): readonly string[];
 }
 
-export const statusContextOf = (nodes: readonly NodeView[], walled: ReadonlySet<string>): StatusContext => ({
-  nodes: new Map(nodes.map((node) => [node.name, node])),
-  owned: ownedShards(nodes),
-  walled,
-});
+export function statusContextOf(
+  { nodes, ring, cuts }: Pick<RunView, 'nodes' | 'ring' | 'cuts'>,
+  deployment: Deployment,
+): StatusContext {
+  const { walled } = divisionOf(cuts, nodes);
+  const isCut = cutTest(cuts);
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const segments = new Map<string | null, Segment[]>(ring.map(({ owner }) => [owner, []]));
+  for (const segment of ring) segments.get(segment.owner)?.push(segment);
+  const free = (names: readonly string[]) =>
+    new Set(names.filter((name) => byName.has(name) && !walled.has(name)));
+  const links = cuts.map(({ from, to }) => [free(from), free(to)] as const);
+  return {
+    slotted: deployment === 'cluster',
+    nodes: byName,
+    owners: new Map(
+      nodes
+        .filter(isServer)
+        .flatMap(({ shard, name, slots, role }) =>
+          role === 'master' && slots.length > 0 ? [[shard, name]] : [],
+        ),
+    ),
+    segments,
+    walled,
+    cutFrom(node) {
+      if (!node.cutOff) return [];
+      const { name } = node;
+      const master = node.role === 'replica' ? node.master : null;
+      if (master !== null && (isCut(name, master) || isCut(master, name))) return [master];
+      return [
+        ...new Set(links.flatMap(([from, to]) => (from.has(name) ? [...to] : to.has(name) ? [...from] : []))),
+      ];
+    },
+  };
+}
 
-/** The suspicions that can lead to a failover: those of masters with slots and of sentinels, on this side of a cut. */
+/** The suspicions that can lead to a failover: those of masters with slots and of its sentinels, on this side of a cut. */
 export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
   if (node.slots.length === 0) return null;
-  const counted = node.suspectedBy.filter((name) => {
+  const needs = node.suspectedBy.flatMap((name) => {
     const by = nodes.get(name);
-    const counts = by?.role === 'sentinel' || (by?.role === 'master' && by.slots.length > 0);
-    return counts && (walled.has(node.name) || !walled.has(name));
+    if (!by || (walled.has(name) && !walled.has(node.name))) return [];
+    if (by.role === 'sentinel') return by.follows === node.name ? by.quorum : [];
+    return by.role === 'master' && by.slots.length > 0 ? node.needed : [];
   });
-  return counted.length === 0 ? null : { have: Math.min(counted.length, node.needed), need: node.needed };
+  const need = Math.min(...needs);
+  return needs.length === 0 ? null : { have: Math.min(needs.length, need), need };
 }
 
 /** A master that was replaced, whether it knows it or not. One that is just taking over is none. */
-const isFormer = ({ role, slots, shard, chosen }: ServerView, { owned }: StatusContext): boolean =>
-  role === 'master' && slots.length === 0 && owned.has(shard) && !chosen;
+const isFormer = ({ role, slots, chosen, relations }: ServerView): boolean =>
+  role === 'master' && slots.length === 0 && relations.replaced && !chosen;
+
+const isUnserved = ({ name, process }: ServerView, { slotted, segments }: StatusContext): boolean =>
+  slotted && process === 'dead' && (segments.get(name)?.every(({ served }) => !served) ?? false);
 
 export function standingOf(node: ServerView, world: StatusContext): Standing {
-  const { role, process, slots, election } = node;
-  if (isFormer(node, world)) return 'former';
-  if (role === 'master') return process === 'dead' && slots.length > 0 ? 'dead' : 'master';
-  return election?.phase === 'waitingVotes' ? 'candidate' : 'replica';
+  const { role, slots, election, chosen, spare } = node;
+  if (role === 'replica') return election?.phase === 'waitingVotes' ? 'candidate' : 'replica';
+  if (isFormer(node)) return 'former';
+  if (isUnserved(node, world)) return 'dead';
+  if (world.slotted || slots.length > 0 || chosen) return 'master';
+  return spare ? 'spare' : world.owners.size > 0 ? 'second' : 'master';
 }
 
-export function stateOf(
+/** What is wrong with the running server itself. It comes before what the others conclude from it. */
+function conditionOf({ condition, pausedBy, diskStalled, relations }: ServerView): StateKind | null {
+  if (condition === 'paused' && pausedBy !== 'command')
+    return pausedBy === 'shutdown' ? 'shutsDown' : 'handsOver';
+  if (relations.addressUnknown && (condition === null || condition === 'noReplicas')) return 'newAddress';
+  if (condition === null || condition === 'diskStalled') return diskStalled ? 'diskStalled' : null;
+  return condition;
+}
+
+function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContext): StateKind {
+  const {
+    slots,
+    claims,
+    knows,
+    relations: { writers },
+  } = node;
+  if (isFormer(node) && world.slotted && claims !== null) return 'deposed';
+  if (isFormer(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
+  if (world.walled.has(node.name)) return 'cutOff';
+  if (blocker) return 'blocked';
+  if (world.cutFrom(node).length > 0) return 'linkCut';
+  if (world.slotted)
+    return slots.length > 0 ? 'serves' : claims !== null ? 'up' : knows === 1 ? 'stranger' : 'empty';
+  return writers === null ? 'up' : `${writers === 'none' ? 'no' : writers}Writes`;
+}
+
+function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: StatusContext): StateKind {
+  const master = world.nodes.get(node.master ?? '');
+  if (world.walled.has(node.name)) return 'cutOff';
+  if (node.relations.manualFailover) return 'takesOver';
+  if (!master) return node.linkUp ? 'up' : 'noMaster';
+  const isCut = world.cutFrom(node).length > 0;
+  if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
+  if (node.copying !== null && !isCut) return 'copying';
+  if (isStale(behind)) return 'behind';
+  if (isCut) return 'linkCut';
+  if (master.process !== 'up') return 'up';
+  return node.linkUp ? (lag === null ? 'up' : 'keepsUp') : 'parted';
+}
+
+function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {
+  const { process, election, state } = node;
+  const condition = process === 'up' ? conditionOf(node) : null;
+  if (condition) return condition;
+  if (seen.doubt && state === 'suspected') return 'suspected';
+  if (process !== 'up') return isUnserved(node, world) ? 'unserved' : process;
+  if (election) return election.phase;
+  if (node.chosen && node.slots.length === 0) return 'chosen';
+  if (seen.doubt && state === 'failed') return 'failed';
+  return node.role === 'master' ? ofMaster(node, seen.blocker, world) : ofReplica(node, seen, world);
+}
+
+/** For panels: the figures in a node's view are not kept up to date. */
+export const noMetrics: NodeMetrics = { offset: 0, lag: null, behind: null };
+
+/** Without `doubt`, it says how the server is, whatever the others believe. */
+export function statusOf(
   node: ServerView,
-  { behind }: NodeMetrics,
+  { offset, lag, behind }: NodeMetrics,
   doubt: Doubt | null,
   world: StatusContext,
-): StateKind {
-  const { process, election, claims, slots, role } = node;
-  if (doubt && node.state === 'suspected') return 'suspected';
-  if (process !== 'up') return process === 'dead' && slots.length > 0 ? 'unserved' : process;
-  if (election) return election.phase;
-  if (node.chosen) return 'chosen';
-  if (doubt) return 'failed';
-  if (claims !== null && isFormer(node, world)) return node.refusesWrites ? 'refuses' : 'deposed';
-  if (world.walled.has(node.name)) return 'cutOff';
-  if (node.refusesWrites) return 'refuses';
-  if (role !== 'replica') return 'up';
-  if (node.copying !== null) return 'copying';
-  const master = node.master === null ? undefined : world.nodes.get(node.master);
-  if (isStale(behind)) return 'behind';
-  return master?.process === 'up' && !node.linkUp ? 'parted' : 'up';
+): Status {
+  const blocker = world.segments.get(node.name)?.find(({ served }) => !served)?.blocker ?? null;
+  const kind = kindOf(node, { offset, lag, behind, doubt, blocker }, world);
+  const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
+  const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
+  return { offset, lag, behind, doubt, blocker, kind, others };
 }
 
-/** Before a sentinel leads a failover, it asks the others for their votes. */
-const isAsking = ({ failover }: SentinelView): boolean => failover?.state === 'wait_start';
+/** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */
+const isAsking = ({ process, failover, relations }: SentinelView): boolean =>
+  process === 'up' && failover?.state === 'wait_start' && !relations.manualFailover;
 
-export function watchOf(sentinel: SentinelView): WatchKind {
-  const { process, failover, tilt, verdicts } = sentinel;
+function watchKindOf(sentinel: SentinelView, world: StatusContext): WatchKind {
+  const { name, process, failover, tilt, verdicts, follows } = sentinel;
   if (process !== 'up') return process;
-  if (failover) return isAsking(sentinel) ? 'asksVotes' : 'leads';
+  if (follows === null) return 'idle';
   if (tilt) return 'tilt';
-  return verdicts.length > 0 ? 'says' : 'up';
+  if (failover) return isAsking(sentinel) ? 'asksVotes' : 'leads';
+  if (verdicts.some(({ about }) => about === follows)) return 'says';
+  if (world.walled.has(name)) return 'cutOff';
+  if (verdicts.length > 0) return 'says';
+  return world.cutFrom(sentinel).length > 0 ? 'linkCut' : 'watches';
+}
+
+export function watchOf(sentinel: SentinelView, world: StatusContext): WatchStatus {
+  const kind = watchKindOf(sentinel, world);
+  return { kind, others: kind === 'linkCut' ? world.cutFrom(sentinel) : [] };
 }
 
 /** The votes for a replica that wants to take over, or for a sentinel that wants to lead. */
@@ -92,27 +196,30 @@ export function votesOf(node: NodeView): Doubt | null {
   return asked ? { have: asked.votes, need: asked.needed } : null;
 }
 
-export const toneOf: Readonly<Record<StateKind | WatchKind, Tone>> = {
-  unserved: 'failed',
-  dead: 'failed',
-  frozen: 'frozen',
-  waitingVotes: 'asking',
-  waitingDelay: 'asking',
-  chosen: 'asking',
-  asksVotes: 'asking',
-  failed: 'failed',
-  suspected: 'suspected',
-  deposed: 'suspected',
-  cutOff: 'suspected',
-  refuses: 'suspected',
-  copying: 'quiet',
-  parted: 'suspected',
-  behind: 'suspected',
-  tilt: 'quiet',
-  leads: 'asking',
-  says: 'quiet',
-  up: 'quiet',
-};
+type Kind = StateKind | WatchKind;
+const usual: readonly Kind[] = [
+  'up',
+  'serves',
+  'empty',
+  'stranger',
+  'allWrites',
+  'noWrites',
+  'keepsUp',
+  'watches',
+];
+const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
+  ['failed', ['unserved', 'dead', 'failed']],
+  ['frozen', ['frozen']],
+  ['asking', ['waitingVotes', 'waitingDelay', 'chosen', 'asksVotes', 'leads', 'handsOver', 'takesOver']],
+  ['quiet', ['copying', 'tilt', 'says', 'idle']],
+];
+
+/** Its role matters more than its state. While the whole cluster is down, the ring shows that and the labels stay calm. */
+export const isUsual = (status: Status | WatchStatus): boolean =>
+  usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown');
+
+export const toneOf = (status: Status | WatchStatus): Tone =>
+  isUsual(status) ? 'quiet' : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
 
 /** It wants to take over or to lead, or was chosen to. */
 export const isStanding = (node: NodeView): boolean =>

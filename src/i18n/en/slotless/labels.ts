@@ -12,7 +12,8 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: 'Replication',
-      survives: 'The data survives the loss of a server; the service waits until a person promotes a replica',
+      survives:
+        'The data survives the loss of a server; the service waits until a person promotes a replica and points the clients at it',
     },
     sentinel: {
       name: 'Sentinel',
@@ -20,8 +21,7 @@ export const labels: SlotlessLabels = {
     },
     cluster: {
       name: 'Cluster',
-      survives:
-        'Keys are spread over many masters. If one fails, its replica takes over and the others go on',
+      survives: 'Keys are spread over many masters. If one fails, its replica takes over within seconds',
     },
   },
   choose: (name) => `Choose what runs: ${name}`,

@@ -1,10 +1,11 @@
 // What stands in the picture of a world without slots, in English.
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { common, inZone, lagOf, roles, stage as cluster, state } from '../stage';
+import { spokenAnyway } from '../../stage';
+import { shared, states as inCluster, inZone, lagOf, roles, stage as cluster, state } from '../stage';
 
-const saidBySentinels = ({ suspicions, needed }: Doubts): string =>
-  `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down, quorum ${needed}`;
+const saidBySentinels = ({ suspicions }: Doubts): string =>
+  `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
 
 /** What is the same for both, and what a server or a sentinel has besides, before and after its address. */
 const inWords = (node: NodeView, role: string, before: readonly string[], after: readonly string[]): string =>
@@ -29,59 +30,60 @@ function saysOf({ verdicts, follows }: SentinelView): string[] {
   return [`says: ${others.join(', ')} down`, `${others.length} down`];
 }
 
-const watching: Readonly<Record<WatchKind, (sentinel: SentinelView) => readonly string[]>> = {
-  dead: common.dead,
-  frozen: common.frozen,
+const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
+  ...shared,
   asksVotes: () => ['wants to lead'],
   leads: () => ['leads the failover', 'leads'],
   tilt: () => ['only watches (TILT)', 'only watches'],
   says: saysOf,
-  up: () => [],
+  idle: () => ['watches no master', 'no master'],
+  watches: () => [],
 };
 
 const sentinel: SentinelTexts = {
-  name(node) {
+  name(node, status) {
     const { follows, verdicts, vote, failover, tilt, currentEpoch } = node;
     const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
     const beliefs = [
       follows === null ? '' : `watches ${follows}`,
       held && `says ${held}`,
       vote ? `voted for ${vote.for} in epoch ${vote.epoch}` : '',
-      failover?.state === 'wait_start' ? `${failover.votes} of ${failover.needed} votes` : '',
+      failover && status.kind === 'asksVotes' ? `${failover.votes} of ${failover.needed} votes` : '',
       tilt ? 'TILT' : '',
+      spokenAnyway.has(status.kind) ? '' : (watching[status.kind](node, status)[0] ?? ''),
     ];
-    return inWords(node, 'sentinel', beliefs, [`epoch ${currentEpoch}`]);
+    return inWords(node, 'sentinel', node.process === 'up' ? beliefs : [], [`epoch ${currentEpoch}`]);
   },
   role: (node) => inZone(node, 'sentinel'),
-  state: (kind, node) => watching[kind](node),
+  state: (node, status) => watching[status.kind](node, status),
 };
 
-const states: Partial<Record<StateKind, StateText>> = {
-  ...common,
-  unserved: common.dead,
+const states: Readonly<Record<StateKind, StateText>> = {
+  ...inCluster,
   suspected: (_, { doubt }) => [
     `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'sentinel' : 'sentinels'}`,
     'suspected',
   ],
-  chosen: () => ['chosen to take over', 'chosen'],
-  deposed: () => ['still takes writes'],
-  up: ({ role }, { lag }) => (role === 'master' ? ['takes all writes'] : lag === null ? [] : ['keeps up']),
+  keepsUp: () => ['keeps up'],
 };
 
 export const stage: StageTexts = {
   ...cluster,
   stage: 'The servers',
-  serverName: (node, metrics) =>
+  serverName: (node, status) =>
     inWords(
       node,
       node.role === 'master' || node.master === null ? node.role : `replica of ${node.master}`,
       [],
-      [`offset ${metrics.offset}`, lagOf(metrics)],
+      [
+        `offset ${status.offset}`,
+        lagOf(status),
+        spokenAnyway.has(status.kind) ? '' : (states[status.kind](node, status)[0] ?? ''),
+      ],
     ),
   sentinel,
-  role: (node, standing) =>
-    inZone(node, standing === 'replica' ? 'replica' : standing === 'dead' ? 'master' : roles[standing]),
-  state: (kind, ...values) => states[kind]?.(...values) ?? [],
+  role: (node, standing) => inZone(node, standing === 'replica' ? 'replica' : roles[standing]),
+  state: (node, status) => states[status.kind](node, status),
   segment: (_, owner, isServed) =>
     `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   idle: 'client',

@@ -11,7 +11,8 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: '복제(Replication)',
-      survives: '서버 1대가 종료돼도 데이터는 남습니다. 사람이 레플리카를 승격할 때까지 서비스가 멈춥니다',
+      survives:
+        '서버 1대가 종료돼도 데이터는 남습니다. 사람이 레플리카를 승격하고 클라이언트 접속 주소를 바꿀 때까지 서비스가 멈춥니다',
     },
     sentinel: {
       name: '센티널(Sentinel)',
@@ -19,8 +20,7 @@ export const labels: SlotlessLabels = {
     },
     cluster: {
       name: '클러스터(Cluster)',
-      survives:
-        '여러 마스터가 키를 나눠 맡습니다. 장애가 난 마스터는 레플리카가 대신하고 나머지는 계속 동작합니다',
+      survives: '여러 마스터가 키를 나눠 맡습니다. 장애가 난 마스터는 몇 초 안에 레플리카가 대신합니다',
     },
   },
   choose: (name) => `구성 선택(현재 ${name})`,

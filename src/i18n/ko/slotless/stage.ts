@@ -2,10 +2,10 @@
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import { josa } from '../../josa';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { common, inZone, lagOf, role, roles, stage as cluster, state } from '../stage';
+import { spokenAnyway } from '../../stage';
+import { shared, states as inCluster, inZone, lagOf, role, roles, stage as cluster, state } from '../stage';
 
-const saidBySentinels = ({ suspicions, needed }: Doubts): string =>
-  `다운 판정 ${suspicions}대, 쿼럼 ${needed}`;
+const saidBySentinels = ({ suspicions }: Doubts): string => `다운 판정 ${suspicions}대`;
 
 /** What is the same for both, and what a server or a sentinel has besides, before and after its address. */
 const inWords = (
@@ -36,55 +36,57 @@ function saysOf({ verdicts, follows }: SentinelView): string[] {
     : [`${others.join(', ')} 다운으로 판단`, '다운 판단'];
 }
 
-const watching: Readonly<Record<WatchKind, (sentinel: SentinelView) => readonly string[]>> = {
-  dead: common.dead,
-  frozen: common.frozen,
+const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
+  ...shared,
   asksVotes: () => ['리더 투표 요청'],
   leads: () => ['페일오버 진행', '리더'],
-  tilt: () => ['시계 이상으로 대기', '대기'],
+  tilt: () => ['감시만 수행(TILT)', 'TILT'],
   says: saysOf,
-  up: () => [],
+  idle: () => ['감시 대상 없음'],
+  watches: () => [],
 };
 
 const sentinel: SentinelTexts = {
-  name(node) {
+  name(node, status) {
     const { follows, verdicts, vote, failover, tilt, currentEpoch } = node;
     const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
     const beliefs = [
       follows === null ? '' : `${josa(follows, '을/를')} 감시`,
       held && `판정 ${held}`,
       vote ? `에포크 ${vote.epoch}에서 ${vote.for}에 투표` : '',
-      failover?.state === 'wait_start' ? `${failover.needed}표 중 ${failover.votes}표` : '',
+      failover && status.kind === 'asksVotes' ? `${failover.needed}표 중 ${failover.votes}표` : '',
       tilt ? 'TILT' : '',
+      spokenAnyway.has(status.kind) ? '' : (watching[status.kind](node, status)[0] ?? ''),
     ];
-    return inWords(node, role.sentinel, beliefs, [`에포크 ${currentEpoch}`]);
+    return inWords(node, role.sentinel, node.process === 'up' ? beliefs : [], [`에포크 ${currentEpoch}`]);
   },
   role: (node) => inZone(node, role.sentinel),
-  state: (kind, node) => watching[kind](node),
+  state: (node, status) => watching[status.kind](node, status),
 };
 
-const states: Partial<Record<StateKind, StateText>> = {
-  ...common,
-  unserved: common.dead,
+const states: Readonly<Record<StateKind, StateText>> = {
+  ...inCluster,
   suspected: (_, { doubt }) => [`장애 의심 · 센티널 ${doubt?.need ?? 0}대 필요`, '장애 의심'],
-  chosen: () => ['승격 대상'],
-  deposed: () => ['아직 쓰기를 받음'],
-  up: (node, { lag }) => (node.role === 'master' ? ['모든 쓰기 처리'] : lag === null ? [] : ['지연 없음']),
+  keepsUp: () => ['지연 없음'],
 };
 
 export const stage: StageTexts = {
   ...cluster,
   stage: '서버',
-  serverName: (node, metrics) =>
+  serverName: (node, status) =>
     inWords(
       node,
       node.role === 'master' || node.master === null ? role[node.role] : `${node.master}의 ${role.replica}`,
       [],
-      [`오프셋 ${metrics.offset}`, lagOf(metrics)],
+      [
+        `오프셋 ${status.offset}`,
+        lagOf(status),
+        spokenAnyway.has(status.kind) ? '' : (states[status.kind](node, status)[0] ?? ''),
+      ],
     ),
   sentinel,
-  role: (node, standing) => inZone(node, standing === 'dead' ? role.master : roles[standing]),
-  state: (kind, ...values) => states[kind]?.(...values) ?? [],
+  role: (node, standing) => inZone(node, roles[standing]),
+  state: (node, status) => states[status.kind](node, status),
   segment: (_, owner, isServed) =>
     `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   idle: '클라이언트',

@@ -1,5 +1,6 @@
 // Clusters at rest and what may be said of them, as the stage is handed them. For tests and for moments.ts.
 // Slots as `redis-cli --cluster create` rounds them; the figures are invented.
+import { create } from '../../../engine';
 import { flightStride, kindsByNumber } from '../flights';
 import { metricStride } from '../metrics';
 import { plainTexts } from './texts';
@@ -30,6 +31,10 @@ function sharesOf(masters: number): [number, number][] {
     index === masters - 1 ? SLOTS - 1 : Math.round(each * (index + 1)) - 1,
   ]);
 }
+
+const { relations } = create({}, 1).survey().nodes[0] as ServerView;
+
+export const formerMaster = { ...relations, replaced: true };
 
 function node(index: number, { masters }: Sizes, slots: [number, number] | undefined): ServerView {
   const shard = index < masters ? index : (index - masters) % masters;
@@ -75,6 +80,7 @@ function node(index: number, { masters }: Sizes, slots: [number, number] | undef
     election: null,
     chosen: false,
     cutOff: false,
+    relations,
   };
 }
 
@@ -115,6 +121,7 @@ export function watchers(count: number, from: number): SentinelView[] {
     address: `127.0.0.1:${26_379 + index}`,
     process: 'up',
     cutOff: false,
+    relations,
     suspectedBy: [],
     suspicions: 0,
     needed: 2,

@@ -1,7 +1,7 @@
 // Moments of one cluster as the stage is handed them: a redirect, a suspicion, an election, a promotion, a partition.
 // For tests and for gallery.html; the figures are those of the drawings that the stage was designed by.
 import type { Exchange, ServerView, StageInput } from '../stage';
-import { clusterOf, moment, now, ringOf, servers, watchers } from './cluster';
+import { clusterOf, formerMaster, moment, now, ringOf, servers, watchers } from './cluster';
 import type { Sent } from './cluster';
 
 const heartbeats: Sent[] = [
@@ -142,6 +142,7 @@ const replaced = change(agreed, {
     state: 'failed',
     failed: true,
     slots: [],
+    relations: formerMaster,
     suspectedBy: ['n2', 'n3', 'n4', 'n5', 'n6'],
     suspicions: 2,
   },

@@ -6,9 +6,9 @@ export const plainTexts: StageTexts = {
   serverName: (node, { offset }) =>
     `${node.name}, ${node.role}, ${node.state}, ${node.address}, offset ${offset}`,
   role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),
-  state(kind, { slots, election }, { doubt }) {
+  state({ slots, election }, { kind, doubt }) {
     const owned = slots.map(([first, last]) => `${first}–${last}`).join(' ');
-    if (kind === 'up') return owned === '' ? [] : [`slots ${owned}`];
+    if (['up', 'serves', 'keepsUp', 'empty'].includes(kind)) return owned === '' ? [] : [`slots ${owned}`];
     if (kind === 'unserved') return [`slots ${owned} not served`, 'not served'];
     if (kind === 'suspected') return [`suspected ${doubt?.have ?? 0}/${doubt?.need ?? 0}`];
     return kind === 'waitingVotes' ? [`needs ${election?.needed ?? 0} votes`] : [kind];
@@ -16,7 +16,7 @@ export const plainTexts: StageTexts = {
   sentinel: {
     name: ({ name, follows }) => `${name}, sentinel, watches ${follows}`,
     role: () => 'sentinel',
-    state: (kind) => (kind === 'up' ? [] : [kind]),
+    state: (_, { kind }) => (kind === 'watches' ? [] : [kind]),
   },
   segment: ([first, last], owner) => `slots ${first} to ${last}, ${owner ?? 'nobody'}`,
   client: (name) => `client ${name}`,

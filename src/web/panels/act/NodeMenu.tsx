@@ -1,17 +1,12 @@
 // The menu beside a node: its name, its state in one line, and the most wanted actions. The details have the rest.
 import type { StageTexts } from '../../../i18n';
 import { controls, panelOf, useStore } from '../../store';
-import type { NodeView, State } from '../../store';
+import type { NodeView } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../scene/diagram/servers';
-import {
-  doubtOf,
-  standingOf,
-  stateOf,
-  watchOf,
-  statusContextOf as standingsIn,
-} from '../../../scene/diagram/status';
-import { useRunState } from '../../ui/runStores';
+import { doubtOf, standingOf, statusOf, isUsual, watchOf, noMetrics } from '../../../scene/diagram/status';
+import type { StatusContext } from '../../../scene/diagram/status';
+import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
@@ -20,28 +15,18 @@ import { isGrave } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 import { mostWanted, offersFor } from '../../../scene/offers/offers';
 import { useOfferContext } from './useOfferContext';
-import { isolatedIn } from '../../../scene/offers/context';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
 const narrow = 560;
 const rowFor = (width: number): number => (width < 350 ? 2 : 3);
 
-interface About extends Pick<State, 'cuts' | 'nodes'> {
-  readonly node: NodeView;
-}
-
 /** The scene's text about it: "master", "dead", "copies everything: 40 %". */
-function lineAbout({ node, cuts, nodes }: About, texts: StageTexts): string {
-  if (isSentinel(node)) {
-    const kind = watchOf(node);
-    const [state] = kind === 'up' ? [] : (texts.sentinel?.state(kind, node) ?? []);
-    return state ?? texts.sentinel?.role(node) ?? '';
-  }
-  const standings = standingsIn(nodes, new Set(isolatedIn(cuts, nodes)));
-  const doubt = doubtOf(node, standings);
-  const kind = stateOf(node, node, doubt, standings);
-  const [state] = kind === 'up' ? [] : texts.state(kind, node, { ...node, doubt });
-  return state ?? texts.role(node, standingOf(node, standings));
+function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): string {
+  if (isSentinel(node))
+    return texts.sentinel?.state(node, watchOf(node, world))[0] ?? texts.sentinel?.role(node) ?? '';
+  const status = statusOf(node, noMetrics, doubtOf(node, world), world);
+  const [state] = isUsual(status) ? [] : texts.state(node, status);
+  return state ?? texts.role(node, standingOf(node, world));
 }
 
 /** Afterwards the menu closes, unless the details show the node. */
@@ -60,7 +45,7 @@ export function NodeMenu({ layout, node, close }: Props) {
   const { offers: texts, stage, slotless } = useWords();
   const context = useOfferContext();
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
-  const line = useRunState(({ cuts, nodes }) => lineAbout({ node, cuts, nodes }, stageTexts));
+  const line = lineAbout(node, useStatusContext(), stageTexts);
   const isBroad = layout.width < narrow;
   const showAll = () => {
     controls.show('details');

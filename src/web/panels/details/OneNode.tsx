@@ -3,7 +3,8 @@ import type { NodeView } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
 import { part } from '../../ui/part';
-import { useRunState } from '../../ui/runStores';
+import { useStatusContext } from '../../ui/useStatusContext';
+import { noMetrics, statusOf, watchOf } from '../../../scene/diagram/status';
 import { BeliefsPart } from './Beliefs';
 import { Disk } from './DiskSection';
 import { Keys } from './KeysSection';
@@ -14,7 +15,6 @@ import { Section } from './Section';
 import { SeeAs } from './SeeAs';
 import { Settings } from './SettingsSection';
 import { Stream } from './StreamSection';
-import { summaryOf } from './summary';
 import { Watched } from './WatchedSection';
 import { WirePart } from './WireSection';
 import { useWords } from '../../ui/words';
@@ -45,14 +45,18 @@ function ServerSections({ name, slotted }: { readonly name: string; readonly slo
 
 export function OneNode({ node }: { readonly node: NodeView }) {
   const { says } = useWords().details;
-  const nodes = useRunState((state) => state.nodes);
-  const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
+  const world = useStatusContext();
+  const { slotted } = world;
   const { name, role } = node;
   const isSentinel = role === 'sentinel';
   const believes = slotted || isSentinel;
   return (
     <>
-      <h2>{says.node(summaryOf(node, nodes, slotted))}</h2>
+      <h2>
+        {node.role === 'sentinel'
+          ? says.sentinel(node, watchOf(node, world))
+          : says.server(node, statusOf(node, noMetrics, null, world))}
+      </h2>
       <NodeFacts node={node} />
       <Said />
       {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}

@@ -32,7 +32,8 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
       .join(', '),
   );
   const map = useLook({ kind: 'slots' });
-  const [first, last] = slots;
+  const [first] = slots;
+  const last = Math.min(slots[1], segment?.last ?? slots[1]); // the piece may have been split since it was selected
   const owner = segment?.owner ?? null;
   return (
     <>
@@ -40,7 +41,7 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
         {says.slots(
           slotsText(first === last ? `${first}` : `${first}-${last}`),
           owner,
-          segment?.served ?? false,
+          segment?.blocker ?? null,
         )}
       </h2>
       <div className="details-actions">
@@ -60,7 +61,7 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
         </div>
         <div>
           <dt>{texts.keys}</dt>
-          <dd>{map && number(keysIn(map, slots))}</dd>
+          <dd>{map && number(keysIn(map, [first, last]))}</dd>
         </div>
         <div>
           <dt>{texts.share}</dt>

@@ -1,0 +1,105 @@
+// The judge of what the stage and the details say of each node: its two lines, its first sentence, its accessible name.
+import type { NodeView, SentinelView, ServerView } from '../../../../src/engine/survey/view';
+import type { Catalogue } from '../../../../src/i18n';
+import {
+  doubtOf,
+  noMetrics,
+  standingOf,
+  statusContextOf,
+  statusOf,
+  watchOf,
+} from '../../../../src/scene/diagram/status';
+import type { StatusContext } from '../../../../src/scene/diagram/status';
+import type { Screen } from '../../screens';
+import type { ClaimJudge, Statement } from '../claim';
+import { firstFalse } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { watchKinds } from './sentinels';
+import { accusers, states } from './servers';
+import { isCutOff, standings } from './shared';
+import { truthOf } from './truth';
+import type { Truth } from './truth';
+
+/** What an accessible name says besides role and state. */
+function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
+  const { name, state, process, address } = node;
+  const {
+    status,
+    addresses: { client },
+  } = truth.process(name);
+  const by = accusers(name, truth, false);
+  return {
+    'that is its process and address': process === status && address === `${client.ip}:${client.port}`,
+    'that is its state':
+      state === (by.length === 0 ? status : accusers(name, truth, true).length > 0 ? 'failed' : 'suspected'),
+    'those suspect it': by.join() === node.suspectedBy.join(),
+    'it is cut off': !world.walled.has(name) || isCutOff(name, truth),
+  };
+}
+
+function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth: Truth): Statement[] {
+  const { name } = node;
+  const stage = (words: Catalogue) => (world.slotted ? words.stage : words.slotless.stage);
+  const standing = standingOf(node, world);
+  const [status, plain] = [
+    statusOf(node, node, doubtOf(node, world), world),
+    statusOf(node, noMetrics, null, world),
+  ];
+  const said = { name, node, status, screen };
+  const check = () => firstFalse(states[status.kind](said, truth));
+  return [
+    {
+      kind: `role:${standing}`,
+      text: (words) => `${name}: ${stage(words).role(node, standing)}`,
+      check: () => firstFalse({ ...standings[standing](said, truth), ...spoken(node, world, truth) }),
+    },
+    {
+      kind: status.kind,
+      text: (words) => `${name}: ${stage(words).state(node, status)[0] ?? ''}`,
+      // The whole ledger is too slow to read at every screen.
+      ...(status.kind === 'behind' ? { check: () => null, checkInFork: check } : { check }),
+    },
+    {
+      kind: plain.kind,
+      text: ({ details }) => details.says.server(node, plain),
+      check: () =>
+        plain.kind === status.kind ? null : firstFalse(states[plain.kind]({ ...said, status: plain }, truth)),
+    },
+  ];
+}
+
+function ofSentinel(node: SentinelView, screen: Screen, world: StatusContext, truth: Truth): Statement {
+  const status = watchOf(node, world);
+  return {
+    kind: `sentinel:${status.kind}`,
+    text: ({ slotless, details }) =>
+      `${node.name}: ${slotless.stage.sentinel?.state(node, status)[0] ?? ''} (${details.says.sentinel(node, status)})`,
+    check: () =>
+      firstFalse({
+        ...watchKinds[status.kind]({ name: node.name, node, status, screen }, truth),
+        ...spoken(node, world, truth),
+      }),
+  };
+}
+
+export const labels: ClaimJudge = {
+  name: 'labels',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: [
+    ...Object.keys(standings).map((kind) => `role:${kind}`),
+    ...Object.keys(states),
+    ...Object.keys(watchKinds).map((kind) => `sentinel:${kind}`),
+  ],
+  statements(screen) {
+    const { look } = screen;
+    const world = statusContextOf(
+      { ...look, nodes: [...look.nodes, ...look.sentinels] },
+      look.run.config.deployment,
+    );
+    const truth = truthOf(screen.run.simulation);
+    return [
+      ...look.nodes.flatMap((node) => ofServer(node, screen, world, truth)),
+      ...look.sentinels.map((node) => ofSentinel(node, screen, world, truth)),
+    ];
+  },
+};

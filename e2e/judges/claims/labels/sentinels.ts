@@ -1,0 +1,37 @@
+// The claims of a sentinel's second line, and of the first sentence of its details.
+import type { SentinelView } from '../../../../src/engine/survey/view';
+import type { WatchKind, WatchStatus } from '../../../../src/i18n/stage';
+import { accusers } from './servers';
+import { shared } from './shared';
+import type { Claim } from './shared';
+
+const watches: Claim<SentinelView, WatchStatus> = ({ name, node: { follows, verdicts } }, truth) => {
+  const address = truth.group(name)?.address;
+  const down = truth.seated.filter((other) => accusers(other, truth, false).includes(name));
+  const said = verdicts.map(({ about }) => about).filter((about) => truth.seated.includes(about));
+  return {
+    'it watches that master':
+      address !== undefined && follows === (truth.at(address) ?? `${address.ip}:${address.port}`),
+    'it holds those down': down.toSorted().join() === said.toSorted().join(),
+  };
+};
+
+export const watchKinds: { readonly [Kind in WatchKind]: Claim<SentinelView, WatchStatus> } = {
+  ...shared,
+  asksVotes({ name, node }, truth) {
+    const group = truth.group(name);
+    const majority = (((group?.sentinels.size ?? 0) + 1) >> 1) + 1;
+    return {
+      'it stands for election': group?.failover === 'wait_start' && !group.forced,
+      'it needs so many votes': node.failover?.needed === Math.max(majority, group?.quorum ?? 0),
+    };
+  },
+  leads({ name }, truth) {
+    const { failover = 'none', forced = false } = truth.group(name) ?? {};
+    return { 'it leads a failover': failover !== 'none' && (forced || failover !== 'wait_start') };
+  },
+  tilt: ({ name }, truth) => ({ 'it is in TILT': truth.sentinel(name).tilt }),
+  says: watches,
+  idle: ({ name }, truth) => ({ 'it watches nothing': truth.group(name) === undefined }),
+  watches,
+};

@@ -1,0 +1,245 @@
+// The claims of a server's second line, and of the first sentence of its details.
+import type { ClientState } from '../../../../src/engine/client/state';
+import { clock } from '../../../../src/engine/cluster/cluster';
+import { FAIL, FAILING, addressOf, hasFlag, knows } from '../../../../src/engine/cluster/table';
+import { EVERYBODY } from '../../../../src/engine/kernel/turns';
+import { memoryUse } from '../../../../src/engine/server';
+import type { Request } from '../../../../src/engine/server/messages';
+import { wholeLedger } from '../../../../src/engine/survey/observers';
+import type { StateKind } from '../../../../src/i18n/stage';
+import { segmentsOf, shared, unserved, wasReplaced } from './shared';
+import type { Claim, Said } from './shared';
+import type { Truth } from './truth';
+
+/** The running nodes or sentinels that suspect it, or with `agreed` hold it failed. */
+export function accusers(name: string, truth: Truth, agreed: boolean): string[] {
+  return truth.named('node', 'sentinel').filter((by) => {
+    if (!truth.isUp(by)) return false;
+    if (truth.slotted)
+      return hasFlag(truth.cluster(by).table, truth.cluster(name).id, agreed ? FAIL : FAILING);
+    const group = truth.group(by);
+    if (!group) return false;
+    if (agreed) return group.odown && truth.at(group.address) === name;
+    return [group, ...group.replicas.values(), ...group.sentinels.values()].some(
+      ({ sdown, address }) => sdown && truth.at(address) === name,
+    );
+  });
+}
+
+const isFull = (name: string, { server }: Truth): boolean =>
+  server(name).master === null &&
+  memoryUse(server(name)).total > (server(name).parameters.maxmemory || Infinity);
+const lacksReplicas = (name: string, { server }: Truth): boolean =>
+  server(name).master === null &&
+  server(name).goodReplicas < server(name).parameters['min-replicas-to-write'];
+
+/** A calm label must not hide any of this. */
+export function isWell(name: string, truth: Truth): boolean {
+  const { persistence, serviceTime } = truth.server(name);
+  const { now } = truth.state;
+  const waits =
+    truth.process(name).busyUntil > now + 100_000 + serviceTime.command || persistence.stalledUntil > now;
+  return (
+    truth.isUp(name) && !waits && !persistence.loading && !isFull(name, truth) && !lacksReplicas(name, truth)
+  );
+}
+
+const accepts = (name: string, truth: Truth): boolean =>
+  isWell(name, truth) && truth.server(name).master === null;
+
+/** For each client, the master that it is connected to and gets answers from, or null. */
+const connections = (truth: Truth): (string | null)[] =>
+  truth.named('client', 'workload').map((client) => {
+    const { nodes, group } = truth.process(client).state as ClientState;
+    const link = nodes[group?.master ?? -1];
+    const name = link && truth.at(link);
+    if (!name || link.connection === null || !accepts(name, truth) || truth.isApart(client, name))
+      return null;
+    return link.waiting.length === 0 && truth.server(name).clients.get(link.connection)?.authenticated
+      ? name
+      : null;
+  });
+
+const someWrites: Claim = ({ name }, truth) => ({
+  'it accepts writes': accepts(name, truth),
+  'not all clients are elsewhere':
+    connections(truth).length === 0 || connections(truth).some((at) => at === null || at === name),
+});
+
+function owns({ name, node }: Said, truth: Truth): boolean {
+  const ranges = truth.named('node').flatMap((by) => truth.slots(by, name));
+  return node.slots.flat().every((slot) => ranges.some(([first, last]) => first <= slot && slot <= last));
+}
+
+function isSoughtElsewhere(name: string, truth: Truth): boolean {
+  const { port, ip } = truth.process(name).addresses.client;
+  return truth.seated
+    .filter((by) => by !== name && truth.isUp(by))
+    .some((by) => {
+      if (truth.slotted) {
+        const [{ table }, { id }] = [truth.cluster(by), truth.cluster(name)];
+        return knows(table, id) && !truth.state.texts[addressOf(table, id)]?.startsWith(`${ip}:${port}@`);
+      }
+      const group = truth.process(by).kind === 'sentinel' ? truth.group(by) : null;
+      const sought = group
+        ? [group.address, group.replicas.get(group.promoted ?? '')?.address]
+        : [truth.server(by).master?.at];
+      return sought.some((address) => address && truth.at(address) === null);
+    });
+}
+
+const pause =
+  (purpose: 'command' | 'failover' | 'shutdown'): Claim =>
+  ({ name }, truth) => ({
+    [`it pauses for a ${purpose}`]: truth.server(name).pauses.has(purpose),
+  });
+
+const linkOf = (name: string, truth: Truth) => truth.server(name).master;
+
+export const states: { readonly [Kind in StateKind]: Claim } = {
+  ...shared,
+  unserved: (said, truth) => ({ ...unserved(said, truth), 'those are its slots': owns(said, truth) }),
+  suspected({ name, status: { doubt }, screen }, truth) {
+    const by = accusers(name, truth, false);
+    const owners = new Set(screen.look.ring.map(({ owner }) => owner)).size;
+    const needs = by.flatMap((each) =>
+      truth.slotted ? [(truth.cluster(each).size >> 1) + 1, (owners >> 1) + 1] : truth.group(each)?.quorum,
+    );
+    return {
+      'so many suspect it': by.length >= (doubt?.have ?? Infinity),
+      'so many are needed': needs.includes(doubt?.need),
+      'it is not agreed yet': accusers(name, truth, true).length === 0,
+    };
+  },
+  failed: ({ name }, truth) => ({ 'it is marked as failed': accusers(name, truth, true).length > 0 }),
+  loading: ({ name }, truth) => ({ 'it loads': truth.server(name).persistence.loading !== null }),
+  diskStalled: ({ name }, truth) => ({
+    'its disk is stalled':
+      Math.max(truth.server(name).persistence.stalledUntil, truth.process(name).busyUntil) >= truth.state.now,
+  }),
+  busy: ({ name, node: { busyWith } }, truth) => ({
+    'it is busy':
+      truth.process(name).busyUntil >= truth.state.now || truth.process(name).attending !== EVERYBODY,
+    'a client has sent that command':
+      busyWith === null ||
+      [...truth.server(name).clients.values()].some(({ lastCommand }) =>
+        lastCommand.toUpperCase().startsWith(busyWith),
+      ),
+  }),
+  paused: pause('command'),
+  handsOver: pause('failover'),
+  shutsDown: pause('shutdown'),
+  overloaded({ name, node: { hotKey } }, truth) {
+    const keys = truth
+      .process(name)
+      .backlog.flatMap((input) =>
+        input.type === 'message' && input.message.kind === 'request'
+          ? [(input.message as Request).argv[1]]
+          : [],
+      );
+    return {
+      'requests queue up': keys.length > 0,
+      'one key is hot': hotKey === null || keys.filter((key) => key === hotKey).length > keys.length / 4,
+    };
+  },
+  outOfMemory: ({ name }, truth) => ({ 'it is a master over its limit': isFull(name, truth) }),
+  noReplicas: ({ name }, truth) => ({ 'it is a master with too few replicas': lacksReplicas(name, truth) }),
+  newAddress: ({ name, screen }, truth) => ({
+    'it has moved': screen.run.notes.some(
+      (note) => note.type === 'restarted' && note.process === name && note.address,
+    ),
+    'a peer looks for it elsewhere': isSoughtElsewhere(name, truth),
+  }),
+  takesOver: ({ name }, truth) => ({
+    'a manual failover is under way': truth.cluster(name).attempt?.replica === 0,
+  }),
+  deposed: ({ name, screen }, truth) => ({
+    'it was replaced': wasReplaced(name, screen),
+    'it still claims slots': truth.slots(name).length > 0,
+  }),
+  stillWrites: (said, truth) => ({
+    ...someWrites(said, truth),
+    'it was replaced': wasReplaced(said.name, said.screen),
+  }),
+  someWrites: (said, truth) => ({
+    ...someWrites(said, truth),
+    'another client does not write to it':
+      connections(truth).some((at) => at !== said.name) || !said.screen.look.ring[0]?.served,
+  }),
+  allWrites: ({ name, screen }, truth) => ({
+    'it accepts writes': accepts(name, truth),
+    'all writes succeed': screen.look.ring.every(({ blocker }) => !blocker),
+    'no client is at another master': connections(truth).every((at) => at === null || at === name),
+  }),
+  noWrites: ({ name, screen }, truth) => ({
+    'no client writes to it': !connections(truth).includes(name) || !screen.look.ring[0]?.served,
+  }),
+  blocked: ({ name, status, screen }) => ({
+    'writes to it fail for that cause': segmentsOf(name, screen).some(
+      ({ blocker }) => blocker && blocker === status.blocker,
+    ),
+  }),
+  serves: (said, truth) => ({
+    'those are its slots': owns(said, truth),
+    'they are served': segmentsOf(said.name, said.screen).every(({ blocker }) => !blocker),
+    'it is well': isWell(said.name, truth),
+  }),
+  empty: ({ name }, truth) => ({ 'it has no slots': truth.slots(name).length === 0 }),
+  stranger: ({ name }, truth) => ({
+    'it knows no other node': truth.cluster(name).table.members.ids.length === 1,
+    'it has no slots': truth.slots(name).length === 0,
+  }),
+  waitingVotes({ name, node, screen }, truth) {
+    const { election, size } = truth.cluster(name);
+    const valid = Math.max(2000, 2 * truth.server(name).parameters['cluster-node-timeout']);
+    return {
+      'its election is open':
+        election.asked && clock(screen.run.simulation.now) - election.startsAt <= valid + 200,
+      'it has and needs so many votes':
+        node.election?.votes === election.votes.length && node.election.needed === (size >> 1) + 1,
+    };
+  },
+  waitingDelay({ name }, truth) {
+    const { asked, startsAt, refusal } = truth.cluster(name).election;
+    return { 'its election is scheduled': !asked && refusal === null && startsAt > 0 };
+  },
+  chosen: ({ name }, truth) => ({
+    'a sentinel has chosen it': truth.named('sentinel').some((by) => {
+      const chosen = truth.group(by)?.replicas.get(truth.group(by)?.promoted ?? '');
+      return chosen && truth.at(chosen.address) === name && truth.process(by).status !== 'dead';
+    }),
+  }),
+  copiesAgain: ({ name, node, screen }) => ({
+    'so many full copies have begun':
+      screen.run.notes.filter(({ type, process }) => type === 'fullResync' && process === name).length >=
+      Math.max(2, node.copyLoop?.attempts ?? Infinity),
+  }),
+  copying({ name, node }, truth) {
+    const { read = NaN, bytes = NaN } = linkOf(name, truth)?.transfer ?? {};
+    return { 'it has read that share of a full copy': node.copying === (read >= bytes ? 1 : read / bytes) };
+  },
+  noMaster: ({ name }, truth) => ({
+    'it has no master that exists':
+      truth.masterOf(name) === null && linkOf(name, truth)?.state !== 'connected',
+  }),
+  parted: ({ name }, truth) => ({ 'its link is down': linkOf(name, truth)?.state !== 'connected' }),
+  behind({ name, status, screen }) {
+    const { simulation } = screen.run;
+    const rows = wholeLedger(simulation.state);
+    return {
+      'it lacks a write of that age': rows.some(
+        ({ at, on }) => at === simulation.now - (status.behind ?? 0) && !on.includes(name),
+      ),
+    };
+  },
+  keepsUp: ({ name }, truth) => ({
+    'its link is up':
+      linkOf(name, truth)?.state === 'connected' && !truth.isApart(name, truth.masterOf(name) ?? ''),
+    'its master runs': truth.isUp(truth.masterOf(name) ?? ''),
+    'it is well': isWell(name, truth),
+  }),
+  up: ({ name, node }, truth) => ({
+    'it is well': isWell(name, truth),
+    'its link is as said': node.linkUp === (linkOf(name, truth)?.state === 'connected'),
+  }),
+};

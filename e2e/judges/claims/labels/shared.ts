@@ -1,0 +1,99 @@
+// The claims of what is said of servers and sentinels alike, and of a server's role.
+import { MASTER, hasFlag } from '../../../../src/engine/cluster/table';
+import type { NodeView, ServerView } from '../../../../src/engine/survey/view';
+import type { SharedKind, Standing, Status } from '../../../../src/i18n/stage';
+import type { Screen } from '../../screens';
+import type { Clauses } from '../headlines/truth';
+import type { Truth } from './truth';
+
+/** `node` and `status` hold the names and numbers that the words are made of. */
+export interface Said<Node = ServerView, Told = Status> {
+  readonly name: string;
+  readonly node: Node;
+  readonly status: Told;
+  readonly screen: Screen;
+}
+export type Claim<Node = ServerView, Told = Status> = (said: Said<Node, Told>, truth: Truth) => Clauses;
+
+function sideOf(name: string, { seated, isApart }: Truth): Set<string> {
+  const side = new Set([name]);
+  for (const member of side) for (const other of seated) if (!isApart(member, other)) side.add(other);
+  return side;
+}
+
+export function isCutOff(name: string, truth: Truth): boolean {
+  const own = sideOf(name, truth);
+  return truth.seated.some((other) => !own.has(other) && sideOf(other, truth).size >= own.size);
+}
+
+/** A dead server without a cluster counts as what it was when it died. */
+export function isMaster(name: string, { run }: Screen, truth: Truth): boolean {
+  if (truth.slotted) return hasFlag(truth.cluster(name).table, truth.cluster(name).id, MASTER);
+  const changes = ['becameMaster', 'becameReplica', 'failoverAborted', 'restarted'];
+  const last =
+    truth.process(name).status === 'dead' &&
+    run.notes.findLast(({ process, type }) => process === name && changes.includes(type));
+  return last && last.type !== 'restarted'
+    ? last.type !== 'becameReplica'
+    : truth.server(name).master === null;
+}
+
+/** Another server was promoted after this one had become a master. */
+export function wasReplaced(name: string, { run }: Screen): boolean {
+  const last = run.notes.findLast(
+    ({ type, process }) =>
+      type === 'promoted' ||
+      type === 'becameMaster' ||
+      (process === name && (type === 'added' || type === 'nodeReset')),
+  );
+  return last !== undefined && last.process !== name;
+}
+
+export const segmentsOf = (name: string, { look }: Screen) => look.ring.filter(({ owner }) => owner === name);
+
+export const shared: { readonly [Kind in SharedKind]: Claim<NodeView, Pick<Status, 'others'>> } = {
+  dead: ({ name, status, screen }, truth) => ({
+    'it is dead': truth.process(name).status === 'dead',
+    'that master has taken its place': status.others.every(
+      (other) => wasReplaced(name, screen) && isMaster(other, screen, truth),
+    ),
+  }),
+  frozen: ({ name }, truth) => ({ 'it is frozen': truth.process(name).status === 'frozen' }),
+  cutOff: ({ name }, truth) => ({ 'it has no way to a side as large as its own': isCutOff(name, truth) }),
+  linkCut: ({ name, status: { others } }, truth) => ({
+    'those links are cut': others.length > 0 && others.every((other) => truth.isApart(name, other)),
+  }),
+};
+
+export const unserved: Claim = ({ name, screen }, truth) => ({
+  'it is dead': truth.process(name).status === 'dead',
+  'none of its slots is served': segmentsOf(name, screen).every(({ blocker }) => blocker),
+});
+
+const master: Claim = ({ name, screen }, truth) => ({ 'it is a master': isMaster(name, screen, truth) });
+
+export const standings: { readonly [Kind in Standing]: Claim } = {
+  master,
+  replica: ({ name, node, screen }, truth) => ({
+    'it is a replica': !isMaster(name, screen, truth),
+    'that is its master': node.master === truth.masterOf(name) || (!truth.slotted && !truth.isUp(name)),
+  }),
+  candidate: ({ name }, truth) => ({
+    'it has asked for votes': truth.isUp(name) && truth.cluster(name).election.asked,
+  }),
+  former: (said, truth) => ({
+    ...master(said, truth),
+    'it was replaced': wasReplaced(said.name, said.screen) && segmentsOf(said.name, said.screen).length === 0,
+  }),
+  dead: unserved,
+  second: (said, truth) => ({
+    ...master(said, truth),
+    'there is another master': truth
+      .named('server')
+      .some((other) => other !== said.name && isMaster(other, said.screen, truth)),
+  }),
+  spare: ({ name, screen }, truth) => ({
+    'it was added': screen.run.notes.some(({ type, process }) => type === 'added' && process === name),
+    'it has no replica': truth.server(name).replicas === 0,
+  }),
+};

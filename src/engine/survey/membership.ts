@@ -1,0 +1,83 @@
+// What each node's own table lacks or has wrong: members, addresses, owners of slots. Source: SPEC S18, S19, E5, E6.
+// Boundary: reads only. Nodes share their lists of members and their slot maps, so each of these is read once.
+import { nodeAt, nodesOf } from '../checkers/world';
+import type { SeenNode } from '../checkers/world';
+import { clock, myMaster } from '../cluster/cluster';
+import { deadlines } from '../cluster/election';
+import { NOBODY, eachRun } from '../cluster/slots';
+import type { Ownership } from '../cluster/slots';
+import { addressOf, knows } from '../cluster/table';
+import type { Members } from '../cluster/table';
+import type { Address } from '../kernel/process';
+import type { RunState } from '../kernel/state';
+import type { Instant } from '../kernel/time';
+import type { NodeView, Relations, Range, ServerView } from './view';
+
+const MOST_LACKED = 16;
+type Coverage = Pick<Relations, 'freeSlots' | 'agrees'>;
+
+function once<Key, Value>(known: Map<Key, Value>, key: Key, read: () => Value): Value {
+  const value = known.get(key) ?? read();
+  known.set(key, value);
+  return value;
+}
+
+function coverageOf(
+  ownership: Ownership,
+  slotsOf: (id: number) => readonly Range[],
+  owned: number,
+): Coverage {
+  const freeSlots: Range[] = [];
+  let [right, wrong] = [0, 0];
+  eachRun(ownership, (first, last, id) => {
+    if (id === NOBODY) freeSlots.push([first, last]);
+    else if (slotsOf(id).some((range) => range[0] === first && range[1] === last)) right += 1;
+    else wrong += 1;
+  });
+  return { freeSlots, agrees: wrong === 0 && right === owned };
+}
+
+/** The masters about which some node has voted within two node timeouts. */
+function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
+  const ids = new Set<number>();
+  for (const { cluster, server } of nodes)
+    for (const [id, at] of cluster.votedAt)
+      if (now - at < 2 * server.parameters['cluster-node-timeout']) ids.add(id);
+  return ids;
+}
+
+export function membershipIn(
+  run: RunState,
+  views: readonly ServerView[],
+): (view: NodeView, movedFrom: Address | null) => Partial<Relations> {
+  const nodes = nodesOf(run);
+  const members = nodes.filter(({ cluster }) => cluster.table.members.ids.length > 1);
+  const slots = new Map(nodes.map(({ cluster }, at) => [cluster.id, views[at]?.slots ?? []]));
+  const owned = views.reduce((sum, view) => sum + view.slots.length, 0);
+  const now = clock(run.now as Instant);
+  const voted = votedAbout(nodes, now);
+  const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
+  return ({ index }, movedFrom) => {
+    const { node, cluster } = nodeAt(run, index) as SeenNode;
+    const { id, table, ownership, election } = cluster;
+    const hasOldAddress = ({ status, cluster: peer }: SeenNode): boolean =>
+      status === 'up' &&
+      peer !== cluster &&
+      knows(peer.table, id) &&
+      addressOf(peer.table, id) !== cluster.address;
+    const lacks = (): string[] =>
+      members
+        .filter((other) => !knows(table, other.cluster.id))
+        .slice(0, MOST_LACKED)
+        .map(({ name }) => name);
+    return {
+      addressUnknown: movedFrom !== null && members.some(hasOldAddress),
+      manualFailover: cluster.attempt !== null,
+      lacks: table.members.ids.length > 1 ? once(lacked, table.members, lacks) : [],
+      migrating: [...cluster.migrating.keys()],
+      importing: [...cluster.importing.keys()],
+      mustWait: voted.has(myMaster(cluster)) || now - election.startsAt <= deadlines(node).retry,
+      ...once(covered, ownership, () => coverageOf(ownership, (owner) => slots.get(owner) ?? [], owned)),
+    };
+  };
+}

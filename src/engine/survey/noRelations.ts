@@ -1,0 +1,20 @@
+// A process's relations before relations.ts has filled them in, and in the beliefs of another process.
+import type { Relations } from './view';
+
+export const noRelations: Relations = {
+  replaced: false,
+  movedFrom: null,
+  addressUnknown: false,
+  slowTo: [],
+  locked: false,
+  takesCommands: true,
+  manualFailover: false,
+  writers: null,
+  wouldPromote: null,
+  lacks: [],
+  freeSlots: [],
+  migrating: [],
+  importing: [],
+  agrees: true,
+  mustWait: false,
+};

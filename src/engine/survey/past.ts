@@ -1,0 +1,50 @@
+// What an observer remembers because the processes do not: which masters were replaced, and where a process was at first.
+import { headOf } from '../checkers/staleness';
+import { mastersIn, serversOf } from '../checkers/world';
+import type { Address, NoteBody } from '../kernel/process';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+
+export interface Past {
+  /** Masters of which a replica was promoted, until they take another role. */
+  readonly replaced: Set<string>;
+  /** Only of processes that have ended once, since no other one can have moved. */
+  readonly firstAddresses: Map<string, Address>;
+}
+
+export const createPast = (): Past => ({ replaced: new Set(), firstAddresses: new Map() });
+
+const ends: ReadonlySet<string> = new Set(['killed', 'unplugged', 'exited']);
+const newRoles: ReadonlySet<string> = new Set([
+  'promoted',
+  'becameMaster',
+  'becameReplica',
+  'demoted',
+  'nodeReset',
+]);
+
+export function followPast(
+  { replaced, firstAddresses }: Past,
+  run: RunState,
+  name: string,
+  { type }: NoteBody,
+): void {
+  if (ends.has(type) && !firstAddresses.has(name)) {
+    const process = run.processes.find((each) => each.name === name);
+    if (process) firstAddresses.set(name, { ...process.addresses.client });
+  }
+  if (!newRoles.has(type)) return;
+  const old = type === 'promoted' || type === 'becameMaster' ? masterBefore(run, name) : undefined;
+  if (old !== undefined) replaced.add(old);
+  replaced.delete(name);
+}
+
+/** A promotion is noted before the server drops its master. */
+function masterBefore(run: RunState, name: string): string | undefined {
+  const servers = serversOf(run);
+  const seen = servers.find((each) => each.name === name);
+  if (!seen?.server.master) return undefined;
+  return (
+    seen.cluster ? run.processes[listenerAt(run, seen.server.master.at)] : headOf(seen, mastersIn(servers))
+  )?.name;
+}

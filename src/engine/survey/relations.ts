@@ -1,0 +1,115 @@
+// How each process stands to the others and to a person who wants to command it. Source: SPEC N19, V1, E5, E6, Q8, C33.
+// Boundary: reads only. Labels and offers are chosen from it.
+import { attemptInGroup } from '../availability/group';
+import { callersIn } from '../availability/monitor';
+import { LONG_WAIT, serverOf } from '../availability/condition';
+import { watchersIn } from '../checkers/sentinelReach';
+import { serversOf } from '../checkers/world';
+import type { ClientState } from '../client/state';
+import type { NodeState } from '../cluster/cluster';
+import { busConnections } from '../cluster/table';
+import { eachSpecial } from '../kernel/paths';
+import type { Address } from '../kernel/process';
+import { listenerAt, processAtIndex } from '../kernel/state';
+import type { ProcessRecord, RunState } from '../kernel/state';
+import { currentAddress } from '../sentinel/addresses';
+import { selectReplica } from '../sentinel/select';
+import { countClients } from '../server/clients/client';
+import { pausedNow } from '../server/clients/pause';
+import { membershipIn } from './membership';
+import { monitorOf, pastOf } from './observers';
+import { noRelations } from './noRelations';
+import type { NodeView, Relations, Survey } from './view';
+
+const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
+
+function slowLinks(run: RunState): Map<number, string[]> {
+  const slow = new Map<number, string[]>();
+  const { usual } = run.paths;
+  eachSpecial(run.paths, (from, to, { latency, jitter, loss }) => {
+    if (latency + jitter >= usual.latency + usual.jitter + 2 * LONG_WAIT || loss >= usual.loss + 0.2)
+      slow.set(from, [...(slow.get(from) ?? []), processAtIndex(run, to).name]);
+  });
+  return slow;
+}
+
+function isLocked(process: ProcessRecord): boolean {
+  const server = serverOf(process);
+  const bus = process.kind === 'node' ? busConnections((process.state as NodeState).cluster.table) : 0;
+  return server.parameters.requirepass !== '' || countClients(server) + bus >= server.parameters.maxclients;
+}
+
+/** `own` is the client that carries a person's commands to it, if there is one yet. */
+function takesCommands({ now }: RunState, process: ProcessRecord, own: ClientState | undefined): boolean {
+  const server = serverOf(process);
+  if (process.status !== 'up' || process.busyUntil > now + LONG_WAIT + server.serviceTime.command)
+    return false;
+  if (server.persistence.loading !== null || server.shutdown !== null || pausedNow(server) === 'all')
+    return false;
+  const connection = own?.nodes[0]?.connection ?? null;
+  const known = connection === null ? undefined : server.clients.get(connection);
+  if (!known) return !isLocked(process);
+  return (
+    known.blocked === null &&
+    known.transaction === null &&
+    (known.authenticated || server.parameters.requirepass === '')
+  );
+}
+
+/** A running replica or sentinel expects its master at an address where this server was, and nothing is now. */
+function isSoughtAt(run: RunState, old: Address): boolean {
+  const isSought =
+    serversOf(run).some(
+      ({ status, server: { master } }) => status === 'up' && master && isSame(master.at, old),
+    ) || watchersIn(run).some(({ status, group }) => status === 'up' && isSame(currentAddress(group), old));
+  return isSought && listenerAt(run, old) < 0;
+}
+
+function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => Partial<Relations> {
+  const monitor = monitorOf(run);
+  const writes = callersIn(monitor, run, true).map((caller) =>
+    attemptInGroup(caller, run.endpoint ?? monitor.master),
+  );
+  const watchers = watchersIn(run);
+  return ({ index }, movedFrom) => {
+    const watcher = watchers.find((each) => each.index === index);
+    if (watcher) {
+      const { sentinel, group, startTimeMs } = watcher;
+      const replica = selectReplica(sentinel, group, startTimeMs + Math.floor(run.now / 1000));
+      const wouldPromote = (replica && run.processes[listenerAt(run, replica.address)]?.name) ?? null;
+      return { wouldPromote, manualFailover: group.forced };
+    }
+    const { length } = writes.filter(({ at, blocker }) => at === index && blocker === null);
+    return {
+      writers: length === 0 ? 'none' : length === writes.length ? 'all' : 'some',
+      addressUnknown: movedFrom !== null && isSoughtAt(run, movedFrom),
+    };
+  };
+}
+
+export function withRelations(run: RunState, survey: Survey): Survey {
+  const { replaced, firstAddresses } = pastOf(run);
+  const slow = slowLinks(run);
+  const own = new Map(
+    run.processes.flatMap(({ kind, alias, state }) =>
+      kind === 'plain' ? [[alias, state as ClientState]] : [],
+    ),
+  );
+  const inDeployment = monitorOf(run).isCluster ? membershipIn(run, survey.nodes) : groupIn(run);
+  function related<View extends NodeView>(view: View): View {
+    const process = processAtIndex(run, view.index);
+    const first = firstAddresses.get(view.name);
+    const movedFrom = first && !isSame(first, process.addresses.client) ? first : null;
+    const relations: Relations = {
+      ...noRelations,
+      replaced: replaced.has(view.name),
+      movedFrom,
+      slowTo: slow.get(view.index) ?? noRelations.slowTo,
+      locked: isLocked(process),
+      takesCommands: takesCommands(run, process, own.get(view.name)),
+      ...inDeployment(view, movedFrom),
+    };
+    return { ...view, relations };
+  }
+  return { ...survey, nodes: survey.nodes.map(related), sentinels: survey.sentinels.map(related) };
+}

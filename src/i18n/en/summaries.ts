@@ -1,0 +1,111 @@
+// The first sentence of the details of a node or a range of slots, in English. It says what the label says, at more length.
+import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '../../engine/survey/view';
+import type { DetailsTexts } from '../details';
+import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
+import { namedSlots } from './format';
+import { slotsOf } from './stage';
+
+const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
+  loading: (node) => `${node} is loading its data`,
+  diskStalled: (node) => `the disk of ${node} is stalled`,
+  busy: (node) => `${node} is busy`,
+  paused: (node) => `${node} has paused them`,
+  overloaded: (node) => `${node} is overloaded`,
+  outOfMemory: (node) => `${node} is out of memory`,
+  noReplicas: (node) => `${node} has too few replicas`,
+  noOwner: () => 'no node claims the slot',
+  dead: (node) => `${node} is dead`,
+  frozen: (node) => `${node} is frozen`,
+  unreachable: (node) => `a client cannot reach ${node}`,
+  retransmission: () => 'TCP has not sent them again yet',
+  slowLink: (node) => `the link to ${node} is too slow`,
+  oldAddress: () => 'clients use an old address',
+  noSentinel: () => 'a client reaches no sentinel that names a master',
+  clusterDown: (node) => `${node} answers CLUSTERDOWN`,
+  redirectLoop: () => 'a slot migrates to a node that does not import it',
+  readOnly: (node) => `clients go to the replica ${node}`,
+  masterDown: (node) => `${node} has lost its master`,
+  noAuth: (node) => `${node} asks for a password`,
+  maxClients: (node) => `${node} has too many clients`,
+};
+
+const failing = (blocker: Blocker | null): string =>
+  `writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
+
+const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
+  dead: ({ name }, { others: [successor] }) =>
+    `${name} is dead${successor ? `, and ${successor} has taken its place` : ''}`,
+  frozen: ({ name }) => `${name} is frozen: it answers nothing`,
+  cutOff: ({ name }) => `${name} is cut off from others`,
+  linkCut: ({ name }, { others }) =>
+    others.length === 1
+      ? `The link between ${name} and ${others[0]} is cut`
+      : `${others.length} links of ${name} are cut`,
+};
+
+function role({ name, role: own, master, linkUp }: ServerView): string {
+  if (master === null) return `${name} is a ${own}`;
+  return linkUp ? `${name} follows ${master}` : `${name} has lost its master ${master}`;
+}
+
+const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
+  ...shared,
+  unserved: (node) =>
+    `${node.name} is dead: ${namedSlots(slotsOf(node))} ${/\D/.test(slotsOf(node)) ? 'are' : 'is'} not served`,
+  suspected: ({ name }) => `${name} is suspected`,
+  failed: ({ name }) => `${name} is marked as failed`,
+  loading: ({ name }) => causes.loading(name),
+  diskStalled: ({ name }) => `The disk of ${name} is stalled`,
+  busy: ({ name, busyWith }) =>
+    `${name} is busy${busyWith === null ? '' : ` with ${busyWith}`}: other commands wait`,
+  paused: ({ name }) => `${name} holds writes back: CLIENT PAUSE`,
+  overloaded: ({ name, hotKey }) =>
+    `${name} is overloaded${hotKey === null ? '' : ' by a hot key'}: requests queue up`,
+  outOfMemory: ({ name }) => `${name} refuses writes: it is out of memory`,
+  noReplicas: ({ name }) => `${name} refuses writes: too few replicas keep up`,
+  newAddress: ({ name, address }) => `${name} has moved to ${address}, and not all others know that`,
+  handsOver: ({ name }) => `${name} holds writes back for a planned failover`,
+  takesOver: ({ name }) => `${name} was told to take over`,
+  shutsDown: ({ name }) => `${name} is shutting down, and waits for its replicas`,
+  deposed: ({ name }) => `${name} was replaced, and does not know it yet`,
+  stillWrites: ({ name }) => `${name} was replaced, but still takes writes`,
+  someWrites: ({ name }) => `${name} takes the writes of some clients only`,
+  allWrites: ({ name }) => `${name} is the master`,
+  noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
+  blocked: ({ name }, { blocker }) => `${name} is a master, but ${failing(blocker)}`,
+  serves: (node) => `${node.name} owns ${namedSlots(slotsOf(node))}`,
+  empty: ({ name }) => `${name} owns no slots`,
+  stranger: ({ name }) => `${name} knows no other node`,
+  waitingVotes: ({ name, election }) =>
+    `${name} asks for votes: it has ${election?.votes} of ${election?.needed}`,
+  waitingDelay: ({ name }) => `${name} waits to ask for votes`,
+  chosen: ({ name }) => `${name} is chosen to take over`,
+  copiesAgain: ({ name, copyLoop }) => `${name} needs a full copy again: ${copyLoop?.attempts} have begun`,
+  copying: ({ name, master }) => `${name} copies everything from ${master}`,
+  noMaster: ({ name }) => `${name} cannot find its master`,
+  parted: ({ name, master }) => `${name} is a replica of ${master}, but is not replicating now`,
+  behind: ({ name }) => `${name} lacks acknowledged writes`,
+  keepsUp: role,
+  up: role,
+};
+
+const watches = ({ name, follows }: SentinelView): string => `${name} watches ${follows ?? 'no master'}`;
+
+const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> = {
+  ...shared,
+  asksVotes: ({ name }) => `${name} wants to lead a failover`,
+  leads: ({ name }) => `${name} leads the failover`,
+  tilt: ({ name }) => `${name} only watches: it is in TILT mode`,
+  says: watches,
+  idle: watches,
+  watches,
+};
+
+export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
+  server: (node, status) => servers[status.kind](node, status),
+  sentinel: (node, status) => sentinels[status.kind](node, status),
+  slots: (range, owner, blocker) =>
+    owner === null
+      ? `No node owns ${namedSlots(range)}`
+      : `${owner} owns ${namedSlots(range)}${blocker ? `, but ${failing(blocker)}` : ''}`,
+};

@@ -1,0 +1,104 @@
+// The first sentence of the details of a node or a range of slots, in Korean. It says what the label says, at more length.
+import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '../../engine/survey/view';
+import type { DetailsTexts } from '../details';
+import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
+import { roles, slotsOf } from './stage';
+
+const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
+  loading: (node) => `${node} 데이터 로딩 중`,
+  diskStalled: (node) => `${node} 디스크 정지`,
+  busy: (node) => `${node} 긴 작업 중`,
+  paused: (node) => `${node} 쓰기 보류 중`,
+  overloaded: (node) => `${node} 과부하`,
+  outOfMemory: (node) => `${node} 메모리 부족`,
+  noReplicas: (node) => `${node} 레플리카 부족`,
+  noOwner: () => '슬롯을 맡는 노드 없음',
+  dead: (node) => `${node} 종료됨`,
+  frozen: (node) => `${node} 정지됨`,
+  unreachable: (node) => `클라이언트와 ${node} 사이 단절`,
+  retransmission: () => 'TCP 재전송 대기',
+  slowLink: (node) => `${node} 쪽 링크 지연`,
+  oldAddress: () => '클라이언트가 이전 주소 사용',
+  noSentinel: () => '마스터를 알려 줄 센티널에 연결 불가',
+  clusterDown: (node) => `${node}의 응답은 CLUSTERDOWN`,
+  redirectLoop: () => '슬롯을 받을 노드가 IMPORTING 상태가 아님',
+  readOnly: (node) => `클라이언트가 레플리카 ${node}에 접속`,
+  masterDown: (node) => `${node}의 마스터 연결 끊김`,
+  noAuth: (node) => `${node} 비밀번호 필요`,
+  maxClients: (node) => `${node} 연결 수 초과`,
+};
+
+const failing = (blocker: Blocker | null): string =>
+  `쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
+
+const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
+  dead: ({ name }, { others: [successor] }) =>
+    `${name} 종료됨${successor ? ` · 현재 마스터는 ${successor}` : ''}`,
+  frozen: ({ name }) => `${name} 정지됨 · 응답 없음`,
+  cutOff: ({ name }) => `${name} 네트워크 단절`,
+  linkCut: ({ name }, { others }) =>
+    others.length === 1 ? `${name} ↔ ${others[0]} 링크 단절` : `${name} · 링크 ${others.length}개 단절`,
+};
+
+function role({ name, role: own, master, linkUp }: ServerView): string {
+  if (master === null) return `${name} · ${roles[own]}`;
+  return linkUp ? `${name} · ${master}의 레플리카` : `${name} · 마스터 ${master} 연결 끊김`;
+}
+
+const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
+  ...shared,
+  unserved: (node) => `${node.name} 종료됨 · 슬롯 ${slotsOf(node)} 서비스 중단`,
+  suspected: ({ name }) => `${name} 장애 의심`,
+  failed: ({ name }) => `${name} 장애 확정`,
+  loading: ({ name }) => causes.loading(name),
+  diskStalled: ({ name }) => causes.diskStalled(name),
+  busy: ({ name, busyWith }) => `${name} · ${busyWith ?? '긴 작업'} 처리 중, 다른 명령은 대기`,
+  paused: ({ name }) => `${name} 쓰기 보류 중 · CLIENT PAUSE`,
+  overloaded: ({ name, hotKey }) => `${name} ${hotKey === null ? '' : '핫 키로 '}과부하 · 요청이 밀려 있음`,
+  outOfMemory: ({ name }) => `${name} 쓰기 거부 · 메모리 부족`,
+  noReplicas: ({ name }) => `${name} 쓰기 거부 · 복제 중인 레플리카 부족`,
+  newAddress: ({ name, address }) => `${name} 새 주소 ${address} · 이전 주소로 찾는 노드 있음`,
+  handsOver: ({ name }) => `${name} 쓰기 보류 중 · 수동 페일오버`,
+  takesOver: ({ name }) => `${name} · 수동 페일오버 시도 중`,
+  shutsDown: ({ name }) => `${name} 종료 중 · 레플리카 복제 대기`,
+  deposed: ({ name }) => `${name} · 새 마스터를 아직 감지 못함`,
+  stillWrites: ({ name }) => `${name} · 이전 마스터지만 아직 쓰기를 받음`,
+  someWrites: ({ name }) => `${name} · 일부 클라이언트의 쓰기만 처리`,
+  allWrites: ({ name }) => `${name} · 마스터`,
+  noWrites: ({ name }) => `${name} · 마스터지만 처리하는 쓰기 없음`,
+  blocked: ({ name }, { blocker }) => `${name} · 마스터지만 ${failing(blocker)}`,
+  serves: (node) => `${node.name} · 슬롯 ${slotsOf(node)} 담당`,
+  empty: ({ name }) => `${name} · 담당 슬롯 없음`,
+  stranger: ({ name }) => `${name} · 클러스터에 참여하지 않음`,
+  waitingVotes: ({ name, election }) =>
+    `${name} 투표 요청 중 · 필요한 ${election?.needed}표 중 ${election?.votes}표`,
+  waitingDelay: ({ name }) => `${name} · 투표 요청 대기`,
+  chosen: ({ name }) => `${name} · 승격 대상`,
+  copiesAgain: ({ name, copyLoop }) => `${name} 전체 복사 반복 · ${copyLoop?.attempts}회째`,
+  copying: ({ name, master }) => `${name} · ${master}의 전체 데이터 복사 중`,
+  noMaster: ({ name }) => `${name} · 마스터를 찾지 못함`,
+  parted: ({ name, master }) => `${name} · ${master}의 레플리카, 복제 연결 대기`,
+  behind: ({ name }) => `${name} · OK 받은 쓰기 일부가 복제되지 않음`,
+  keepsUp: role,
+  up: role,
+};
+
+const watches = ({ name, follows }: SentinelView): string =>
+  `${name} · ${follows === null ? '감시 대상 없음' : `${follows} 감시 중`}`;
+
+const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> = {
+  ...shared,
+  asksVotes: ({ name }) => `${name} · 리더 투표 요청 중`,
+  leads: ({ name }) => `${name} · 페일오버 진행 중`,
+  tilt: ({ name }) => `${name} · TILT 모드로 감시만 수행`,
+  says: watches,
+  idle: watches,
+  watches,
+};
+
+export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
+  server: (node, status) => servers[status.kind](node, status),
+  sentinel: (node, status) => sentinels[status.kind](node, status),
+  slots: (range, owner, blocker) =>
+    `슬롯 ${range} · ${owner === null ? '담당 노드 없음' : `${owner} 담당${blocker ? `, ${failing(blocker)}` : ''}`}`,
+};

@@ -1,0 +1,13 @@
+// What a panel needs to say of a node the same as the stage does.
+import { useMemo } from 'react';
+import { statusContextOf } from '../../scene/diagram/status';
+import type { StatusContext } from '../../scene/diagram/status';
+import { useRunState } from './runStores';
+
+export function useStatusContext(): StatusContext {
+  const nodes = useRunState((state) => state.nodes);
+  const ring = useRunState((state) => state.ring);
+  const cuts = useRunState((state) => state.cuts);
+  const deployment = useRunState(({ run }) => run?.config.deployment ?? 'cluster');
+  return useMemo(() => statusContextOf({ nodes, ring, cuts }, deployment), [nodes, ring, cuts, deployment]);
+}
