@@ -4,7 +4,9 @@ import type { NoteType } from '../../src/engine/record';
 import { OK, bulk, push } from '../../src/engine/server/reply';
 import type { NoteOf } from '../../src/i18n/catalogue';
 
-type Own<T extends NoteType> = Required<Omit<NoteOf<T>, 'type' | 'n' | 'at' | 'process' | 'causes'>>;
+type Own<T extends NoteType> = Required<
+  Omit<NoteOf<T>, 'type' | 'n' | 'at' | 'process' | 'causes' | 'context'>
+>;
 
 /** Without `by=chaos`, which the page explains once. */
 export type FieldsOf<T extends NoteType> = {

@@ -49,7 +49,9 @@ export function randomRun(seed: number, { config, allows = () => true }: RunOpti
     if (left > 0 && electing.has(heard.type) && chance(8) === 0)
       dueAt = Math.min(dueAt, heard.at + 1 + chance(400));
   };
-  const simulation = create({ ...drawWorld(seed, chance), ...config }, seed, { listener: { note } });
+  const simulation = create({ ...drawWorld(seed, chance), ...config }, seed, {
+    listener: { note, withContext: true },
+  });
   const message = (): number | null => messagesUnderWay(simulation.state)[0]?.number ?? null;
   function move(): void {
     for (const line of drawLines({

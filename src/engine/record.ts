@@ -43,7 +43,54 @@ export type Note = NoteContent & {
   /** The process in which it happened, or '-' for the network and the run itself. */
   readonly process: string;
   readonly causes: readonly NoteNumber[];
+  readonly context?: NoteContext;
 };
+
+/** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
+export interface NoteContext {
+  /** The numbers of processes in the world. `nodes` counts servers and sentinels. */
+  readonly nodes?: number;
+  readonly sentinels?: number;
+  readonly clients?: number;
+  /** No cut is left. */
+  readonly isWhole?: boolean;
+  /** Of the note's process. */
+  readonly isMaster?: boolean;
+  readonly master?: string;
+  readonly allowsReads?: boolean;
+  /** Why it holds another process down. */
+  readonly symptom?: 'silence' | 'oldAddress' | 'error' | 'isReplica';
+  /** The masters that it counts, and how many of them report a failure. */
+  readonly masters?: number;
+  readonly reports?: number;
+  /** The quorum of a sentinel, if the note is about its master. */
+  readonly quorum?: number;
+  /** The masters with slots in the table of a candidate or a client. */
+  readonly owners?: readonly string[];
+  /** The failover was asked for by a command. */
+  readonly isManual?: boolean;
+  /** A node without slots has met its first peer. */
+  readonly isNewcomer?: boolean;
+  /** A master has given its last slot away. */
+  readonly isDrained?: boolean;
+  /** A key that the old master has deleted with a long command, and that the new one still has. */
+  readonly undeleted?: string;
+  /** The owner of a slot until now. */
+  readonly previousOwner?: string;
+  /** redis-cli --cluster is at work. */
+  readonly isOperating?: boolean;
+  /** The slot of a command's first key. */
+  readonly slot?: number;
+  /** The target of a redirect claims the slot itself. */
+  readonly isOwner?: boolean;
+  /** The replicas that a sentinel knows, and why it may not promote them. */
+  readonly unfit?: readonly UnfitReplica[];
+}
+
+export interface UnfitReplica {
+  readonly node: string;
+  readonly why: 'silent' | 'priority' | 'linkDown';
+}
 
 /** One message on the wire. `arrivesAt` is null while a cut or a dead receiver keeps it from arriving. */
 export interface Flight {
@@ -58,6 +105,8 @@ export interface Flight {
 export interface Listener {
   note?(note: Note): void;
   flight?(flight: Flight): void;
+  /** Notes come with their `context`. This changes nothing in the run. */
+  readonly withContext?: boolean;
 }
 
 export type ProcessStatus = 'up' | 'frozen' | 'dead';

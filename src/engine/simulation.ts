@@ -25,6 +25,7 @@ import {
 } from './survey/observers';
 import type { Observers, Service } from './survey/observers';
 import type { Action, Flight, Listener, Note } from './record';
+import { withContext } from './survey/noteContext';
 import { survey } from './survey/survey';
 import type { LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';
 import { membersOf, namesOf } from './world/zones';
@@ -167,8 +168,13 @@ const earliest = (event: Instant | null, chaos: RunState['chaos']): Instant | nu
 function listening(held: Held, watch: Watch, observers: Observers): Simulation['listen'] {
   watch.handled = observers.onHandled;
   return (listener) => {
+    let previous: Note | null = null;
     watch.note = (n, at, process, body) => {
-      if (listener?.note) listener.note(record(n, at, process, body));
+      if (listener?.note) {
+        const note = record(n, at, process, body);
+        listener.note(listener.withContext ? withContext(held.run, note, previous) : note);
+        previous = note;
+      }
       observers.onNote(n, process, body);
     };
     watch.sent = listener?.flight

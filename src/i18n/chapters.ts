@@ -1,6 +1,7 @@
 // What a chapter of the story can tell, and the shape of its words.
-// Boundary: types only; panels/story/chapters finds the notes that make a chapter.
-import type { LossReason } from '../engine/survey/view';
+// Boundary: scene/story/chapters finds the notes that make a chapter.
+import type { UnfitReplica } from '../engine/record';
+import type { LossReason, PastCondition } from '../engine/survey/view';
 import type { Deployment } from './slotless';
 import type { PresetName } from './labels';
 
@@ -13,8 +14,25 @@ export interface Opening {
 export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
 export type By = 'you' | 'chaos' | 'world';
 
+/** One side of a cut. */
+export interface Side {
+  readonly nodes: readonly string[];
+  /** It has all nodes that the other side has not. */
+  readonly isRest: boolean;
+  readonly clients: number | 'all';
+}
+
+/** A list of more names than this may be incomplete, so a text names the first ones "and others". */
+export const MOST_NAMES = 4;
+
 export type ChapterSummary =
-  | { readonly type: 'action'; readonly did: Did; readonly who: readonly string[]; readonly by: By }
+  | {
+      readonly type: 'action';
+      readonly did: Did;
+      readonly who: readonly string[];
+      readonly by: By;
+      readonly hasMoved: boolean;
+    }
   /** What a restarted process got back from its disk. */
   | {
       readonly type: 'loaded';
@@ -25,14 +43,22 @@ export type ChapterSummary =
   | { readonly type: 'ended'; readonly node: string; readonly how: 'shutdown' | 'crash' }
   | {
       readonly type: 'cut';
-      readonly from: readonly string[];
-      readonly to: readonly string[];
+      readonly from: Side;
+      readonly to: Side;
       readonly oneWay: boolean;
       readonly by: By;
     }
-  | { readonly type: 'healed'; readonly by: By }
+  | { readonly type: 'healed'; readonly by: By; readonly isWhole: boolean }
+  | { readonly type: 'repointed'; readonly node: string }
   /** Any other action: the text of its note is used. */
   | { readonly type: 'did' }
+  | {
+      readonly type: 'condition';
+      readonly node: string;
+      readonly condition: PastCondition['condition'];
+      readonly command: string | null;
+      readonly overAt: number | null;
+    }
   // Failover by vote
   | {
       readonly type: 'suspected';
@@ -41,7 +67,9 @@ export type ChapterSummary =
       readonly by: readonly string[];
       readonly silence: number;
     }
-  | { readonly type: 'heardAgain'; readonly node: string }
+  | { readonly type: 'heardAgain'; readonly node: string; readonly by: readonly string[] }
+  /** These processes look for another one where it no longer is. */
+  | { readonly type: 'oldAddress'; readonly by: readonly string[] }
   | {
       readonly type: 'failed';
       readonly node: string;
@@ -62,18 +90,17 @@ export type ChapterSummary =
       readonly node: string;
       readonly why: 'dataTooOld' | 'noSlots' | 'forbidden';
     }
-  | { readonly type: 'promoted'; readonly node: string }
+  /** `undeleted`: a key whose DEL has not reached the new master. */
+  | { readonly type: 'promoted'; readonly node: string; readonly undeleted: string | null }
+  | { readonly type: 'followed'; readonly by: string; readonly to: string; readonly isRedirect: boolean }
   | {
-      readonly type: 'followed';
-      readonly client: string;
-      /** The server that told it, if one did. */
-      readonly by: string | null;
-      readonly to: string;
+      readonly type: 'replaced';
+      readonly node: string;
+      readonly master: string;
+      readonly how: 'failed' | 'planned' | 'drained';
     }
-  /** `master` is null until the node has been told which master to follow. */
-  | { readonly type: 'replaced'; readonly node: string; readonly master: string | null }
-  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refuses: boolean }
-  | { readonly type: 'uncovered'; readonly nodes: readonly string[] }
+  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refusesReads: boolean }
+  | { readonly type: 'uncovered'; readonly nodes: readonly string[]; readonly refusesReads: boolean }
   | {
       readonly type: 'ordered';
       readonly node: string;
@@ -86,47 +113,58 @@ export type ChapterSummary =
       readonly type: 'missed';
       readonly node: string;
       readonly by: readonly string[];
+      readonly symptom: 'silence' | 'error' | 'isReplica';
+      readonly needsOthers: boolean;
     }
   | { readonly type: 'down'; readonly node: string; readonly have: number; readonly quorum: number }
   | {
       readonly type: 'lead';
       readonly node: string;
       readonly yes: readonly string[];
-      readonly need: number;
       readonly step: 'asks' | 'won' | 'expired';
     }
-  | { readonly type: 'chosen'; readonly by: string; readonly node: string; readonly done: boolean }
-  | { readonly type: 'noneChosen'; readonly by: string }
-  | { readonly type: 'told'; readonly from: string; readonly to: string }
+  | { readonly type: 'forced'; readonly by: string; readonly master: string }
+  | {
+      readonly type: 'chosen';
+      readonly by: string;
+      readonly node: string;
+      readonly step: 'chosen' | 'done' | 'aborted';
+      readonly undeleted: string | null;
+    }
+  | { readonly type: 'noneChosen'; readonly by: string; readonly unfit: readonly UnfitReplica[] }
+  | { readonly type: 'told'; readonly to: string; readonly by: readonly string[]; readonly isAll: boolean }
+  /** A sentinel has turned a master that it had not chosen into a replica. */
+  | { readonly type: 'converted'; readonly node: string; readonly master: string }
   | { readonly type: 'tilt'; readonly node: string }
   // Data
-  | { readonly type: 'master'; readonly node: string }
+  | { readonly type: 'master'; readonly node: string; readonly undeleted: string | null }
   | {
       readonly type: 'follows';
       readonly node: string;
       readonly from: string | null;
       readonly master: string;
     }
+  /** `drops`: how often the master has closed the connection at client-output-buffer-limit. */
   | {
       readonly type: 'copied';
       readonly node: string;
       readonly master: string;
       readonly bytes: number;
       readonly done: boolean;
+      readonly attempts: number;
+      readonly drops: number;
     }
-  | {
-      readonly type: 'lost';
-      readonly by: string;
-      readonly why: LossReason;
-    }
+  | { readonly type: 'lost'; readonly why: LossReason }
   | {
       readonly type: 'moved';
       readonly from: readonly string[];
       readonly to: readonly string[];
-      readonly done: boolean;
+      readonly step: 'opened' | 'moving' | 'done';
+      readonly hasFailed: boolean;
     }
-  | { readonly type: 'joined'; readonly node: string; readonly done: boolean }
-  | { readonly type: 'forgotten'; readonly node: string }
+  | { readonly type: 'added'; readonly node: string }
+  | { readonly type: 'joined'; readonly node: string }
+  | { readonly type: 'forgotten'; readonly node: string; readonly by: readonly string[] }
   | { readonly type: 'reset'; readonly node: string; readonly how: 'soft' | 'hard' }
   // Clients
   | {
@@ -135,6 +173,8 @@ export type ChapterSummary =
       readonly command: string;
       readonly slot: number | null;
       readonly reply: string | null;
+      readonly gaveUp: boolean;
+      readonly by: By;
     }
   | {
       readonly type: 'redirected';
@@ -142,6 +182,8 @@ export type ChapterSummary =
       readonly to: string;
       readonly how: 'MOVED' | 'ASK';
       readonly slot: number;
+      readonly isOwner: boolean;
+      readonly remembers: boolean;
     }
   | { readonly type: 'answered'; readonly from: string; readonly text: string; readonly isError: boolean }
   | { readonly type: 'stale'; readonly from: string; readonly key: string; readonly behind: number }
@@ -178,7 +220,7 @@ export interface Never {
 
 export interface ChapterTexts {
   readonly summaries: {
-    readonly [K in SummaryType]: {
+    readonly [K in Exclude<SummaryType, 'did'>]: {
       readonly title: (summary: SummaryOf<K>) => string;
       readonly line?: (summary: SummaryOf<K>) => string;
     };

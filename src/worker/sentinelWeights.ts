@@ -14,7 +14,7 @@ const short: Weight = { hold: 500, from: 0.05, maxShown: SOME };
 const long: Weight = { hold: 1000, from: 0.05, maxShown: SOME };
 
 export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
-  '+sdown': { hold: 1000, from: 0.1, maxShown: 3 },
+  '+sdown': { hold: 1000, from: 0.1, maxShown: SOME },
   '-sdown': short,
   downReported: { hold: 600, from: 0.05, maxShown: 2 },
   '+odown': { hold: 1200, from: 0.05, maxShown: 2 },
@@ -40,7 +40,7 @@ export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
   '-failover-abort-not-elected': { hold: 1200, from: 0.1 },
   '-failover-abort-no-good-slave': { hold: 1200, from: 0.1 },
   '-failover-abort-slave-timeout': { hold: 1200, from: 0.1 },
-  '+switch-master': { hold: 1200, from: 0.02, maxShown: 3 },
+  '+switch-master': { hold: 1200, from: 0.02, maxShown: SOME },
   '+config-update-from': passing,
   '+convert-to-slave': long,
   '+fix-slave-config': long,

@@ -15,18 +15,23 @@ const changes: ReadonlySet<NoteType> = new Set([
   'cut',
   'healed',
   'promoted',
+  'becameMaster',
 ]);
+
+/** The key under which `before` has the number of the latest command. */
+const COMMAND = 'latest command';
 
 /** `before` counts the notes shown since the world last changed; it is updated here. */
 export function isShown(note: Note, before: Map<string, number>): boolean {
   if (changes.has(note.type)) before.clear();
   if (isLateVote(note, before)) return false;
-  if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1);
+  if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
+  if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
   const most = weightOf(note.type).maxShown ?? Infinity;
   if (most === 0 || most === Infinity) return most > 0;
   if (note.causes.length > 0 && isClientName(note.process)) return true; // a person's own command
   if (note.type === 'redirected' && note.causes.some((cause) => before.has(`asked ${cause}`))) return true;
-  const news = topicOf(note);
+  const news = topicOf(note, before.get(COMMAND) ?? 0);
   const times = before.get(news) ?? 0;
   before.set(news, times + 1);
   return times < most;
@@ -40,9 +45,27 @@ function isLateVote({ type, process }: Note, before: Map<string, number>): boole
   return type === 'voteCounted' && before.has(decided);
 }
 
-/** Notes of one topic say the same thing to a reader. */
-function topicOf(note: Note): string {
+/** Notes of one topic say the same thing to a reader. What a chapter names or tells apart must be part of the topic. */
+function topicOf(note: Note, command: number): string {
   switch (note.type) {
+    case 'pfail':
+      return `${note.type} ${note.about} ${note.context?.isMaster}`;
+    case 'clusterDown':
+    case 'writeLost':
+      return `${note.type} ${note.why}`;
+    case 'slotOpened':
+    case 'slotClosed':
+    case 'met':
+    case 'replicates':
+      return `${note.type} ${command}`;
+    case 'slotsAssigned': {
+      const from = note.context?.previousOwner;
+      return `${note.type} ${command} ${from === undefined ? '' : `${from} ${note.owner}`}`;
+    }
+    case 'replicaLinkUp':
+      return `${note.type} ${note.process}`;
+    case 'foundMaster':
+      return `${note.type} ${note.master}`;
     case 'failureReported':
       return `${note.type} ${note.about} ${note.reports}`;
     case 'redirected':

@@ -70,7 +70,7 @@ export const weights: Readonly<
   forgotten: { hold: 900, from: 0.1, maxShown: SOME },
   nodeReset: { hold: 900, from: 0.1 },
   replicates: { hold: 900, from: 0.02, maxShown: SOME },
-  slotsAssigned: { hold: 700, from: 0.05, maxShown: SOME },
+  slotsAssigned: { hold: 700, from: 0.05, maxShown: FIRST },
   slotsReleased: { hold: 700, from: 0.05, maxShown: SOME },
   slotsFound: { hold: 900, from: 0.05, maxShown: SOME },
   slotOpened: { hold: 900, from: 0.02, maxShown: SOME },

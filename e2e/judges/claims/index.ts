@@ -1,5 +1,6 @@
 // All judges of the page's words, in the order in which a screen is read.
+import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 import { labels } from './labels';
 
-export const claimJudges: readonly ClaimJudge[] = [labels];
+export const claimJudges: readonly ClaimJudge[] = [labels, chapterJudge];

@@ -14,6 +14,8 @@ import type { Stretch } from './cluster';
 import { LONG_WAIT, nextEpisode, serverOf } from './condition';
 import type { Episode } from './condition';
 import { attemptInGroup } from './group';
+import { nextHistory } from './history';
+import type { History } from './history';
 import { noOutages, record } from './outages';
 import type { Outages } from './outages';
 
@@ -28,6 +30,7 @@ export interface Monitor {
   blocker: Blocker | null;
   slot: number;
   readonly episodes: (Episode | null)[];
+  readonly histories: (History | null)[];
   /** Of the assumed client: the processes that it cannot reach, and without a cluster the master that it is connected to. */
   readonly isolated: Set<number>;
   master: Endpoint;
@@ -50,6 +53,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
     blocker: null,
     slot: 0,
     episodes: [],
+    histories: [],
     isolated: new Set(),
     master: endpointAt(run, Math.max(0, master)),
     changedAt: 0,
@@ -128,26 +132,33 @@ export function markChange(monitor: Monitor, now: number): void {
   monitor.checkAt = now;
 }
 
+function followCondition(
+  monitor: Monitor,
+  { processes, now }: RunState,
+  index: number,
+  input: Input | null,
+): void {
+  const process = processes[index];
+  if (process === undefined || !isServer(process.kind)) return;
+  const before = monitor.episodes[index] ?? null;
+  const episode = nextEpisode(process, now, before, input);
+  if (episode === before) return;
+  monitor.episodes[index] = episode;
+  monitor.histories[index] = nextHistory(monitor.histories[index] ?? null, { process, now, episode, input });
+  markChange(monitor, now);
+}
+
 export function checkAfterInput(monitor: Monitor, run: RunState, index: number, input: Input): void {
-  const process = run.processes[index];
-  if (process !== undefined && isServer(process.kind)) {
-    const before = monitor.episodes[index] ?? null;
-    const episode = nextEpisode(process, run.now, before, input);
-    if (episode !== before) {
-      monitor.episodes[index] = episode;
-      markChange(monitor, run.now);
-    }
-  }
+  followCondition(monitor, run, index, input);
   if (run.now >= monitor.checkAt) check(monitor, run);
 }
 
 export function checkAfterAction(monitor: Monitor, run: RunState): void {
-  const { episodes } = monitor;
-  run.processes.forEach((process, index) => {
-    episodes[index] = isServer(process.kind)
-      ? nextEpisode(process, run.now, episodes[index] ?? null, null)
-      : null;
-  });
+  for (const index of run.processes.keys()) {
+    monitor.episodes[index] ??= null; // no holes: they are slow to read
+    monitor.histories[index] ??= null;
+    followCondition(monitor, run, index, null);
+  }
   markChange(monitor, run.now);
   check(monitor, run);
 }

@@ -3,7 +3,7 @@ import { linkOf } from './links';
 import type { Master, Replica, SentinelState } from './state';
 
 /** Q8. Why a replica cannot be chosen, or null if it can. */
-function unfitness(
+export function unfitness(
   sentinel: SentinelState,
   master: Master,
   replica: Replica,

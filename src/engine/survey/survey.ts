@@ -11,6 +11,7 @@ import { cutProcesses } from '../kernel/paths';
 import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
+import { pastConditions } from '../availability/history';
 import { isOperating } from '../actions/operator';
 import { hotKeyOf } from './hotKey';
 import { sentinelOutlook } from '../checkers/sentinelOutlook';
@@ -164,6 +165,7 @@ type OwnView = Pick<
   | 'busyWith'
   | 'hotKey'
   | 'pausedBy'
+  | 'history'
   | 'diskStalled'
   | 'copying'
   | 'copyLoop'
@@ -199,6 +201,7 @@ function ownView(
     busyWith: episode?.command ?? null,
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(processAtIndex(run, index)) : null,
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
+    history: pastConditions(monitorOf(run).histories[index], run.now),
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     copying: copyProgress(server),
     copyLoop: copyLoopOf(copyLoopsOf(run), name, server),

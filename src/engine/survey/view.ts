@@ -65,6 +65,8 @@ export interface ServerView extends ProcessView {
   /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
   readonly hotKey: string | null;
   readonly pausedBy: 'command' | 'failover' | 'shutdown' | null;
+  /** Its latest conditions, the present one included. */
+  readonly history?: readonly PastCondition[];
   /** Its disk syncs nothing. It may go on serving meanwhile. */
   readonly diskStalled: boolean;
   /** Progress of a full copy, 0…1, or null. */
@@ -166,6 +168,14 @@ export type ServerCondition =
   | 'overloaded' // requests queue up; clients fail only when the queue is longer than they wait
   | 'outOfMemory'
   | 'noReplicas'; // min-replicas-to-write
+
+export interface PastCondition {
+  readonly condition: Exclude<ServerCondition, 'paused'>;
+  readonly command: string | null;
+  readonly from: number;
+  /** When the server was well again, or null. */
+  readonly overAt: number | null;
+}
 
 /** V2. Why a client's request fails. */
 export type OutageCause =

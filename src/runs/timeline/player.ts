@@ -40,6 +40,7 @@ export interface Audience {
 export function createPlayer(create: CreateSimulation, timeline: Timeline, audience: Audience = {}): Player {
   const log = emptyLog();
   const listener: Listener = {
+    withContext: true,
     note(note) {
       append(log, note);
       audience.note?.(note);

@@ -9,7 +9,8 @@ const EVERY_MS = 2500;
 const MOST_AT_ONCE = 3;
 
 export function Announcer() {
-  const texts = useWords().chapters;
+  const words = useWords();
+  const texts = words.chapters;
   const chapters = useChapters();
   const never = useComing(chapters)?.never;
   const region = useRef<HTMLDivElement>(null);
@@ -18,16 +19,15 @@ export function Announcer() {
     said: 0,
     timer: 0,
   });
-  const hindered = texts && never ? texts.never[never.why](never).title : '';
+  const hindered = never ? texts.never[never.why](never).title : '';
   useEffect(() => {
-    if (!texts) return;
     const state = announced.current;
     const say = (): void => {
       const known = new Set(state.before.map(({ key }) => key));
       const fresh = chapters.filter(({ key, summary }) => !known.has(key) && summary.type !== 'did');
       state.before = chapters;
       const sentences = [
-        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, texts).title),
+        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title),
         hindered,
       ];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');
@@ -38,6 +38,6 @@ export function Announcer() {
     clearTimeout(state.timer);
     state.timer = window.setTimeout(say, Math.max(0, state.said + EVERY_MS - performance.now()));
     return () => clearTimeout(state.timer);
-  }, [chapters, texts, hindered]);
+  }, [chapters, words, hindered]);
   return <div ref={region} className="unseen" role="status" aria-live="polite" />;
 }

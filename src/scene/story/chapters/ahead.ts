@@ -5,7 +5,6 @@ import type { NodeView, Outlook, RunInfo } from '../../run';
 import { hasSlots, isSentinel } from '../../diagram/servers';
 import { guideOf } from '../../offers/guide';
 import type { Chapter } from './chapter';
-import { smallerSide } from './known';
 
 export interface Coming {
   readonly ahead: readonly Ahead[];
@@ -105,7 +104,7 @@ function inCluster(chapters: readonly Chapter[], { outlook }: Now): Coming {
 function reachedIn(chapters: readonly Chapter[]): (node: NodeView) => boolean {
   const since = chapters.slice(chapters.findLastIndex(({ summary }) => summary.type === 'healed') + 1);
   const isolated = new Set(
-    since.flatMap(({ summary }) => (summary.type === 'cut' ? smallerSide(summary.from, summary.to) : [])),
+    since.flatMap(({ summary }) => (summary.type === 'cut' ? summary.from.nodes : [])),
   );
   return ({ name, process }) => process === 'up' && !isolated.has(name);
 }

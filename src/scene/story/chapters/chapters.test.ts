@@ -1,7 +1,7 @@
 // The story as a reader finds it: chapters in reading order, from runs of the engine.
 import { describe, expect, test } from 'vitest';
-import { chapters as english } from '../../../i18n/en/chapters';
-import { chapters as korean } from '../../../i18n/ko/chapters';
+import { catalogue as english } from '../../../i18n/en';
+import { catalogue as korean } from '../../../i18n/ko';
 import { presetNames } from '../../../runs/share/presets';
 import type { Note } from '../../run';
 import { heal, kill, operate, play, restart, say } from '../testdata/played';
@@ -17,8 +17,8 @@ const titles = (played: Played, texts = english): string[] =>
 function coming(played: Played): string[] {
   const { ahead, never } = comingOf(chaptersIn(played), played);
   return [
-    ...ahead.map((step) => english.ahead[step]),
-    ...(never ? [english.never[never.why](never).title] : []),
+    ...ahead.map((step) => english.chapters.ahead[step]),
+    ...(never ? [english.chapters.never[never.why](never).title] : []),
   ];
 }
 
@@ -80,14 +80,14 @@ describe('a failover by vote', () => {
 test('a partition: one side stops, the other goes on, and the healing costs the writes of the first', () => {
   expect(titles(play('partition', [[20, heal]], 28))).toEqual([
     'n1 is cut off from the other 5',
-    'n1 cannot reach a majority',
     'n2 and n3 suspect n1',
+    'n1 sees no majority of working masters',
     'The masters agree: n1 has failed',
     'n4 asks for votes',
     'n4 becomes master',
     'Clients follow',
     'You healed the network',
-    'The others hear n1 again',
+    'Others hear n1 again',
     'n1 learns that it was replaced',
     'n1 has copied everything from n4',
     'Acknowledged writes are lost',
@@ -115,7 +115,7 @@ test('a failover by sentinels', () => {
     'The sentinels name n3 as the master',
     'Clients follow',
     'You brought back n1',
-    'The others hear n1 again',
+    'Others hear n1 again',
     'n1 learns that it was replaced',
   ]);
 });
@@ -245,7 +245,7 @@ describe.each(presetNames)('%s, its master killed and brought back', (name) => {
   ])('reads as sentences in %s', (_, texts) => {
     for (const chapter of story) {
       const { title, line } = chapterText(chapter, texts);
-      if (chapter.summary.type !== 'did') expect(title).not.toBe('');
+      expect(title).not.toBe('');
       expect(`${title} ${line}`).not.toMatch(/undefined|null|NaN|\b1 \w+s\b(?! ago)/);
     }
   });

@@ -1,67 +1,143 @@
-// Gathers notes into chapters, in reading order. Pure.
-import type { SummaryType } from '../../../i18n/chapters';
+// Gathers notes into chapters, and ends a chapter when the same note would mean a new event. Pure.
 import type { Note } from '../../run';
-import type { Gathered, ChapterContext } from './chapter';
-import { beginning, isSetUp, learn } from './known';
+import { has } from './chapter';
+import type { Gathered, NotedType } from './chapter';
+import { beginning, isSetUp, keyOf, learn } from './known';
 import type { Known } from './known';
-import { placeOf } from './place';
+import { placesOf } from './place';
 import type { Place } from './place';
 
-/** After these chapters, repeated notes are news: a node that has come back can be suspected again. */
-const isTurn = ({ type, notes: [first] }: Gathered): boolean =>
-  type === 'healed' || first?.type === 'restarted' || first?.type === 'thawed';
+const doubts: readonly NotedType[] = ['suspected', 'failed', 'missed', 'down'];
+/** What a process does, and no longer does when it has ended. */
+const efforts: readonly NotedType[] = [
+  'election',
+  'ordered',
+  'lead',
+  'forced',
+  'chosen',
+  'copied',
+  'replaced',
+  'converted',
+  'tilt',
+];
+/** After a fault these are news again, and after a repair the beliefs, too. */
+const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'heardAgain', 'noneChosen', 'standsNot'];
+const beliefs: readonly NotedType[] = [...doubts, 'oldAddress', 'minority', 'uncovered'];
 
-/** Chapters that a note joins instead of beginning its own: the cluster is down because a node has failed. */
-const explains: Partial<Record<SummaryType, readonly SummaryType[]>> = {
-  uncovered: ['failed', 'promoted'],
-  heardAgain: ['replaced'],
-  master: ['chosen'],
-  follows: ['replaced', 'chosen'],
-  answered: ['asked'],
-};
-/** Notes join these chapters only if they are about the same process. */
-const personal: ReadonlySet<SummaryType> = new Set<SummaryType>(['replaced', 'asked']);
-
-/** The latest chapter that a note can join. */
-function chapterFor(chapters: readonly Gathered[], { type, about }: Place): Gathered | null {
-  if (type === 'action') return null;
-  const others = explains[type] ?? [];
-  for (const chapter of chapters.toReversed()) {
-    const isSame = about === '' || chapter.about === about;
-    if (chapter.type === type && isSame) return chapter;
-    if (others.includes(chapter.type) && (isSame || !personal.has(chapter.type))) return chapter;
-    if (isTurn(chapter) || (type === 'answered' && chapter.type === 'redirected')) return null;
+/** Which chapters end with this note. */
+function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
+  const those =
+    (name: string, ...types: readonly NotedType[]) =>
+    (chapter: Gathered) =>
+      chapter.about === name && types.includes(chapter.type);
+  const isWait = (chapter: Gathered): boolean =>
+    chapter.type === 'election' && !has(chapter, 'electionStarted');
+  const isOwnWait = (chapter: Gathered): boolean =>
+    isWait(chapter) && chapter.notes.some(({ process }) => process === note.process);
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+    case 'exited':
+      return (chapter) =>
+        effects.includes(chapter.type) || those(note.process, ...efforts)(chapter) || isOwnWait(chapter);
+    case 'frozen':
+    case 'cut':
+      return ({ type }) => effects.includes(type);
+    case 'restarted':
+    case 'thawed':
+    case 'healed':
+      return ({ type }) => effects.includes(type) || beliefs.includes(type);
+    case 'pfail':
+    case '+sdown':
+      return (chapter) =>
+        those(note.about, 'heardAgain')(chapter) ||
+        (those(note.about, 'replaced')(chapter) && has(chapter, 'demoted'));
+    case 'pfailCleared':
+    case '-sdown':
+      return those(note.about, ...doubts);
+    case 'failCleared':
+      return (chapter) =>
+        those(note.about, ...doubts)(chapter) ||
+        (isWait(chapter) && chapter.notes[0].context?.master === note.about);
+    case 'clusterUp':
+      return ({ type }) => type === 'minority' || type === 'uncovered';
+    case 'electionExpired':
+    case 'replicates':
+    case 'nodeReset':
+    case 'manualFailoverStarted':
+    case 'manualFailoverTimedOut':
+      return (chapter) => those(note.process, 'election')(chapter) || isOwnWait(chapter);
+    case 'promoted':
+    case 'becameMaster':
+      return those(
+        note.process,
+        'election',
+        'ordered',
+        'followed',
+        'told',
+        'replaced',
+        'converted',
+        'copied',
+      );
+    case 'becameReplica':
+      return those(note.process, 'replaced', 'converted');
+    case '+try-failover':
+      return those(note.process, note.context?.isManual ? 'lead' : 'forced', 'chosen');
+    case '-failover-abort-not-elected':
+      return those(note.process, 'lead');
+    case 'operatorDone':
+      return ({ type }) => type === 'moved';
+    default:
+      return null;
   }
-  return null;
 }
 
-/** An election that has timed out is over; the next attempt is a new chapter. */
-const isOver = ({ notes }: Gathered): boolean => notes.at(-1)?.type === 'electionExpired';
-
-const togetherUs = 1_000_000;
+const TOGETHER_US = 1_000_000;
 
 /** The same action on several processes at about the same time is one chapter. */
-function sameAction(chapters: readonly Gathered[], { type, about }: Place, { at }: Note): Gathered | null {
-  const last = chapters.at(-1);
-  const isSame = type === 'action' && last?.type === type && last.about === about;
-  return isSame && at - (last.notes.at(-1)?.at ?? 0) <= togetherUs ? last : null;
+const isTogether = (chapters: readonly Gathered[], chapter: Gathered, { at }: Note): boolean =>
+  chapter === chapters.at(-1) && at - (chapter.notes.at(-1)?.at ?? 0) <= TOGETHER_US;
+
+function keepOpen({ open }: Known, chapter: Gathered): void {
+  const before = open.get(keyOf(chapter));
+  if (before) before.isOpen = false;
+  open.delete(keyOf(chapter));
+  open.set(keyOf(chapter), chapter);
 }
 
-export function gather(notes: readonly Note[], world: ChapterContext): readonly Gathered[] {
-  const known = beginning(world);
+/** Returns false if the note needs an open chapter there and finds none. */
+function add(chapters: Gathered[], note: Note, place: Place, known: Known): boolean {
+  const { type, about, how, renames } = place;
+  const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
+  if (chapter && (type !== 'action' || isTogether(chapters, chapter, note))) {
+    chapter.notes.push(note);
+    if (renames === undefined) return true;
+    known.open.delete(keyOf(chapter));
+    chapter.about = renames;
+    keepOpen(known, chapter);
+    return true;
+  }
+  if (how === 'joins') return false;
+  const begun: Gathered = { type, about, notes: [note], isOpen: true };
+  chapters.push(begun);
+  keepOpen(known, begun);
+  return true;
+}
+
+export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
+  const known = beginning(scripted);
   const chapters: Gathered[] = [];
   for (const note of notes) {
-    const place = placeOf(note, known);
-    learn(known, note);
     if (isSetUp(known, note)) known.setUp.add(note.n);
-    else if (place) add(chapters, note, place, known);
+    else placesOf(note, known).some((place) => add(chapters, note, place, known));
+    learn(known, note);
+    const ends = endedBy(note);
+    if (!ends) continue;
+    for (const [key, chapter] of known.open) {
+      if (!ends(chapter)) continue;
+      chapter.isOpen = false;
+      known.open.delete(key);
+    }
   }
   return chapters;
-}
-
-function add(chapters: Gathered[], note: Note, place: Place, { masters }: Known): void {
-  const { type, about, joins } = place;
-  const chapter = sameAction(chapters, place, note) ?? chapterFor(chapters, place);
-  if (chapter && !isOver(chapter)) chapter.notes.push(note);
-  else if (!joins) chapters.push({ type, about, notes: [note], masters: new Set(masters) });
 }

@@ -1,35 +1,34 @@
-// The story in chapters, made from the notes of a run in reading order. Pure.
-import type { Note, RunInfo } from '../../run';
+// The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+import type { NodeView, Note, RunInfo } from '../../run';
 import { scriptOf } from '../../offers/guide';
-import type { Chapter, ChapterContext } from './chapter';
+import type { Chapter } from './chapter';
 import { gather } from './gather';
 import { summarize } from './summarize';
 
 export type { Chapter } from './chapter';
 
-type Run = Pick<RunInfo, 'config' | 'preset'>;
+const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
-/** The engine names all masters first, then the replicas of each master in turn. */
-export function worldOf({ config, preset }: Run): ChapterContext {
-  const { deployment, masters: count, replicas } = config;
-  const masters = Array.from({ length: deployment === 'cluster' ? count : 1 }, (_, index) => `n${index + 1}`);
-  const follows = masters.flatMap((master, index) =>
-    Array.from(
-      { length: replicas },
-      (_, nth) => [`n${masters.length + index * replicas + nth + 1}`, master] as const,
-    ),
-  );
-  return { masters, follows: new Map(follows), scripted: scriptOf(preset) };
-}
-
-export function chaptersOf(notes: readonly Note[], run: Run): readonly Chapter[] {
-  const world = worldOf(run);
-  return gather(notes, world).flatMap((gathered) => {
-    const summary = summarize(gathered, world);
+export function chaptersOf(notes: readonly Note[], { preset }: Pick<RunInfo, 'preset'>): readonly Chapter[] {
+  const scripted = scriptOf(preset);
+  const chapters = gather(notes, scripted).flatMap((gathered) => {
+    const summary = summarize(gathered, scripted);
     const [first] = gathered.notes;
-    if (!summary || !first) return [];
     // The chapter of an election also has the wait before it, but its time is that of the election.
     const { at } = gathered.notes.find(({ type }) => type === 'electionStarted') ?? first;
-    return [{ key: `${gathered.type} ${first.n}`, at, notes: gathered.notes, summary }];
+    return summary ? [{ key: `${gathered.type} ${first.n}`, at, notes: gathered.notes, summary }] : [];
   });
+  return chapters.toSorted(byTime);
+}
+
+export function withConditions(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
+  const conditions = nodes.flatMap((node) =>
+    (node.role === 'sentinel' ? [] : (node.history ?? [])).map(({ from: at, ...past }): Chapter => ({
+      key: `${past.condition} ${node.name} ${at}`,
+      at,
+      notes: [],
+      summary: { type: 'condition', node: node.name, ...past },
+    })),
+  );
+  return conditions.length === 0 ? chapters : [...chapters, ...conditions].toSorted(byTime);
 }

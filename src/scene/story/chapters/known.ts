@@ -1,39 +1,47 @@
-// What is known after each note: which processes are out of reach, which have slots, which master each replica follows.
-// Boundary: learns from notes only, one after the other.
+// What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
+import { hasSeat } from '../../../engine/names';
 import type { Note } from '../../run';
-import type { ChapterContext } from './chapter';
+import type { Gathered, NotedType } from './chapter';
 
 export interface Known {
+  /** The chapters that notes may still join, by `keyOf`, the oldest first. */
+  readonly open: Map<string, Gathered>;
   /** Dead or frozen. */
   readonly stopped: Set<string>;
-  /** On the smaller side of a cut. */
+  /** Cut off from more than half of all nodes. */
   readonly isolated: Set<string>;
-  /** Masters with slots. */
-  readonly masters: Set<string>;
-  /** Replica -> master. */
-  readonly follows: Map<string, string>;
-  /** The nodes that have taken over since the last fault. */
+  /** The story has told that others suspect them. */
+  readonly doubted: Set<string>;
+  /** The nodes that have taken over, and the masters that sentinels have replaced. */
   readonly successors: Set<string>;
+  readonly replaced: Set<string>;
   /** Numbers of the notes of a person's commands. */
   readonly asked: Set<number>;
   /** Numbers of the notes that set up the preset, and of those that followed from them. */
   readonly setUp: Set<number>;
-  /** There was an action. */
-  touched: boolean;
   readonly scripted: ReadonlySet<number>;
 }
 
-export const beginning = ({ masters, follows, scripted }: ChapterContext): Known => ({
+export const beginning = (scripted: ReadonlySet<number>): Known => ({
+  open: new Map(),
   stopped: new Set(),
   isolated: new Set(),
-  masters: new Set(masters),
-  follows: new Map(follows),
+  doubted: new Set(),
   successors: new Set(),
+  replaced: new Set(),
   asked: new Set(),
   setUp: new Set(),
-  touched: false,
   scripted,
 });
+
+export const keyOf = ({ type, about }: Pick<Gathered, 'type' | 'about'>): string => `${type} ${about}`;
+
+/** The latest open chapter of a kind. */
+export const latest = (
+  { open }: Known,
+  type: NotedType,
+  fits: (chapter: Gathered) => boolean = () => true,
+): Gathered | undefined => [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
 
 /** The preset's settings are told when it opens; its faults are part of the story. */
 const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
@@ -43,53 +51,57 @@ export const isSetUp = ({ setUp, scripted }: Known, { type, at, causes }: Note):
 
 export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
 
-/** The side that a cut shuts off: the smaller one. */
-export const smallerSide = (from: readonly string[], to: readonly string[]): readonly string[] =>
-  from.length <= to.length ? from : to;
-
-function takeOver({ masters, follows, successors }: Known, name: string): void {
-  const former = follows.get(name);
-  if (former !== undefined) masters.delete(former);
-  masters.add(name);
-  follows.delete(name);
-  successors.add(name);
+function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
+  const isMost = (side: readonly string[]): boolean =>
+    2 * side.filter(hasSeat).length > (context?.nodes ?? Infinity);
+  return (isMost(to) ? from : isMost(from) ? to : []).filter(hasSeat);
 }
 
-export function learn(known: Known, note: Note): void {
-  const { stopped, isolated, masters, follows, asked } = known;
+export function learn({ stopped, isolated, doubted, successors, replaced, asked }: Known, note: Note): void {
   switch (note.type) {
     case 'killed':
     case 'unplugged':
     case 'frozen':
     case 'exited':
-      stopped.add(note.process);
-      known.touched = true;
-      return;
+      successors.delete(note.process);
+      if (hasSeat(note.process)) stopped.add(note.process);
+      break;
     case 'restarted':
     case 'thawed':
       stopped.delete(note.process);
-      return;
+      break;
     case 'cut':
-      for (const name of smallerSide(note.from, note.to)) isolated.add(name);
-      known.touched = true;
-      return;
+      for (const name of shutOff(note)) isolated.add(name);
+      break;
     case 'healed':
       if (note.from.length === 0) isolated.clear();
-      else for (const name of smallerSide(note.from, note.to)) isolated.delete(name);
-      return;
+      for (const name of [...note.from, ...note.to]) isolated.delete(name);
+      break;
+    case 'pfail':
+    case '+sdown':
+      if (!isolated.has(note.process)) doubted.add(note.about);
+      break;
+    case 'pfailCleared':
+    case 'failCleared':
+    case '-sdown':
+      doubted.delete(note.about);
+      break;
     case 'command':
+    case 'typed':
       asked.add(note.n);
-      return;
+      break;
     case 'promoted':
     case 'becameMaster':
-      return takeOver(known, note.process);
+      successors.add(note.process);
+      break;
+    case '+switch-master':
+      replaced.add(note.from);
+      break;
     case 'demoted':
     case 'becameReplica':
-    case 'replicates':
-    case 'replicaMigrated':
-      masters.delete(note.process);
-      follows.set(note.process, note.master);
-      return;
+      replaced.delete(note.process);
+      successors.delete(note.process);
+      break;
     default:
   }
 }

@@ -1,146 +1,232 @@
 // The chapter of each note: its kind, and the process that it is about. Null is for routine, which is in no chapter.
 // The compiler asks for the place of every new type of note.
 import type { NoteOf } from '../../../i18n/catalogue';
-import type { SummaryType } from '../../../i18n/chapters';
 import type { ActionNote } from '../../../engine/record';
 import type { Note, NoteType } from '../../run';
-import { isCalm } from './known';
+import { all } from './chapter';
+import type { Gathered, NotedType } from './chapter';
+import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
-import { isClientName } from '../../../engine/names';
 
 export interface Place {
-  readonly type: SummaryType;
+  readonly type: NotedType;
   readonly about: string;
-  /** It joins a chapter, but never begins one. */
-  readonly joins?: true;
+  /** `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes one if there is none. */
+  readonly how: 'joins' | 'opens' | 'begins';
+  /** What the chapter is about from this note on. */
+  readonly renames?: string;
 }
 
-const opens = (type: SummaryType, about = ''): Place => ({ type, about });
-const joins = (type: SummaryType, about = ''): Place => ({ type, about, joins: true });
+/** Of several places, the note takes the first that works. */
+type Choice = Place | null | readonly (Place | null)[];
+
+const opens = (type: NotedType, about = ''): Place => ({ type, about, how: 'opens' });
+const joins = (type: NotedType, about = ''): Place => ({ type, about, how: 'joins' });
+const begins = (type: NotedType, about = ''): Place => ({ type, about, how: 'begins' });
+const into = (chapter: Gathered | undefined): Place | null =>
+  chapter ? joins(chapter.type, chapter.about) : null;
+
+const commandOf = ({ causes }: Note, { asked }: Known): string =>
+  `${causes.find((cause) => asked.has(cause)) ?? ''}`;
 
 /** All redirects of a person's command are told; those of a workload only if they matter to the story. */
-function redirectPlace(note: Note & { readonly to: string }, known: Known): Place | null {
-  const begin = note.type === 'redirected' ? opens : joins;
-  const asked = note.causes.find((cause) => known.asked.has(cause));
-  if (asked !== undefined) return begin('redirected', `${asked}`);
-  if (known.successors.has(note.to)) return begin('followed', note.to);
-  return isCalm(known) ? begin('redirected') : null;
+function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: Known): Choice {
+  const place = note.type === 'redirected' ? opens : joins;
+  const command = commandOf(note, known);
+  if (command !== '') return place('redirected', command);
+  if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
+  return isCalm(known) ? place('redirected') : null;
+}
+
+/** The answer is told with its command, unless a redirect came between them. */
+function replyPlace(note: Note, known: Known): Choice {
+  const command = commandOf(note, known);
+  return [
+    known.open.has(keyOf(joins('redirected', command))) ? null : joins('asked', command),
+    begins('answered'),
+  ];
 }
 
 /** Actions of the same kind by the same person, or by chaos, are told together. */
-const actionOf = (note: Note, { scripted }: Known): string =>
-  [note.type, 'by' in note ? note.by : scripted.has(note.at), 'disk' in note ? note.disk : ''].join(' ');
+const action = (note: Note, { scripted }: Known): Place =>
+  opens(
+    'action',
+    [note.type, 'by' in note ? note.by : scripted.has(note.at), 'disk' in note, 'address' in note].join(' '),
+  );
 
-/** All replicas of a master take part in the same election. */
-const electionOf = (candidate: string, { follows }: Known): string => follows.get(candidate) ?? candidate;
-
-function pfailPlace({ process, about }: Note & { readonly about: string }, { isolated }: Known): Place {
-  return isolated.has(process) && !isolated.has(about) ? opens('minority') : opens('suspected', about);
+/** A node that is cut off from most others suspects them all. Its story is told when it loses the majority. */
+function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): Place {
+  if (context?.symptom === 'oldAddress') return opens('oldAddress');
+  return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
 }
 
+function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open }: Known): Place {
+  if (context?.symptom === 'oldAddress') return opens('oldAddress');
+  const told = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
+  return (told === context?.symptom ? opens : begins)('missed', about);
+}
+
+const heardPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
+  joins('heardAgain', about),
+  joins('replaced', about),
+  type === 'failCleared' || doubted.has(about) ? begins('heardAgain', about) : null,
+];
+
+/** A node without any master has been reset. That the cluster is down after a FAIL is part of that chapter. */
+function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, known: Known): Choice {
+  if (context?.masters === 0) return joins('reset', process);
+  return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
+}
+
+/** The replicas of a master wait together. The chapter goes to the first that asks for votes. */
+const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
+
+/** A copy belongs to the one before it if that was broken off, or ended at the buffer's limit. */
+function copyPlace({ process, master }: NoteOf<'fullResync'>, { open }: Known): Place {
+  const before = open.get(keyOf(joins('copied', process)));
+  if (!before) return begins('copied', process);
+  const last = all(before, 'fullResync').at(-1);
+  const isSince = ({ n }: Note): boolean => n > (last?.n ?? 0);
+  const isAgain =
+    all(before, 'outputLimitReached').some(isSince) || !all(before, 'replicaLinkUp').some(isSince);
+  return (isAgain && last?.master === master ? joins : begins)('copied', process);
+}
+
+/** The chapter of the sentinel whose command has caused the note. */
+const orderedIn = (type: NotedType, { causes }: Note, known: Known): Place | null =>
+  into(latest(known, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
+
+function replicaPlace(note: Note, known: Known): Choice {
+  const isConverted = note.context?.isMaster && commandOf(note, known) === '';
+  const converted = isConverted ? [joins('replaced', note.process), joins('converted', note.process)] : [];
+  return [...converted, orderedIn('chosen', note, known), begins('follows', note.process)];
+}
+
+function assignedPlace({ owner, process, context }: NoteOf<'slotsAssigned'>): Place {
+  if (owner !== process || context?.previousOwner === owner) return joins('moved');
+  return opens('moved', context?.previousOwner ? '' : 'unowned');
+}
+
+/** While nodes are missing, these errors only repeat what the story has told. */
+const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
+
+const did = (): Place => begins('did');
+const choosing = ({ process }: Note): Place => joins('chosen', process);
+
 type Places = {
-  readonly [K in Exclude<NoteType, ActionNote['type']>]:
-    ((note: NoteOf<K>, known: Known) => Place | null) | null;
+  readonly [K in Exclude<NoteType, ActionNote['type']> | 'repointed']:
+    ((note: NoteOf<K>, known: Known) => Choice) | null;
 };
 
 const places: Places = {
-  killed: (note, known) => opens('action', actionOf(note, known)),
-  unplugged: (note, known) => opens('action', actionOf(note, known)),
-  frozen: (note, known) => opens('action', actionOf(note, known)),
-  thawed: (note, known) => opens('action', actionOf(note, known)),
-  restarted: (note, known) => opens('action', actionOf(note, known)),
-  cut: (note) => opens(note.type, `${note.n}`),
-  healed: (note) => opens(note.type, `${note.n}`),
-  linkChanged: (note) => opens('did', `${note.n}`),
-  cpuChanged: (note) => opens('did', `${note.n}`),
-  tampered: (note) => opens('did', `${note.n}`),
-  chaosChanged: (note) => opens('did', `${note.n}`),
-  failoverStarted: (note) => opens('did', `${note.n}`),
-  failoverAborted: (note) => opens('did', `${note.n}`),
-  simulatedFailure: (note) => opens('did', `${note.n}`),
-  command: (note) => opens(note.process.startsWith('op') ? 'did' : 'asked', `${note.n}`),
+  killed: action,
+  unplugged: action,
+  frozen: action,
+  thawed: action,
+  restarted: action,
+  cut: () => begins('cut'),
+  healed: () => begins('healed'),
+  repointed: (note) => begins('repointed', note.process),
+  linkChanged: did,
+  cpuChanged: did,
+  tampered: did,
+  chaosChanged: did,
+  failoverStarted: did,
+  failoverAborted: did,
+  simulatedFailure: did,
+  slotsReleased: did,
+  command: (note) => (note.process === 'op' ? did() : begins('asked', `${note.n}`)),
   operatorDone: () => joins('moved'),
-  loaded: (note) => opens('loaded', note.process),
-  exited: (note) => opens('ended', note.process),
-  pfail: (note, known) => pfailPlace(note, known),
+  loaded: (note) => begins('loaded', note.process),
+  exited: (note) => begins('ended', note.process),
+  pfail: pfailPlace,
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
-  pfailCleared: (note) => joins('suspected', note.about),
-  fail: (note) => (note.by === 'quorum' ? opens('failed', note.about) : joins('failed', note.about)),
-  failCleared: (note) => opens('heardAgain', note.about),
-  electionScheduled: (note, known) => opens('election', electionOf(note.process, known)),
-  electionStarted: (note, known) => opens('election', electionOf(note.process, known)),
-  electionPostponed: (note, known) => joins('election', electionOf(note.process, known)),
-  voteCounted: (note, known) => joins('election', electionOf(note.process, known)),
-  electionExpired: (note, known) => joins('election', electionOf(note.process, known)),
-  voted: (note, known) => joins('election', electionOf(note.for, known)),
-  voteRefused: (note, known) => joins('election', electionOf(note.for, known)),
-  electionRefused: (note) => opens('standsNot', note.process),
-  promoted: (note) => opens('promoted', note.process),
+  pfailCleared: heardPlace,
+  fail: (note) => (note.by === 'quorum' ? opens : joins)('failed', note.about),
+  failCleared: heardPlace,
+  electionScheduled: (note) => opens('election', waitOf(note)),
+  electionStarted: (note) => [
+    { ...joins('election', waitOf(note)), renames: note.process },
+    begins('election', note.process),
+  ],
+  electionPostponed: (note, known) => orderedIn('election', note, known),
+  voteCounted: (note) => joins('election', note.process),
+  electionExpired: (note) => joins('election', note.process),
+  voted: (note) => joins('election', note.for),
+  voteRefused: (note) => joins('election', note.for),
+  electionRefused: (note) => begins('standsNot', note.process),
+  promoted: (note) => begins('promoted', note.process),
   slotsUpdated: (note) => joins('promoted', note.owner),
   updateSent: (note) => joins('promoted', note.owner),
-  demoted: (note) => opens('replaced', note.process),
-  clusterDown: (note) => (note.why === 'minority' ? opens('minority') : opens('uncovered')),
-  clusterUp: () => joins('uncovered'),
-  manualFailoverStarted: (note) => opens('ordered', note.process),
+  demoted: (note) => begins('replaced', note.process),
+  clusterDown: downPlace,
+  clusterUp: (_, known) => [joins('uncovered'), joins('minority'), into(latest(known, 'promoted'))],
+  manualFailoverStarted: (note) => begins('ordered', note.process),
   writesPaused: (note) => joins('ordered', note.for),
   manualFailoverReady: (note) => joins('ordered', note.process),
   manualFailoverTimedOut: (note) => joins('ordered', note.process),
-  '+sdown': (note) => opens('missed', note.about),
+  '+sdown': sdownPlace,
   downReported: (note) => joins('missed', note.about),
   '+odown': (note) => opens('down', note.about),
-  '-sdown': (note) => opens('heardAgain', note.about),
-  '+try-failover': (note) => opens('lead', note.process),
+  '-sdown': heardPlace,
+  '+try-failover': (note) => begins(note.context?.isManual ? 'forced' : 'lead', note.process),
   '+vote-for-leader': (note) => joins('lead', note.for),
   leaderVoteReceived: (note) => joins('lead', note.process),
-  '+elected-leader': (note) => joins('lead', note.process),
+  '+elected-leader': (note) => [joins('forced', note.process), joins('lead', note.process)],
   '-failover-abort-not-elected': (note) => joins('lead', note.process),
-  '+selected-slave': () => opens('chosen'),
-  '+failover-state-send-slaveof-noone': () => joins('chosen'),
-  '+failover-state-wait-promotion': () => joins('chosen'),
-  '+promoted-slave': () => joins('chosen'),
-  '+failover-state-reconf-slaves': () => joins('chosen'),
-  '+slave-reconf-sent': () => joins('chosen'),
-  '+slave-reconf-inprog': () => joins('chosen'),
-  '+slave-reconf-done': () => joins('chosen'),
-  '-slave-reconf-sent-timeout': () => joins('chosen'),
-  '+slave-reconf-sent-be': () => joins('chosen'),
-  '-failover-abort-slave-timeout': () => joins('chosen'),
-  '-failover-abort-no-good-slave': (note) => opens('noneChosen', note.process),
+  '+selected-slave': (note) => begins('chosen', note.process),
+  '+failover-state-send-slaveof-noone': choosing,
+  '+failover-state-wait-promotion': choosing,
+  '+promoted-slave': choosing,
+  '+failover-state-reconf-slaves': choosing,
+  '+slave-reconf-sent': choosing,
+  '+slave-reconf-inprog': choosing,
+  '+slave-reconf-done': choosing,
+  '-slave-reconf-sent-timeout': choosing,
+  '+slave-reconf-sent-be': choosing,
+  '-failover-abort-slave-timeout': choosing,
+  '-failover-abort-no-good-slave': (note) => begins('noneChosen', note.process),
   '+switch-master': (note) => opens('told', note.to),
-  '+convert-to-slave': (note) => opens('replaced', note.about),
-  '+tilt': (note) => opens('tilt', note.process),
+  '+convert-to-slave': ({ about }, { replaced }) => [
+    joins('replaced', about),
+    opens(replaced.has(about) ? 'replaced' : 'converted', about),
+  ],
+  '+tilt': (note) => begins('tilt', note.process),
   '-tilt': (note) => joins('tilt', note.process),
-  becameMaster: (note) => opens('master', note.process),
-  becameReplica: (note) => opens('follows', note.process),
-  replicaMigrated: (note) => opens('follows', note.process),
-  replicates: (note) =>
-    note.why === 'told' ? opens('follows', note.process) : joins('promoted', note.master),
-  fullResync: (note) => opens('copied', note.process),
+  becameMaster: (note, known) => [orderedIn('chosen', note, known), begins('master', note.process)],
+  becameReplica: replicaPlace,
+  replicaMigrated: (note) => begins('follows', note.process),
+  replicates: (note) => [
+    note.why === 'followed' ? joins('promoted', note.master) : null,
+    begins('follows', note.process),
+  ],
+  fullResync: copyPlace,
   replicaLinkUp: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
-  writeLost: () => opens('lost'),
+  writeLost: (note) => opens('lost', note.why),
   slotOpened: () => opens('moved'),
-  slotsAssigned: () => opens('moved'),
-  slotsReleased: () => opens('moved'),
-  keyMigrated: () => opens('moved'),
+  slotsAssigned: assignedPlace,
+  keyMigrated: () => joins('moved'),
   migrationFailed: () => joins('moved'),
   slotClosed: () => joins('moved'),
   keysDeleted: () => joins('moved'),
-  added: (note) => opens('joined', note.process),
-  meetStarted: (note) => joins('joined', note.process),
-  met: (note) => joins('joined', note.process),
+  added: (note) => begins('added', note.process),
+  meetStarted: (note) => joins('added', note.process),
+  met: (note) => (note.context?.isNewcomer ? opens : joins)('joined', note.process),
   nodeLearned: (note) => joins('joined', note.about),
   forgotten: (note) => opens('forgotten', note.about),
-  nodeReset: (note) => opens('reset', note.process),
-  redirected: (note, known) => redirectPlace(note, known),
-  redirectFollowed: (note, known) => redirectPlace(note, known),
-  slotTableUpdated: (_, known) =>
-    known.successors.size > 0 ? opens('followed', [...known.successors].at(-1)) : null,
-  foundMaster: (note, known) => (known.touched ? opens('followed', note.master) : null),
-  reply: (note, known) => opens('answered', `${note.causes.find((cause) => known.asked.has(cause)) ?? ''}`),
-  gaveUp: (note) => (isClientName(note.process) ? joins('asked') : null),
-  clientError: (note, known) =>
-    isCalm(known) || note.error.startsWith('NOREPLICAS') ? opens('refused', note.from) : null,
+  nodeReset: (note) => begins('reset', note.process),
+  redirected: redirectPlace,
+  redirectFollowed: redirectPlace,
+  slotTableUpdated({ context }, { successors }) {
+    const found = [...successors].findLast((name) => context?.owners?.includes(name));
+    return found === undefined ? null : opens('followed', found);
+  },
+  foundMaster: (note, known) => (known.successors.has(note.master) ? opens('followed', note.master) : null),
+  reply: replyPlace,
+  gaveUp: (note, known) => joins('asked', commandOf(note, known)),
+  clientError: ({ error }, known) =>
+    isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null,
   staleRead: (note) => opens('stale', note.from),
   violation: (note) => opens('fault', note.rule),
   handshakeFailed: null,
@@ -201,12 +287,8 @@ const places: Places = {
 };
 
 /** A note without an entry in the table belongs to an action. The compiler cannot follow that each type has its own function. */
-export function placeOf(note: Note, known: Known): Place | null {
-  if (!Object.hasOwn(places, note.type)) return opens('did', `${note.n}`);
-  return (
-    (places[note.type as keyof Places] as ((note: Note, known: Known) => Place | null) | null)?.(
-      note,
-      known,
-    ) ?? null
-  );
+export function placesOf(note: Note, known: Known): readonly Place[] {
+  if (!Object.hasOwn(places, note.type)) return [did()];
+  const choose = places[note.type as keyof Places] as ((note: Note, known: Known) => Choice) | null;
+  return [choose?.(note, known) ?? null].flat().filter((place) => place !== null);
 }

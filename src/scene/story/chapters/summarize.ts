@@ -1,142 +1,117 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
-import { keySlot } from '../../../engine';
-import type { By, ChapterSummary, SummaryOf, SummaryType } from '../../../i18n/chapters';
+// The page gets only some notes of a kind (worker/story.ts), so totals come from a note's context, never from counting.
+import type { By, ChapterSummary, Side } from '../../../i18n/chapters';
 import { commandText, replyText } from '../../../i18n/wire';
-import type { Note, NoteType } from '../../run';
-import type { Gathered, ChapterContext } from './chapter';
-import { inOrder, isClientName } from '../../../engine/names';
+import type { Note } from '../../run';
+import { all, distinct, has, processesOf } from './chapter';
+import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
+import { failovers } from './failovers';
+import { hasSeat, isClientName, isWorkloadName } from '../../../engine/names';
 
-type NoteOf<K extends NoteType> = Extract<Note, { readonly type: K }>;
-
-const all = <K extends NoteType>({ notes }: Gathered, ...types: readonly K[]): NoteOf<K>[] =>
-  notes.filter((note): note is NoteOf<K> => types.some((type) => type === note.type));
-const has = ({ notes }: Gathered, type: NoteType): boolean => notes.some((note) => note.type === type);
-/** Each name once, n2 before n10. */
-const distinct = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
-const first = ({ notes }: Gathered): Note => notes[0] as Note;
-
-const byWhom = (note: Note, { scripted }: ChapterContext): By =>
+const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
 
-type Summarize<K extends SummaryType> = (
-  chapter: Gathered,
-  world: ChapterContext,
-) => Omit<SummaryOf<K>, 'type'> | null;
-
-const action: Summarize<'action'> = (chapter, world) => {
+const action: Summarize<'action'> = (chapter, scripted) => {
   const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   if (!note) return null;
   const did = note.type === 'restarted' && note.disk === 'empty' ? 'emptied' : note.type;
-  return { did, who: distinct(chapter.notes.map(({ process }) => process)), by: byWhom(note, world) };
+  return { did, who: processesOf(chapter.notes), by: byWhom(note, scripted), hasMoved: 'address' in note };
 };
 
-/** The masters that suspect it, by their own notes and by the reports of others. */
-const suspected: Summarize<'suspected'> = (chapter) => {
-  const held = all(chapter, 'pfail');
-  const back = new Set(all(chapter, 'pfailCleared').map(({ process }) => process));
-  const reported = all(chapter, 'failureReported').map(({ by }) => by);
-  const named = distinct([...held.map(({ process }) => process), ...reported]);
+/** Terminals and the like are named only on a side that has nothing else. */
+function sideOf(names: readonly string[], other: readonly string[], { context }: Note): Side {
+  const nodes = distinct(names.filter(hasSeat));
+  const clients = names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
+  const opposite = other.filter(hasSeat).length;
   return {
-    node: chapter.about,
-    by: named.filter((name) => chapter.masters.has(name) && !back.has(name)),
-    silence: held[0]?.silence ?? 0,
+    nodes: nodes.length + clients === 0 ? names : nodes,
+    isRest: nodes.length + opposite === context?.nodes && opposite > 0,
+    clients: clients > 0 && clients === context?.clients ? 'all' : clients,
   };
+}
+
+const cut: Summarize<'cut'> = (chapter, scripted) => {
+  const [note] = all(chapter, 'cut');
+  if (!note) return null;
+  const sides = [sideOf(note.from, note.to, note), sideOf(note.to, note.from, note)] as const;
+  const [from, to] =
+    note.oneWay || sides[0].nodes.length <= sides[1].nodes.length ? sides : [sides[1], sides[0]];
+  return { from, to, oneWay: note.oneWay, by: byWhom(note, scripted) };
 };
 
-const failed: Summarize<'failed'> = (chapter) => ({
-  node: chapter.about,
-  have: Math.floor(chapter.masters.size / 2) + 1,
-  masters: chapter.masters.size,
-});
-
-const election: Summarize<'election'> = (chapter) => {
-  const started = all(chapter, 'electionStarted').at(-1);
-  const scheduled = all(chapter, 'electionScheduled').toSorted((a, b) => a.delay - b.delay)[0];
-  const node = (started ?? scheduled)?.process ?? chapter.about;
-  const counted = all(chapter, 'voteCounted');
-  const yes = distinct(counted.map(({ from }) => from));
-  const refused = all(chapter, 'voteRefused').map(({ process }) => process);
-  const need = started?.needed ?? 0;
-  const answered = new Set([...yes, ...refused, node, chapter.about]); // the failed master is not asked
-  return {
-    node,
-    step: !started
-      ? 'waits'
-      : has(chapter, 'electionExpired')
-        ? 'expired'
-        : yes.length >= need
-          ? 'won'
-          : 'asks',
-    delay: scheduled?.delay ?? 0,
-    yes,
-    need,
-    unanswered: [...chapter.masters].filter((name) => !answered.has(name)),
-  };
-};
-
-const lead: Summarize<'lead'> = (chapter) => {
-  const heard = all(chapter, 'leaderVoteReceived');
-  const voters = all(chapter, '+vote-for-leader').filter((vote) => vote.for === chapter.about);
-  const yes = distinct([...voters.map(({ process }) => process), ...heard.map(({ from }) => from)]);
-  return {
-    node: chapter.about,
-    yes,
-    need: heard[0]?.needed ?? 0,
-    step: has(chapter, '+elected-leader')
-      ? 'won'
-      : has(chapter, '-failover-abort-not-elected')
-        ? 'expired'
-        : 'asks',
-  };
-};
-
-/** The page gets only some notes of a reshard, so the slots cannot be counted here. */
+/** A slot has moved when its new owner has taken it. The page gets such a note for each pair of nodes. */
 const moved: Summarize<'moved'> = (chapter) => {
-  const opened = all(chapter, 'slotOpened');
-  const assigned = all(chapter, 'slotsAssigned').map(({ owner }) => owner);
-  const from = opened.filter(({ how }) => how === 'migrating').map(({ process }) => process);
-  const to = opened.filter(({ how }) => how === 'importing').map(({ process }) => process);
-  return {
-    from: distinct(from),
-    to: distinct(to.length > 0 ? to : assigned),
-    done: has(chapter, 'operatorDone') || has(chapter, 'slotClosed'),
-  };
+  const taken = all(chapter, 'slotsAssigned').filter(
+    ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
+  );
+  const [end] = all(chapter, 'operatorDone');
+  const hasFailed = end?.ok === false;
+  const last = taken.at(-1);
+  if (last) {
+    const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
+    return {
+      from,
+      to: processesOf(taken),
+      step: last.context?.isOperating && chapter.isOpen ? 'moving' : 'done',
+      hasFailed,
+    };
+  }
+  const ends = (how: string): string[] =>
+    distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
+  return { from: ends('migrating'), to: ends('importing'), step: 'opened', hasFailed };
 };
 
-const asked: Summarize<'asked'> = (chapter) => {
-  const note = first(chapter);
-  if (note.type !== 'command') return null;
-  const [verb = '', key] = note.argv;
-  const isClient = isClientName(note.process);
+const copied: Summarize<'copied'> = (chapter) => {
+  const copies = all(chapter, 'fullResync');
+  const last = copies.at(-1);
+  if (!last) return null;
+  const done = all(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
+  const drops = all(chapter, 'outputLimitReached').filter(({ process }) => process === last.master).length;
+  return { node: last.process, master: last.master, bytes: last.bytes, done, attempts: copies.length, drops };
+};
+
+const asked: Summarize<'asked'> = (chapter, scripted) => {
+  const [note] = all(chapter, 'command');
+  if (!note) return null;
   const reply = all(chapter, 'reply').at(-1);
   return {
     who: note.process,
     command: commandText(note.argv),
-    slot: isClient && key !== undefined && !/^(?:PING|CLUSTER|INFO)$/i.test(verb) ? keySlot(key) : null,
+    slot: isClientName(note.process) ? (note.context?.slot ?? null) : null,
     reply: reply ? replyText(reply.reply) : null,
+    by: byWhom(note, scripted),
+    gaveUp: !reply && has(chapter, 'gaveUp'),
   };
 };
 
+/** A workload always remembers. A person's command may have come from a client that does not follow redirects. */
 const redirected: Summarize<'redirected'> = (chapter) => {
-  const note = all(chapter, 'redirected')[0];
-  return note ? { by: note.process, to: note.to, how: note.how, slot: note.slot } : null;
+  const [note] = all(chapter, 'redirected');
+  if (!note) return null;
+  const remembers = note.causes.length === 0 || has(chapter, 'redirectFollowed');
+  return {
+    by: note.process,
+    to: note.to,
+    how: note.how,
+    slot: note.slot,
+    isOwner: note.context?.isOwner === true,
+    remembers,
+  };
 };
 
 const followed: Summarize<'followed'> = (chapter) => {
-  const found = all(chapter, 'foundMaster')[0];
-  const told = all(chapter, 'redirected')[0];
-  const went = all(chapter, 'redirectFollowed')[0];
-  const client = (found ?? went ?? all(chapter, 'slotTableUpdated')[0])?.process ?? '';
-  return { client, by: found?.from ?? told?.process ?? null, to: chapter.about };
+  const [note] = all(chapter, 'redirected', 'foundMaster', 'slotTableUpdated');
+  if (!note) return null;
+  const isRedirect = note.type === 'redirected';
+  return { by: isRedirect ? note.process : note.from, to: chapter.about, isRedirect };
 };
 
-const summarizers: { readonly [K in SummaryType]: Summarize<K> } = {
+const summarizers: Summarizers<NotedType> = {
+  ...failovers,
   action,
-  suspected,
-  failed,
-  election,
-  lead,
+  cut,
   moved,
+  copied,
   asked,
   redirected,
   followed,
@@ -149,85 +124,26 @@ const summarizers: { readonly [K in SummaryType]: Summarize<K> } = {
     const note = all(chapter, 'exited')[0];
     return note ? { node: note.process, how: note.how } : null;
   },
-  cut: (chapter, world) => {
-    const note = all(chapter, 'cut')[0];
-    if (!note) return null;
-    const { from, to, oneWay } = note;
-    return { from, to, oneWay, by: byWhom(note, world) };
-  },
-  healed: (chapter, world) => ({ by: byWhom(first(chapter), world) }),
-  heardAgain: ({ about }) => ({ node: about }),
-  standsNot: (chapter) => {
-    const note = all(chapter, 'electionRefused')[0];
-    return note ? { node: note.process, why: note.why } : null;
-  },
-  promoted: ({ about }) => ({ node: about }),
-  replaced: (chapter) => {
-    const note = all(chapter, 'demoted', 'becameReplica')[0];
-    return { node: chapter.about, master: note?.master ?? null };
-  },
-  minority: (chapter) => ({
-    nodes: distinct(all(chapter, 'pfail', 'clusterDown').map(({ process }) => process)),
-    refuses: has(chapter, 'clusterDown'),
+  healed: ({ notes: [note] }, scripted) => ({
+    by: byWhom(note, scripted),
+    isWhole: note.context?.isWhole === true,
   }),
-  uncovered: (chapter) => ({ nodes: distinct(all(chapter, 'clusterDown').map(({ process }) => process)) }),
-  ordered: (chapter) => {
-    const note = all(chapter, 'manualFailoverStarted')[0];
-    return note
-      ? {
-          node: note.process,
-          master: note.master,
-          how: note.how,
-          timedOut: has(chapter, 'manualFailoverTimedOut'),
-        }
-      : null;
-  },
-  missed: (chapter) => ({
-    node: chapter.about,
-    by: distinct([
-      ...all(chapter, '+sdown').map(({ process }) => process),
-      ...all(chapter, 'downReported').map(({ by }) => by),
-    ]),
-  }),
-  down: (chapter) => {
-    const note = all(chapter, '+odown').at(-1);
-    return note ? { node: note.about, have: note.count, quorum: note.quorum } : null;
-  },
-  chosen: (chapter) => {
-    const note = all(chapter, '+selected-slave')[0];
-    return note
-      ? {
-          by: note.process,
-          node: note.about,
-          done: has(chapter, '+promoted-slave') || has(chapter, 'becameMaster'),
-        }
-      : null;
-  },
-  noneChosen: ({ about }) => ({ by: about }),
-  told: (chapter) => {
-    const note = all(chapter, '+switch-master')[0];
-    return note ? { from: note.from, to: note.to } : null;
-  },
-  tilt: ({ about }) => ({ node: about }),
-  master: ({ about }) => ({ node: about }),
+  repointed: ({ about }) => ({ node: about }),
   follows: (chapter) => {
     const note = all(chapter, 'becameReplica', 'replicates', 'replicaMigrated')[0];
     return note
       ? { node: note.process, from: note.type === 'replicaMigrated' ? note.from : null, master: note.master }
       : null;
   },
-  copied: (chapter) => {
-    const note = all(chapter, 'fullResync')[0];
-    return note
-      ? { node: note.process, master: note.master, bytes: note.bytes, done: has(chapter, 'replicaLinkUp') }
-      : null;
-  },
   lost: (chapter) => {
-    const note = all(chapter, 'writeLost')[0];
-    return note ? { by: note.by, why: note.why } : null;
+    const [note] = all(chapter, 'writeLost');
+    if (!note) return null;
+    // A replica that ends with the last copy had received the write.
+    return { why: note.why === 'unreplicated' && note.process !== note.by ? 'memoryOnly' : note.why };
   },
-  joined: (chapter) => ({ node: chapter.about, done: has(chapter, 'met') }),
-  forgotten: ({ about }) => ({ node: about }),
+  added: ({ about }) => ({ node: about }),
+  joined: ({ about }) => ({ node: about }),
+  forgotten: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
   reset: (chapter) => {
     const note = all(chapter, 'nodeReset')[0];
     return note ? { node: note.process, how: note.how } : null;
@@ -250,8 +166,8 @@ const summarizers: { readonly [K in SummaryType]: Summarize<K> } = {
 };
 
 /** The table has a function for each type, but the compiler cannot follow that. */
-export function summarize(chapter: Gathered, world: ChapterContext): ChapterSummary | null {
+export function summarize(chapter: Gathered, scripted: ReadonlySet<number>): ChapterSummary | null {
   const { type } = chapter;
-  const told = (summarizers[type] as Summarize<typeof type>)(chapter, world);
+  const told = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);
   return told && ({ type, ...told } as ChapterSummary);
 }

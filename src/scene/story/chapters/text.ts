@@ -1,5 +1,9 @@
 // The words of a chapter. Pure.
-import type { ChapterTexts, ChapterSummary } from '../../../i18n/chapters';
+import { noteText, plain } from '../../../i18n';
+import type { Catalogue } from '../../../i18n';
+import { whoOf } from '../../../i18n/who';
+import type { Chapter } from './chapter';
+import type { ChapterSummary } from '../../../i18n/chapters';
 
 export interface ChapterText {
   readonly title: string;
@@ -7,10 +11,10 @@ export interface ChapterText {
 }
 
 /** The table has texts for each type of chapter, but the compiler cannot follow that. */
-export function chapterText(
-  { summary }: { readonly summary: ChapterSummary },
-  { summaries }: ChapterTexts,
-): ChapterText {
+export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogue): ChapterText {
+  if (summary.type === 'did')
+    return { title: note ? words.whole(whoOf(words, note), plain(noteText(words, note))) : '', line: '' };
+  const { summaries } = words.chapters;
   const { title, line } = summaries[summary.type] as {
     readonly title: (of: ChapterSummary) => string;
     readonly line?: (of: ChapterSummary) => string;

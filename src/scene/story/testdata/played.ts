@@ -29,7 +29,7 @@ export function begin(name: PresetName): Playing {
   const notes: Note[] = [];
   const before = new Map<string, number>();
   const note = (heard: Note): void => void (isShown(heard, before) && notes.push(heard));
-  const simulation = create(preset.config, preset.seed, { listener: { note } });
+  const simulation = create(preset.config, preset.seed, { listener: { note, withContext: true } });
   const script = [...preset.timeline];
   return {
     run(seconds) {

@@ -1,8 +1,6 @@
 // The story of the run in chapters, in reading order; steps that are still to come are grey.
 import { useState } from 'react';
 import type { ChapterTexts } from '../../../i18n/chapters';
-import { noteText, plain } from '../../../i18n';
-import { whoOf } from '../../../i18n/who';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { presetNamed } from '../../../runs/share/presets';
@@ -61,19 +59,20 @@ function ChapterItem({ chapter, texts, isLast }: ChapterProps) {
   const words = useWords();
   const [open, setOpen] = useState(false);
   const { summary, notes, at } = chapter;
-  const text = chapterText(chapter, texts);
-  const [note] = notes;
-  const isOwn = summary.type !== 'did' || !note;
-  const title = isOwn ? text.title : words.whole(whoOf(words, note), plain(noteText(words, note)));
+  const text = chapterText(chapter, words);
   return (
     <li
       className={`chapter hs-tone-${toneOfSummary(summary)}`}
       data-chapter={summary.type}
       data-last={isLast}
     >
-      <button type="button" className="chapter-title" aria-expanded={open} onClick={() => setOpen(!open)}>
-        {title}
-      </button>
+      {notes.length === 0 ? (
+        <strong className="chapter-title">{text.title}</strong>
+      ) : (
+        <button type="button" className="chapter-title" aria-expanded={open} onClick={() => setOpen(!open)}>
+          {text.title}
+        </button>
+      )}
       <button type="button" className="chapter-time" onClick={() => standAt(at)}>
         {texts.at(at)}
       </button>

@@ -1,7 +1,7 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
 import { useRunState } from '../../ui/runStores';
-import { chaptersOf } from '../../../scene/story/chapters';
+import { chaptersOf, withConditions } from '../../../scene/story/chapters';
 import type { Chapter } from '../../../scene/story/chapters';
 import { comingOf } from '../../../scene/story/chapters/ahead';
 import type { Coming } from '../../../scene/story/chapters/ahead';
@@ -9,7 +9,9 @@ import type { Coming } from '../../../scene/story/chapters/ahead';
 export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
   const notes = useRunState((state) => state.notes);
-  return useMemo(() => (run ? chaptersOf(notes, run) : []), [notes, run]);
+  const nodes = useRunState((state) => state.nodes);
+  const noted = useMemo(() => (run ? chaptersOf(notes, run) : []), [notes, run]);
+  return useMemo(() => withConditions(noted, nodes), [noted, nodes]);
 }
 
 export function useComing(chapters: readonly Chapter[]): Coming | null {

@@ -1,0 +1,173 @@
+// The claims of the chapters about what people and clients did.
+import { keySlot } from '../../../../src/engine';
+import { isAction } from '../../../../src/engine/actions/notes';
+import type { ClientState } from '../../../../src/engine/client/state';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import { keyCount } from '../../../../src/engine/server';
+import type { By, Side } from '../../../../src/i18n/chapters';
+import { commandText, replyText } from '../../../../src/i18n/wire';
+import { isBlocked, processOf, serverOf } from '../headlines/truth';
+import {
+  actionsAt,
+  added,
+  clusterOf,
+  isSameSet,
+  justNow,
+  nameAt,
+  nameOfId,
+  namesOfKind,
+  notesOf,
+  since,
+  stateOf,
+} from './evidence';
+import type { Claim, Claims, Evidence } from './evidence';
+
+const isBy = (at: Evidence, by: By): boolean =>
+  by === 'chaos' ? stateOf(at).chaos !== null : actionsAt(at).length > 0;
+const clientsIn = (at: Evidence): string[] => namesOfKind(at, 'client', 'workload');
+
+const statuses = {
+  killed: 'dead',
+  unplugged: 'dead',
+  frozen: 'frozen',
+  thawed: 'up',
+  restarted: 'up',
+  emptied: 'up',
+};
+
+const action: Claim<'action'> = ({ did, who, by, hasMoved }, at, before) => {
+  const done = justNow(at, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
+  const happened = (name: string): boolean => {
+    const [note, ...later] = done.filter(({ process }) => process === name);
+    if (!note || ('disk' in note ? 'emptied' : note.type) !== did || 'address' in note !== hasMoved)
+      return false;
+    return later.length > 0 || processOf(at, name).status === statuses[did];
+  };
+  return {
+    'that was done to them': added(who, before?.who).every(happened),
+    'it was their doing': isBy(at, by),
+  };
+};
+
+const cut: Claim<'cut'> = ({ from, to, oneWay, by }, at) => {
+  const isParted = (a: string, b: string): boolean => isBlocked(at, a, b) && (oneWay || isBlocked(at, b, a));
+  const hasClients = ({ clients }: Side, fits: (client: string) => boolean): boolean =>
+    clients === 'all' ? clientsIn(at).every(fits) : clientsIn(at).filter(fits).length >= clients;
+  return {
+    'these links are cut': from.nodes.every((a) => to.nodes.every((b) => isParted(a, b))),
+    'so many clients are cut off':
+      hasClients(from, (a) => to.nodes.every((b) => isParted(a, b))) &&
+      hasClients(to, (b) => from.nodes.every((a) => isParted(a, b))),
+    'these are all the others':
+      !to.isRest || isSameSet([...from.nodes, ...to.nodes], namesOfKind(at, 'node', 'server', 'sentinel')),
+    'it goes one way, or both': justNow(at, 'cut')[0]?.oneWay === oneWay,
+    'it was their doing': isBy(at, by),
+  };
+};
+
+const asked: Claim<'asked'> = ({ who, command, slot, reply, gaveUp, by }, at) => {
+  const sent = since(at, 'command').find(
+    ({ argv, process }) => commandText(argv) === command && process === who,
+  );
+  const [verb = '', key = ''] = sent?.argv ?? [];
+  const ends = since(at, 'reply', 'gaveUp').filter(({ process }) => process === who);
+  return {
+    'it was sent': sent !== undefined && isBy(at, by),
+    'its key has that slot':
+      slot === null ||
+      (at.run.simulation.config.deployment === 'cluster' &&
+        !/^(?:WAIT|PING|INFO|CLUSTER|CONFIG)$/i.test(verb) &&
+        keySlot(key) === slot),
+    'that was the answer':
+      reply === null || ends.some((note) => note.type === 'reply' && replyText(note.reply) === reply),
+    'it got none': !gaveUp || ends.some(({ type }) => type === 'gaveUp'),
+  };
+};
+
+const redirected: Claim<'redirected'> = ({ by, to, how, slot, isOwner, remembers }, at, before) => {
+  const ownerAt = (name: string): string | undefined =>
+    nameOfId(at, ownerOf(clusterOf(at, name).ownership, slot));
+  const hasLearned = (name: string): boolean => {
+    const { nodes, table } = processOf(at, name).state as ClientState;
+    return nodes[table[slot] ?? -1]?.name === to;
+  };
+  if (before) return { 'a client remembers': how === 'ASK' || !isOwner || clientsIn(at).some(hasLearned) };
+  if (how === 'ASK')
+    return { 'the slot moves there': nameOfId(at, clusterOf(at, by).migrating.get(slot)?.peer ?? 0) === to };
+  return {
+    'its table says so': ownerAt(by) === to,
+    'that node owns the slot': !isOwner || ownerAt(to) === to,
+    'a workload has asked': !remembers || namesOfKind(at, 'workload').length > 0,
+  };
+};
+
+export const actionClaims = {
+  action,
+  cut,
+  asked,
+  redirected,
+  healed: ({ by, isWhole }, at) => ({
+    'no cut is left, or some': isWhole === (stateOf(at).paths.cuts.size === 0),
+    'it was their doing': isBy(at, by),
+  }),
+  repointed: ({ node }, at) => ({
+    'clients have its address': nameAt(at, stateOf(at).endpoint ?? undefined) === node,
+  }),
+  added: ({ node }, at) => ({
+    'it is new and empty':
+      actionsAt(at).some(({ type }) => type === 'add') && keyCount(serverOf(at, node)) === 0,
+  }),
+  did(_, at) {
+    const [note] = at.chapter.notes;
+    if (!note || isAction(note))
+      return { 'it was their doing': isBy(at, note && 'by' in note ? 'chaos' : 'you') };
+    const { failover, master } = serverOf(at, note.process);
+    if (note.type === 'failoverStarted') return { 'it hands over': failover !== null };
+    if (note.type === 'failoverAborted') return { 'it is the master': failover === null && master === null };
+    if (note.type !== 'slotsReleased')
+      return { 'it has ended': processOf(at, note.process).fault === note.n };
+    return {
+      'the slots have no owner there':
+        ownerOf(clusterOf(at, note.process).ownership, Number.parseInt(note.slots, 10)) === 0,
+    };
+  },
+  followed({ by, to, isRedirect }, at) {
+    const uses = (name: string): boolean => {
+      const { nodes, table, group } = processOf(at, name).state as ClientState;
+      return nodes.some(
+        (link, index) => link.name === to && (group ? group.master === index : table.includes(index)),
+      );
+    };
+    return {
+      'it has taken over':
+        serverOf(at, to).master === null &&
+        notesOf(at, 'promoted', 'becameMaster').some(({ process }) => process === to),
+      'a client was sent there': isRedirect
+        ? justNow(at, 'redirected').some(
+            (note) => note.process === by && note.to === to && note.how === 'MOVED',
+          )
+        : justNow(at, 'foundMaster', 'slotTableUpdated').some(
+            ({ from, process }) => from === by && uses(process),
+          ),
+    };
+  },
+  answered: ({ from, text, isError }, at) => ({
+    'that was the answer': justNow(at, 'reply').some(
+      (note) =>
+        note.from === from && replyText(note.reply) === text && isError === (note.reply.type === 'error'),
+    ),
+  }),
+  stale: ({ from, key, behind }, at) => ({
+    'the read missed a write': justNow(at, 'staleRead').some(
+      (note) => note.from === from && note.key === key && note.behind === behind,
+    ),
+    'that write was acknowledged': notesOf(at, 'writeAcknowledged').some(
+      (note) => note.key === key && note.at <= at.chapter.at - behind,
+    ),
+  }),
+  refused: ({ from, error }, at) => ({
+    'a client got that error': justNow(at, 'clientError').some(
+      (note) => note.from === from && note.error === error,
+    ),
+  }),
+} satisfies Partial<Claims>;

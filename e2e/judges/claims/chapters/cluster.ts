@@ -1,0 +1,193 @@
+// The claims of the chapters of a cluster.
+import { clock } from '../../../../src/engine/cluster/cluster';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
+import { MOST_NAMES } from '../../../../src/i18n/chapters';
+import { serverOf } from '../headlines/truth';
+import {
+  added,
+  clusterOf,
+  isSameSet,
+  justNow,
+  nameOfId,
+  notesOf,
+  rowsAbout,
+  since,
+  wasSent,
+} from './evidence';
+import type { Claim, Claims, Evidence } from './evidence';
+
+const holds = (at: Evidence, observer: string, name: string, flag: number): boolean =>
+  rowsAbout(at, observer, name).some((id) => hasFlag(clusterOf(at, observer).table, id, flag));
+
+function votersOf(at: Evidence, name: string): number[] {
+  const { table, ownership } = clusterOf(at, name);
+  return [...new Set(ownership.owners)].filter((id) => id !== 0 && hasFlag(table, id, MASTER));
+}
+
+export function masterOf(at: Evidence, name: string): string | undefined {
+  const { table, id } = clusterOf(at, name);
+  return nameOfId(at, table.master[id] ?? 0);
+}
+
+const refuses = (at: Evidence, name: string, reads: boolean): boolean =>
+  clusterOf(at, name).state === 'fail' &&
+  !(reads && serverOf(at, name).parameters['cluster-allow-reads-when-down']);
+
+const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered }, at, before) => {
+  const { election: attempt, size } = clusterOf(at, node);
+  if (step === 'waits') {
+    const scheduled = since(at, 'electionScheduled').findLast(({ process }) => process === node);
+    return {
+      'it waits so long': scheduled !== undefined && attempt.startsAt === clock(scheduled.at) + delay / 1000,
+    };
+  }
+  if (before?.step === step && isSameSet(before.yes, yes))
+    return { 'only the list of missing votes has shrunk': added(unanswered, before.unanswered).length === 0 };
+  const voters = votersOf(at, node).map((id) => nameOfId(at, id));
+  const hasWon = justNow(at, 'promoted').some(({ process }) => process === node);
+  return {
+    'it has asked': attempt.asked,
+    'these have voted': isSameSet(
+      yes,
+      attempt.votes.map(({ from }) => nameOfId(at, from)),
+    ),
+    'it needs a majority': need === Math.floor(size / 2) + 1,
+    'it has the votes': step !== 'won' || attempt.votes.length >= need,
+    'it still lacks votes': step !== 'asks' || !hasWon,
+    'its time is over': step !== 'expired' || attempt.expired,
+    'masters with slots are awaited': added(unanswered, before?.unanswered).every(
+      (name) => voters.includes(name) && !yes.includes(name),
+    ),
+  };
+};
+
+const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
+  const taken = since(at, 'slotsAssigned').filter(({ owner, process }) => owner === process);
+  const opened = since(at, 'slotOpened');
+  const sourceOf = (note: (typeof opened)[number]): string =>
+    note.how === 'migrating' ? note.process : note.with;
+  const targetOf = (note: (typeof opened)[number]): string =>
+    note.how === 'migrating' ? note.with : note.process;
+  const ends = since(at, 'operatorDone');
+  const failure = { 'redis-cli has failed': hasFailed === ends.some(({ ok }) => !ok) };
+  if (step === 'opened')
+    return {
+      ...failure,
+      'these have opened a slot':
+        isSameSet(from, opened.map(sourceOf)) && isSameSet(to, opened.map(targetOf)),
+    };
+  const owns = (name: string, owner: string, slots: string): boolean =>
+    nameOfId(at, ownerOf(clusterOf(at, name).ownership, Number.parseInt(slots, 10))) === owner;
+  const told = before?.step === 'opened' ? undefined : before;
+  const last = taken.at(-1)?.slots ?? '';
+  const isAtWork =
+    (notesOf(at, 'operatorSaid').at(-1)?.n ?? 0) > (notesOf(at, 'operatorDone').at(-1)?.n ?? 0);
+  return {
+    ...failure,
+    'these are all that got slots':
+      from.length === 0 ||
+      isSameSet(
+        to,
+        taken.map(({ owner }) => owner),
+      ),
+    'the new owner has the slot': added(to, told?.to).every((name) => owns(name, name, last)),
+    'the slot comes from there': added(from, told?.from).every(
+      (name) => owns(name, name, last) || opened.some((note) => sourceOf(note) === name),
+    ),
+    'redis-cli is still at work, or not': (step === 'moving') === isAtWork,
+  };
+};
+
+export const clusterClaims = {
+  election,
+  moved,
+  suspected({ node, by, silence }, at, before) {
+    const observers = justNow(at, 'pfail')
+      .filter(({ about }) => about === node)
+      .map(({ process }) => process);
+    const isMaster = (name: string): boolean => serverOf(at, name).master === null;
+    const isSilent = (name: string): boolean =>
+      rowsAbout(at, name, node).some(
+        (id) =>
+          clock(at.run.simulation.now) - (clusterOf(at, name).table.dataReceived[id] ?? 0) >= silence / 1000,
+      );
+    const fresh = added(by, before?.by);
+    return {
+      'they are masters that suspect it': fresh.every(
+        (name) => isMaster(name) && holds(at, name, node, FAILING),
+      ),
+      'they have heard nothing for so long': fresh.every(isSilent),
+      'a replica suspects it':
+        by.length > 0 || observers.some((name) => !isMaster(name) && holds(at, name, node, FAILING)),
+    };
+  },
+  failed({ node, have, masters }, at) {
+    const judge = justNow(at, 'fail').find(({ about, by }) => about === node && by === 'quorum')?.process;
+    if (judge === undefined) return { 'a node has counted a majority': false };
+    const { table, id } = clusterOf(at, judge);
+    const own = serverOf(at, judge).master === null ? [id] : [];
+    const counts = rowsAbout(at, judge, node).map((row) => [...own, ...(table.reports.get(row)?.by ?? [])]);
+    const voters = votersOf(at, judge);
+    return {
+      'it is marked FAIL': holds(at, judge, node, FAIL),
+      'so many of so many say so': counts.some(
+        (ids) =>
+          ids.length === have &&
+          masters === voters.length + ids.filter((each) => !voters.includes(each)).length,
+      ),
+    };
+  },
+  standsNot: ({ node, why }, at) => ({
+    'it is kept from standing for that reason': clusterOf(at, node).election.refusal?.why === why,
+  }),
+  minority: ({ nodes, refusesReads }, at, before) => ({
+    'they refuse': added(nodes, before?.nodes).every((name) => refuses(at, name, refusesReads)),
+    'they hold half of the masters or more down': added(nodes, before?.nodes).every((name) => {
+      const voters = votersOf(at, name);
+      return (
+        2 * voters.filter((id) => hasFlag(clusterOf(at, name).table, id, FAILING)).length >= voters.length
+      );
+    }),
+  }),
+  uncovered: ({ nodes, refusesReads }, at, before) => ({
+    'they refuse': added(nodes, before?.nodes).every((name) => refuses(at, name, refusesReads)),
+    'a slot lacks a master in their tables': added(nodes, before?.nodes).every((name) => {
+      const { ownership, table } = clusterOf(at, name);
+      return ownership.owners.some((id) => id === 0 || hasFlag(table, id, FAIL));
+    }),
+  }),
+  ordered: ({ node, master, how, timedOut }, at) =>
+    timedOut
+      ? {
+          'it has given up, as a replica':
+            clusterOf(at, node).attempt === null && serverOf(at, node).master !== null,
+        }
+      : {
+          'it was told so': wasSent(at, node, new RegExp(`CLUSTER .*${how}$`, 'i')),
+          'that is its master':
+            how === 'TAKEOVER' ? serverOf(at, node).master === null : masterOf(at, node) === master,
+          'it waits for the master, or not':
+            how === 'TAKEOVER' || clusterOf(at, node).attempt?.canStart === (how === 'FORCE'),
+        },
+  joined({ node }, at) {
+    const { table, id, ownership } = clusterOf(at, node);
+    return {
+      'it knows another node': table.members.ids.length > 1,
+      'it has no slots': !ownership.owners.includes(id),
+    };
+  },
+  forgotten: ({ node, by }, at, before) => ({
+    'they have banned it': added(by, before?.by).every((name) =>
+      [...clusterOf(at, name).forgotten.keys()].some((id) => nameOfId(at, id) === node),
+    ),
+    'the list is complete':
+      by.length > MOST_NAMES ||
+      since(at, 'forgotten').every(({ about, process }) => about !== node || by.includes(process)),
+  }),
+  reset: ({ node, how }, at) => ({
+    'it knows no other node': clusterOf(at, node).table.members.ids.length === 1,
+    'it has a new ID':
+      how === 'soft' || (wasSent(at, node, /RESET HARD/i) && clusterOf(at, node).currentEpoch === 0),
+  }),
+} satisfies Partial<Claims>;

@@ -1,0 +1,93 @@
+// The judge of the story's chapters. A chapter tells its own time, so it is checked when it appears and whenever its words change.
+import { create } from '../../../../src/engine';
+import type { Instant } from '../../../../src/engine';
+import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
+import { chaptersOf, withConditions } from '../../../../src/scene/story/chapters';
+import type { Chapter } from '../../../../src/scene/story/chapters';
+import { chapterText } from '../../../../src/scene/story/chapters/text';
+import type { RandomRun } from '../../randomRun';
+import type { Screen } from '../../screens';
+import type { ClaimJudge } from '../claim';
+import { firstFalse, processOf, serverOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { actionClaims } from './actions';
+import { clusterClaims } from './cluster';
+import { notesOf } from './evidence';
+import type { Claim, Claims, Evidence } from './evidence';
+import { sentinelClaims } from './sentinel';
+import { hasCondition, serverClaims } from './servers';
+
+/** Conditions make no notes, so there is no screen at their instants. The run is repeated up to there. */
+function replayed(at: Evidence, until: number): Evidence {
+  const simulation = create(at.run.simulation.config, at.run.simulation.seed);
+  for (const { at: time, action } of at.run.timeline.filter((each) => each.at <= until)) {
+    simulation.runUntil(time);
+    simulation.act(action);
+  }
+  simulation.runUntil(until as Instant);
+  return { ...at, run: { ...at.run, simulation } };
+}
+
+const condition: Claim<'condition'> = (said, at, before) => {
+  const { node, command, overAt } = said;
+  const isWell = (then: Evidence): boolean => {
+    const { busyUntil, backlog, status } = processOf(then, node);
+    const { command: each } = serverOf(then, node).serviceTime;
+    if (said.condition === 'busy') return busyUntil - then.run.simulation.now < 100_000 + each;
+    const requests = backlog.filter((input) => input.type === 'message' && input.message.kind === 'request');
+    return (
+      status !== 'dead' &&
+      (said.condition === 'overloaded'
+        ? requests.length * each < Math.max(50_000, 8 * each)
+        : !hasCondition(then, said))
+    );
+  };
+  const sent = notesOf(at, 'command').map(({ argv }) => argv[0]?.toUpperCase());
+  return {
+    'it was in that condition': before !== undefined || hasCondition(replayed(at, at.chapter.at), said),
+    'it got that command': command === null || sent.includes(command) || /^(?:MIGRATE|RESTORE)/.test(command),
+    'it was over then': overAt === null || isWell(replayed(at, overAt)),
+  };
+};
+
+const claims: Claims = { ...actionClaims, ...serverClaims, ...clusterClaims, ...sentinelClaims, condition };
+
+/** The compiler cannot follow that each kind meets its own claim. */
+export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSummary): string | null {
+  const claim = claims[chapter.summary.type] as Claim<SummaryType>;
+  return firstFalse(claim(chapter.summary, { ...screen, chapter }, before) as Clauses);
+}
+
+/** As on the page, chapters are made again only when a note has come. */
+const noted = new WeakMap<object, readonly Chapter[]>();
+
+export function chaptersOn({ look }: Screen): readonly Chapter[] {
+  const last = look.notes.at(-1) ?? look;
+  const chapters = noted.get(last) ?? chaptersOf(look.notes, look.run);
+  noted.set(last, chapters);
+  return withConditions(chapters, look.nodes);
+}
+
+/** What each chapter of a run said when it was last checked. */
+const checked = new WeakMap<RandomRun, Map<string, ChapterSummary>>();
+
+export const chapterJudge: ClaimJudge = {
+  name: 'chapters',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: Object.keys(claims),
+  statements(screen) {
+    const said = checked.get(screen.run) ?? new Map<string, ChapterSummary>();
+    checked.set(screen.run, said);
+    return chaptersOn(screen).map((chapter) => ({
+      kind: chapter.summary.type,
+      text: (words) => Object.values(chapterText(chapter, words)).filter(Boolean).join(' / '),
+      check() {
+        const before = said.get(chapter.key);
+        said.set(chapter.key, chapter.summary);
+        return before === chapter.summary || JSON.stringify(before) === JSON.stringify(chapter.summary)
+          ? null
+          : whyFalse(screen, chapter, before);
+      },
+    }));
+  },
+};

@@ -1,0 +1,131 @@
+// The claims of the chapters about sentinels.
+import type { AnyInstance, Master } from '../../../../src/engine/sentinel/state';
+import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
+import { serverOf } from '../headlines/truth';
+import {
+  added,
+  isSameSet,
+  justNow,
+  nameAt,
+  namesOfKind,
+  notesOf,
+  sentinelOf,
+  since,
+  stateOf,
+  wasSent,
+} from './evidence';
+import type { Claims, Evidence } from './evidence';
+
+const groupOf = (at: Evidence, name: string): Master | undefined =>
+  sentinelOf(at, name).masters.get('mymaster');
+const clockOf = (at: Evidence, name: string): number =>
+  serverOf(at, name).startTimeMs + Math.floor(stateOf(at).now / 1000);
+
+export function watchedBy(at: Evidence, name: string): AnyInstance[] {
+  const group = groupOf(at, name);
+  return group ? [group, ...group.replicas.values(), ...group.sentinels.values()] : [];
+}
+
+/** Since the sentinel began to hold it down. */
+export const hasAnswered = (at: Evidence, name: string, node: string): boolean =>
+  watchedBy(at, name).some(
+    ({ address, link, sdownSince }) =>
+      nameAt(at, address) === node && (sentinelOf(at, name).links.get(link)?.pongAt ?? 0) >= sdownSince,
+  );
+
+export const isBack = (at: Evidence, node: string, key: string | null): boolean =>
+  key === null ||
+  (holdsKey(serverOf(at, node), key, at.run.simulation.now) &&
+    notesOf(at, 'command').some(({ argv }) => /^del$/i.test(argv[0] ?? '') && argv[1] === key));
+
+export const sentinelClaims = {
+  missed({ node, by, symptom, needsOthers }, at, before) {
+    const sees = (name: string): boolean =>
+      watchedBy(at, name).some((instance) => {
+        const link = sentinelOf(at, name).links.get(instance.link);
+        if (!link || !instance.sdown || nameAt(at, instance.address) !== node) return false;
+        if (symptom === 'isReplica') return instance.role === 'master' && instance.roleReported === 'slave';
+        const isOverdue = (time: number): boolean => clockOf(at, name) - time > Number(instance.downAfter);
+        return symptom === 'error'
+          ? isOverdue(link.availableAt) && link.pongAt > link.availableAt
+          : isOverdue(link.pongAt);
+      });
+    const group = groupOf(at, by[0] ?? '');
+    return {
+      'they hold it down for that reason': added(by, before?.by).every(sees),
+      'one is not enough': !needsOthers || (nameAt(at, group?.address) === node && (group?.quorum ?? 0) > 1),
+    };
+  },
+  down: ({ node, have, quorum }, at) => ({
+    'a sentinel counts so many': namesOfKind(at, 'sentinel').some((name) => {
+      const group = groupOf(at, name);
+      const reports = [...(group?.sentinels.values() ?? [])].filter(({ masterDown }) => masterDown);
+      return (
+        group?.odown &&
+        nameAt(at, group.address) === node &&
+        group.quorum === quorum &&
+        reports.length + 1 === have
+      );
+    }),
+  }),
+  lead({ node, yes, step }, at, before) {
+    const group = groupOf(at, node);
+    const state = { asks: 'wait_start', won: 'select_slave', expired: 'none' }[step];
+    const { myId } = sentinelOf(at, node);
+    const votes = notesOf(at, '+vote-for-leader').filter(
+      (vote) => vote.for === node || myId.startsWith(vote.for),
+    );
+    return {
+      'it is at that step, unforced': before?.step === step || (!group?.forced && group?.failover === state),
+      'they have voted for it': yes.every((name) => votes.some(({ process }) => process === name)),
+      'these are enough':
+        step !== 'won' || before?.step === step || yes.length >= (group?.quorum ?? Infinity),
+    };
+  },
+  forced: ({ by, master }, at) => ({
+    'it was told so': wasSent(at, by, /SENTINEL FAILOVER/i) && groupOf(at, by)?.forced === true,
+    'that is its master': nameAt(at, groupOf(at, by)?.address) === master,
+  }),
+  chosen({ by, node, step, undeleted }, at) {
+    const group = groupOf(at, by);
+    if (step === 'aborted') return { 'it has given up': group?.failover === 'none' };
+    if (step === 'chosen')
+      return {
+        'it has chosen that one': nameAt(at, group?.replicas.get(group.promoted ?? '')?.address) === node,
+      };
+    return {
+      'it is a master': serverOf(at, node).master === null,
+      'the key is back': isBack(at, node, undeleted),
+    };
+  },
+  noneChosen({ by, unfit }, at) {
+    const group = groupOf(at, by);
+    const replicas = [...(group?.replicas.values() ?? [])];
+    const hasFlaw = ({ node, why }: (typeof unfit)[number]): boolean =>
+      replicas.some(({ address, priority, masterLinkDown, sdown, infoAt, link }) => {
+        if (nameAt(at, address) !== node) return false;
+        if (why !== 'silent')
+          return why === 'priority' ? priority === 0 : masterLinkDown > 10 * Number(group?.downAfter);
+        const { disconnected, availableAt = 0 } = sentinelOf(at, by).links.get(link) ?? {};
+        return sdown || disconnected || clockOf(at, by) - Math.min(infoAt, availableAt) > 5000;
+      });
+    return {
+      'it has given up':
+        group?.failover === 'none' && justNow(at, '-failover-abort-no-good-slave').length > 0,
+      'these are the replicas that it knows': isSameSet(
+        unfit.map(({ node }) => node),
+        replicas.map(({ address }) => nameAt(at, address)),
+      ),
+      'each has that flaw': unfit.every(hasFlaw),
+    };
+  },
+  told: ({ to, by, isAll }, at, before) => ({
+    'they name it': added(by, before?.by).every((name) => nameAt(at, groupOf(at, name)?.address) === to),
+    'these are all': !isAll || isSameSet(by, namesOfKind(at, 'sentinel')),
+  }),
+  converted: ({ node, master }, at) => ({
+    'a sentinel has ordered it': since(at, '+convert-to-slave').some(({ about }) => about === node),
+    'it is its replica': nameAt(at, serverOf(at, node).master?.address) === master,
+  }),
+  tilt: ({ node }, at) => ({ 'it is in TILT': sentinelOf(at, node).tilt }),
+} satisfies Partial<Claims>;

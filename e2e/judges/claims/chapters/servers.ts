@@ -1,0 +1,131 @@
+// The claims of the chapters about servers and their data, in any deployment.
+import { FAILING, addressOf, hasFlag } from '../../../../src/engine/cluster/table';
+import { keyCount } from '../../../../src/engine/server';
+import { memoryUse } from '../../../../src/engine/server/reports/memory';
+import type { SummaryOf } from '../../../../src/i18n/chapters';
+import { processOf, serverOf } from '../headlines/truth';
+import { masterOf } from './cluster';
+import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
+import type { Claim, Claims, Evidence } from './evidence';
+import { hasAnswered, isBack, watchedBy } from './sentinel';
+
+const isCluster = ({ run }: Evidence): boolean => run.simulation.config.deployment === 'cluster';
+const copies = (at: Evidence, node: string): string | undefined =>
+  isCluster(at) ? masterOf(at, node) : nameAt(at, serverOf(at, node).master?.address);
+
+/** Whether a server has the condition at this instant. */
+export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condition'>): boolean {
+  const [{ busyUntil, attending, backlog }, server, { now }] = [
+    processOf(at, node),
+    serverOf(at, node),
+    stateOf(at),
+  ];
+  const { parameters, persistence, master } = server;
+  return {
+    busy: busyUntil > now || attending >= 0,
+    loading: persistence.loading !== null,
+    diskStalled: persistence.stalledUntil > now && (busyUntil > now || parameters.appendfsync === 'always'),
+    overloaded: backlog.length * server.serviceTime.command >= 10_000 && backlog.length > 1,
+    outOfMemory:
+      master === null && parameters.maxmemory > 0 && memoryUse(server).total > parameters.maxmemory,
+    noReplicas: master === null && server.goodReplicas < parameters['min-replicas-to-write'],
+  }[condition];
+}
+
+const copied: Claim<'copied'> = ({ node, master, bytes, done, attempts, drops }, at) => {
+  const begun = since(at, 'fullResync').filter(({ process }) => process === node);
+  const finished = since(at, 'replicaLinkUp').filter(
+    ({ process, n }) => process === node && n > (begun.at(-1)?.n ?? 0),
+  );
+  return {
+    'so many copies of that master have begun':
+      begun.length === attempts && begun.every((note) => note.master === master),
+    'it has that size': begun.at(-1)?.bytes === bytes,
+    'it is complete, or not': done === finished.length > 0,
+    'the limit was reached so often':
+      since(at, 'outputLimitReached').filter(({ replica, process }) => replica === node && process === master)
+        .length === drops,
+  };
+};
+
+const promoted = ({ node, undeleted }: SummaryOf<'promoted' | 'master'>, at: Evidence) => ({
+  'it is a master': serverOf(at, node).master === null,
+  'the key is back': isBack(at, node, undeleted),
+});
+
+function usesOldAddress(at: Evidence, name: string): boolean {
+  const moved = notesOf(at, 'restarted').filter(({ address }) => address !== undefined);
+  if (!isCluster(at))
+    return (
+      moved.length > 0 &&
+      watchedBy(at, name).some(({ address, sdown }) => sdown && nameAt(at, address).includes(':'))
+    );
+  return moved.some(({ process }) => {
+    const { ip, port } = serverOf(at, process).address;
+    return rowsAbout(at, name, process).some(
+      (id) => !stateOf(at).texts[addressOf(clusterOf(at, name).table, id)]?.startsWith(`${ip}:${port}@`),
+    );
+  });
+}
+
+export const serverClaims = {
+  copied,
+  promoted,
+  master: promoted,
+  oldAddress: ({ by }, at, before) => ({
+    'they use an old address': added(by, before?.by).every((name) => usesOldAddress(at, name)),
+  }),
+  heardAgain: ({ node, by }, at, before) => ({
+    'they no longer hold it down': added(by, before?.by).every((name) =>
+      isCluster(at)
+        ? rowsAbout(at, name, node).some((id) => !hasFlag(clusterOf(at, name).table, id, FAILING))
+        : watchedBy(at, name).some(({ address, sdown }) => !sdown && nameAt(at, address) === node),
+    ),
+    'it has answered them':
+      isCluster(at) || added(by, before?.by).every((name) => hasAnswered(at, name, node)),
+  }),
+  loaded: ({ node, keys, from }, at) => ({
+    'it has so many keys': keyCount(serverOf(at, node)) === keys,
+    'that file is on its disk': serverOf(at, node).persistence.disk[from] !== null,
+  }),
+  ended: ({ node, how }, at) => ({
+    'it has ended in that way': justNow(at, 'exited').some(
+      (note) => note.process === node && note.how === how && processOf(at, node).fault === note.n,
+    ),
+  }),
+  replaced({ node, master, how }, at) {
+    const pause = notesOf(at, 'writesPaused').findLast(({ process }) => process === node);
+    const isPlanned =
+      pause?.for === master && justNow(at, 'writesResumed').some(({ process }) => process === node);
+    const gain = notesOf(at, 'promoted', 'becameMaster', 'slotsAssigned').findLast(
+      (note) => ('owner' in note ? note.owner : note.process) === master,
+    );
+    return {
+      'it is its replica': copies(at, node) === master,
+      'it was planned, or not': (how === 'planned') === isPlanned,
+      'its slots were moved away': how !== 'drained' || gain?.type === 'slotsAssigned',
+      'another has taken over': how !== 'failed' || notesOf(at, 'promoted', '+switch-master').length > 0,
+    };
+  },
+  follows({ node, master, from }, at) {
+    const isOrphan = (): boolean => {
+      const { table, id: self } = clusterOf(at, node);
+      return table.members.ids.every(
+        (id) => id === self || nameOfId(at, table.master[id] ?? 0) !== master || hasFlag(table, id, FAILING),
+      );
+    };
+    return {
+      'it is its replica': copies(at, node) === master,
+      'it sees no other replica there': from === null || isOrphan(),
+    };
+  },
+  lost({ why }, at) {
+    const rows = at.run.simulation.wholeLedger().filter(({ lostAt }) => lostAt === at.chapter.at);
+    const fits = ({ lost }: (typeof rows)[number]): boolean =>
+      lost === why || (why === 'memoryOnly' && lost === 'unreplicated');
+    return { 'the ledger has lost writes for that reason': rows.some(fits) };
+  },
+  fault: ({ rule }, { run }) => ({
+    'the rule is broken': run.simulation.violations().some((each) => each.rule === rule),
+  }),
+} satisfies Partial<Claims>;

@@ -1,0 +1,70 @@
+// The conditions that a server has had, for the story. They are no notes, since notes count in a run's hash.
+// Source: SPEC V2. Boundary: immutable values that checkpoints share.
+import type { Input } from '../kernel/process';
+import type { ProcessRecord } from '../kernel/state';
+import type { Request } from '../server/messages';
+import type { PastCondition } from '../survey/view';
+import { LONG_WAIT } from './condition';
+import type { Episode } from './condition';
+
+interface Period extends Omit<PastCondition, 'overAt'> {
+  /** It is told if it lasts until then. */
+  readonly countsAt: number;
+  readonly to: number | null;
+  /** It ended because the server got better, not because it died or something worse came. */
+  readonly recovered: boolean;
+  /** The first key of a long DEL. */
+  readonly deletes: string | null;
+}
+
+export interface History {
+  readonly immutable: true;
+  readonly periods: readonly Period[];
+}
+
+const MOST_PERIODS = 20;
+/** A condition that returns so soon has never ended, µs. */
+const RELAPSE = 1_000_000;
+
+interface Change {
+  readonly process: ProcessRecord;
+  readonly now: number;
+  readonly episode: Episode | null;
+  readonly input: Input | null;
+}
+
+function ended(period: Period, { process, now, episode }: Change): Period[] {
+  if (period.to !== null) return [period];
+  return now < period.countsAt
+    ? []
+    : [{ ...period, to: now, recovered: process.status !== 'dead' && episode === null }];
+}
+
+/** The history after a server's episode has changed. A pause is told by the command that began it. */
+export function nextHistory(history: History | null, change: Change): History {
+  const { now, episode, input } = change;
+  const periods = (history?.periods ?? []).flatMap((period) => ended(period, change));
+  if (episode === null || episode.condition === 'paused') return { immutable: true, periods };
+  const { condition, command } = episode;
+  const last = periods.at(-1);
+  if (
+    condition !== 'busy' &&
+    last?.condition === condition &&
+    last.recovered &&
+    now - (last.to ?? now) < RELAPSE
+  )
+    return { immutable: true, periods: periods.with(-1, { ...last, to: null, recovered: false }) };
+  const deletes =
+    (command === 'DEL' && input?.type === 'message' && (input.message as Request).argv[1]) || null;
+  const countsAt = condition === 'busy' ? episode.from : now + LONG_WAIT;
+  const begun = { condition, command, from: now, countsAt, to: null, recovered: false, deletes };
+  return { immutable: true, periods: [...periods.slice(-MOST_PERIODS), begun] };
+}
+
+export const pastConditions = (history: History | null | undefined, now: number): PastCondition[] =>
+  (history?.periods ?? [])
+    .filter(({ countsAt }) => countsAt <= now)
+    .map(({ condition, command, from, to, recovered }) => {
+      const isOver = recovered && (condition === 'busy' || now - (to ?? now) >= RELAPSE);
+      return { condition, command, from, overAt: isOver ? to : null };
+    });

@@ -1,0 +1,198 @@
+// What was true when a note was made. The story tells the past, and a survey shows only the present.
+// Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
+import { isServer } from '../checkers/world';
+import { firstKey } from '../client/keys';
+import type { ClientState } from '../client/state';
+import { iAmMaster, myMaster } from '../cluster/cluster';
+import type { ClusterState, NodeState } from '../cluster/cluster';
+import { peerAddress } from '../cluster/links';
+import { ownerOf } from '../cluster/slots';
+import { isVoter } from '../cluster/table';
+import { addressText, listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { toMs } from '../kernel/time';
+import { isAtWork } from '../operator/state';
+import type { Note, NoteContext, NoteType, UnfitReplica } from '../record';
+import type { SentinelProcess } from '../sentinel';
+import { linkOf } from '../sentinel/links';
+import { unfitness } from '../sentinel/select';
+import type { AnyInstance, Master } from '../sentinel/state';
+import { holdsKey } from '../server/keyspace/lookup';
+import { keySlot } from '../server/keyspace/slot';
+import type { ServerProcess } from '../server/state';
+import type { TerminalState } from '../terminal/state';
+import { isOperating } from '../actions/operator';
+import { monitorOf } from './observers';
+
+/** `previous` is the note before this one. */
+type Reader<K extends NoteType> = (
+  run: RunState,
+  note: Note & { readonly type: K },
+  previous: Note | null,
+) => NoteContext;
+
+/** n7 is usually the seventh process. A partition of a large cluster makes too many notes to search for each. */
+function stateOf({ processes }: RunState, name: string): unknown {
+  const likely = processes[Number(name.slice(1)) - 1];
+  return (likely?.name === name ? likely : processes.find((each) => each.name === name))?.state;
+}
+const clusterOf = (run: RunState, { process }: Note): ClusterState =>
+  (stateOf(run, process) as NodeState).cluster;
+const nameOf = (run: RunState, id: number): string => run.processes[run.claims.get(id) ?? -1]?.name ?? '';
+const votersIn = ({ table }: ClusterState): number[] =>
+  [...table.members.ids].filter((id) => isVoter(table, id));
+
+function census({ processes }: RunState): NoteContext {
+  const count = (fits: (kind: string) => boolean): number =>
+    processes.filter(({ kind }) => fits(kind)).length;
+  const sentinels = count((kind) => kind === 'sentinel');
+  const clients = count((kind) => kind === 'client' || kind === 'workload');
+  return { nodes: count(isServer) + sentinels, sentinels, clients };
+}
+
+const suspicion: Reader<'pfail'> = (run, note) => {
+  const cluster = clusterOf(run, note);
+  const id = cluster.table.suspects.at(-1) ?? 0;
+  const { cport, ip } = peerAddress(cluster.table, id, { textOf: (text) => run.texts[text] ?? '' });
+  const index = run.claims.get(id) ?? -1;
+  const peer = run.processes[index];
+  const hasRestarted = peer?.kind === 'node' && peer.status === 'up' && peer.life > 0;
+  const hasMoved = hasRestarted && cport > 0 && listenerAt(run, { ip, port: cport }) !== index;
+  return { isMaster: iAmMaster(cluster), symptom: hasMoved ? 'oldAddress' : 'silence' };
+};
+
+/** F4. The report of a master without slots counts, too. */
+const agreement: Reader<'fail'> = (run, note) => {
+  if (note.by === 'message') return {};
+  const cluster = clusterOf(run, note);
+  const { reports, failedAt } = cluster.table;
+  const reported = reports.get([...failedAt.keys()].at(-1) ?? 0)?.by ?? [];
+  const accusers = iAmMaster(cluster) ? [cluster.id, ...reported] : reported;
+  return { reports: accusers.length, masters: new Set([...votersIn(cluster), ...accusers]).size };
+};
+
+function candidacy(run: RunState, note: Note): NoteContext {
+  const cluster = clusterOf(run, note);
+  const owners = votersIn(cluster).map((id) => nameOf(run, id));
+  return { master: nameOf(run, myMaster(cluster)), isManual: cluster.attempt !== null, owners };
+}
+
+function promotion(run: RunState, { process, at }: Note): NoteContext {
+  const { server } = stateOf(run, process) as ServerProcess;
+  const index = server.master ? listenerAt(run, server.master.at) : -1;
+  const key = monitorOf(run).histories[index]?.periods.findLast(({ deletes }) => deletes !== null)?.deletes;
+  const old = run.processes[index]?.state as ServerProcess | undefined;
+  return old && key && holdsKey(server, key, at) && !holdsKey(old.server, key, at) ? { undeleted: key } : {};
+}
+
+const demotion: Reader<'demoted'> = (run, note, previous) => {
+  const { attempt, migrating } = clusterOf(run, note);
+  const isTarget = [...migrating.values()].some(({ peer }) => nameOf(run, peer) === note.master);
+  return {
+    isManual: attempt !== null && nameOf(run, attempt.replica) === note.master,
+    isDrained: isTarget || (previous?.type === 'slotsAssigned' && note.causes.includes(previous.n)),
+  };
+};
+
+const assignment: Reader<'slotsAssigned'> = (run, note) => {
+  if (note.owner !== note.process) return {};
+  const owner = ownerOf(clusterOf(run, note).ownership, Number.parseInt(note.slots, 10));
+  const isTyped = run.processes.some(
+    ({ kind, state }) =>
+      kind === 'terminal' &&
+      (state as TerminalState).programs.some((each) => each.kind === 'operator' && isAtWork(each)),
+  );
+  return { previousOwner: nameOf(run, owner), isOperating: isTyped || isOperating(run) };
+};
+
+const nameAt = (run: RunState, { address }: AnyInstance): string =>
+  run.processes[listenerAt(run, address)]?.name ?? addressText(address);
+
+/** The sentinel's state and clock, and the group whose master the note is about. */
+function watcher(run: RunState, { process, about, at }: Note & { readonly about: string }) {
+  const { sentinel, server } = stateOf(run, process) as SentinelProcess;
+  const master = [...sentinel.masters.values()].find((each) => nameAt(run, each) === about);
+  return { sentinel, master, now: server.startTimeMs + toMs(at) };
+}
+
+const instancesOf = (master: Master): AnyInstance[] => [
+  master,
+  ...master.replicas.values(),
+  ...master.sentinels.values(),
+];
+
+const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
+  const { sentinel, master, now } = watcher(run, note);
+  const instance = [...sentinel.masters.values()]
+    .flatMap(instancesOf)
+    .find((each) => !each.sdown && nameAt(run, each) === note.about);
+  if (!instance) return {};
+  if (listenerAt(run, instance.address) < 0) return { symptom: 'oldAddress' };
+  const { pongAt } = linkOf(sentinel, instance);
+  const answers = now - pongAt <= instance.downAfter;
+  const isReplica = master?.roleReported === 'slave';
+  return {
+    symptom: !answers ? 'silence' : isReplica ? 'isReplica' : 'error',
+    ...(master && { quorum: master.quorum }),
+  };
+};
+
+const unfitReplicas: Reader<'-failover-abort-no-good-slave'> = (run, note) => {
+  const { sentinel, master, now } = watcher(run, note);
+  if (!master) return {};
+  const unfit = [...master.replicas.values()].map((replica): UnfitReplica => {
+    const why = unfitness(sentinel, master, replica, now);
+    return { node: nameAt(run, replica), why: why === 'priority' || why === 'linkDown' ? why : 'silent' };
+  });
+  return { unfit };
+};
+
+const readers: { readonly [K in NoteType]?: Reader<K> } = {
+  cut: census,
+  healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
+  pfail: suspicion,
+  fail: agreement,
+  electionScheduled: candidacy,
+  electionStarted: candidacy,
+  promoted: promotion,
+  becameMaster: promotion,
+  demoted: demotion,
+  becameReplica: (run, { process }) => ({
+    isMaster: (stateOf(run, process) as ServerProcess).server.master === null,
+  }),
+  slotsAssigned: assignment,
+  '+sdown': subjectivelyDown,
+  '+try-failover': (run, note) => {
+    const { master } = watcher(run, note);
+    return { isManual: master !== undefined && !note.causes.includes(master.odownNote) };
+  },
+  '-failover-abort-no-good-slave': unfitReplicas,
+  '+switch-master': census,
+  clusterDown(run, { process }) {
+    const { server, cluster } = stateOf(run, process) as NodeState;
+    return { masters: cluster.size, allowsReads: server.parameters['cluster-allow-reads-when-down'] };
+  },
+  met(run, note) {
+    const { table, id } = clusterOf(run, note);
+    return { isNewcomer: table.slots[id] === 0 && table.members.ids.length === 2 };
+  },
+  command(run, { argv }) {
+    const key = monitorOf(run).isCluster ? firstKey(argv) : null;
+    return key === null ? {} : { slot: keySlot(key) };
+  },
+  redirected(run, { to, slot }) {
+    const cluster = (stateOf(run, to) as Partial<NodeState> | undefined)?.cluster;
+    return { isOwner: cluster !== undefined && ownerOf(cluster.ownership, slot) === cluster.id };
+  },
+  slotTableUpdated(run, { process }) {
+    const { table, nodes } = stateOf(run, process) as ClientState;
+    const owners = new Set(table.filter((owner, slot) => owner !== table[slot - 1]));
+    return { owners: [...owners].flatMap((index) => nodes[index]?.name ?? []) };
+  },
+};
+
+/** The compiler cannot follow that each type of note meets its own reader. */
+export function withContext(run: RunState, note: Note, previous: Note | null): Note {
+  const read = readers[note.type] as Reader<NoteType> | undefined;
+  return read ? { ...note, context: read(run, note, previous) } : note;
+}

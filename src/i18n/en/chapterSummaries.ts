@@ -1,0 +1,370 @@
+// What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
+import { MOST_NAMES } from '../chapters';
+import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import { clock } from '../format';
+import { tenths } from '../stage';
+import { readable } from '../wire';
+import { count, length, list, number } from './format';
+import { isClientName } from '../../engine/names';
+
+const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
+const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
+
+const done: Readonly<Record<Did, string>> = {
+  killed: 'killed',
+  unplugged: 'cut the power to',
+  frozen: 'froze',
+  thawed: 'thawed',
+  restarted: 'brought back',
+  emptied: 'brought back',
+};
+const undergone: Readonly<Record<Did, string>> = {
+  killed: 'killed',
+  unplugged: 'without power',
+  frozen: 'frozen',
+  thawed: 'thawed',
+  restarted: 'back',
+  emptied: 'back',
+};
+/** Of one process, and of several. */
+const meaning: Partial<Record<Did, readonly [string, string]>> = {
+  frozen: [
+    'Its connections stay open, but it does not answer.',
+    'Their connections stay open, but they do not answer.',
+  ],
+  thawed: ['It reads all messages that have piled up.', 'They read all messages that have piled up.'],
+  emptied: ['It starts with an empty disk.', 'They start with empty disks.'],
+  unplugged: [
+    'The others do not see its connections close. It keeps only what was on disk.',
+    'The others do not see their connections close. They keep only what was on disk.',
+  ],
+};
+
+/** "You killed n1", "Chaos killed n1", "n1 is killed". */
+function actionTitle(did: Did, who: readonly string[], by: By): string {
+  if (by === 'world') return `${list(who)} ${are(who)} ${undergone[did]}`;
+  return `${by === 'you' ? 'You' : 'Chaos'} ${done[did]} ${list(who)}`;
+}
+
+const losses = {
+  unreplicated: 'The master had said OK, but no running replica had them yet.',
+  minority: 'They were written on a side of the split that had no majority.',
+  slotGone: 'Their slot went to another master without its keys.',
+  unsynced: 'They were not on disk yet.',
+  emptyMaster: 'The master came back empty, and its replica copied that.',
+  memoryOnly: 'They were only in the memory of a process that ended.',
+  copiedOver: 'The last server with them became a copy of one without them.',
+  diskGone: 'Their last copy was removed from a disk.',
+  reset: 'The last server that had them was reset.',
+} as const;
+
+export const at = (us: number): string =>
+  us < 60_000_000 ? `${tenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');
+
+const some = (names: readonly string[]): string =>
+  list(names.length > MOST_NAMES ? [...names.slice(0, 3), 'others'] : names);
+const sentences = (...parts: readonly (string | false | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+const requests = (withReads: boolean): string => (withReads ? 'all reads and writes' : 'all writes');
+
+function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
+  const counted = isRest && !isFirst ? `the other ${number(nodes.length)}` : `${number(nodes.length)} nodes`;
+  const parts = nodes.length > (isRest && !isFirst ? 3 : MOST_NAMES) ? [counted] : nodes;
+  if (clients === 0) return list(parts);
+  const text = clients === 'all' ? 'the clients' : clients === 1 ? 'a client' : `${number(clients)} clients`;
+  return list([
+    ...parts,
+    isFirst && parts.length === 0 ? text.charAt(0).toUpperCase() + text.slice(1) : text,
+  ]);
+}
+
+const isOne = ({ nodes, clients }: Side): boolean => clients !== 'all' && nodes.length + clients === 1;
+
+function cutTitle({ from, to, oneWay }: SummaryOf<'cut'>): string {
+  if (oneWay) return `${sideText(from, true)} cannot send to ${sideText(to, false)}`;
+  if (isOne(from) && isOne(to))
+    return `The link between ${sideText(from, false)} and ${sideText(to, false)} is cut`;
+  return `${sideText(from, true)} ${isOne(from) ? 'is' : 'are'} cut off from ${sideText(to, false)}`;
+}
+
+const conditions = {
+  busy: ['is busy with a long task', 'It answers nothing else meanwhile.'],
+  loading: ['loads its data', 'It takes no reads or writes meanwhile.'],
+  diskStalled: ['is held up by its stalled disk', 'It acknowledges no write meanwhile.'],
+  overloaded: ['is overloaded', 'Requests queue up.'],
+  outOfMemory: ['is out of memory', 'It has reached maxmemory, and refuses writes that need more.'],
+  noReplicas: ['refuses writes', 'Fewer replicas keep up than min-replicas-to-write asks for.'],
+} as const;
+
+const orders = {
+  FAILOVER: 'It first asks the master to pause writes, so that it can catch up.',
+  FORCE: 'It does not wait for the master.',
+  TAKEOVER: 'It does not ask for votes.',
+} as const;
+
+const keyIsBack = ({
+  node,
+  undeleted,
+}: {
+  readonly node: string;
+  readonly undeleted: string | null;
+}): string =>
+  undeleted === null
+    ? ''
+    : `The deleted key ${readable(undeleted)} is back: ${node} has not carried out the DEL.`;
+
+function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
+  if (unfit.length === 0) return 'It knows no replica. Only the master can tell it of them.';
+  const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
+    some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
+  );
+  return sentences(
+    silent && `It has no working contact with ${silent}.`,
+    priority && `replica-priority is 0 on ${priority}.`,
+    linkDown && `${linkDown} lost the master too long ago.`,
+  );
+}
+
+export const summaries: ChapterTexts['summaries'] = {
+  action: {
+    title: ({ did, who, by }) => actionTitle(did, who, by),
+    line: ({ did, who, hasMoved }) =>
+      sentences(
+        meaning[did]?.[who.length === 1 ? 0 : 1],
+        hasMoved && (who.length === 1 ? 'It has a new address.' : 'They have new addresses.'),
+      ),
+  },
+  loaded: {
+    title: ({ node, keys }) => `${node} has ${count(keys, 'key', 'keys')} again`,
+    line: ({ from }) =>
+      from === 'rdb' ? 'It read them from its RDB file.' : 'It read them from its append-only file.',
+  },
+  ended: {
+    title: ({ node, how }) => (how === 'crash' ? `${node} crashed` : `${node} shut down`),
+  },
+  cut: {
+    title: cutTitle,
+    line: ({ oneWay }) => (oneWay ? 'This cut does not affect the other direction.' : ''),
+  },
+  healed: {
+    title: ({ by, isWhole }) =>
+      by === 'you'
+        ? `You healed ${isWhole ? '' : 'part of '}the network`
+        : isWhole
+          ? 'The network is whole again'
+          : 'Part of the network is healed',
+  },
+  repointed: { title: ({ node }) => `You pointed the clients at ${node}` },
+  condition: {
+    title: ({ node, condition, command }) =>
+      `${node} ${command === null ? conditions[condition][0] : `is busy with ${readable(command)}`}`,
+    line: ({ condition, overAt }) =>
+      sentences(conditions[condition][1], overAt !== null && `This ended at ${at(overAt)}.`),
+  },
+  suspected: {
+    title: ({ node, by }) =>
+      by.length === 0 ? `A replica suspects ${node}` : `${some(by)} suspect${s(by)} ${node}`,
+    line: ({ by, silence }) =>
+      by.length === 0
+        ? 'Only the suspicions of masters count.'
+        : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
+  },
+  heardAgain: {
+    title: ({ node, by }) => `${by.length > 2 ? 'Others' : list(by)} hear${s(by)} ${node} again`,
+  },
+  oldAddress: {
+    title: ({ by }) => `${some(by)} still use${s(by)} an old address`,
+    line: ({ by }) =>
+      `The node that ${by.length === 1 ? 'it looks' : 'each looks'} for has come back at another one.`,
+  },
+  failed: {
+    title: ({ node, have }) =>
+      have === 1 ? `${node} counts as failed` : `The masters agree: ${node} has failed`,
+    line: ({ have, masters }) =>
+      `${number(have)} of ${count(masters, 'master', 'masters')} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
+  },
+  election: {
+    title: ({ node, step }) =>
+      `${node} ${step === 'waits' ? 'prepares to ask for votes' : step === 'expired' ? 'was not elected in time' : 'asks for votes'}`,
+    line({ step, delay, yes, need }) {
+      if (step === 'waits')
+        return delay === 0 ? '' : `It waits ${length(delay)}, so that news of the failure can spread.`;
+      if (step === 'won') return `It got the ${need === 1 ? 'vote' : `${number(need)} votes`} that it needs.`;
+      return step === 'expired' && yes.length < need
+        ? `It got ${count(yes.length, 'vote', 'votes')} and needed ${number(need)}.`
+        : '';
+    },
+  },
+  standsNot: {
+    title: ({ node }) => `${node} may not take over`,
+    line: ({ why }) =>
+      why === 'dataTooOld'
+        ? 'Its data is too old.'
+        : why === 'noSlots'
+          ? 'Its master had no slots.'
+          : 'cluster-replica-no-failover forbids it.',
+  },
+  promoted: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
+  followed: {
+    title: () => 'Clients follow',
+    line: ({ by, to, isRedirect }) =>
+      isRedirect
+        ? `${by} redirected a client to ${to}.`
+        : `A client learned from ${by} that ${by === to ? 'it' : to} is the master now.`,
+  },
+  replaced: {
+    title: ({ node, how }) =>
+      `${node} ${{ failed: 'learns that it was replaced', planned: 'hands over as planned', drained: 'has given away its last slot' }[how]}`,
+    line: ({ master }) => `It becomes a replica of ${master}.`,
+  },
+  minority: {
+    title: ({ nodes }) => `${some(nodes)} see${s(nodes)} no majority of working masters`,
+    line: ({ nodes, refusesReads }) =>
+      `${nodes.length === 1 ? 'It refuses' : 'They refuse'} ${requests(refusesReads)}.`,
+  },
+  uncovered: {
+    title: ({ nodes, refusesReads }) => `${some(nodes)} refuse${s(nodes)} ${requests(refusesReads)}`,
+    line: ({ nodes }) =>
+      `As far as ${nodes.length === 1 ? 'it knows' : 'they know'}, not every slot has a working master.`,
+  },
+  ordered: {
+    title: ({ node, master }) => `${node} is told to take over from ${master}`,
+    line: ({ how, timedOut }) => (timedOut ? 'It did not manage in time, and stays a replica.' : orders[how]),
+  },
+  missed: {
+    title: ({ node, by, symptom }) =>
+      symptom === 'isReplica'
+        ? `${some(by)} count${s(by)} ${node} as down`
+        : `${some(by)} get${s(by)} ${symptom === 'error' ? 'only errors' : 'no answer'} from ${node}`,
+    line({ node, by, symptom, needsOthers }) {
+      if (symptom === 'isReplica') return `${node} should be the master, but says that it is a replica.`;
+      return needsOthers
+        ? 'One sentinel alone cannot decide.'
+        : `${by.length === 1 ? 'It' : 'Each'} has waited too long for a PONG.`;
+    },
+  },
+  down: {
+    title: ({ node, have }) =>
+      have === 1 ? `${node} counts as down` : `The sentinels agree: ${node} is down`,
+    line: ({ have, quorum }) =>
+      `${have === 1 ? 'One sentinel says' : `${number(have)} say`} so, and the quorum is ${number(quorum)}.`,
+  },
+  lead: {
+    title: ({ node, step }) =>
+      step === 'expired' ? `${node} may not lead the failover` : `${node} asks to lead the failover`,
+    line: ({ step, yes }) =>
+      step === 'won'
+        ? `${count(yes.length, 'sentinel', 'sentinels')} voted for it.`
+        : step === 'expired'
+          ? 'It was not elected in time.'
+          : '',
+  },
+  forced: {
+    title: ({ by, master }) => `${by} is told to replace ${master}`,
+    line: () => 'A forced failover needs no agreement and no votes.',
+  },
+  chosen: {
+    title: ({ by, node, step }) =>
+      step === 'done' ? `${by} makes ${node} the master` : `${by} chooses ${node}`,
+    line: (chosen) =>
+      ({
+        chosen: 'Among the suitable replicas, priority decides, then the most data.',
+        aborted: 'The promotion was not confirmed in time, so it gives up.',
+        done: keyIsBack(chosen),
+      })[chosen.step],
+  },
+  noneChosen: { title: ({ by }) => `${by} finds no replica to promote`, line: whyUnfit },
+  told: {
+    title: ({ to, by, isAll }) => `${isAll ? 'The sentinels' : some(by)} name${s(by)} ${to} as the master`,
+    line: ({ to, by }) => `Clients that ask ${by.length === 1 ? 'it' : 'them'} are sent to ${to}.`,
+  },
+  converted: {
+    title: ({ node, master }) => `A sentinel makes ${node} a replica of ${master}`,
+    line: ({ node }) => `It does not accept ${node} as the master.`,
+  },
+  tilt: {
+    title: ({ node }) => `${node} does not trust its clock`,
+    line: () => 'For a while it only watches (TILT).',
+  },
+  master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
+  follows: {
+    title: ({ node, master }) => `${node} becomes a replica of ${master}`,
+    line: ({ from, master }) =>
+      from === null ? '' : `It sees no working replica of ${master}, and leaves ${from}.`,
+  },
+  copied: {
+    title: ({ node, master, done: isDone, attempts }) =>
+      isDone
+        ? `${node} has copied everything from ${master}`
+        : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
+    line: ({ master, bytes, done: isDone, attempts, drops }) =>
+      sentences(
+        attempts > 1 ? `This is attempt ${number(attempts)}.` : `${number(bytes)} bytes.`,
+        drops > 0 &&
+          `${master} closed the connection ${drops === 1 ? 'once' : `${number(drops)} times`} at client-output-buffer-limit.`,
+        drops > 1 && !isDone && 'This will not end while writes fill that buffer during each copy.',
+      ),
+  },
+  lost: {
+    title: () => 'Acknowledged writes are lost',
+    line: ({ why }) => losses[why],
+  },
+  moved: {
+    title({ from, to, step }) {
+      if (from.length === 0) return `${some(to)} get${s(to)} slots`;
+      return `${{ opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' }[step]} from ${some(from)} to ${some(to)}`;
+    },
+    line: ({ from, step, hasFailed }) =>
+      hasFailed
+        ? 'redis-cli stopped before it had finished.'
+        : step === 'moving' && from.length > 0
+          ? 'If a key has moved already, its client is redirected (ASK).'
+          : '',
+  },
+  added: {
+    title: ({ node }) => `${node} is started`,
+    line: () => 'It is empty, and no other node knows it.',
+  },
+  joined: { title: ({ node }) => `${node} joins the cluster`, line: () => 'It owns no slots yet.' },
+  forgotten: { title: ({ node, by }) => `${some(by)} forget${s(by)} ${node}` },
+  reset: {
+    title: ({ node, how }) =>
+      how === 'hard' ? `${node} starts over as a new node` : `${node} forgets the cluster`,
+    line: ({ how }) =>
+      how === 'hard' ? 'It has a new ID and knows no other node.' : 'It knows no other node.',
+  },
+  asked: {
+    title: ({ who, command, by }) =>
+      isClientName(who)
+        ? `A client sends ${command}`
+        : `${by === 'chaos' ? 'Chaos sends' : 'You send'} ${command} to ${who}`,
+    line: ({ slot, reply, gaveUp }) =>
+      sentences(
+        slot !== null && `The key belongs to slot ${slot}.`,
+        reply !== null && `Answer: ${reply}`,
+        gaveUp && 'It got no result.',
+      ),
+  },
+  redirected: {
+    title: ({ by, to, how }) =>
+      how === 'ASK' ? `${by} answers: ask ${to} this once` : `${by} answers: moved to ${to}`,
+    line: ({ by, to, how, slot, isOwner, remembers }) =>
+      how === 'ASK'
+        ? `Slot ${slot} is moving, and ${by} does not have this key.`
+        : sentences(
+            `${isOwner ? '' : `As far as ${by} knows, `}${to} owns slot ${slot}.`,
+            remembers && isOwner && `The client remembers this and asks ${to} directly next time.`,
+          ),
+  },
+  answered: {
+    title: ({ from, isError }) => (isError ? `${from} refuses` : `${from} answers`),
+    line: ({ text }) => text,
+  },
+  stale: {
+    title: () => 'A client reads old data',
+    line: ({ from, key, behind }) =>
+      `${from} did not have the last write to ${readable(key)}. The client had made it ${length(behind)} earlier.`,
+  },
+  refused: { title: ({ from }) => `${from} refuses a request`, line: ({ error }) => readable(error) },
+  fault: { title: () => 'A fault in Hashslot', line: ({ rule }) => `The rule ${rule} does not hold.` },
+};

@@ -1,0 +1,343 @@
+// What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
+import { MOST_NAMES } from '../chapters';
+import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import { josa } from '../josa';
+import { clock } from '../format';
+import { tenths } from '../stage';
+import { readable } from '../wire';
+import { length, list, number } from './format';
+import { isClientName } from '../../engine/names';
+
+const done: Readonly<Record<Did, string>> = {
+  killed: '강제 종료했습니다',
+  unplugged: '전원을 차단했습니다',
+  frozen: '정지했습니다',
+  thawed: '재개했습니다',
+  restarted: '재시작했습니다',
+  emptied: '빈 디스크로 재시작했습니다',
+};
+const undergone: Readonly<Record<Did, string>> = {
+  killed: '강제 종료됐습니다',
+  unplugged: '전원이 차단됐습니다',
+  frozen: '정지됐습니다',
+  thawed: '재개됐습니다',
+  restarted: '재시작됐습니다',
+  emptied: '빈 디스크로 재시작됐습니다',
+};
+const meaning: Partial<Record<Did, string>> = {
+  frozen: '연결은 유지되지만 응답하지 않습니다.',
+  thawed: '그동안 쌓인 메시지를 모두 읽습니다.',
+  emptied: '기존 데이터가 남아 있지 않습니다.',
+  unplugged: '다른 노드는 연결 종료를 감지하지 못합니다. 이 서버에는 디스크에 쓴 데이터만 남습니다.',
+};
+
+function actionTitle(did: Did, who: readonly string[], by: By): string {
+  if (did === 'unplugged')
+    return `${by === 'chaos' ? '카오스가 ' : ''}${list(who)}의 ${by === 'world' ? undergone.unplugged : done.unplugged}`;
+  if (by === 'world') return `${josa(list(who), '이/가')} ${undergone[did]}`;
+  return `${by === 'chaos' ? '카오스가 ' : ''}${josa(list(who), '을/를')} ${done[did]}`;
+}
+
+const losses = {
+  unreplicated: '마스터가 OK로 응답했지만, 실행 중인 레플리카에는 복제되지 않았습니다.',
+  minority: '네트워크가 단절된 동안 과반수가 안 되는 쪽의 마스터가 받은 쓰기입니다.',
+  slotGone: '키가 옮겨지지 않은 채 슬롯만 다른 마스터로 넘어갔습니다.',
+  unsynced: '아직 디스크에 쓰지 않은 상태였습니다.',
+  emptyMaster: '마스터가 빈 상태로 재시작했고, 레플리카가 그 상태를 복제했습니다.',
+  memoryOnly: '종료된 프로세스의 메모리에만 있던 쓰기입니다.',
+  copiedOver: '마지막 사본이 있던 서버가 이 쓰기가 없는 서버를 복제했습니다.',
+  diskGone: '마지막 사본이 있던 디스크에서 지워졌습니다.',
+  reset: '마지막 사본이 있던 서버가 RESET으로 초기화됐습니다.',
+} as const;
+
+export const at = (us: number): string =>
+  us < 60_000_000 ? `${tenths(us)}초` : clock(us).replace(/^0|\.\d+$/g, '');
+
+const some = (names: readonly string[]): string =>
+  names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
+const subject = (names: readonly string[]): string => josa(some(names), '이/가');
+const sentences = (...parts: readonly (string | false | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+const refuses = (withReads: boolean): string => `모든 ${withReads ? '읽기와 ' : ''}쓰기를 거부합니다`;
+
+function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
+  const counted = `${isRest && !isFirst ? '나머지' : '노드'} ${number(nodes.length)}대`;
+  const parts = nodes.length > (isRest && !isFirst ? 3 : MOST_NAMES) ? [counted] : nodes;
+  return list(
+    clients === 0 ? parts : [...parts, clients === 'all' ? '클라이언트' : `클라이언트 ${number(clients)}개`],
+  );
+}
+
+const conditions = {
+  busy: ['오래 걸리는 작업을 처리합니다', '그동안 다른 요청에는 응답하지 못합니다.'],
+  loading: ['데이터를 로딩합니다', '그동안 읽기와 쓰기를 처리하지 않습니다.'],
+  diskStalled: ['멈춘 디스크를 기다립니다', '그동안 쓰기에 응답하지 못합니다.'],
+  overloaded: ['과부하 상태입니다', '요청이 대기열에 쌓입니다.'],
+  outOfMemory: ['메모리 한도에 도달했습니다', 'maxmemory 설정에 따라 메모리가 더 필요한 쓰기를 거부합니다.'],
+  noReplicas: ['쓰기를 거부합니다', '복제를 따라오는 레플리카가 min-replicas-to-write 설정보다 적습니다.'],
+} as const;
+
+const orders = {
+  FAILOVER: '복제를 따라잡을 수 있도록 먼저 마스터에 쓰기 중지를 요청합니다.',
+  FORCE: '마스터를 기다리지 않습니다.',
+  TAKEOVER: '투표를 요청하지 않습니다.',
+} as const;
+
+const keyIsBack = ({
+  node,
+  undeleted,
+}: {
+  readonly node: string;
+  readonly undeleted: string | null;
+}): string =>
+  undeleted === null
+    ? ''
+    : `DEL이 ${node}에 반영되지 않아, 삭제한 ${readable(undeleted)} 키가 되살아났습니다.`;
+
+function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
+  if (unfit.length === 0) return '레플리카 목록이 비어 있습니다. 이 목록은 마스터에서만 받아 올 수 있습니다.';
+  const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
+    some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
+  );
+  return sentences(
+    silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못합니다.`,
+    priority && `${priority}의 replica-priority가 0입니다.`,
+    linkDown && `${josa(linkDown, '은/는')} 마스터와 너무 오래 끊겨 있었습니다.`,
+  );
+}
+
+export const summaries: ChapterTexts['summaries'] = {
+  action: {
+    title: ({ did, who, by }) => actionTitle(did, who, by),
+    line: ({ did, hasMoved }) => sentences(meaning[did], hasMoved && '주소가 바뀌었습니다.'),
+  },
+  loaded: {
+    title: ({ node, keys }) => `${josa(node, '이/가')} 키 ${number(keys)}개를 복구했습니다`,
+    line: ({ from }) => (from === 'rdb' ? 'RDB 파일에서 읽었습니다.' : 'AOF에서 읽었습니다.'),
+  },
+  ended: {
+    title: ({ node, how }) =>
+      how === 'crash' ? `${josa(node, '이/가')} 비정상 종료됐습니다` : `${josa(node, '이/가')} 종료됐습니다`,
+  },
+  cut: {
+    title: ({ from, to, oneWay }) =>
+      oneWay
+        ? `${sideText(from, true)} → ${sideText(to, false)} 방향의 통신이 끊겼습니다`
+        : `${josa(sideText(from, true), '과/와')} ${sideText(to, false)} 사이의 네트워크가 끊겼습니다`,
+    line: ({ oneWay }) => (oneWay ? '이 차단은 반대 방향에 영향을 주지 않습니다.' : ''),
+  },
+  healed: {
+    title: ({ by, isWhole }) =>
+      by === 'you'
+        ? `네트워크 차단을 ${isWhole ? '' : '일부 '}해제했습니다`
+        : `네트워크가 ${isWhole ? '' : '일부 '}복구됐습니다`,
+  },
+  repointed: { title: ({ node }) => `클라이언트 접속 주소를 ${josa(node, '으로/로')} 바꿨습니다` },
+  condition: {
+    title: ({ node, condition, command }) =>
+      `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${readable(command)} 명령을 실행합니다`}`,
+    line: ({ condition, overAt }) =>
+      sentences(conditions[condition][1], overAt !== null && `이 상태는 ${at(overAt)}에 끝났습니다.`),
+  },
+  suspected: {
+    title: ({ node, by }) => `${by.length === 0 ? '레플리카가' : subject(by)} ${node} 장애를 의심합니다`,
+    line: ({ by, silence }) =>
+      by.length === 0
+        ? '마스터의 판단만 집계됩니다.'
+        : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
+  },
+  heardAgain: {
+    title: ({ node, by }) => `${josa(node, '이/가')} ${by.length > 2 ? '' : `${list(by)}에 `}다시 응답합니다`,
+  },
+  oldAddress: {
+    title: ({ by }) => `${subject(by)} 이전 주소로 접속을 시도합니다`,
+    line: () => '찾는 노드는 다른 주소로 재시작했습니다.',
+  },
+  failed: {
+    title: ({ node }) => `${node} 장애가 확정됐습니다`,
+    line: ({ have, masters }) =>
+      `마스터 ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
+  },
+  election: {
+    title: ({ node, step }) =>
+      `${josa(node, '이/가')} ${step === 'waits' ? '투표 요청을 준비합니다' : step === 'expired' ? '시한 안에 선출되지 못했습니다' : '투표를 요청합니다'}`,
+    line({ step, delay, yes, need }) {
+      if (step === 'waits') return delay === 0 ? '' : `장애 정보가 전파되도록 ${length(delay)} 기다립니다.`;
+      if (step === 'won') return `필요한 ${need}표를 모두 얻었습니다.`;
+      return step === 'expired' && yes.length < need
+        ? `필요한 ${need}표 중 ${yes.length === 0 ? '한 표도 얻지 못했습니다' : `${yes.length}표만 얻었습니다`}.`
+        : '';
+    },
+  },
+  standsNot: {
+    title: ({ node }) => `${josa(node, '은/는')} 승격할 수 없습니다`,
+    line: ({ why }) =>
+      why === 'dataTooOld'
+        ? '데이터가 너무 오래됐습니다.'
+        : why === 'noSlots'
+          ? '마스터가 맡은 슬롯이 없었습니다.'
+          : 'cluster-replica-no-failover 설정으로 금지돼 있습니다.',
+  },
+  promoted: { title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`, line: keyIsBack },
+  followed: {
+    title: () => '클라이언트가 새 마스터로 이동합니다',
+    line: ({ by, to, isRedirect }) =>
+      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.`,
+  },
+  replaced: {
+    title: ({ node, how }) =>
+      `${josa(node, '이/가')} ${{ failed: '새 마스터를 확인했습니다', planned: '계획대로 마스터 역할을 넘겼습니다', drained: '마지막 슬롯을 넘겼습니다' }[how]}`,
+    line: ({ master }) => `${master}의 레플리카가 됩니다.`,
+  },
+  minority: {
+    title: ({ nodes }) => `${subject(nodes)} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
+    line: ({ refusesReads }) => `그래서 ${refuses(refusesReads)}.`,
+  },
+  uncovered: {
+    title: ({ nodes, refusesReads }) => `${subject(nodes)} ${refuses(refusesReads)}`,
+    line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
+  },
+  ordered: {
+    title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
+    line: ({ how, timedOut }) => (timedOut ? '시한 안에 끝내지 못해 레플리카로 남습니다.' : orders[how]),
+  },
+  missed: {
+    title: ({ node, by, symptom }) =>
+      `${subject(by)} ${node}${{ silence: ' 무응답을 감지했습니다', error: '에서 오류 응답만 받습니다', isReplica: ' 상태를 다운으로 판단했습니다' }[symptom]}`,
+    line({ node, symptom, needsOthers }) {
+      if (symptom === 'isReplica') return `마스터여야 할 ${josa(node, '이/가')} 레플리카라고 응답합니다.`;
+      return needsOthers ? '센티널 1대만으로는 결정되지 않습니다.' : '기준 시간 넘게 PONG을 받지 못했습니다.';
+    },
+  },
+  down: {
+    title: ({ node, have }) =>
+      have === 1 ? `${node} 다운이 확정됐습니다` : `센티널이 ${node} 다운에 합의했습니다`,
+    line: ({ have, quorum }) => `센티널 ${have}대가 다운으로 판단했습니다. 쿼럼은 ${quorum}입니다.`,
+  },
+  lead: {
+    title: ({ node, step }) =>
+      step === 'expired'
+        ? `${josa(node, '은/는')} 페일오버를 주도할 수 없습니다`
+        : `${josa(node, '이/가')} 페일오버 리더 투표를 요청합니다`,
+    line: ({ step, yes }) =>
+      step === 'won'
+        ? `센티널 ${yes.length}대가 투표했습니다.`
+        : step === 'expired'
+          ? '시한 안에 선출되지 못했습니다.'
+          : '',
+  },
+  forced: {
+    title: ({ by, master }) => `${by}에 ${master} 페일오버를 지시했습니다`,
+    line: () => '강제 페일오버에는 합의도 투표도 필요하지 않습니다.',
+  },
+  chosen: {
+    title: ({ by, node, step }) =>
+      `${josa(by, '이/가')} ${josa(node, '을/를')} ${step === 'done' ? '승격' : '선택'}했습니다`,
+    line: (chosen) =>
+      ({
+        chosen: '승격할 수 있는 레플리카 중에서 우선순위, 복제한 데이터양 순으로 고릅니다.',
+        aborted: '시한 안에 승격을 확인하지 못해 중단했습니다.',
+        done: keyIsBack(chosen),
+      })[chosen.step],
+  },
+  noneChosen: { title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`, line: whyUnfit },
+  told: {
+    title: ({ to, by, isAll }) =>
+      `${isAll ? '센티널이' : subject(by)} ${josa(to, '을/를')} 새 마스터로 안내합니다`,
+    line: ({ to }) => `마스터 주소를 묻는 클라이언트에 ${to} 주소를 알려 줍니다.`,
+  },
+  converted: {
+    title: ({ node, master }) => `센티널이 ${josa(node, '을/를')} ${master}의 레플리카로 전환했습니다`,
+    line: ({ node }) => `이 센티널은 ${josa(node, '을/를')} 마스터로 인정하지 않습니다.`,
+  },
+  tilt: {
+    title: ({ node }) => `${josa(node, '이/가')} TILT 모드로 들어갔습니다`,
+    line: () => '시스템 시간이 비정상이어서 한동안 감시만 합니다.',
+  },
+  master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
+  follows: {
+    title: ({ node, master }) => `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
+    line: ({ from, master }) =>
+      from === null ? '' : `${master}에 정상 레플리카가 없다고 판단해 ${from}에서 옮겨 왔습니다.`,
+  },
+  copied: {
+    title: ({ node, master, done: isDone, attempts }) =>
+      `${josa(node, '이/가')} ${master}의 ${isDone ? '데이터를 모두 복사했습니다' : `데이터 전체 복사를 ${attempts > 1 ? '다시 ' : ''}시작했습니다`}`,
+    line: ({ master, bytes, done: isDone, attempts, drops }) =>
+      sentences(
+        attempts > 1 ? `${number(attempts)}번째 시도입니다.` : `${number(bytes)}바이트입니다.`,
+        drops > 0 &&
+          `client-output-buffer-limit 초과로 ${josa(master, '이/가')} 연결을 ${number(drops)}번 끊었습니다.`,
+        drops > 1 && !isDone && '복사 중에 쓰기가 버퍼를 채우는 한 계속 반복됩니다.',
+      ),
+  },
+  lost: { title: () => 'OK를 받고도 유실된 쓰기', line: ({ why }) => losses[why] },
+  moved: {
+    title({ from, to, step }) {
+      if (from.length === 0) return `${subject(to)} 슬롯을 받았습니다`;
+      return `${some(from)}의 슬롯을 ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
+    },
+    line: ({ from, step, hasFailed }) =>
+      hasFailed
+        ? 'redis-cli가 작업 도중 중단됐습니다.'
+        : step === 'moving' && from.length > 0
+          ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
+          : '',
+  },
+  added: {
+    title: ({ node }) => `${josa(node, '이/가')} 시작됐습니다`,
+    line: () => '비어 있고, 아직 다른 노드와 연결되지 않았습니다.',
+  },
+  joined: {
+    title: ({ node }) => `${josa(node, '이/가')} 클러스터에 참여했습니다`,
+    line: () => '아직 맡은 슬롯이 없습니다.',
+  },
+  forgotten: { title: ({ node, by }) => `${subject(by)} ${josa(node, '을/를')} 노드 목록에서 제거했습니다` },
+  reset: {
+    title: ({ node, how }) =>
+      how === 'hard'
+        ? `${josa(node, '이/가')} 새 노드로 초기화됐습니다`
+        : `${josa(node, '이/가')} 클러스터 정보를 초기화했습니다`,
+    line: ({ how }) =>
+      how === 'hard' ? '노드 ID가 바뀌었고 다른 노드 정보가 지워졌습니다.' : '다른 노드 정보가 지워졌습니다.',
+  },
+  asked: {
+    title: ({ who, command, by }) =>
+      isClientName(who)
+        ? `클라이언트 요청: ${command}`
+        : `${by === 'chaos' ? '카오스가 ' : ''}${who}에 보낸 명령: ${command}`,
+    line: ({ slot, reply, gaveUp }) =>
+      sentences(
+        slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
+        reply !== null && `응답: ${reply}`,
+        gaveUp && '결과를 받지 못했습니다.',
+      ),
+  },
+  redirected: {
+    title: ({ by, to, how }) =>
+      how === 'ASK'
+        ? `${josa(by, '이/가')} 이번 요청만 ${josa(to, '으로/로')} 보냅니다`
+        : `${josa(by, '이/가')} MOVED로 ${josa(to, '을/를')} 알려 줍니다`,
+    line: ({ by, to, how, slot, isOwner, remembers }) =>
+      how === 'ASK'
+        ? `슬롯 ${josa(slot, '을/를')} 옮기는 중이고, 이 키는 ${by}에 없습니다.`
+        : sentences(
+            `${isOwner ? '' : `${by}의 정보로는 `}슬롯 ${josa(slot, '은/는')} ${to} 담당입니다.`,
+            remembers && isOwner && '클라이언트는 이를 기억해 다음부터 바로 요청합니다.',
+          ),
+  },
+  answered: {
+    title: ({ from, isError }) =>
+      isError ? `${josa(from, '이/가')} 거부했습니다` : `${josa(from, '이/가')} 응답했습니다`,
+    line: ({ text }) => text,
+  },
+  stale: {
+    title: () => '클라이언트가 오래된 값을 읽었습니다',
+    line: ({ from, key, behind }) => `${length(behind)} 전에 쓴 ${readable(key)} 값이 ${from}에 없었습니다.`,
+  },
+  refused: {
+    title: ({ from }) => `${josa(from, '이/가')} 요청을 거부했습니다`,
+    line: ({ error }) => readable(error),
+  },
+  fault: { title: () => 'Hashslot 오류', line: ({ rule }) => `규칙 ${rule} 위반` },
+};

@@ -1,0 +1,122 @@
+// What the chapters of a failover say, in a cluster and with sentinels. Pure.
+import type { Note } from '../../run';
+import { all, distinct, has, processesOf } from './chapter';
+import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
+
+/** The replica whose delay ends first. A wait that came to nothing is not told. */
+const wait: Summarize<'election'> = (chapter) => {
+  const postponed = all(chapter, 'electionPostponed');
+  const [first] = all(chapter, 'electionScheduled')
+    .map((note) => ({
+      ...note,
+      delay: postponed.reduce<number>(
+        (sum, { causes, delay }) => (causes.includes(note.n) ? sum + delay : sum),
+        note.delay,
+      ),
+    }))
+    .toSorted((a, b) => a.at + a.delay - b.at - b.delay);
+  if (!first || !chapter.isOpen) return null;
+  return { node: first.process, step: 'waits', delay: first.delay, yes: [], need: 0, unanswered: [] };
+};
+
+const election: Summarize<'election'> = (chapter, scripted) => {
+  const [started] = all(chapter, 'electionStarted');
+  if (!started) return wait(chapter, scripted);
+  const { owners = [], master, isManual } = started.context ?? {};
+  const counted = all(chapter, 'voteCounted');
+  const yes = distinct(counted.map(({ from }) => from));
+  const { needed: need } = all(chapter, 'voteCounted', 'electionExpired').at(-1) ?? started;
+  const refused = all(chapter, 'voteRefused').filter(({ epoch }) => epoch === started.epoch);
+  const settled = new Set([...yes, ...processesOf(refused), isManual ? '' : master]);
+  const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : 'asks';
+  const unanswered =
+    chapter.isOpen && step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
+  return { node: started.process, step, delay: 0, yes, need, unanswered };
+};
+
+function clusterDown(chapter: Gathered) {
+  const notes = all(chapter, 'clusterDown');
+  return { nodes: processesOf(notes), refusesReads: notes.every(({ context }) => !context?.allowsReads) };
+}
+
+const undeletedIn = (note: Note | undefined): string | null => note?.context?.undeleted ?? null;
+const promotion = ({ about, notes: [note] }: Gathered) => ({ node: about, undeleted: undeletedIn(note) });
+
+export const failovers = {
+  election,
+  minority: clusterDown,
+  uncovered: clusterDown,
+  promoted: promotion,
+  master: promotion,
+  suspected(chapter) {
+    const notes = all(chapter, 'pfail');
+    const by = processesOf(notes.filter(({ context }) => context?.isMaster));
+    return { node: chapter.about, by, silence: Math.min(...notes.map(({ silence }) => silence)) };
+  },
+  oldAddress: (chapter) => ({ by: processesOf(chapter.notes) }),
+  heardAgain: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
+  failed: ({ about, notes: [{ context }] }) => ({
+    node: about,
+    have: context?.reports ?? 0,
+    masters: context?.masters ?? 0,
+  }),
+  standsNot(chapter) {
+    const [note] = all(chapter, 'electionRefused');
+    return note ? { node: note.process, why: note.why } : null;
+  },
+  replaced(chapter) {
+    const [note] = all(chapter, 'demoted', 'becameReplica');
+    const how = note?.context?.isManual ? 'planned' : note?.context?.isDrained ? 'drained' : 'failed';
+    return note ? { node: note.process, master: note.master, how } : null;
+  },
+  converted(chapter) {
+    const [note] = all(chapter, 'becameReplica');
+    return note ? { node: note.process, master: note.master } : null;
+  },
+  ordered(chapter) {
+    const [note] = all(chapter, 'manualFailoverStarted');
+    const timedOut = has(chapter, 'manualFailoverTimedOut');
+    return note ? { node: note.process, master: note.master, how: note.how, timedOut } : null;
+  },
+  missed(chapter) {
+    const { symptom = 'silence', quorum = 1 } = chapter.notes[0].context ?? {};
+    const by = processesOf(all(chapter, '+sdown'));
+    return symptom === 'oldAddress'
+      ? null
+      : { node: chapter.about, by, symptom, needsOthers: by.length === 1 && quorum > 1 };
+  },
+  down(chapter) {
+    const note = all(chapter, '+odown').at(-1);
+    return note ? { node: note.about, have: note.count, quorum: note.quorum } : null;
+  },
+  lead(chapter) {
+    const heard = all(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);
+    const yes = distinct([
+      ...processesOf(all(chapter, '+vote-for-leader')),
+      ...heard.map(({ from }) => from),
+    ]);
+    const isLost = has(chapter, '-failover-abort-not-elected');
+    return {
+      node: chapter.about,
+      yes,
+      step: has(chapter, '+elected-leader') ? 'won' : isLost ? 'expired' : 'asks',
+    };
+  },
+  forced(chapter) {
+    const [note] = all(chapter, '+try-failover');
+    return note ? { by: note.process, master: note.about } : null;
+  },
+  chosen(chapter) {
+    const [note] = all(chapter, '+selected-slave');
+    const [promoted] = all(chapter, 'becameMaster');
+    const isDone = promoted !== undefined || has(chapter, '+promoted-slave');
+    const step = has(chapter, '-failover-abort-slave-timeout') ? 'aborted' : isDone ? 'done' : 'chosen';
+    return note ? { by: note.process, node: note.about, step, undeleted: undeletedIn(promoted) } : null;
+  },
+  noneChosen: ({ about, notes: [{ context }] }) => ({ by: about, unfit: context?.unfit ?? [] }),
+  told({ about, notes }) {
+    const by = processesOf(notes);
+    return { to: about, by, isAll: by.length > 1 && by.length === notes[0].context?.sentinels };
+  },
+  tilt: ({ about }) => ({ node: about }),
+} satisfies Partial<Summarizers<NotedType>>;
