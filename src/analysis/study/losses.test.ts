@@ -267,5 +267,6 @@ test('a new master without a replica answers reads, and never takes a write', ()
   const summary = summarise([runTrial({ config, lost: ['cache-0'] }, 1)]);
   expect(summary).toMatchObject({ stuck: 1, outage: { median: null } });
   expect(summary?.readOutage?.median).toBeGreaterThan(1_000_000);
+  expect(summary?.agreement.median).toBeGreaterThan(1_000_000);
   expect(summary?.readOutage?.median).toBeLessThan(4_000_000);
 });

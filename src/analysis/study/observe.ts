@@ -1,7 +1,7 @@
 // Measures one run: how long some slot was not served, which writes are lost, when all agreed again, who took over.
 // Boundary: watches a run that the caller drives, and changes nothing in it.
 import { answer } from '../../engine';
-import type { Simulation } from '../../engine';
+import type { OutageCause, Simulation } from '../../engine';
 import type { Instant, Note } from '../../engine/record';
 import type { Outcome } from './plan';
 
@@ -9,7 +9,7 @@ export interface Observer {
   hear(note: Note): void;
   /** To be called after each event and each action, when the states are complete. */
   look(): void;
-  /** All agree, and have done so for that long, µs. */
+  /** Clients are served, and all have agreed for that long, µs. */
   settledFor(): number;
   outcome(): Outcome;
 }
@@ -51,18 +51,19 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   /** The sides of the last dispute, without the nodes that have changed since. Comparing all tables after each note is cubic. */
   let sides: readonly Set<string>[] = [];
   let turned = true;
-  let wasServed = true;
+  let cause: OutageCause | undefined;
   let lostAt: number | null = null;
   let partedAt: number | null = null;
   let agreedAt: number | null = null;
   const look = (): void => {
-    if (!turned && wasServed === simulation.isServed()) return;
-    wasServed = simulation.isServed();
+    const present = simulation.isServed() ? undefined : simulation.service().blocker?.cause;
+    if (!turned && cause === present) return;
+    cause = present;
     turned = false;
     if (isGossipOnly && sides.filter(({ size }) => size > 0).length > 1) return;
-    const isServed = down.size === 0 && wasServed;
-    sides = isServed ? disputeIn(simulation) : [];
-    const isAgreed = isServed && sides.length === 0 && sentinelsAgree(simulation);
+    const isOwned = down.size === 0 && (cause === undefined || ownersRun(simulation, cause));
+    sides = isOwned ? disputeIn(simulation) : [];
+    const isAgreed = isOwned && sides.length === 0 && sentinelsAgree(simulation);
     if (isAgreed) agreedAt ??= simulation.now;
     else {
       agreedAt = null;
@@ -80,7 +81,7 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
       else if (type === 'clusterUp' || losses.has(type)) down.delete(process);
     },
     look,
-    settledFor: () => (agreedAt === null ? -1 : simulation.now - agreedAt),
+    settledFor: () => (agreedAt === null || cause !== undefined ? -1 : simulation.now - agreedAt),
     outcome() {
       look();
       const { missing, since, missingReads, readsFail } = simulation.service();
@@ -97,6 +98,16 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
       };
     },
   };
+}
+
+/** Servers can agree while clients fail, as with NOREPLICAS or at an old address. */
+function ownersRun(simulation: Simulation, cause: OutageCause): boolean {
+  if (cause === 'dead' || cause === 'frozen' || cause === 'clusterDown') return false;
+  const { nodes, ring } = simulation.survey();
+  const masters = new Set(
+    nodes.filter(({ process, role }) => process === 'up' && role === 'master').map(({ name }) => name),
+  );
+  return ring.every(({ owner }) => owner !== null && masters.has(owner));
 }
 
 /** A survey takes its time, and without writes there is nothing to look for. */

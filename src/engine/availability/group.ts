@@ -104,6 +104,8 @@ function withSentinels(caller: Caller, address: Address): Attempt {
   return found.blocker === null ? (stuckSearch(caller) ?? found) : found;
 }
 
+const refused: ReadonlySet<OutageCause> = new Set(['dead', 'oldAddress'] as const);
+
 /** C74. Returns null if the read would go to the master. */
 function atReplicas(caller: Caller): Attempt | null {
   const { run, client, writes } = caller;
@@ -112,7 +114,14 @@ function atReplicas(caller: Caller): Attempt | null {
   const tried = links.map((link) => attempt(caller, peerOf(run, link), link));
   const served = tried.find((each) => each.blocker === null);
   if (served || client.group.readFrom === 'any') return served ?? null;
-  return tried.length === 1 && tried[0]?.blocker?.cause === 'dead' ? null : (tried[0] ?? null);
+  const [[first], [link]] = [tried, links];
+  if (!first?.blocker || !link) return null;
+  // After a refused connection it tries another replica, and the master only if there is none.
+  return links.length > 1 ||
+    staysAt(caller, first.blocker.cause, first.at, link) ||
+    !refused.has(first.blocker.cause)
+    ? first
+    : null;
 }
 
 /** `address` is that of the master to which the assumed client is connected. */
