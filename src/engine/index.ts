@@ -24,3 +24,5 @@ export { isParameter, wrongDirective, wrongInWorld } from './directives';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
 export { keySlot } from './server/keyspace/slot';
+export { firstKey } from './client/keys';
+export { flightsIn, stuckRequest } from './survey/pending';

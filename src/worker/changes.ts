@@ -11,13 +11,17 @@ export interface Sent {
 
 export const nothingSent = (): Sent => ({ survey: null, nodes: new Map() });
 
-/** The part of a survey that is news; from then on the page has it. */
-export function changesIn(sent: Sent, survey: Survey): Pick<Frame, 'nodes' | 'ring' | 'outlook' | 'cuts'> {
+/** The part of a survey that is news; from then on the page has it. With `exact`, offsets and key counts are news, too. */
+export function changesIn(
+  sent: Sent,
+  survey: Survey,
+  exact = false,
+): Pick<Frame, 'nodes' | 'ring' | 'outlook' | 'cuts'> {
   const before = sent.survey;
   if (before === survey) return { nodes: [], ring: null, outlook: null, cuts: null };
   sent.survey = survey;
   return {
-    nodes: [...survey.nodes, ...survey.sentinels].filter((node) => isNews(sent, node)),
+    nodes: [...survey.nodes, ...survey.sentinels].filter((node) => isNews(sent, node, exact)),
     ring: isSame(before?.ring, survey.ring) ? null : survey.ring,
     outlook: isSame(before?.outlook, survey.outlook) ? null : survey.outlook,
     cuts: isSame(before?.cuts, survey.cuts) ? null : survey.cuts,
@@ -27,9 +31,9 @@ export function changesIn(sent: Sent, survey: Survey): Pick<Frame, 'nodes' | 'ri
 /** Sent with every frame. */
 const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 'memory']);
 
-function isNews({ nodes }: Sent, node: NodeView): boolean {
+function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   const before = nodes.get(node.index);
-  if (before && isSame(before, node, moving)) return false;
+  if (before && isSame(before, node, exact ? undefined : moving)) return false;
   nodes.set(node.index, node);
   return true;
 }

@@ -8,10 +8,10 @@ import { ANSWER_WITHIN_US, ageAnswering, answerPace, hearTerminal } from './answ
 import type { Answering } from './answering';
 import { createDirector, hear, isStill, look, pace, reset, spend } from './director';
 import type { Director } from './director';
-import { favourRedirect, showCurrent } from './exchanges';
+import { favourRedirect } from './exchanges';
 import { ageFraming, frame, paintStrip } from './frames';
 import type { Frame, StepBy, ToWorker } from './protocol';
-import { createSide, hasArrived, leave, turn, waitOf } from './side';
+import { createSide, leave, turn, waitOf } from './side';
 import type { Ear, Opening, Side, Turn } from './side';
 import { messageBefore, noteBefore, turnBeside } from './backward';
 import type { Found } from './backward';
@@ -141,7 +141,7 @@ function onNote(
   if (rush && rush.to !== 'note' && rush.to !== 'event') return;
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
-  if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.exchanges);
+  if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
   const isMeant = rush?.to === 'event' ? side.framing.strip.marks.at(-1)?.n === note.n : isInStory;
   if (rush ? isMeant : hasWeight && moving.directed) moving.stop = true;
   if (rush && isMeant) stepTo(moving, side, note);
@@ -175,16 +175,30 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
       ? hurry(clock, elapsedMs)
       : !moving.playing || flow(clock, elapsedMs);
   const { playing, directed, rush, steppedTo, holder } = moving;
+  const movement = rush?.to === 'instant' ? 'jumping' : rush || playing ? 'flowing' : 'paused';
+  if (movement === 'paused') finishInstant(clock);
   const holding = steppedTo || (directed ? director.holding : 0);
   return sides.map((side) =>
-    frame(side, {
-      playing: playing || (rush !== null && rush.to !== 'answer' && rush.to !== 'instant'),
-      speed: paceOf(clock),
-      director: directed,
-      behind: !arrived,
-      holding: holder === side ? holding : 0,
-    }),
+    frame(
+      side,
+      {
+        playing: playing || (rush !== null && rush.to !== 'answer' && rush.to !== 'instant'),
+        speed: paceOf(clock),
+        director: directed,
+        behind: !arrived,
+        holding: holder === side ? holding : 0,
+      },
+      movement,
+    ),
   );
+}
+
+/** A slice or a step may end between two events of one instant. A paused run shows all of them, as a jump does. */
+function finishInstant({ sides, moving }: Clock): void {
+  for (const side of sides) {
+    moving.running = side;
+    runUntil(side.player, side.player.simulation.now);
+  }
 }
 
 const paceOf = ({ moving, director, answering }: Clock): number =>
@@ -259,7 +273,7 @@ function meet({ sides }: Clock, { player }: Side): false {
 
 /** False when there is more to do in the next tick. */
 function hurry(clock: Clock, elapsedMs: number): boolean {
-  const { moving, director, sides } = clock;
+  const { moving, director } = clock;
   const { rush } = moving;
   if (!rush) return true;
   const arrived = (rush.to === 'instant' ? rushTo : advance)(clock, rush.until, elapsedMs);
@@ -271,11 +285,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   moving.rush = null;
   moving.owed = 0;
   if (rush.to === 'answer') return true;
-  if (rush.to === 'instant') for (const side of sides) hasArrived(side);
-  else {
-    moving.playing = false;
-    for (const { framing, player } of sides) showCurrent(framing.exchanges, player.simulation.now);
-  }
+  if (rush.to !== 'instant') moving.playing = false;
   if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
   if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
   reset(director, nowOf(clock) === 0);

@@ -4,7 +4,7 @@ import type { BusMessage, ServerMessage } from '../engine';
 import type { Flight } from '../engine/record';
 import { FLIGHT_STRIDE, flightKinds } from './protocol';
 import type { FlightKind } from './protocol';
-import { createPlaces, watchKind } from './watching';
+import { watchKind } from './watching';
 import type { Places } from './watching';
 
 interface Drawn {
@@ -20,7 +20,7 @@ interface Drawn {
 type Thinned = 'ping' | 'suspicion' | 'stream' | 'key';
 
 export interface Flights {
-  /** The processes that have a place on the stage. Clients have none: exchanges.ts follows their requests. */
+  /** The processes that have a place on the stage. Clients have none: requests.ts follows their requests. */
   readonly places: Places;
   drawn: Drawn[];
   /** How many of each kind may still be drawn; wall time refills it. */
@@ -29,8 +29,8 @@ export interface Flights {
   readonly awaited: Set<number>;
   /** Virtual µs when arrived messages were last removed to make room. */
   clearedAt: number;
-  /** False on the way to another instant: every message that is under way there is shown. */
-  thinning: boolean;
+  /** The messages that cuts have just swallowed, in order. The engine's queue does not have them. */
+  lost: Flight[];
 }
 
 /** How many are drawn per second of wall time; other kinds are not thinned. */
@@ -45,38 +45,60 @@ const CLEARED_EVERY_US = 10_000;
 /** How long a message that never arrives (a cut, a dead process) is drawn on its way (virtual µs). */
 const LOST_FOR_US = 1000;
 
-export const createFlights = (nodes: number): Flights => ({
-  places: createPlaces(nodes),
+export const createFlights = (places: Places): Flights => ({
+  places,
   drawn: [],
   allowance: new Map(),
   awaited: new Set(),
   clearedAt: -Infinity,
-  thinning: false,
+  lost: [],
 });
 
 /** Most messages of a large cluster are heartbeats that are not drawn. This finds them at the least cost. */
-export function isPassing({ thinning, allowance, awaited, places }: Flights, flight: Flight): boolean {
+export function isPassing({ allowance, awaited, places }: Flights, flight: Flight): boolean {
   const message = flight.message as BusMessage | ServerMessage;
   if (message.kind !== 'ping' && message.kind !== 'pong') return false;
   if (places.servers.size >= MULTITUDE) return true;
-  if (!thinning || (message.aside.failing && message.aside.failing.size > 0)) return false;
+  if (message.aside.failing && message.aside.failing.size > 0) return false;
   return message.kind === 'ping' ? (allowance.get('ping') ?? BURST) < 1 : awaited.size === 0;
 }
 
-/** Takes a message in, if it is to be drawn. */
-export function takeFlight(flights: Flights, flight: Flight): void {
-  const { servers, sentinels } = flights.places;
+/** Null for a message that is never drawn. */
+function drawnOf(flight: Flight, { servers, sentinels }: Places): Drawn | null {
   const { from, to, sentAt, arrivesAt } = flight;
-  if (!servers.has(from) || !servers.has(to)) return;
+  if (!servers.has(from) || !servers.has(to)) return null;
   const message = flight.message as BusMessage | ServerMessage;
   const watch =
     sentinels.has(from) || sentinels.has(to) ? watchKind(flight.message as ServerMessage) : undefined;
   const kind = watch === undefined ? kindOf(message) : watch?.kind;
-  if (!kind) return;
-  if (flights.drawn.length >= MOST && !hasMadeRoom(flights, sentAt)) return;
+  if (!kind) return null;
+  const many = servers.size;
+  if (
+    many >= MULTITUDE &&
+    (isThinned(kind) || kind === 'pong' || (from + to) % Math.ceil(many / SAMPLE) !== 0)
+  )
+    return null;
   const suspicion = watch?.suspicion ?? ('gossip' in message && (message.aside.failing?.size ?? 0) > 0);
-  if (!isAllowed(flights, { from, to, kind, suspicion })) return;
-  flights.drawn.push({ from, to, kind, sentAt, arrivesAt, suspicion });
+  return { from, to, kind, sentAt, arrivesAt, suspicion };
+}
+
+/** Takes a message in, if it is to be drawn. */
+export function takeFlight(flights: Flights, flight: Flight): void {
+  const drawn = drawnOf(flight, flights.places);
+  if (!drawn || (flights.drawn.length >= MOST && !hasMadeRoom(flights, drawn.sentAt))) return;
+  if (isAllowed(flights, drawn)) flights.drawn.push(drawn);
+}
+
+export function takeLost({ lost }: Flights, flight: Flight): void {
+  while (lost[0] && lost[0].sentAt + LOST_FOR_US <= flight.sentAt) lost.shift();
+  if (lost.length < MOST) lost.push(flight);
+}
+
+/** Replaces the samples with the messages that are under way now. */
+export function showExactly(flights: Flights, underWay: readonly Flight[], now: number): void {
+  flights.drawn = [...underWay, ...flights.lost].flatMap((flight) => drawnOf(flight, flights.places) ?? []);
+  flights.awaited.clear();
+  forgetArrived(flights, now);
 }
 
 /** Makes room at intervals only: looking through all messages for each new one would cost more than the engine itself. */
@@ -89,13 +111,7 @@ function hasMadeRoom(flights: Flights, now: number): boolean {
 
 const isThinned = (kind: FlightKind): kind is FlightKind & Thinned => kind in perSecond;
 
-function isAllowed(
-  { allowance, awaited, thinning, places }: Flights,
-  { from, to, kind, suspicion }: Pick<Drawn, 'from' | 'to' | 'kind' | 'suspicion'>,
-): boolean {
-  const many = places.servers.size;
-  if (many >= MULTITUDE && (isThinned(kind) || (from + to) % Math.ceil(many / SAMPLE) !== 0)) return false;
-  if (!thinning) return true;
+function isAllowed({ allowance, awaited }: Flights, { from, to, kind, suspicion }: Drawn): boolean {
   if (kind === 'pong' && !suspicion) return awaited.delete(to * 4096 + from);
   const thinned = suspicion ? 'suspicion' : kind;
   if (thinned !== 'suspicion' && !isThinned(thinned)) return true;
@@ -123,14 +139,8 @@ export function printFlights(flights: Flights, now: number): Float64Array {
   return numbers;
 }
 
-export function forgetArrived(flights: Flights, now: number): void {
+function forgetArrived(flights: Flights, now: number): void {
   flights.drawn = flights.drawn.filter(({ arrivesAt, sentAt }) => (arrivesAt ?? sentAt + LOST_FOR_US) > now);
-}
-
-export function forgetFlights(flights: Flights): void {
-  flights.drawn = [];
-  flights.awaited.clear();
-  flights.thinning = false;
 }
 
 /** The kind of a message between two nodes; null when it is not drawn. */
@@ -160,11 +170,4 @@ function kindOf(message: BusMessage | ServerMessage): FlightKind | null {
     case 'publishShard':
       return null; // a published message is seen where it is delivered
   }
-}
-
-type Reply = Extract<ServerMessage, { kind: 'reply' }>['reply'];
-
-export function replyKind(reply: Reply): 'reply' | 'redirect' | 'errorReply' {
-  if (reply.type !== 'error') return 'reply';
-  return /^(?:MOVED|ASK) /.test(reply.text) ? 'redirect' : 'errorReply';
 }

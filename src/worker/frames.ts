@@ -1,42 +1,24 @@
 // Builds frames: what changed since the last one, what is on the wire, what stands in the middle of the stage.
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
-import type { Flight, Note } from '../engine/record';
+import type { Note } from '../engine/record';
 import type { Survey } from '../engine/survey/view';
 import { currentOf, notesSoFar, print } from '../runs/timeline';
 import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
 import type { Sent } from './changes';
-import {
-  ageExchanges,
-  createExchanges,
-  followFlight,
-  followNote,
-  forgetExchanges,
-  showLatest,
-  reportExchanges,
-} from './exchanges';
-import type { Exchanges } from './exchanges';
-import {
-  createFlights,
-  forgetArrived,
-  forgetFlights,
-  isPassing,
-  printFlights,
-  refill,
-  takeFlight,
-} from './flights';
-import type { Flights } from './flights';
 import { METRIC_STRIDE } from './protocol';
 import type { BranchList, Frame } from './protocol';
 import { isTurnComing, situationOf } from './situation';
 import { isShown } from './story';
 import { createStrip, markNote, paint, printStrip } from './strip';
 import type { StripLog } from './strip';
-import { learnPlaces } from './watching';
+import { ageTraffic, createTraffic, onNote, printTraffic } from './traffic';
+import type { Traffic } from './traffic';
 
 export interface Framing {
-  readonly flights: Flights;
-  readonly exchanges: Exchanges;
+  readonly traffic: Traffic;
+  /** The instant of the last frame, if the run stood still at it. */
+  pausedAt: number | null;
   /** The strip of the branch that is shown. */
   strip: StripLog;
   survey: Survey | null;
@@ -50,7 +32,6 @@ export interface Framing {
   fresh: Note[];
   /** See story.ts. */
   readonly shown: Map<string, number>;
-  names: readonly string[];
   /** What the page has. */
   sent: Sent;
   sentNames: number;
@@ -66,11 +47,10 @@ const SOONER = 2;
 const STRIP_EVERY_MS = 250;
 const NOTES_AFTER_RESET = 2000;
 
-export function createFraming(nodes: number): Framing {
-  const flights = createFlights(nodes);
+export function createFraming(names: Traffic['names']): Framing {
   return {
-    flights,
-    exchanges: createExchanges(flights.places),
+    traffic: createTraffic(names),
+    pausedAt: null,
     strip: createStrip(),
     survey: null,
     surveyAge: 0,
@@ -79,7 +59,6 @@ export function createFraming(nodes: number): Framing {
     reset: true,
     fresh: [],
     shown: new Map(),
-    names: [],
     sent: nothingSent(),
     sentNames: 0,
     sentBranches: null,
@@ -91,17 +70,10 @@ export function createFraming(nodes: number): Framing {
 export function hearNote(framing: Framing, note: Note): boolean {
   framing.stale = true;
   markNote(framing.strip, note);
-  followNote(framing.exchanges, note, (name) => framing.names.indexOf(name));
+  onNote(framing.traffic, note);
   const told = isShown(note, framing.shown);
   if (told) framing.fresh.push(note);
   return told;
-}
-
-export function hearFlight(framing: Framing, flight: Flight): void {
-  const { flights, exchanges, names } = framing;
-  if (isPassing(flights, flight)) return;
-  followFlight(exchanges, flight, (index) => names[index] ?? '');
-  takeFlight(flights, flight);
 }
 
 /** Another instant of the run is shown, so nothing of before holds. */
@@ -109,16 +81,7 @@ export function startOver(framing: Framing): void {
   framing.reset = true;
   framing.stale = true;
   framing.fresh = [];
-  forgetFlights(framing.flights);
-  forgetExchanges(framing.exchanges);
-}
-
-/** The run has come to the instant that was asked for. Messages under way there are shown, events on the way to it are not. */
-export function arrive(framing: Framing, now: number): void {
-  framing.reset = true;
-  forgetArrived(framing.flights, now);
-  framing.flights.thinning = true;
-  showLatest(framing.exchanges, now);
+  framing.traffic.jumping = true;
 }
 
 /** The latest survey, or a new one if that is too old for the picture. */
@@ -132,7 +95,7 @@ function surveyed(framing: Framing, player: Player): Survey {
   return framing.survey;
 }
 
-/** Makes a survey due, because a person did something and wants to see it at once. */
+/** Makes a survey due, because a person has acted or paused. */
 export function surveySoon(framing: Framing): void {
   framing.stale = true;
   framing.surveyAge = Infinity;
@@ -147,25 +110,18 @@ export function paintStrip({ strip }: Framing, { simulation }: Player): void {
   paint(strip, simulation.service(), simulation.now);
 }
 
-function isSurveyDue({ flights: { places }, stale, reset, surveyAge }: Framing): boolean {
-  const nodes = places.servers.size;
+function isSurveyDue({ survey, stale, reset, surveyAge }: Framing): boolean {
+  const nodes = survey?.nodes.length ?? 0;
   if (nodes <= SMALL_CLUSTER || reset) return true;
   const every = nodes * SURVEY_EVERY_MS_PER_NODE;
   return surveyAge >= (stale ? every / SOONER : every);
-}
-
-/** Reads the process names again: a client exists from its first mention. */
-export function readNames(framing: Framing, { simulation }: Player): void {
-  framing.names = simulation.processes;
-  learnPlaces(framing.flights.places, framing.names);
 }
 
 /** Wall time passes. */
 export function ageFraming(framing: Framing, elapsedMs: number): void {
   framing.surveyAge += elapsedMs;
   framing.stripAge += elapsedMs;
-  refill(framing.flights, elapsedMs);
-  ageExchanges(framing.exchanges, elapsedMs);
+  ageTraffic(framing.traffic, elapsedMs);
 }
 
 type Tempo = Pick<Frame, 'playing' | 'speed' | 'director' | 'behind' | 'holding'>;
@@ -176,9 +132,19 @@ interface Framed {
   readonly branching: Branching;
 }
 
-export function frame({ framing, player, branching }: Framed, tempo: Tempo): Frame {
-  const { reset, exchanges, flights } = framing;
-  const { now, config } = player.simulation;
+/** Whether the run is on its way to another instant, lets time pass, or stands still. */
+export type Movement = 'jumping' | 'flowing' | 'paused';
+
+export function frame({ framing, player, branching }: Framed, tempo: Tempo, movement: Movement): Frame {
+  const { traffic } = framing;
+  const { now, config, processes } = player.simulation;
+  const isPaused = movement === 'paused';
+  const hasArrived = traffic.jumping && movement !== 'jumping';
+  if (hasArrived) [framing.reset, traffic.jumping] = [true, false];
+  if (isPaused && framing.pausedAt !== now) surveySoon(framing);
+  if (isPaused) framing.stripAge = Infinity;
+  framing.pausedAt = isPaused ? now : null;
+  const { reset } = framing;
   const survey = surveyed(framing, player);
   const { clients, totals } = survey;
   if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0, sentBranches: null });
@@ -194,15 +160,10 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo): Fra
     totals,
     end: player.end,
     coming: isTurnComing(situationOf(survey, config.deployment)),
-    processes: changedNames(framing, player),
-    ...changesIn(framing.sent, survey),
-    metrics: metricsOf(survey, framing.names.length),
-    flights: printFlights(flights, now),
-    exchanges: reportExchanges(
-      exchanges,
-      (index) => framing.names[index] ?? '',
-      config.deployment === 'cluster',
-    ),
+    processes: changedNames(framing, processes),
+    ...changesIn(framing.sent, survey, isPaused),
+    metrics: metricsOf(survey, processes.length),
+    ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     strip: changedStrip(framing, player),
     branches: changedBranches(framing, player, branching),
   };
@@ -216,11 +177,10 @@ export function storySoFar(framing: Framing, { log }: Player): readonly Note[] {
     .slice(-NOTES_AFTER_RESET);
 }
 
-function changedNames(framing: Framing, player: Player): readonly string[] | null {
-  readNames(framing, player);
-  if (framing.names.length === framing.sentNames) return null;
-  framing.sentNames = framing.names.length;
-  return framing.names;
+function changedNames(framing: Framing, names: readonly string[]): readonly string[] | null {
+  if (names.length === framing.sentNames) return null;
+  framing.sentNames = names.length;
+  return names;
 }
 
 function metricsOf({ nodes }: Survey, processes: number): Float64Array {

@@ -139,7 +139,6 @@ describe('the host', () => {
     const frame = tick();
     expect(frame).toMatchObject({ at: 5_000_000, reset: true, end: 9_000_000 });
     expect(frame.notes.map(({ at }) => at)).toEqual([2_000_000, 4_000_000]);
-    expect(frame.flights).toHaveLength(FLIGHT_STRIDE); // the message of that very instant
   });
 
   test('replays the last action from just before it', () => {

@@ -24,22 +24,14 @@ import {
   undoOn,
 } from '../runs/timeline';
 import type { Branching, CreateSimulation, Player } from '../runs/timeline';
-import {
-  arrive,
-  createFraming,
-  hearFlight,
-  hearNote,
-  lastSurvey,
-  readNames,
-  startOver,
-  surveySoon,
-} from './frames';
+import { createFraming, hearNote, lastSurvey, startOver, surveySoon } from './frames';
 import type { Framing } from './frames';
 import type { RunSoFar, ToWorker } from './protocol';
 import { situationOf } from './situation';
 import type { Situation } from './situation';
 import { stripUpTo } from './strip';
 import type { StripLog } from './strip';
+import { onFlight, saveTraffic } from './traffic';
 
 export interface Side {
   readonly player: Player;
@@ -66,7 +58,7 @@ export function createSide(
 ): Side {
   const branches = kept ? revive(kept) : rootOf(timeline);
   const { actions } = currentOf(branches);
-  const framing = createFraming(config.masters * (1 + config.replicas));
+  const framing = createFraming(() => side?.player.simulation.processes ?? []);
   const early: [Note, boolean][] = [];
   let side: Side | null = null;
   const player = createPlayer(
@@ -79,15 +71,15 @@ export function createSide(
         else early.push([note, isInStory]);
       },
       flight(flight) {
-        hearFlight(framing, flight);
+        onFlight(framing.traffic, flight);
         if (side) side.sentAt = flight.sentAt;
         ear.flight();
       },
+      save: () => saveTraffic(framing.traffic),
     },
   );
   side = { player, framing, branching: createBranching(branches), strips: new Map(), sentAt: -1 };
   for (const [note, isInStory] of early) ear.note(side, note, isInStory);
-  readNames(framing, player);
   return side;
 }
 
@@ -102,7 +94,6 @@ export function actOn({ player, framing, branching, strips }: Side, action: Acti
   }
   framing.strip.changed = true;
   if (branching.branches.current !== current) strips.set(current, strip);
-  readNames(framing, player);
   surveySoon(framing);
   return null;
 }
@@ -150,8 +141,6 @@ export function leave({ player, framing }: Side, at: number): void {
   startOver(framing);
 }
 
-export const hasArrived = ({ player, framing }: Side): void => arrive(framing, player.simulation.now);
-
 export const waitOf = ({ player, framing }: Side): Situation =>
   situationOf(lastSurvey(framing, player), player.simulation.config.deployment);
 
@@ -172,7 +161,7 @@ export function tripleOf({ player }: Side): RunSoFar {
   return { config, seed, timeline: actions, end: player.simulation.now };
 }
 
-/** The triple and its hash, from a run of its own: a step may have left half of this instant undone in the one that is shown. */
+/** The triple and its hash, from a run of its own: a slice may have left half of this instant undone in the one that is shown. */
 export function recordOf(
   side: Side,
   create: CreateSimulation,

@@ -1,24 +1,15 @@
 // Which messages the page draws: few heartbeats, every message that carries meaning, and one request in the middle.
 import { describe, expect, test } from 'vitest';
 import type { Flight, Note } from '../engine/record';
-import {
-  ageExchanges,
-  createExchanges,
-  favourRedirect,
-  followFlight,
-  followNote,
-  showCurrent,
-  showLatest,
-  reportExchanges,
-} from './exchanges';
+import { favourRedirect, playingRequest, reportRequest } from './exchanges';
 import { createFlights, printFlights, refill, takeFlight } from './flights';
 import { FLIGHT_STRIDE, flightKinds } from './protocol';
+import { ageTraffic, createTraffic, onFlight, onNote } from './traffic';
+import type { Traffic } from './traffic';
 import { createPlaces } from './watching';
 import { inWords } from './wording';
 
 const names = ['n1', 'n2', 'n3', 'n4', 'w1', 'c1'];
-const NODES = 4;
-const nameOf = (index: number): string => names[index] ?? '';
 const index = (name: string): number => names.indexOf(name);
 
 const flight = (from: string, to: string, message: object, sentAt = 0): Flight =>
@@ -39,7 +30,7 @@ const reply = (exchange: number, text: string, type = 'simple') => ({
   aside: { exchange, cause: 0, write: null },
 });
 
-const thinning = () => ({ ...createFlights(NODES), thinning: true });
+const thinning = () => createFlights(createPlaces(names));
 const kindsOf = (numbers: Float64Array): string[] =>
   Array.from(
     { length: numbers.length / FLIGHT_STRIDE },
@@ -89,7 +80,7 @@ describe('flights', () => {
   });
 
   test('of a hundred nodes show a dozen that decide something', () => {
-    const flights = { ...createFlights(120), thinning: true };
+    const flights = createFlights(createPlaces(Array.from({ length: 120 }, (_, i) => `n${i + 1}`)));
     for (let to = 1; to < 120; to++) {
       const sent = { from: 0, to, sentAt: 0, arrivesAt: 200 };
       takeFlight(flights, { ...sent, message: { kind: 'authRequest', aside: {} } } as unknown as Flight);
@@ -102,14 +93,17 @@ describe('flights', () => {
 });
 
 describe('the middle of the stage', () => {
-  const shown = (all: ReturnType<typeof createExchanges>) =>
-    reportExchanges(all, nameOf, true).map(inWords)[0];
-  const follow = (all: ReturnType<typeof createExchanges>, ...flights: Flight[]): void => {
-    for (const each of flights) followFlight(all, each, nameOf);
+  const playing = (): Traffic => ({ ...createTraffic(() => names), jumping: false });
+  const shown = ({ exchanges }: Traffic) => {
+    const found = playingRequest(exchanges);
+    return found && inWords(reportRequest(found, true));
+  };
+  const follow = (all: Traffic, ...flights: Flight[]): void => {
+    for (const each of flights) onFlight(all, each);
   };
 
   test('follows a redirect to the right node', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     follow(
       all,
       flight('c1', 'n1', request(1, ['SET', 'foo', 'bar'], 9), 1000),
@@ -133,18 +127,18 @@ describe('the middle of the stage', () => {
   });
 
   test('samples a workload every two seconds of wall time', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     const numbers = new Set<number>();
     for (let number = 1; number <= 600; number++) {
       follow(all, flight('w1', 'n1', request(number, ['GET', 'a'])), flight('n1', 'w1', reply(number, 'OK')));
-      ageExchanges(all, 10);
+      ageTraffic(all, 10);
       numbers.add(shown(all)?.number ?? 0);
     }
     expect(numbers.size).toBe(3);
   });
 
   test('prefers a person to a workload, and trouble to plain success', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     follow(all, flight('w1', 'n1', request(1, ['GET', 'a'])), flight('n1', 'w1', reply(1, 'OK')));
     follow(
       all,
@@ -154,7 +148,7 @@ describe('the middle of the stage', () => {
     expect(shown(all)?.number).toBe(2);
     follow(all, flight('c1', 'n1', request(1, ['GET', 'c'], 5)));
     expect(shown(all)?.client).toBe('c1');
-    ageExchanges(all, 2000);
+    ageTraffic(all, 2000);
     follow(
       all,
       flight('w1', 'n2', request(3, ['GET', 'b'])),
@@ -164,26 +158,26 @@ describe('the middle of the stage', () => {
   });
 
   test('puts the redirect there that the picture holds at', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     follow(
       all,
       flight('c1', 'n1', request(1, ['GET', 'c'], 5)),
       flight('w1', 'n2', request(3, ['GET', 'b'])),
     );
-    favourRedirect(all);
+    favourRedirect(all.exchanges);
     follow(all, flight('n2', 'w1', reply(3, 'MOVED 1 127.0.0.1:7003', 'error')));
     expect(shown(all)?.number).toBe(3);
   });
 
   test('says what became of a request without an answer', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     follow(all, flight('w1', 'n1', request(1, ['GET', 'a'])));
-    followNote(all, { type: 'clientTimeout', process: 'w1', to: 'n1', at: 9 } as unknown as Note, index);
+    onNote(all, { type: 'clientTimeout', process: 'w1', to: 'n1', at: 9 } as unknown as Note);
     expect(shown(all)?.hops).toMatchObject([{ to: 'n1', how: 'timeout', answeredAt: 9 }]);
   });
 
   test('shows a workload that asks one node after the other as refused, then as answered', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     const asks = (to: string, text: string, type?: string) =>
       follow(all, flight('w1', to, request(1, ['GET', 'a'])), flight(to, 'w1', reply(1, text, type)));
     for (const to of ['n3', 'n2', 'n4']) asks(to, 'CLUSTERDOWN The cluster is down', 'error');
@@ -193,31 +187,21 @@ describe('the middle of the stage', () => {
   });
 
   test('tells a read that shows an old value, as soon as the client knows', () => {
-    const all = createExchanges(createPlaces(NODES));
+    const all = playing();
     follow(all, flight('w1', 'n3', request(1, ['GET', 'a'])), flight('n3', 'w1', reply(1, 'old')));
     const note = { type: 'staleRead', process: 'w1', from: 'n3', key: 'a', at: 9 };
-    followNote(all, note as unknown as Note, index);
+    onNote(all, note as unknown as Note);
     expect(shown(all)?.hops).toMatchObject([{ to: 'n3', how: 'stale' }]);
   });
 
-  test('has what was asked last at an instant that was looked for', () => {
-    const all = createExchanges(createPlaces(NODES));
-    follow(all, flight('w1', 'n1', request(1, ['GET', 'a']), 1_000_000));
-    follow(all, flight('w1', 'n2', request(2, ['GET', 'b']), 2_000_000));
-    showLatest(all, 2_010_000);
-    expect(shown(all)?.number).toBe(2);
-    showLatest(all, 9_000_000);
-    expect(shown(all)).toBeUndefined();
-  });
-
-  test('does not keep a request over which a step has passed', () => {
-    const all = createExchanges(createPlaces(NODES));
-    follow(all, flight('w1', 'n1', request(1, ['GET', 'a']), 1_000_000));
-    follow(all, flight('w1', 'n2', request(2, ['GET', 'b']), 1_500_000));
-    showCurrent(all, 1_510_000);
-    expect(shown(all)?.number).toBe(1);
-    follow(all, flight('w1', 'n3', request(3, ['GET', 'c']), 6_000_000));
-    showCurrent(all, 6_010_000);
-    expect(shown(all)?.number).toBe(3);
+  test('gives way at once to a person’s next command', () => {
+    const all = playing();
+    follow(
+      all,
+      flight('c1', 'n1', request(1, ['GET', 'a'], 5)),
+      flight('c1', 'n1', request(2, ['GET', 'b'], 6)),
+      flight('n1', 'c1', reply(1, 'OK')),
+    );
+    expect(shown(all)?.text).toBe('GET b');
   });
 });

@@ -4,18 +4,24 @@ import type { ServerMessage } from '../engine';
 import type { FlightKind } from './protocol';
 import { hasSeat, isSentinelName } from '../engine/names';
 
-/** Indexes of the processes that have a place on the stage, and of the sentinels among them. Names are added as processes are. */
+/** Indexes of the processes that have a place on the stage, and of the sentinels among them. */
 export interface Places {
+  names: readonly string[];
   readonly servers: Set<number>;
   readonly sentinels: Set<number>;
 }
 
-export const createPlaces = (servers: number): Places => ({
-  servers: new Set(Array.from({ length: servers }, (_, index) => index)),
-  sentinels: new Set(),
-});
+export function createPlaces(names: readonly string[]): Places {
+  const places: Places = { names, servers: new Set(), sentinels: new Set() };
+  learnPlaces(places, names);
+  return places;
+}
 
-export function learnPlaces({ servers, sentinels }: Places, names: readonly string[]): void {
+export function learnPlaces(places: Places, names: readonly string[]): void {
+  const { servers, sentinels } = places;
+  places.names = names;
+  servers.clear();
+  sentinels.clear();
   names.forEach((name, index) => {
     if (isSentinelName(name)) sentinels.add(index);
     if (hasSeat(name)) servers.add(index);

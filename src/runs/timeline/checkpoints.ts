@@ -16,6 +16,8 @@ export interface Place {
   /** The number of the last note before it. */
   readonly notes: number;
   readonly bytes: number;
+  /** Brings the audience back to what it knew here. */
+  readonly onRestored?: (() => void) | undefined;
 }
 
 export interface Checkpoints {

@@ -29,12 +29,15 @@ export interface Player {
   nextCheckpointAt: number;
   /** Always the same object; it holds the log of the current branch. */
   readonly log: NoteLog;
+  readonly audience: Audience;
 }
 
 /** Hears what happens, in the order in which it happens. */
 export interface Audience {
   note?(note: Note): void;
   flight?(flight: Flight): void;
+  /** Called at each checkpoint. What it returns is called whenever the run has gone back or ahead to that one. */
+  save?(): () => void;
 }
 
 export function createPlayer(create: CreateSimulation, timeline: Timeline, audience: Audience = {}): Player {
@@ -56,6 +59,7 @@ export function createPlayer(create: CreateSimulation, timeline: Timeline, audie
     checkpoints: noCheckpoints(),
     nextCheckpointAt: 0,
     log,
+    audience,
   };
   checkpointIfDue(player);
   // Run on a copy from the beginning: JavaScript compilers take copied objects for others than their originals, and would throw
@@ -150,6 +154,7 @@ function checkpointIfDue(player: Player): void {
       applied,
       last: actions[applied - 1] ?? null,
       notes: log.now,
+      onRestored: player.audience.save?.(),
     },
     actions,
   );
@@ -157,12 +162,12 @@ function checkpointIfDue(player: Player): void {
 
 const gridAfter = (at: number): number => (Math.floor(at / DENSE_EVERY_US) + 1) * DENSE_EVERY_US;
 
-/** A jump begins so much earlier, so that messages under way at the instant are seen leaving. */
-const UNDER_WAY_US = 50_000;
+/** A jump begins so much earlier, so that the audience hears the events of the instant itself. */
+const LEAD_US = 50_000;
 
 /** The checkpoint from which to run to an instant; all these runs pass through it. */
 export const placeFor = ({ checkpoints }: Player, at: number, ...ways: readonly (readonly TimedAction[])[]) =>
-  placeBefore(checkpoints, Math.max(0, at - UNDER_WAY_US), ...ways);
+  placeBefore(checkpoints, Math.max(0, at - LEAD_US), ...ways);
 
 /**
  * Goes to the nearest checkpoint before an instant, back or forward. The caller runs on from there to the instant. If the present
@@ -181,6 +186,7 @@ export function goTo(player: Player, place: Place): void {
   const isTold = place.notes <= log.last && !isForgotten(log, place.notes);
   const from = isTold ? place : (placeBefore(checkpoints, 0, actions) ?? place);
   simulation.restore(from.state);
+  from.onRestored?.();
   player.applied = from.applied;
   player.nextCheckpointAt = gridAfter(from.at);
   if (from === place && from.notes <= log.last) log.now = from.notes;

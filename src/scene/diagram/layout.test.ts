@@ -130,7 +130,7 @@ describe('the ring', () => {
       const taken = { ...second, first: 0, last: count - 1 };
       return count > segment.last ? [taken] : [taken, { ...segment, first: count }];
     });
-    const after = place(placing, moment({ nodes, ring: moved }), size, roughly);
+    const after = place(placing, { ...moment({ nodes, ring: moved }), playing: true }, size, roughly);
     for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
   });
 });

@@ -189,18 +189,14 @@ function gather(fresh: readonly Mover[], { seats }: Layout): void {
   }
 }
 
-/** Takes in the new messages. */
+/** Takes in the new messages. A paused picture keeps none from before. */
 export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls: Walls = []): void {
   const voting = isVoting(input);
-  if (motion.generation !== input.generation)
+  if (!input.playing || motion.generation !== input.generation)
     Object.assign(motion, createMotion(), { generation: input.generation, routine: voting ? 0 : 1 });
   if (motion.layout !== layout) moveOver(motion, layout);
-  const stepped = !input.playing && !motion.playing && motion.at !== input.at;
   Object.assign(motion, { at: input.at, playing: input.playing, voting, walls });
   if (motion.buffer !== input.flights) setOutAll(motion, input, layout);
-  if (stepped)
-    motion.movers = motion.movers.filter((mover) => motion.seen.has(mover.key) && limitOf(mover, motion) < 1);
-  if (stepped) for (const mover of motion.movers) stand(mover, motion);
 }
 
 function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {

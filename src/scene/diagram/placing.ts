@@ -41,6 +41,7 @@ const longestReach = 0.9;
 
 /**
  * While slots move, nodes keep their places as long as each shard is near its slots. Otherwise they would wander round the ring.
+ * A paused picture has no such memory.
  */
 const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): boolean =>
   nodes.every((node) => {
@@ -66,13 +67,15 @@ function notableIn({ nodes, selection }: StageInput): string[] {
     .map(({ name }) => name);
 }
 
-function takeSeats(placing: Placing, { deployment, nodes, ring }: StageInput): void {
+function takeSeats(placing: Placing, { deployment, nodes, ring, playing }: StageInput): void {
   const world = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}`).join()}`;
   const homes = homesOf(ring);
   const isSame = world === placing.world;
-  if (isSame && (deployment !== 'cluster' || areNear(nodes, placing.angles, homes))) return;
+  if (isSame && (deployment !== 'cluster' || (playing && areNear(nodes, placing.angles, homes)))) return;
+  const angles = deployment === 'cluster' ? clusterAngles(nodes, homes) : groupAngles(nodes);
+  if (isSame && [...angles].every(([name, angle]) => placing.angles.get(name) === angle)) return;
   placing.world = world;
-  placing.angles = deployment === 'cluster' ? clusterAngles(nodes, homes) : groupAngles(nodes);
+  placing.angles = angles;
   placing.sized = null;
 }
 
@@ -119,6 +122,7 @@ export function place(
   const isSame =
     before?.nodes === nodes &&
     before.ring === ring &&
+    before.playing === input.playing &&
     before.selection === selection &&
     placing.stage === stage;
   if (isSame && placing.layout) return placing.layout;

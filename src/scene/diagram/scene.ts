@@ -115,7 +115,7 @@ function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Po
 /** The client that has sent the request in the middle, or else the first client. */
 function clientOf({ processes, selection, texts }: StageInput, exchange: Exchange | null, { seats }: Layout) {
   const name =
-    exchange?.client ?? processes.find((process) => /^[cw]\d+$/.test(process) && !seats.has(process));
+    exchange?.client || processes.find((process) => /^[cw]\d+$/.test(process) && !seats.has(process));
   return name === undefined ? null : { name, spoken: texts.client(name), selected: selection === name };
 }
 

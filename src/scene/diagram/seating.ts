@@ -31,14 +31,19 @@ export interface Home {
 
 export type Homes = ReadonlyMap<number, Home>;
 
+/** A range goes on past so many slots of other shards, so that moving a few slots moves no node. */
+const widestHole = 16;
+
 /** The largest range of each shard's slots. */
 export function homesOf(ring: readonly Segment[]): Map<number, Home> {
   const largest = new Map<number, { first: number; length: number }>();
-  let open = { shard: -1, first: 0, length: 0 };
+  const latest: typeof largest = new Map();
   for (const { shard, owner, first, last } of ring) {
     if (owner === null) continue;
-    const goesOn = open.shard === shard && open.first + open.length === first;
-    open = goesOn ? { ...open, length: last + 1 - open.first } : { shard, first, length: last + 1 - first };
+    const before = latest.get(shard);
+    const from = before && first - before.first - before.length <= widestHole ? before.first : first;
+    const open = { first: from, length: last + 1 - from };
+    latest.set(shard, open);
     if (open.length > (largest.get(shard)?.length ?? 0)) largest.set(shard, open);
   }
   return new Map(

@@ -57,7 +57,7 @@ function further(shown: Exchange, latest: Exchange): Exchange {
 
 const isRedirected = ({ hops }: Exchange): boolean =>
   hops.some(({ how }) => how === 'moved' || how === 'ask');
-/** A person's own command comes first, then a redirect. */
+/** A person's last command comes first, then a redirect. */
 const urgency = (exchange: Exchange): number =>
   exchange.client.startsWith('w') ? (isRedirected(exchange) ? 1 : 0) : 2;
 
@@ -68,7 +68,7 @@ const begin = (latest: Exchange | null, generation: number, whole: boolean): Sho
   age: 0,
 });
 
-/** While paused or with reduced motion, everything that is known is shown at once. */
+/** With reduced motion, everything that is known is shown at once. */
 function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Showcase {
   const { latest, shown, generation } = showcase;
   if (next && (!latest || idOf(next) !== idOf(latest))) return begin(next, generation, true);
@@ -83,16 +83,17 @@ function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Sho
 export function choose(showcase: Showcase, input: StageInput, elapsed: number): Showcase {
   const { exchanges, playing, generation, settings } = input;
   const next = exchanges[0] ?? null;
-  const whole = !playing || settings.reducedMotion;
+  if (!playing) return begin(next, generation, true);
+  const whole = settings.reducedMotion;
   const { latest: before, shown } = showcase;
   if (!before || !shown || generation !== showcase.generation) return begin(next, generation, whole);
-  if (whole) return atOnce(showcase, next, playing ? elapsed : 0);
+  if (whole) return atOnce(showcase, next, elapsed);
   const isSame = next !== null && idOf(next) === idOf(before);
   const latest = isSame ? next : before;
   const age = showcase.age + elapsed;
   const isRead = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
   const isOver = isWhole(shown, latest);
-  if (next && !isSame && ((isOver && isRead) || urgency(next) > urgency(latest)))
+  if (next && !isSame && ((isOver && isRead) || urgency(next) > Math.min(1, urgency(latest))))
     return begin(next, generation, false);
   return isOver || !isRead
     ? { ...showcase, latest, age }

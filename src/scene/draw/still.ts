@@ -5,8 +5,7 @@ import colors from './colors.css?raw';
 import { drawGround } from './drawRing';
 import { drawScene } from './drawScene';
 import nodes from './nodes.css?raw';
-import { createPlacing, place } from '../diagram/placing';
-import { scene } from '../diagram/scene';
+import { createStaging, headOn, updateStaging } from '../diagram/staging';
 import type { Scene } from '../diagram/shapes';
 import { SheetElement } from './sheet';
 import type { StageInput } from '../diagram/stage';
@@ -26,18 +25,15 @@ export interface Still {
   readonly scene: Scene;
 }
 
-const HEAD = 10; // px, an arrow's
-
 export type Draw = (input: StageInput, title: string) => Still;
 
-/** Draws moments of one run, in which nodes keep their places. A picture is light; with `#dark` behind its address it is dark. */
+/** Draws paused moments. A picture is light; with `#dark` behind its address it is dark. */
 export function createStill({ width, height }: StillSize): Draw {
-  const placing = createPlacing();
+  const staging = createStaging({ width, height }, roughly);
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
   return (input, title) => {
-    const layout = place(placing, input, { width, height }, roughly);
     const type = typeScale(width, input.settings.theme);
-    const picture = scene({ input, layout, type, head: HEAD, exchange: input.exchanges[0] ?? null });
+    const picture = updateStaging(staging, input, 0).scene;
     const drawn = drawnOf(picture, input, type);
     return {
       scene: picture,
@@ -53,7 +49,7 @@ function drawnOf(picture: Scene, { deployment }: StageInput, type: TypeScale): s
   const svg = select(sheet as unknown as SVGSVGElement);
   const layers = addLayers(svg, svg);
   drawGround(layers.ground, picture.layout.geometry, type);
-  drawScene(layers, picture, { type, head: HEAD, still: true });
+  drawScene(layers, picture, { type, head: headOn(picture.layout), still: true });
   return sheet.print();
 }
 

@@ -7,16 +7,9 @@ import { eyes } from '../../scene/story/eyes';
 import type { Look } from '../../scene/story/eyes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import type { Mistake, Triple, SeededWorld } from '../../runs/transcript';
-import {
-  createExchanges,
-  followFlight,
-  followNote,
-  showLatest,
-  reportExchanges,
-} from '../../worker/exchanges';
 import { isShown } from '../../worker/story';
 import { createStrip, markNote } from '../../worker/strip';
-import { createPlaces, learnPlaces } from '../../worker/watching';
+import { createTraffic, onFlight, onNote, printTraffic } from '../../worker/traffic';
 import { inWords } from '../../worker/wording';
 import type { Exchange } from '../../worker/wording';
 
@@ -24,7 +17,7 @@ export interface Moment {
   /** What the page would hold of the run. */
   readonly look: Look;
   readonly processes: readonly string[];
-  /** The latest request, if there has just been one. */
+  /** The request in the middle, as on a paused page. */
   readonly exchange: Exchange | null;
   /** The run up to here, and the instant at which the step began. */
   readonly triple: Triple;
@@ -80,24 +73,20 @@ function watch({ config, seed }: SeededWorld, { note: record }: Listener): Watch
   const strip = createStrip();
   const counts = new Map<string, number>();
   const notes: Note[] = [];
-  const places = createPlaces(0);
-  const exchanges = createExchanges(places);
-  const names: string[] = [];
+  const traffic = createTraffic(() => simulation.processes);
   const listener: Listener = {
     note(note) {
       record?.(note);
       markNote(strip, note);
-      followNote(exchanges, note, (name) => names.indexOf(name));
+      onNote(traffic, note);
       if (isShown(note, counts)) notes.push(note);
     },
-    flight: (flight) => followFlight(exchanges, flight, (index) => names[index] ?? ''),
+    flight: (flight) => onFlight(traffic, flight),
   };
   const simulation = create(config, seed, { listener });
   const see = eyes(simulation, strip, notes);
   let [acted, seenNotes, seenAt] = [0, 0, 0];
   const lookNow = (): Look => {
-    names.splice(0, names.length, ...simulation.processes);
-    learnPlaces(places, names);
     [seenNotes, seenAt] = [notes.length, simulation.now];
     return see();
   };
@@ -123,14 +112,12 @@ function watch({ config, seed }: SeededWorld, { note: record }: Listener): Watch
   return {
     simulation: Object.setPrototypeOf(watched, simulation) as Simulation,
     look() {
-      showLatest(exchanges, simulation.now);
-      const [followed] = reportExchanges(
-        exchanges,
-        (index) => names[index] ?? '',
-        config.deployment === 'cluster',
-      );
+      const [followed] = printTraffic(traffic, simulation, {
+        survey: simulation.survey(),
+        exact: true,
+      }).exchanges;
       const exchange = followed ? inWords(followed) : null;
-      return { look: lookNow(), processes: [...names], exchange, actions: acted };
+      return { look: lookNow(), processes: simulation.processes, exchange, actions: acted };
     },
   };
 }

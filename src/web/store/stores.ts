@@ -30,7 +30,7 @@ export interface RunStores extends Frames {
   readonly live: UseBoundStore<StoreApi<Live>>;
 }
 
-const createRunStores = (settings: Settings): RunStores => {
+export const createRunStores = (settings: Settings): RunStores => {
   const state = create<State>()(() => ({
     ...emptyRun,
     run: null,

@@ -136,7 +136,8 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
   const about = failed.length === 1 ? (failed[0]?.name ?? null) : null;
   const speaking = speakers(motion, input);
   const kept = before.filter(
-    ({ key, layout: drawnOn }) => drawnOn === layout && speaking.some((mover) => mover.key === key),
+    ({ key, layout: drawnOn }) =>
+      playing && drawnOn === layout && speaking.some((mover) => mover.key === key),
   );
   const taken = kept.map(({ at, width, size }) => boxOf(at, width, size * 1.2));
   return speaking.flatMap(({ key, kind, from, path, progress }) => {

@@ -6,32 +6,26 @@ import type { Bands } from './bands';
 import type { Brush } from '../../scene/draw/brush';
 import { captionsOf, drawCaptions } from './captions';
 import type { Caption } from './captions';
-import { clientShapes } from '../../scene/diagram/client';
 import { createDots, moverAt, paintDots } from './dots';
 import type { Dots } from './dots';
 import { drawGround, drawMark } from '../../scene/draw/drawRing';
 import { drawExchange, drawScene } from '../../scene/draw/drawScene';
-import { isCrowd, isVoting } from '../../scene/diagram/flights';
+import { isCrowd } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
-import { advance, createMotion, takeIn } from '../../scene/diagram/motion';
-import type { Motion } from '../../scene/diagram/motion';
+import { advance } from '../../scene/diagram/motion';
 import { rememberPainted } from './painted';
 import { readPalette } from './palette';
 import type { PickedMessage } from '../../scene/diagram/picked';
 import type { Palette } from './palette';
-import { createPlacing, place } from '../../scene/diagram/placing';
 import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
-import type { Placing } from '../../scene/diagram/placing';
-import { scene } from '../../scene/diagram/scene';
 import type { Scene } from '../../scene/diagram/shapes';
-import { choose, emptyShowcase, isAtRest, isOldNews } from '../../scene/diagram/showcase';
-import type { Showcase } from '../../scene/diagram/showcase';
-import type { Exchange, StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/stage';
+import { createStaging, headOn, sameSettings, updateStaging } from '../../scene/diagram/staging';
+import type { Staging } from '../../scene/diagram/staging';
 import { createSurface } from './surface';
 import type { Surface } from './surface';
 import { faces, typeScale } from '../../scene/diagram/type';
-import type { Measure } from '../../scene/diagram/type';
 
 interface DiagramOptions {
   /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
@@ -47,100 +41,44 @@ interface Diagram {
   destroy(): void;
 }
 
-/** Offsets change with every write, but their text at most this often, wall ms. */
-const metricsEveryMs = 240;
-
-interface Running {
+interface Running extends Staging {
   readonly surface: Surface;
   readonly options: DiagramOptions;
-  readonly measure: Measure;
-  readonly motion: Motion;
-  readonly placing: Placing;
   readonly dots: Dots;
   readonly bands: Bands;
-  size: { readonly width: number; readonly height: number };
   input: StageInput | null;
-  /** The input from which the picture on the page was made. */
-  drawn: StageInput | null;
-  scene: Scene | null;
   /** The words beside messages. */
   captions: readonly Caption[];
-  showcase: Showcase;
-  /** The client's request as it was last drawn. */
-  asked: { readonly exchange: Exchange | null; readonly quiet: boolean };
   palette: Palette | null;
-  /** Wall ms of the last picture, the last update and the last frame of motion (0 while at rest). */
-  drawnAt: number;
-  updatedAt: number;
+  /** Wall ms of the last frame of motion; 0 while at rest. */
   movedAt: number;
   request: number;
 }
 
-const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput) =>
-  a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
-
-/** Whether a person would see a difference. Changes of offsets alone are drawn at intervals. */
-function isStale({ drawn, drawnAt }: Running, now: StageInput, wall: number): boolean {
-  if (!drawn) return true;
-  return (
-    now.nodes !== drawn.nodes ||
-    now.ring !== drawn.ring ||
-    now.selection !== drawn.selection ||
-    now.highlight.join() !== drawn.highlight.join() ||
-    now.disputed !== drawn.disputed ||
-    !sameSettings(now, drawn) ||
-    now.texts !== drawn.texts ||
-    now.cuts !== drawn.cuts ||
-    (now.metrics !== drawn.metrics && (wall - drawnAt > metricsEveryMs || !now.playing))
-  );
-}
-
-const headOn = (layout: Layout | undefined) =>
-  Math.min(13, Math.max(6.5, (layout?.geometry.ring ?? 0) * 0.13));
-
-function brushFor({ size, drawn, scene }: Running, now: StageInput, layout: Layout): Brush {
-  const resized = scene?.layout.width !== size.width || scene.layout.height !== size.height;
-  return {
+/** Draws the part of the picture that is out of date. */
+function draw(running: Running, now: StageInput): void {
+  const { size, surface, drawn, scene: before } = running;
+  if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
+  const { scene, changed } = updateStaging(running, now, performance.now());
+  if (changed === 'nothing') return;
+  const { layout } = scene;
+  const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
+  const brush: Brush = {
     type: typeScale(size.width, now.settings.theme),
     head: headOn(layout),
     still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
   };
-}
-
-/** Draws the picture again if it is out of date. */
-function draw(running: Running, now: StageInput, wall: number, elapsed: number): void {
-  const { size, surface, measure, motion, placing } = running;
-  if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
-  running.showcase = choose(running.showcase, now, elapsed);
-  const exchange = running.showcase.shown;
-  const quiet =
-    isVoting(now) || isAtRest(running.showcase) || (running.asked.quiet && isOldNews(running.showcase));
-  const layout = place(placing, now, size, measure);
-  takeIn(motion, now, layout, running.scene?.walls ?? []);
-  const moved = layout !== running.scene?.layout;
-  const asked = exchange !== running.asked.exchange || quiet !== running.asked.quiet;
-  running.asked = { exchange, quiet };
-  if (!moved && !isStale(running, now, wall)) return asked ? drawAsked(running, now, layout) : undefined;
-  if (!running.drawn || !sameSettings(now, running.drawn)) running.palette = null;
-  const brush = brushFor(running, now, layout);
-  const picture = scene({ input: now, layout, type: brush.type, head: brush.head, exchange, quiet, measure });
+  if (changed === 'client') {
+    drawMark(surface.layers.mark, scene, brush);
+    return drawExchange(surface.layers, scene, brush);
+  }
+  const moved = layout !== before?.layout;
+  if (!drawn || !sameSettings(now, drawn)) running.palette = null;
   if (moved) drawGround(surface.layers.ground, layout.geometry, brush.type);
   surface.picture.setAttribute('aria-label', now.texts.stage);
   surface.root.dataset['deployment'] = now.deployment;
-  drawPicture(running, picture, brush);
-  Object.assign(running, { drawn: now, scene: picture, drawnAt: wall });
+  drawPicture(running, scene, brush);
   if (moved) running.options.onLayout?.(layout);
-}
-
-/** Draws the client's part only, since it changes far more often than the rest. */
-function drawAsked(running: Running, now: StageInput, layout: Layout): void {
-  const { measure, asked, surface, scene } = running;
-  if (!scene) return;
-  const brush = brushFor(running, now, layout);
-  const drawn = { layout, texts: now.texts, type: brush.type, measure };
-  running.scene = { ...scene, ...clientShapes(asked.exchange, asked.quiet, drawn) };
-  drawMark(surface.layers.mark, running.scene, brush);
-  drawExchange(surface.layers, running.scene, brush);
 }
 
 function drawPicture(running: Running, picture: Scene, brush: Brush): void {
@@ -179,12 +117,9 @@ function wake(running: Running): void {
 }
 
 function update(running: Running, next: StageInput): void {
-  const wall = performance.now();
-  const elapsed = running.updatedAt === 0 ? 0 : Math.min(250, wall - running.updatedAt);
   const moved = running.motion.movers.length > 0;
-  running.updatedAt = wall;
   running.input = next;
-  draw(running, next, wall, elapsed);
+  draw(running, next);
   if (moved || running.motion.movers.length > 0) wake(running);
 }
 
@@ -232,21 +167,12 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
   return {
     surface,
     options,
-    measure: canvasMeasure(surface.root),
-    motion: createMotion(),
-    placing: createPlacing(),
+    ...createStaging({ width: 0, height: 0 }, canvasMeasure(surface.root)),
     dots: createDots(surface.dots),
     bands: createBands(surface.bands),
-    size: { width: 0, height: 0 },
     input: null,
-    drawn: null,
-    scene: null,
     captions: [],
-    showcase: emptyShowcase,
-    asked: { exchange: null, quiet: false },
     palette: null,
-    drawnAt: 0,
-    updatedAt: 0,
     movedAt: 0,
     request: 0,
   };

@@ -2,6 +2,7 @@
 // another order, or from a wrong place, shows. `kill boom` breaks it, `kill n9` is refused.
 import type { ActionRefusal } from '../../../engine/actions/refusals';
 import type { Config } from '../../../engine/config';
+import { createRunState } from '../../../engine/kernel/state';
 import type { Flight, Instant, Listener, Note } from '../../../engine/record';
 import type { Survey } from '../../../engine/survey/view';
 import type { Played } from '../player';
@@ -117,9 +118,8 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       blocker: null,
       outages: [],
     }),
-    read() {
-      throw new Error('a fake cannot be looked into');
-    },
+    read: (reader) =>
+      reader({ run: createRunState(seed, { latency: 200, jitter: 0, loss: 0, duplicate: 0 }), config }),
     hash: () => state.mix.toString(16),
     listen(next) {
       listener = next;

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
+import { stageInputOf } from '../../store/stageInput';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
@@ -16,22 +17,8 @@ export const isReduced = (motion: State['settings']['motion']): boolean =>
   motion === 'reduced' || (motion === 'auto' && calmer.matches);
 
 function inputFrom({ state }: RunStores, latest: Latest, texts: StageTexts, generation: number): StageInput {
-  const { run, cuts, nodes, ring, selection, highlight, settings, belief, disputed } = state.getState();
-  const { heartbeats, theme, motion } = settings;
-  return {
-    ...latest,
-    generation,
-    deployment: run?.config.deployment ?? 'cluster',
-    cuts,
-    nodes,
-    ring,
-    selection,
-    texts,
-    highlight: highlight?.processes ?? [],
-    disputed,
-    settings: { heartbeats, theme, reducedMotion: isReduced(motion) },
-    ...belief?.(latest),
-  };
+  const now = state.getState();
+  return stageInputOf(now, latest, { texts, generation, reducedMotion: isReduced(now.settings.motion) });
 }
 
 interface Props {

@@ -1,0 +1,103 @@
+// A page without a browser: the real host, store and stage, with wall time counted by hand.
+import { create } from '../../../src/engine';
+import { catalogue } from '../../../src/i18n/en';
+import { advance, isCarried } from '../../../src/scene/diagram/motion';
+import { pointAt } from '../../../src/scene/diagram/paths';
+import type { Scene } from '../../../src/scene/diagram/shapes';
+import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
+import { roughly, typeScale } from '../../../src/scene/diagram/type';
+import { receive } from '../../../src/web/store/receive';
+import { stageInputOf } from '../../../src/web/store/stageInput';
+import { defaultSettings } from '../../../src/web/store/state';
+import { createRunStores } from '../../../src/web/store/stores';
+import type { RunStores } from '../../../src/web/store/stores';
+import { captionsOf } from '../../../src/web/view/captions';
+import type { Caption } from '../../../src/web/view/captions';
+import { createHost } from '../../../src/worker/host';
+import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
+
+export type Triple = Omit<RunSoFar, 'end'>;
+export type Page = ReturnType<typeof openPage>;
+export type Picture = ReturnType<Page['picture']>;
+type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+
+const TICK_MS = 100;
+const size = { width: 1092, height: 768 };
+
+function watchStage({ frames, state }: RunStores) {
+  const staging = createStaging(size, roughly);
+  const { motion } = staging;
+  let [generation, wall, captions] = [0, 0, [] as Caption[]];
+  frames.subscribe((latest) => {
+    if (latest.reset) generation++;
+    const texts =
+      state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
+    const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
+    const { layout } = updateStaging(staging, input, (wall += TICK_MS)).scene;
+    advance(motion, TICK_MS, false);
+    captions = captionsOf(motion, {
+      input,
+      layout,
+      type: typeScale(size.width, 'light'),
+      measure: roughly,
+      before: captions,
+    });
+  });
+  return () => ({
+    scene: staging.scene as Scene,
+    request: staging.showcase.shown,
+    captions: captions.map(({ text, at }) => ({ text, at })),
+    routine: motion.routine,
+    dots: motion.movers.map((mover) => {
+      const { from, to, kind, arrivesAt, fading, path, progress } = mover;
+      return { from, to, kind, arrivesAt, fading, carried: isCarried(mover), at: pointAt(path, progress) };
+    }),
+  });
+}
+
+/** Opens a run paused at an instant, as a link does. */
+export function openPage(triple: Triple, from: number) {
+  const stores = createRunStores({ ...defaultSettings, heartbeats: true });
+  const stage = watchStage(stores);
+  const last = { at: 0, behind: false };
+  function post(message: FromWorker): void {
+    if (message.type === 'panic') throw new Error(message.error);
+    if (message.type === 'frame') Object.assign(last, { at: message.frame.at, behind: message.frame.behind });
+    receive(stores, structuredClone(message), null);
+  }
+  let looks = 0; // each look at the clock takes time, so that slices end in the middle of a jump or an instant
+  const host = createHost({ post, create, wall: { now: () => looks++, sliceMs: 60, share: 0 } });
+  function send(...messages: readonly Unnumbered<ToWorker>[]): void {
+    for (const message of messages) host.receive({ ...message, run: 1 });
+    host.receive({ type: 'tick', run: 1, elapsed: TICK_MS });
+  }
+  /** Sends the messages, and ticks until the run has arrived. */
+  function press(...messages: readonly Unnumbered<ToWorker>[]): void {
+    send(...messages);
+    while (last.behind) send();
+  }
+  press({ type: 'open', ...triple, from }, { type: 'pause' });
+  return {
+    press,
+    /** Plays for so many ticks, or past an instant, and pauses. */
+    play(speed: number | 'director', { ticks = Infinity, until = Infinity }): void {
+      send(
+        { type: 'director', on: speed === 'director' },
+        { type: 'speed', speed: speed === 'director' ? 1 : speed },
+        { type: 'play' },
+      );
+      for (let tick = 1; tick < ticks && last.at < until; tick++) send();
+      press({ type: 'pause' });
+    },
+    timeline: () => stores.state.getState().strip.actions,
+    picture() {
+      const { nodes, ring, outlook, cuts, notes, coming, strip } = stores.state.getState();
+      const { at, totals, clients } = stores.live.getState();
+      // The strip also shows the future, as far as it is known.
+      const outages = strip.unserved.flatMap(([begin, end]) =>
+        begin < at ? [begin, Math.min(end, at)] : [],
+      );
+      return { at, ...stage(), nodes, ring, outlook, cuts, notes, coming, totals, clients, outages };
+    },
+  };
+}

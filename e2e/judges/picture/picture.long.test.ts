@@ -1,0 +1,8 @@
+// The sweep of the judge of paused pictures. picture.test.ts has the first seeds.
+import { test } from 'vitest';
+import { checkSeed } from './checkPicture';
+
+test.for(Array.from({ length: 300 }, (_, index) => index + 13))(
+  'a paused picture depends only on run and instant: seed %i',
+  (seed) => checkSeed(seed),
+);

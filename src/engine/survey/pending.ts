@@ -1,0 +1,58 @@
+// What is unfinished at an instant: messages on the wire, and requests of the workload that a server keeps waiting.
+// Source: the event queue and the clients' state. Boundary: pure readers.
+import { linkAt } from '../client/links';
+import type { ClientState } from '../client/state';
+import { otherEnd, processAt } from '../kernel/connections';
+import { pathBetween } from '../kernel/paths';
+import type { RunState } from '../kernel/state';
+import { messagesUnderWay } from '../kernel/tamper';
+import type { Flight } from '../record';
+
+/** The queue does not keep when a message was sent, so `sentAt` is one latency before its arrival, and now at the latest. */
+export function flightsIn(run: RunState): Flight[] {
+  return messagesUnderWay(run).flatMap(({ connection, end, message, arrivesAt }) => {
+    const from = processAt(run.connections, connection, end);
+    const to = processAt(run.connections, connection, otherEnd(end));
+    if (message === null || from < 0 || to < 0) return [];
+    const sentAt = Math.min(run.now, arrivesAt - pathBetween(run.paths, from, to).latency);
+    return { from, to, message, sentAt, arrivesAt } as Flight;
+  });
+}
+
+export interface StuckRequest {
+  readonly client: string;
+  readonly number: number;
+  readonly argv: readonly string[];
+  readonly askedAt: number;
+  readonly to: string;
+  readonly how: 'waiting' | 'refused';
+}
+
+/** A request that is younger may just be on its way, µs. */
+const STUCK_AFTER = 100_000;
+
+/** The latest request that waits at one of these servers, or whose connection one of them has refused. */
+export function stuckRequest(
+  { processes, now }: RunState,
+  servers: ReadonlySet<string>,
+): StuckRequest | null {
+  const workload = processes.find(({ kind }) => kind === 'workload');
+  if (!workload) return null;
+  const client = workload.state as ClientState;
+  for (const { number, request, askedAt, node, lost, refusal } of client.exchanges.toReversed()) {
+    if (refusal || (node < 0 && lost < 0)) continue;
+    const { name: to, trouble } = linkAt(client, node < 0 ? lost : node);
+    const isRefused =
+      trouble === 'clientRefused' && processes.some(({ name, status }) => name === to && status === 'dead');
+    if (servers.has(to) && (node < 0 ? isRefused : now - askedAt >= STUCK_AFTER))
+      return {
+        client: workload.name,
+        number,
+        argv: request.argv,
+        askedAt,
+        to,
+        how: node < 0 ? 'refused' : 'waiting',
+      };
+  }
+  return null;
+}

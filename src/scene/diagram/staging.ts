@@ -1,0 +1,114 @@
+// What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
+// While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
+import { isWorkloadName } from '../../engine/names';
+import { clientShapes } from './client';
+import { isVoting } from './flights';
+import type { Layout } from './layout';
+import { createMotion, takeIn } from './motion';
+import type { Motion } from './motion';
+import { createPlacing, place } from './placing';
+import type { Placing } from './placing';
+import { scene } from './scene';
+import type { Scene } from './shapes';
+import { choose, emptyShowcase, isAtRest, isOldNews } from './showcase';
+import type { Showcase } from './showcase';
+import type { StageInput } from './stage';
+import { typeScale } from './type';
+import type { Measure } from './type';
+
+export interface Staging {
+  readonly measure: Measure;
+  readonly motion: Motion;
+  readonly placing: Placing;
+  size: { readonly width: number; readonly height: number };
+  scene: Scene | null;
+  /** The input from which the scene was made. */
+  drawn: StageInput | null;
+  showcase: Showcase;
+  /** The rays of the request are left out. */
+  quiet: boolean;
+  /** Wall ms of the last scene, and of the last input. */
+  drawnAt: number;
+  updatedAt: number;
+}
+
+export const createStaging = (size: Staging['size'], measure: Measure): Staging => ({
+  measure,
+  motion: createMotion(),
+  placing: createPlacing(),
+  size,
+  scene: null,
+  drawn: null,
+  showcase: emptyShowcase,
+  quiet: false,
+  drawnAt: 0,
+  updatedAt: 0,
+});
+
+/** Offsets change with every write, but their text at most this often, wall ms. */
+const metricsEveryMs = 240;
+
+export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
+  a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
+
+/** Whether a person could see a difference. */
+function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): boolean {
+  if (!drawn || !now.playing) return true;
+  return (
+    now.nodes !== drawn.nodes ||
+    now.ring !== drawn.ring ||
+    now.selection !== drawn.selection ||
+    now.highlight.join() !== drawn.highlight.join() ||
+    now.disputed !== drawn.disputed ||
+    !sameSettings(now, drawn) ||
+    now.texts !== drawn.texts ||
+    now.cuts !== drawn.cuts ||
+    (now.metrics !== drawn.metrics && wall - drawnAt > metricsEveryMs)
+  );
+}
+
+/** The length of arrow heads, px. */
+export const headOn = ({ geometry }: Layout): number => Math.min(13, Math.max(6.5, geometry.ring * 0.13));
+
+function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
+  const { shown } = showcase;
+  if (!input.playing) return isVoting(input) && isWorkloadName(shown?.client ?? '');
+  // A sample stays for seconds of wall time, in which its server may stop.
+  const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
+  if (input.nodes.some(({ name, process }) => name === answered && process !== 'up')) return true;
+  return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
+}
+
+interface Staged {
+  readonly scene: Scene;
+  /** The client's part changes far more often than the rest. */
+  readonly changed: 'all' | 'client' | 'nothing';
+}
+
+export function updateStaging(staging: Staging, input: StageInput, wall: number): Staged {
+  const { size, measure, placing, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
+  staging.updatedAt = wall;
+  staging.showcase = choose(showcase, input, updatedAt === 0 ? 0 : Math.min(250, wall - updatedAt));
+  const exchange = staging.showcase.shown;
+  const quiet = (staging.quiet = isQuiet(staging, input));
+  const layout = place(placing, input, size, measure);
+  const type = typeScale(size.width, input.settings.theme);
+  let staged: Staged;
+  if (
+    layout !== before?.layout ||
+    exchange?.client !== showcase.shown?.client ||
+    isStale(staging, input, wall)
+  ) {
+    Object.assign(staging, { drawn: input, drawnAt: wall });
+    staged = {
+      changed: 'all',
+      scene: scene({ input, layout, type, head: headOn(layout), exchange, quiet, measure }),
+    };
+  } else if (exchange !== showcase.shown || quiet !== wasQuiet) {
+    const client = clientShapes(exchange, quiet, { layout, texts: input.texts, type, measure });
+    staged = { changed: 'client', scene: { ...before, ...client } };
+  } else staged = { changed: 'nothing', scene: before };
+  staging.scene = staged.scene;
+  takeIn(motion, input, layout, staged.scene.walls);
+  return staged;
+}

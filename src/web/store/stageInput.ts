@@ -1,0 +1,27 @@
+// The input of the stage, from the latest frame and the store. Boundary: no DOM; the panel knows language and media queries.
+import type { StageInput } from '../../scene/diagram/stage';
+import type { Latest, State } from './state';
+
+type Viewing = Pick<StageInput, 'texts' | 'generation'> & { readonly reducedMotion: boolean };
+
+export function stageInputOf(
+  state: State,
+  latest: Latest,
+  { texts, generation, reducedMotion }: Viewing,
+): StageInput {
+  const { run, cuts, nodes, ring, selection, highlight, settings, belief, disputed } = state;
+  return {
+    ...latest,
+    generation,
+    deployment: run?.config.deployment ?? 'cluster',
+    cuts,
+    nodes,
+    ring,
+    selection,
+    texts,
+    highlight: highlight?.processes ?? [],
+    disputed,
+    settings: { heartbeats: settings.heartbeats, theme: settings.theme, reducedMotion },
+    ...belief?.(latest),
+  };
+}

@@ -1,0 +1,74 @@
+// The request in the middle of a paused picture: a person's last command, else one that is stuck, a redirect, or the latest one.
+// An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
+import { firstKey, keySlot, stuckRequest } from '../engine';
+import type { Simulation, Survey } from '../engine';
+import { isWrite } from '../engine/client/keys';
+import type { FollowedHop } from './protocol';
+import { isRedirect } from './requests';
+import type { Request, Requests } from './requests';
+
+type Run = Pick<Simulation, 'now' | 'read'>;
+
+/** How long after its last hop each is shown, µs. */
+const OWN_US = 5_000_000;
+const OTHER_US = 1_000_000;
+/** An answer that arrives later than this may not have left its server yet. */
+const ARRIVING_US = 10_000;
+
+const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
+
+function stuckIn(simulation: Run, { ring }: Survey): Request | null {
+  const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
+  const stuck = blocking.size > 0 && simulation.read(({ run }) => stuckRequest(run, blocking));
+  if (!stuck) return null;
+  const { client, number, argv, askedAt, to, how } = stuck;
+  const hops = [{ to, how, askedAt, answeredAt: null, reply: null }];
+  return { id: 0, client, number, argv, hops, done: false, cause: 0, at: askedAt };
+}
+
+/** The last hop, after the redirect that led to it, as far as they hold at this instant. */
+function asOfNow(request: Request, { stoppedAt }: Requests, survey: Survey, now: number): Request {
+  const { client } = request;
+  const holds = ({ to: server, askedAt, reply }: FollowedHop): boolean => {
+    const node = [...survey.nodes, ...survey.sentinels].find(({ name }) => name === server);
+    if (reply === null) return true;
+    const isCut = survey.cuts.some(
+      ({ from, to }) =>
+        (from.includes(server) && to.includes(client)) || (to.includes(server) && from.includes(client)),
+    );
+    return node?.process === 'up' && !isCut && (stoppedAt.get(server) ?? -1) < askedAt;
+  };
+  const [before, known] = [request.hops.at(-2), request.hops.at(-1)];
+  if (!known) return request;
+  const isEarly = endOf(request) > now + ARRIVING_US;
+  const last: FollowedHop = isEarly ? { ...known, how: 'waiting', answeredAt: null, reply: null } : known;
+  const hops = before && isRedirect(before) && holds(before) ? [before, last] : [last];
+  return { ...request, hops: holds(last) ? hops : [], done: request.done && !isEarly };
+}
+
+/** Whether a request that is over would end the same way now. */
+function isTypical(request: Request, { ring }: Survey, now: number): boolean {
+  const [key, last] = [firstKey(request.argv), request.hops.at(-1)];
+  if (!last) return false;
+  if (key === null || last.how === 'waiting' || endOf(request) >= now || isRedirect(last)) return true;
+  const slot = keySlot(key);
+  const segment = ring.find(({ first, last: end }) => first <= slot && slot <= end);
+  const isBlocked = (isWrite(request.argv) ? segment?.blocker : segment?.readBlocker) !== undefined;
+  return isBlocked !== (last.how === 'ok' || last.how === 'stale');
+}
+
+export function pausedRequest(all: Requests, simulation: Run, survey: Survey): Request | null {
+  const { now } = simulation;
+  const recent = (request: Request | null, within: number): Request | null =>
+    request && now - endOf(request) <= within ? asOfNow(request, all, survey, now) : null;
+  const own = recent(all.own, OWN_US);
+  if (own) return own;
+  const [notable, latest] = [recent(all.notable, OTHER_US), recent(all.latest, OTHER_US)];
+  // A redirect that led nowhere is no longer worth showing.
+  const isTold = notable && (notable.done || now - endOf(notable) <= ARRIVING_US);
+  const chosen =
+    stuckIn(simulation, survey) ??
+    [isTold ? notable : null, latest].find((each) => each && isTypical(each, survey, now));
+  const bare = latest ?? all.own;
+  return chosen ?? (bare && { ...bare, hops: [] });
+}
