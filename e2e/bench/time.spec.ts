@@ -1,4 +1,4 @@
-// What is promised of time on the page, measured on the built site: an hour takes hardly more memory than ten minutes, and any
+// What is promised of time on the page, measured on the built site: memory grows far more slowly than the run, and any
 // instant is shown at once. A drag counts from the move of the pointer to the picture.
 import type { Page } from '@playwright/test';
 import { enlarge, expect, openPage, test } from '../browser/fixtures';
@@ -26,7 +26,8 @@ test('an hour of the first page, played', async ({ page }) => {
   report('tab-growth-one-hour', (late.page + late.worker) / (early.page + early.worker), 'ratio');
 });
 
-const QUIET_MS = 150;
+/** Longer than the worker takes between two frames of a slow jump, so that none is taken for the last. */
+const QUIET_MS = 400;
 
 /** From a move of the pointer to the first frame of the screen after the last change of the playhead's instant; ms. */
 async function dragTo(page: Page, x: number, y: number): Promise<number> {
@@ -38,7 +39,7 @@ async function dragTo(page: Page, x: number, y: number): Promise<number> {
         let shown = 0;
         let timer = 0;
         const seen = new MutationObserver(() => {
-          requestAnimationFrame(() => (shown = performance.now()));
+          requestAnimationFrame(() => setTimeout(() => (shown = performance.now()))); // once it is painted
           clearTimeout(timer);
           timer = window.setTimeout(() => {
             seen.disconnect();
@@ -89,7 +90,7 @@ test('drags over ten minutes, 6 nodes', async ({ page }) => {
 test('drags over an hour, 6 nodes', async ({ page }) => {
   await openPage(page, '?t=3600s&autoplay=no');
   await reaches(page, 60 * MINUTES);
-  report('page-seek-6-nodes-one-hour', await slowest(page, { from: 0, to: 50 * MINUTES, times: 12 }), 'ms');
+  report('page-seek-6-nodes-one-hour', await slowest(page, { from: 0, to: 60 * MINUTES, times: 60 }), 'ms');
 });
 
 test('drags over ten minutes, 100 nodes', async ({ page }) => {

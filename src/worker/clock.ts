@@ -10,10 +10,9 @@ import { createDirector, hear, isStill, look, pace, reset, spend } from './direc
 import type { Director } from './director';
 import { favourRedirect } from './exchanges';
 import { ageFraming, frame, paintStrip } from './frames';
-import type { Frame, StepBy, ToWorker } from './protocol';
-import { createSide, leave, turn, waitOf } from './side';
-import type { Ear, Opening, Side, Turn } from './side';
-import { messageBefore, noteBefore, turnBeside } from './backward';
+import type { Frame, StepBy } from './protocol';
+import { createSide, waitOf } from './side';
+import type { Ear, Opening, Side } from './side';
 import type { Found } from './backward';
 import { isTurnComing, mostUrgent } from './situation';
 import { weightOf } from './weights';
@@ -27,21 +26,12 @@ export interface Wall {
   readonly share: number;
 }
 
-type Steering = Extract<
-  ToWorker,
-  { type: 'play' | 'pause' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' }
->;
-
 const EVENTS_BETWEEN_LOOKS = 64;
+/** In a worker, a jump within known time gets one long slice, so that the page draws no instants on the way. */
+const JUMP_SLICE_MS = 150;
 const PAINT_EVERY_US = 200_000;
-/** A step that finds no note to stop at ends after this much virtual time. */
-const STEP_AT_MOST_US = 60_000_000;
 /** How often a step looks whether a turning point is still to come. */
-const LOOK_EVERY_US = 500_000;
-/** Every node's cron runs ten times a second. */
-const CRON_EVERY_US = 100_000;
-/** "Just before": long enough to see the calm. */
-const LEAD_US = 300_000;
+export const LOOK_EVERY_US = 500_000;
 
 /** On the way to another instant, to the next turning point, note, message or cron tick, or to a terminal's answer. */
 interface Rush {
@@ -119,7 +109,7 @@ export function join(clock: Clock, opening: Opening, create: CreateSimulation): 
   return side;
 }
 
-const nowOf = ({ sides: [{ player }] }: Clock): number => player.simulation.now;
+export const nowOf = ({ sides: [{ player }] }: Clock): number => player.simulation.now;
 
 const earOf = (clock: Pick<Clock, 'director' | 'moving' | 'answering'>): Ear => ({
   note: (side, note, isInStory) => onNote(clock, side, note, isInStory),
@@ -244,7 +234,8 @@ function advance(clock: Clock, until: number, elapsedMs: number): boolean {
 /** Like `advance`, but nothing on the way stops it. Its strides are longer, so that any instant is reached at once. */
 function rushTo(clock: Clock, until: number, elapsedMs: number): boolean {
   const { sides, moving, wall } = clock;
-  const end = wall.now() + Math.max(wall.sliceMs, wall.share * elapsedMs);
+  const isNear = wall.share > 0 && until <= sides[0].player.end;
+  const end = wall.now() + Math.max(isNear ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);
   moving.stop = false;
   for (;;) {
     const from = Math.min(...sides.map(({ player }) => player.simulation.now));
@@ -292,7 +283,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   return true;
 }
 
-const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
+export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
 
 /** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
 export function answerSoon(clock: Clock): void {
@@ -304,107 +295,4 @@ export function answerSoon(clock: Clock): void {
 /** An action counts at the instant that was asked for, so a run that is still on its way there arrives first. */
 export function settle(clock: Clock): void {
   while (clock.moving.rush?.to === 'instant') hurry(clock, 0);
-}
-
-export function steer(clock: Clock, message: Steering): void {
-  const { moving } = clock;
-  switch (message.type) {
-    case 'play':
-      moving.playing = true;
-      moving.steppedTo = 0;
-      letGo(moving);
-      return;
-    case 'pause':
-      moving.playing = false;
-      letGo(moving);
-      return;
-    case 'speed':
-      moving.speed = message.speed;
-      return;
-    case 'director':
-      moving.directed = message.on;
-      reset(clock.director);
-      return;
-    case 'step':
-      return message.back ? stepBack(clock, message.by) : step(clock, message.by);
-    case 'seek':
-      return goTo(clock, message.at);
-    case 'watchAgain': {
-      const last = clock.sides[0].player.actions.at(-1);
-      if (!last) return;
-      moving.playing = true;
-      return goTo(clock, Math.max(0, last.at - LEAD_US));
-    }
-  }
-}
-
-/** Gives up a step that has not found its end. */
-function letGo(moving: Moving): void {
-  if (moving.rush && moving.rush.to !== 'instant') moving.rush = null;
-}
-
-function step(clock: Clock, by: StepBy): void {
-  const { moving } = clock;
-  settle(clock);
-  moving.steppedTo = 0;
-  moving.stepWeight = -1;
-  if (by === 'event') return stepToEvent(clock);
-  const longest = by === 'cron' ? CRON_EVERY_US : STEP_AT_MOST_US;
-  moving.rush = { until: nowOf(clock) + longest, to: by };
-}
-
-function stepBack(clock: Clock, by: StepBy): void {
-  const { moving, sides } = clock;
-  settle(clock);
-  moving.playing = false;
-  const now = nowOf(clock);
-  switch (by) {
-    case 'cron':
-      return goTo(clock, Math.max(0, now - CRON_EVERY_US));
-    case 'message':
-      return goTo(clock, Math.max(0, ...sides.map((side) => messageBefore(side, now))));
-    case 'event':
-      return goToFound(clock, turnBeside(sides, now, true));
-    case 'note':
-      return goToFound(clock, noteBefore(sides, now));
-  }
-}
-
-/** To the next turning point that is known, or on for as long as one is coming. */
-function stepToEvent(clock: Clock): void {
-  const { moving, sides } = clock;
-  const now = nowOf(clock);
-  const known = turnBeside(sides, now, false);
-  if (known) {
-    moving.playing = false;
-    goToFound(clock, known);
-  } else if (isComing(clock)) {
-    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', last: now + STEP_AT_MOST_US };
-  }
-}
-
-/** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
-export function turnTo(clock: Clock, side: Side, message: Turn): void {
-  settle(clock);
-  const at = turn(side, message);
-  if (at === null) return;
-  const until = message.type === 'replaceTimeline' ? message.until : Infinity;
-  if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
-  clock.moving.last = until ?? Infinity;
-  goTo(clock, at);
-}
-
-/** Goes to the note that was found; the picture holds at it on arrival. */
-function goToFound(clock: Clock, found: Found | null): void {
-  goTo(clock, found?.at ?? 0);
-  if (found?.n && clock.moving.rush) clock.moving.rush = { ...clock.moving.rush, hold: found };
-}
-
-function goTo(clock: Clock, at: number): void {
-  const { sides, director, moving } = clock;
-  for (const side of sides) leave(side, at);
-  reset(director);
-  moving.steppedTo = 0;
-  clock.answering.clear();
-  moving.rush = { until: at, to: 'instant' };
 }

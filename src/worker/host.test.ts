@@ -5,7 +5,6 @@ import type { Config, Instant } from '../engine';
 import type { CreateSimulation } from '../runs/timeline';
 import { createFake, refusalOf } from '../runs/timeline/testdata/fake';
 import { createHost } from './host';
-import { FLIGHT_STRIDE } from './protocol';
 import type { Frame, FromWorker, ToWorker } from './protocol';
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;

@@ -1,13 +1,14 @@
 // The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/node/bridge only.
 // Boundary: no DOM and no worker; the clock and the engine are handed in, so it runs in a worker, on a page and in tests.
 import type { CreateSimulation } from '../runs/timeline';
-import { answerSoon, createClock, join, settle, steer, tick, turnTo } from './clock';
+import { answerSoon, createClock, join, settle, tick } from './clock';
 import type { Clock, Wall } from './clock';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { actOn, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
 import type { Side } from './side';
+import { steer, turnTo } from './steering';
 
 export interface HostOptions {
   readonly post: (message: FromWorker, transfer?: Transferable[]) => void;

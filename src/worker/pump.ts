@@ -88,7 +88,8 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
       untold = unanswered;
-      schedule(message.type === 'open' ? clock.soon : clock.requestFrame); // the first picture needs no animation frame
+      const isUrgent = message.type === 'open' || (message.type === 'seek' && remote.place !== 'page');
+      schedule(isUrgent ? clock.soon : clock.requestFrame); // a person waits for that picture
     },
   };
 }

@@ -14,13 +14,17 @@ const place = (at: number, bytes = 0, actions: readonly TimedAction[] = []) => (
 const kill = (at: number): TimedAction => ({ at: at as Instant, action: { type: 'kill', id: 'n1' } });
 
 describe('checkpoints', () => {
-  test('stand every five seconds for ten minutes, every ten minutes for eighty, and then ever farther apart', () => {
+  test.for([
+    [10, 5],
+    [20, 15],
+    [60, 45],
+    [120, 90],
+  ] as const)('of %i minutes stand at most %i seconds apart, and five at the end', ([minutes, widest]) => {
     const all = noCheckpoints();
-    for (let at = 0; at <= 7_200_000_000; at += DENSE_EVERY_US) addPlace(all, place(at), []);
-    const minutes = all.places.map((each) => each.at / 60_000_000);
-    expect(minutes.slice(0, 10)).toEqual([0, 20, 40, 50, 60, 70, 80, 90, 100, 110]);
-    expect(all.places.slice(-3).map((each) => each.at / 1_000_000)).toEqual([7190, 7195, 7200]);
-    expect(minutes).toHaveLength(9 + 121);
+    for (let at = 0; at <= minutes * 60_000_000; at += DENSE_EVERY_US) addPlace(all, place(at), []);
+    const gaps = all.places.map(({ at }, i) => (at - (all.places[i - 1]?.at ?? 0)) / 1_000_000);
+    expect([gaps[0], Math.max(...gaps), Math.max(...gaps.slice(-12))]).toEqual([0, widest, 5]);
+    expect(gaps.length).toBeLessThanOrEqual(121);
   });
 
   test('stay within their budget, evenly spread, and never lose the start', () => {

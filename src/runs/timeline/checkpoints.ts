@@ -1,5 +1,5 @@
-// The checkpoints of all branches: one every five seconds for the last ten minutes of virtual time, fewer before that, at most
-// 64 MB; beyond that they are spread evenly. The start of the run always stays. Boundary: opaque copies.
+// The checkpoints of all branches: one every five seconds, and fewer the longer a run gets, at most 64 MB. They are spread
+// evenly, since the widest gap decides how long a jump takes. The start of the run always stays. Boundary: opaque copies.
 import type { TimedAction } from '../../engine/record';
 import type { Checkpoint } from '../../engine/simulation';
 import { sizeOf } from './size';
@@ -27,13 +27,9 @@ export interface Checkpoints {
 }
 
 export const DENSE_EVERY_US = 5_000_000;
-const DENSE_FOR_US = 600_000_000;
-/**
- * Of older checkpoints, one in each stretch of time stays. Stretches get longer with age: an hour has five, two hours have ten.
- * Each checkpoint holds a whole data set of its own, and running ten minutes again takes about a second.
- */
-const THIN_EVERY_US = 600_000_000;
-const THIN_FOR_US = 4_800_000_000;
+/** Most jumps go a little back, so the end of a run keeps all its checkpoints. */
+const DENSE_FOR_US = 60_000_000;
+const MINUTE_US = 60_000_000;
 const BUDGET_BYTES = 64 * 1024 * 1024;
 
 export const noCheckpoints = (): Checkpoints => ({ places: [], bytes: 0 });
@@ -70,20 +66,24 @@ export function addPlace(
   }
 }
 
-/** Keeps the first of every stretch of time. The older, the longer the stretches. */
+/**
+ * The time between checkpoints at an instant of a run that is known up to `end`. Each is a multiple of the one before. Checkpoints
+ * that lie farther apart share fewer values, so there are fewer of them for the same memory.
+ */
+export function spacingAt(at: number, end: number): number {
+  if (end - at <= DENSE_FOR_US || end <= 11 * MINUTE_US) return DENSE_EVERY_US;
+  if (end <= 24 * MINUTE_US) return 3 * DENSE_EVERY_US;
+  let spacing = 9 * DENSE_EVERY_US;
+  for (let longest = 66 * MINUTE_US; end > longest; longest *= 2) spacing *= 2;
+  return spacing;
+}
+
+/** Keeps the first of every stretch of time. */
 function thinned(places: readonly Place[]): Place[] {
-  const latest = places.at(-1)?.at ?? 0;
-  let before = '';
-  return places.filter(({ at }) => {
-    const age = latest - at;
-    if (age <= DENSE_FOR_US) return true;
-    let stretch = THIN_EVERY_US;
-    for (let young = THIN_FOR_US; age > young; young *= 2) stretch *= 2;
-    const own = `${stretch} ${Math.floor(at / stretch)}`;
-    if (own === before) return false;
-    before = own;
-    return true;
-  });
+  const end = places.at(-1)?.at ?? 0;
+  return places.filter(
+    ({ at }, i) => end - at <= DENSE_FOR_US || (places[i - 1]?.at ?? -1) < at - (at % spacingAt(at, end)),
+  );
 }
 
 /** The oldest of another branch; else the one with the nearest neighbours, so that those that stay are spread evenly. */

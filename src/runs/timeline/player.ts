@@ -4,7 +4,7 @@ import type { Refusal } from '../../engine/actions/refusals';
 import type { Config } from '../../engine/config';
 import type { Action, Flight, Instant, Listener, Note, TimedAction } from '../../engine/record';
 import type { Simulation } from '../../engine/simulation';
-import { DENSE_EVERY_US, addPlace, noCheckpoints, placeBefore } from './checkpoints';
+import { DENSE_EVERY_US, addPlace, noCheckpoints, placeBefore, spacingAt } from './checkpoints';
 import type { Checkpoints, Place } from './checkpoints';
 import { append, emptyLog, isForgotten, logUpTo } from './notes';
 import type { NoteLog } from './notes';
@@ -145,7 +145,8 @@ function checkpointIfDue(player: Player): void {
   if (simulation.now < player.nextCheckpointAt) return;
   player.nextCheckpointAt = gridAfter(simulation.now);
   const latest = placeBefore(checkpoints, simulation.now, actions);
-  if (latest && simulation.now - latest.at < DENSE_EVERY_US / 2) return; // running again: this one exists already
+  const stretch = simulation.now - (simulation.now % spacingAt(simulation.now, player.end));
+  if (latest && latest.at >= stretch) return; // running again: this stretch has its checkpoint
   addPlace(
     checkpoints,
     {

@@ -1,19 +1,22 @@
 // All benchmarks. Prints one measurement a line: `name value unit`, or JSON.
+import { presetNamed } from '../../../runs/share/presets';
 import { median } from './measure';
 import type { Report } from './measure';
 import { measureBridge, measureBrowser } from './external';
 import type { Measurement } from './external';
 import { measureMemory } from './memory';
-import { growth, slowestSeek } from './rewind';
+import { HOUR_US, growth, slowestSeek } from './rewind';
 import { JOB, measureSpeed, rateOf } from './speed';
 import { storySeconds } from './tempo';
 
-const STORIES = 50; // as many as the test of the director's bound has
+const STORIES = 50; // seeds; enough for a steady median
 
 function measureRewind(report: Report): void {
-  report('seek-6-nodes', slowestSeek({ masters: 3, replicas: 1, rate: 100 }), 'ms');
+  const firstPage = presetNamed('three-masters')?.config ?? {};
+  report('seek-6-nodes', slowestSeek(firstPage), 'ms');
+  report('seek-6-nodes-one-hour', slowestSeek(firstPage, HOUR_US), 'ms');
   report('seek-100-nodes', slowestSeek({ masters: 50, replicas: 1 }), 'ms');
-  report('growth-one-hour-6-nodes', growth({ masters: 3, replicas: 1, rate: 100 }), 'ratio');
+  report('growth-one-hour-6-nodes', growth(firstPage), 'ratio');
 }
 
 function measureDirector(report: Report): void {

@@ -1,4 +1,4 @@
-// How long it takes to show any instant of the last ten virtual minutes again, as the worker does, and how much a run grows over
+// How long it takes to show any instant of a run again, as the worker does, and how much a run grows over
 // an hour. Boundary: calls the host itself.
 import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
@@ -8,7 +8,7 @@ import { elapsedMs, heldBytes } from './measure';
 
 const RUN = 1;
 const TEN_MINUTES_US = 600_000_000;
-const HOUR_US = 3_600_000_000;
+export const HOUR_US = 3_600_000_000;
 const SEEKS = 60;
 
 function connect(config: Readonly<Partial<Config>>) {
@@ -31,11 +31,13 @@ function connect(config: Readonly<Partial<Config>>) {
   return { goTo, host };
 }
 
-/** The longest of many jumps within ten minutes, in ms. */
-export function slowestSeek(config: Readonly<Partial<Config>>): number {
+/** The longest of many jumps within a run of that length, up to the worker's frame, in ms. */
+export function slowestSeek(config: Readonly<Partial<Config>>, lengthUs = TEN_MINUTES_US): number {
   const { goTo } = connect(config);
-  goTo(TEN_MINUTES_US);
-  const instants = Array.from({ length: SEEKS }, (_, i) => ((i + 1) * 377_123_457) % TEN_MINUTES_US);
+  goTo(lengthUs);
+  const instants = Array.from({ length: SEEKS }, (_, i) =>
+    Math.floor((((i + 1) * 0.628_539_095) % 1) * lengthUs),
+  );
   return Math.max(...instants.map((at) => elapsedMs(() => goTo(at))));
 }
 

@@ -1,0 +1,124 @@
+// What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
+import { messageBefore, noteBefore, turnBeside } from './backward';
+import type { Found } from './backward';
+import { LOOK_EVERY_US, isComing, nowOf, settle } from './clock';
+import type { Clock } from './clock';
+import { reset } from './director';
+import type { StepBy, ToWorker } from './protocol';
+import { leave, turn } from './side';
+import type { Side, Turn } from './side';
+
+type Steering = Extract<
+  ToWorker,
+  { type: 'play' | 'pause' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' }
+>;
+
+/** A step that finds no note to stop at ends after this much virtual time. */
+const STEP_AT_MOST_US = 60_000_000;
+/** Every node's cron runs ten times a second. */
+const CRON_EVERY_US = 100_000;
+/** "Just before": long enough to see the calm. */
+const LEAD_US = 300_000;
+
+export function steer(clock: Clock, message: Steering): void {
+  const { moving } = clock;
+  switch (message.type) {
+    case 'play':
+      moving.playing = true;
+      moving.steppedTo = 0;
+      letGo(moving);
+      return;
+    case 'pause':
+      moving.playing = false;
+      letGo(moving);
+      return;
+    case 'speed':
+      moving.speed = message.speed;
+      return;
+    case 'director':
+      moving.directed = message.on;
+      reset(clock.director);
+      return;
+    case 'step':
+      return message.back ? stepBack(clock, message.by) : step(clock, message.by);
+    case 'seek':
+      return goTo(clock, message.at);
+    case 'watchAgain': {
+      const last = clock.sides[0].player.actions.at(-1);
+      if (!last) return;
+      moving.playing = true;
+      return goTo(clock, Math.max(0, last.at - LEAD_US));
+    }
+  }
+}
+
+/** Gives up a step that has not found its end. */
+function letGo(moving: Clock['moving']): void {
+  if (moving.rush && moving.rush.to !== 'instant') moving.rush = null;
+}
+
+function step(clock: Clock, by: StepBy): void {
+  const { moving } = clock;
+  settle(clock);
+  moving.steppedTo = 0;
+  moving.stepWeight = -1;
+  if (by === 'event') return stepToEvent(clock);
+  const longest = by === 'cron' ? CRON_EVERY_US : STEP_AT_MOST_US;
+  moving.rush = { until: nowOf(clock) + longest, to: by };
+}
+
+function stepBack(clock: Clock, by: StepBy): void {
+  const { moving, sides } = clock;
+  settle(clock);
+  moving.playing = false;
+  const now = nowOf(clock);
+  switch (by) {
+    case 'cron':
+      return goTo(clock, Math.max(0, now - CRON_EVERY_US));
+    case 'message':
+      return goTo(clock, Math.max(0, ...sides.map((side) => messageBefore(side, now))));
+    case 'event':
+      return goToFound(clock, turnBeside(sides, now, true));
+    case 'note':
+      return goToFound(clock, noteBefore(sides, now));
+  }
+}
+
+/** To the next turning point that is known, or on for as long as one is coming. */
+function stepToEvent(clock: Clock): void {
+  const { moving, sides } = clock;
+  const now = nowOf(clock);
+  const known = turnBeside(sides, now, false);
+  if (known) {
+    moving.playing = false;
+    goToFound(clock, known);
+  } else if (isComing(clock)) {
+    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', last: now + STEP_AT_MOST_US };
+  }
+}
+
+/** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
+export function turnTo(clock: Clock, side: Side, message: Turn): void {
+  settle(clock);
+  const at = turn(side, message);
+  if (at === null) return;
+  const until = message.type === 'replaceTimeline' ? message.until : Infinity;
+  if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
+  clock.moving.last = until ?? Infinity;
+  goTo(clock, at);
+}
+
+/** Goes to the note that was found; the picture holds at it on arrival. */
+function goToFound(clock: Clock, found: Found | null): void {
+  goTo(clock, found?.at ?? 0);
+  if (found?.n && clock.moving.rush) clock.moving.rush = { ...clock.moving.rush, hold: found };
+}
+
+function goTo(clock: Clock, at: number): void {
+  const { sides, director, moving } = clock;
+  for (const side of sides) leave(side, at);
+  reset(director);
+  moving.steppedTo = 0;
+  clock.answering.clear();
+  moving.rush = { until: at, to: 'instant' };
+}
