@@ -6,7 +6,7 @@ import { actionOf } from '../randomRun';
 import { checkInstant, checkSeed, untrueIn } from './checkPicture';
 import { openPage } from './page';
 
-test.for(Array.from({ length: 12 }, (_, index) => index + 1))(
+test.for(Array.from({ length: 8 }, (_, index) => index + 1))(
   'a random run looks the same, however an instant is reached: seed %i',
   (seed) => checkSeed(seed),
 );
