@@ -103,6 +103,8 @@ export interface StageTexts {
   segment(slots: Range, owner: string | null, isServed: boolean): string;
   client(name: string): string;
   link(master: string, replica: string): string;
+  /** Ends the name of a piece of the ring that serves only reads, or only writes. */
+  readonly partly: Readonly<Record<'readOnly' | 'writeOnly', string>>;
   /** Under the command in the middle: `slot 12182`. */
   slot(slot: number): string;
   /** In the middle while no request is shown. */

@@ -164,6 +164,7 @@ export const stage: StageTexts = {
   state: (node, status) => states[status.kind](node, status),
   segment: ([first, last], owner, isServed) =>
     `slots ${first} to ${last}, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
+  partly: { readOnly: 'writes fail', writeOnly: 'reads fail' },
   client: (name) => `client ${name}`,
   link: (master, replica) => `replication link from ${master} to ${replica}`,
   slot: (slot) => `slot ${slot}`,

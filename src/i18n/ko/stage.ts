@@ -167,6 +167,7 @@ export const stage: StageTexts = {
   state: (node, status) => states[status.kind](node, status),
   segment: ([first, last], owner, isServed) =>
     `슬롯 ${first}부터 ${last}까지, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
+  partly: { readOnly: '쓰기 실패', writeOnly: '읽기 실패' },
   client: (name) => `클라이언트 ${name}`,
   link: (master, replica) => `${master}에서 ${josa(replica, '으로/로')} 가는 복제 링크`,
   slot: (slot) => `슬롯 ${slot}`,

@@ -9,7 +9,7 @@ import type { Layout } from './layout';
 import { isLong, markOf, shownName } from './marks';
 import type { Seat } from './seating';
 import type { Line, NodeLabel, NodeShape } from './shapes';
-import { isServer, shardOf } from './servers';
+import { conditionOf, isServer, shardOf } from './servers';
 import type { NodeView, Range, SentinelView, ServerView, StageInput, Status, WatchStatus } from './stage';
 import {
   doubtOf,
@@ -165,6 +165,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Node
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
+    condition: conditionOf(node),
     ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
     cutOff,
     selected: input.selection === name,
@@ -181,6 +182,7 @@ const isNotable = (node: NodeView, { selection, highlight }: StageInput): boolea
   node.state !== 'up' ||
   node.process !== 'up' ||
   isStanding(node) ||
+  conditionOf(node) !== null ||
   selection === node.name ||
   highlight.includes(node.name);
 

@@ -5,7 +5,7 @@ import type { Layout, LayoutRequest } from './layout';
 import { isLong, shownName } from './marks';
 import { clusterAngles, groupAngles, homesOf, reachTo } from './seating';
 import type { Angles, Homes } from './seating';
-import { hasSlots, isServer, shardOf } from './servers';
+import { conditionOf, hasSlots, isServer, shardOf } from './servers';
 import type { NodeView, StageInput } from './stage';
 import { isStanding } from './status';
 import { typeScale } from './type';
@@ -52,14 +52,14 @@ const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): bool
 /** The largest number of labels in a crowd. */
 const mostNotable = 9;
 
-/** The important nodes: candidates first, then the selected one, then failed ones; masters, too, while the world is small. */
+/** The important nodes: candidates first, then the selected one, then failed and hindered ones; masters, too, while the world is small. */
 function notableIn({ nodes, selection }: StageInput): string[] {
   const isCrowd = nodes.length >= crowdFrom;
   const weightOf = (node: NodeView): number =>
     (isStanding(node) ? 8 : 0) +
     (selection === node.name ? 4 : 0) +
     (node.process === 'dead' || node.state === 'failed' ? 2 : 0) +
-    (!isCrowd && hasSlots(node) ? 1 : 0);
+    (conditionOf(node) || (!isCrowd && hasSlots(node)) ? 1 : 0);
   return nodes
     .filter((node) => weightOf(node) > 0)
     .toSorted((a, b) => weightOf(b) - weightOf(a))

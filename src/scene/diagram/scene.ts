@@ -3,17 +3,17 @@
 import { clientShapes } from './client';
 import { normal, polar, slotAngle, turnTo } from './geometry';
 import type { Point } from './geometry';
-import { bandHue } from './hues';
 import { dotsFrom } from './layout';
 import type { Layout } from './layout';
 import { linkShapes } from './links';
 import { pathOf } from './motion';
-import { readPicked, slotsName } from './picked';
+import { readPicked } from './picked';
 import type { Seat } from './seating';
 import { nodeShapes } from './nodes';
+import { segmentShapes } from './segments';
 import { isServer, shardOf } from './servers';
-import type { Scene, SegmentShape, SpokeShape } from './shapes';
-import type { Exchange, NodeView, Segment, ServerView, StageInput } from './stage';
+import type { Scene, SpokeShape } from './shapes';
+import type { Exchange, ServerView, StageInput } from './stage';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
 import { wallsOf } from './walls';
@@ -29,46 +29,6 @@ interface SceneRequest {
   /** Its rays step back, because something else is more important now. */
   readonly quiet?: boolean;
   readonly measure?: Measure;
-}
-
-type Nodes = ReadonlyMap<string, NodeView>;
-
-function serviceOf({ served, owner }: Segment, nodes: Nodes): SegmentShape['service'] {
-  if (served) return 'served';
-  const node = owner === null ? undefined : nodes.get(owner);
-  return node && node.process === 'up' && node.state !== 'failed' ? 'down' : 'unserved';
-}
-
-/** Joins neighbouring slots with the same owner and service to one piece. */
-function segmentShapes(
-  { ring, selection, texts }: StageInput,
-  nodes: Nodes,
-  isBand: boolean,
-): SegmentShape[] {
-  const pieces: { segment: Segment; last: number }[] = [];
-  for (const segment of ring) {
-    const open = pieces.at(-1);
-    const same =
-      open?.segment.owner === segment.owner &&
-      open.segment.served === segment.served &&
-      open.last + 1 === segment.first;
-    if (same) open.last = segment.last;
-    else pieces.push({ segment, last: segment.last });
-  }
-  return pieces.map(({ segment, last }) => {
-    const { first, owner, shard, served } = segment;
-    const name = slotsName(first, last);
-    return {
-      key: `${first}`,
-      name,
-      shard: owner === null ? -1 : isBand ? bandHue(shard) : shard,
-      service: serviceOf(segment, nodes),
-      from: slotAngle(first),
-      to: slotAngle(last + 1),
-      spoken: texts.segment([first, last], owner, served),
-      selected: selection === name,
-    };
-  });
 }
 
 /** The angle at which a spoke leaves the ring: the node's own, or the nearest one within its largest range of slots. */
@@ -126,11 +86,7 @@ export function scene(request: SceneRequest): Scene {
   const client = clientOf(input, exchange, layout);
   return {
     layout,
-    segments: segmentShapes(
-      input,
-      new Map(input.nodes.map((node) => [node.name, node])),
-      layout.detail === 'bands',
-    ),
+    segments: segmentShapes(input, layout.detail === 'bands'),
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),

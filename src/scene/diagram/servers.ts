@@ -12,3 +12,9 @@ export const shardOf = (node: NodeView): number => (isServer(node) ? node.shard 
 /** Shards that have slots. */
 export const ownedShards = (nodes: readonly NodeView[]): ReadonlySet<number> =>
   new Set(nodes.filter(hasSlots).map(shardOf));
+
+/** What hinders a running server. A stalled disk counts before it blocks a write. */
+export const conditionOf = (node: NodeView): ServerView['condition'] =>
+  isServer(node) && node.process === 'up'
+    ? (node.condition ?? (node.diskStalled ? 'diskStalled' : null))
+    : null;

@@ -1,5 +1,6 @@
 // The picture as data: what is drawn, where, and what it means.
 // Boundary: types only. Tones and classes become colours in colors.css.
+import type { ServerCondition } from '../run';
 import type { Point } from './geometry';
 import type { Layout } from './layout';
 import type { Anchor } from './labels';
@@ -42,6 +43,7 @@ export interface NodeShape {
   readonly r: number;
   readonly shard: number;
   readonly look: Look;
+  readonly condition: ServerCondition | null;
   readonly role: NodeView['role'];
   readonly process: NodeView['process'];
   readonly state: NodeView['state'];
@@ -75,8 +77,8 @@ export interface SegmentShape {
   readonly name: string;
   /** -1: the slots have no owner. */
   readonly shard: number;
-  /** `down`: the owner runs but holds the cluster down; `unserved`: no node can be asked. */
-  readonly service: 'served' | 'down' | 'unserved';
+  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
+  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
   readonly from: number;
   readonly to: number;
   readonly spoken: string;

@@ -24,6 +24,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-failover': watch && watch.failover,
     'data-tilt': watch?.tilt ? 'true' : null,
     'data-follows': watch && watch.follows,
+    'data-condition': shape.condition,
     'data-look': shape.look,
     'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
     'data-disputed': shape.disputed ? 'true' : null,

@@ -1,9 +1,10 @@
-// Draws nodes as buttons: body, name, crown, the ring of suspicion and ballots, as SVG.
+// Draws nodes as buttons: body, name, crown, the mark of a condition, the ring of suspicion and ballots, as SVG.
 // Boundary: draws shapes as they come. A body is drawn at a radius of 30 and scaled, so a promotion is one movement.
 import type { Selection } from 'd3';
 import { attributesOf } from './attributes';
 import { mend, setAttribute, settle, write } from './brush';
 import type { Brush, Layer } from './brush';
+import { conditionMarks } from './conditions';
 import { polar, TURN } from '../diagram/geometry';
 import { captionSize } from '../diagram/nodes';
 import type { NodeShape, Scene } from '../diagram/shapes';
@@ -124,8 +125,31 @@ function fillBody(group: Group, shape: NodeShape): void {
     .attr('data-filled', ({ filled }) => `${filled}`);
 }
 
-/** What the body itself shows, without its place and its label. */
-const bodyOf = (shape: NodeShape) => JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', label: null });
+/** A mark is no smaller than on a node of this radius, px. */
+const leastMarked = 19;
+
+/** On the lower rim, away from the label. */
+function markCondition(group: Group, { condition, r, label }: NodeShape): void {
+  const scale = Math.min(2.4, Math.max(1, leastMarked / r));
+  const away = 16 + 8 * scale;
+  group
+    .select('.hs-scaled')
+    .selectAll<SVGGElement, string>('g.hs-condition')
+    .data(condition ? [conditionMarks[condition]] : [])
+    .join((enter) => {
+      const mark = enter.append('g').attr('class', 'hs-condition');
+      mark.append('circle').attr('r', 12);
+      mark.append('path');
+      return mark;
+    })
+    .attr('transform', `translate(${label?.anchor === 'start' ? -away : away},${away}) scale(${scale})`)
+    .select('path')
+    .attr('d', (path) => path);
+}
+
+/** What the body itself shows, without its place and its words. */
+const bodyOf = (shape: NodeShape) =>
+  JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', label: shape.label?.anchor });
 
 type Drawn = SVGGElement & { hsBody?: string };
 
@@ -136,6 +160,7 @@ function fill(group: Group, shape: NodeShape): void {
   if (!element || element.hsBody === body) return;
   element.hsBody = body;
   fillBody(group, shape);
+  markCondition(group, shape);
 }
 
 export function drawNodes(layer: Layer, { nodes }: Scene, brush: Brush): void {

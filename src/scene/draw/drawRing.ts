@@ -43,9 +43,22 @@ const gap = 5;
 /** The distance between two strokes, px. */
 const strokeEvery = 9;
 
+type Radii = readonly [inner: number, outer: number];
+
+/** The inner half of the ring stands for reads, the outer half for writes. What fails has strokes. */
+export function bandsOf(
+  service: SegmentShape['service'],
+  { ring, ringInner }: Geometry,
+): { filled: Radii; failing: Radii | null } {
+  const middle = (ring + ringInner) / 2;
+  if (service === 'readOnly') return { filled: [ringInner, middle], failing: [middle, ring] };
+  if (service === 'writeOnly') return { filled: [middle, ring], failing: [ringInner, middle] };
+  return { filled: [ringInner, ring], failing: service === 'unserved' ? [ringInner, ring] : null };
+}
+
 /** Short radial strokes inside the edges, for slots that are not served. */
-function strokes(from: number, to: number, { ring, ringInner }: Geometry): string {
-  const count = Math.floor(((to - from) * ring) / strokeEvery);
+function strokes(from: number, to: number, [ringInner, ring]: Radii): string {
+  const count = Math.max(1, Math.floor(((to - from) * ring) / strokeEvery));
   const inset = (ring - ringInner) * 0.12;
   return Array.from({ length: count }, (_, index) => {
     const angle = from + ((to - from) * (index + 0.5)) / count;
@@ -55,7 +68,7 @@ function strokes(from: number, to: number, { ring, ringInner }: Geometry): strin
 
 export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
   const { geometry } = layout;
-  const { ring, ringInner, x, y } = geometry;
+  const { ring, x, y } = geometry;
   layer.attr('transform', `translate(${x},${y})`);
   const groups = layer
     .selectAll<SVGGElement, SegmentShape>('g.hs-segment')
@@ -77,10 +90,9 @@ export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
         .attr('data-service', service)
         .attr('aria-label', spoken)
         .attr('aria-pressed', `${selected}`);
-      group.select('.hs-fill').attr('d', ringSlice(span, ringInner, ring));
-      group
-        .select('.hs-strokes')
-        .attr('d', service === 'unserved' ? strokes(span.from, span.to, geometry) : null);
+      const { filled, failing } = bandsOf(service, geometry);
+      group.select('.hs-fill').attr('d', ringSlice(span, ...filled));
+      group.select('.hs-strokes').attr('d', failing && strokes(span.from, span.to, failing));
     },
   );
 }

@@ -8,7 +8,7 @@ import type { Palette } from './palette';
 import type { Seat } from '../../scene/diagram/seating';
 import type { Scene, SegmentShape } from '../../scene/diagram/shapes';
 import { fitCanvas } from './surface';
-import { mostSegments } from '../../scene/draw/drawRing';
+import { bandsOf, mostSegments } from '../../scene/draw/drawRing';
 
 export interface Bands {
   readonly resize: (width: number, height: number) => void;
@@ -16,12 +16,13 @@ export interface Bands {
 }
 
 function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: Scene, palette: Palette): void {
-  const { x, y, ring, ringInner } = layout.geometry;
+  const { x, y } = layout.geometry;
   const color = ({ shard }: SegmentShape) => palette.shards[shard % palette.shards.length] ?? palette.quiet;
   for (const segment of segments) {
+    const [inner, outer] = bandsOf(segment.service, layout.geometry).filled;
     pen.beginPath();
-    pen.arc(x, y, (ring + ringInner) / 2, segment.from - Math.PI / 2, segment.to - Math.PI / 2);
-    pen.lineWidth = ring - ringInner;
+    pen.arc(x, y, (inner + outer) / 2, segment.from - Math.PI / 2, segment.to - Math.PI / 2);
+    pen.lineWidth = (outer - inner) * (segment.service === 'unserved' ? 0.25 : 1);
     pen.strokeStyle = segment.service === 'unserved' ? palette.failed : color(segment);
     pen.globalAlpha = segment.service === 'down' ? 0.42 : 0.95;
     pen.stroke();

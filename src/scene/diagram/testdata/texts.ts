@@ -19,6 +19,7 @@ export const plainTexts: StageTexts = {
     state: (_, { kind }) => (kind === 'watches' ? [] : [kind]),
   },
   segment: ([first, last], owner) => `slots ${first} to ${last}, ${owner ?? 'nobody'}`,
+  partly: { readOnly: 'writes fail', writeOnly: 'reads fail' },
   client: (name) => `client ${name}`,
   link: (master, replica) => `${master} to ${replica}`,
   slot: (slot) => `slot ${slot}`,

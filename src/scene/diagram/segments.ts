@@ -1,0 +1,47 @@
+// The ring as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
+import { slotAngle } from './geometry';
+import { bandHue } from './hues';
+import { slotsName } from './picked';
+import type { SegmentShape } from './shapes';
+import type { NodeView, Segment, StageInput } from './stage';
+
+type Service = SegmentShape['service'];
+
+/** A ring as one process believes it has no blockers. */
+function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | undefined): Service {
+  if (served) return readBlocker ? 'writeOnly' : 'served';
+  if (blocker && !readBlocker) return 'readOnly';
+  const isWell = owner?.process === 'up' && owner.state !== 'failed';
+  return isWell && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
+}
+
+/** Joins neighbouring slots with the same owner and service to one piece. */
+export function segmentShapes(
+  { ring, nodes, selection, texts }: StageInput,
+  isBand: boolean,
+): SegmentShape[] {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const pieces: { segment: Segment; service: Service; last: number }[] = [];
+  for (const segment of ring) {
+    const open = pieces.at(-1);
+    const service = serviceOf(segment, byName.get(segment.owner ?? ''));
+    const same =
+      open?.segment.owner === segment.owner && open.service === service && open.last + 1 === segment.first;
+    if (same) open.last = segment.last;
+    else pieces.push({ segment, service, last: segment.last });
+  }
+  return pieces.map(({ segment: { first, owner, shard, served }, service, last }) => {
+    const name = slotsName(first, last);
+    const partly = service === 'readOnly' || service === 'writeOnly' ? [texts.partly[service]] : [];
+    return {
+      key: `${first}`,
+      name,
+      shard: owner === null ? -1 : isBand ? bandHue(shard) : shard,
+      service,
+      from: slotAngle(first),
+      to: slotAngle(last + 1),
+      spoken: [texts.segment([first, last], owner, served || partly.length > 0), ...partly].join(', '),
+      selected: selection === name,
+    };
+  });
+}
