@@ -83,7 +83,7 @@ const isMissed = (node: Node, byName: Nodes): boolean =>
 const isCopying = ({ process, role, linkUp, copying }: Node): boolean =>
   process === 'up' && role === 'replica' && (!linkUp || copying !== null);
 
-function waitOf({ state, due, master }: Survey['outlook'][number], byName: Nodes): Situation {
+function waitOf({ state, due, master, willFail }: Survey['outlook'][number], byName: Nodes): Situation {
   const node = byName.get(master);
   switch (state) {
     case 'unnoticed':
@@ -95,11 +95,10 @@ function waitOf({ state, due, master }: Survey['outlook'][number], byName: Nodes
       return { waiting: 'votes' };
     case 'retry':
       return { waiting: 'retry', due };
-    case 'noReplica':
-    case 'forbidden':
-    case 'dataTooOld': // no promotion is coming, but agreement on the failure is
-      return { waiting: node?.failed === false ? 'detection' : 'nothing' };
-    case 'noQuorum': // no agreement either: all that is left is that every node notices
+    default:
+      // No promotion is in sight. Agreement on the failure may be; without it, all that is left is that every node notices.
+      if (willFail) return { waiting: node?.failed === false ? 'detection' : 'nothing' };
+      if (node?.process === 'up') return { waiting: node.state === 'up' ? 'detection' : 'nothing' };
       return { waiting: node && isUnknownToSome(node, byName) ? 'detection' : 'nothing' };
   }
 }

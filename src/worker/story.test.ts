@@ -58,6 +58,9 @@ describe('the situation', () => {
     }) as unknown as ServerView;
   const quiet = { failed: false, suspicions: 0, suspectedBy: [], master: null };
   const outlook = (state: Outlook['state'], due: number | null = null): Outlook => ({
+    silence: 'dead',
+    willSuspect: true,
+    willFail: state !== 'noQuorum',
     master: 'n1',
     state,
     due,

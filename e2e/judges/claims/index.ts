@@ -1,6 +1,7 @@
 // All judges of the page's words, in the order in which a screen is read.
 import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
+import { outlookJudge } from './cluster/outlook';
 import { labels } from './labels';
 
-export const claimJudges: readonly ClaimJudge[] = [labels, chapterJudge];
+export const claimJudges: readonly ClaimJudge[] = [outlookJudge, labels, chapterJudge];

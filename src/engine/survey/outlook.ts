@@ -1,14 +1,16 @@
-// Whether a replica will take over the slots of a master that does not serve, and if not, which condition is missing.
+// Whether a replica will take over the slots of a master that the others miss, and if not, which condition is missing.
 // Source: SPEC F3, E1, E2, E5, E7. Boundary: reads only; the page has the texts.
-import { CLOCK_BASE_MS, myMaster } from '../cluster/cluster';
-import { isCut } from '../kernel/paths';
-import type { RunState } from '../kernel/state';
-import type { Claims } from './ring';
 import type { SeenNode } from '../checkers/world';
+import { iAmMaster, myMaster, myShard } from '../cluster/cluster';
+import { ownerOf } from '../cluster/slots';
+import type { RunState } from '../kernel/state';
+import { busOf } from './bus';
+import { candidacyOf } from './candidacy';
+import type { Failure, Verdict } from './candidacy';
+import { detectionOf } from './detection';
+import type { Cluster } from './detection';
+import type { Claims } from './ring';
 import type { Outlook, ServerView } from './view';
-
-/** From a node's clock (ms) to virtual time (µs). */
-export const toInstant = (clockMs: number): number => (clockMs - CLOCK_BASE_MS) * 1000;
 
 export function outlook(
   run: RunState,
@@ -16,83 +18,82 @@ export function outlook(
   claims: Claims,
   views: readonly ServerView[],
 ): Outlook[] {
-  const owners = nodes.filter(({ node }) => claims.slots.has(node.cluster.id));
-  return owners.flatMap((owner) => {
-    const view = views[nodes.indexOf(owner)];
-    if (!view || isWell(run, owner, view, owners)) return [];
-    return [forMaster(run, { owner, view, owners, nodes })];
-  });
-}
-
-/** The owner runs and is not suspected. Behind a cut, it must be able to talk to a majority of masters, itself included. */
-function isWell(run: RunState, owner: SeenNode, view: ServerView, owners: readonly SeenNode[]): boolean {
-  if (owner.status !== 'up' || view.failed) return false;
-  if (!view.cutOff) return view.state === 'up';
-  return owners.filter((other) => canTalk(run, owner, other)).length >= view.needed;
-}
-
-const canTalk = (run: RunState, a: SeenNode, b: SeenNode): boolean =>
-  a === b ||
-  (b.status === 'up' && !isCut(run.paths, a.index, b.index) && !isCut(run.paths, b.index, a.index));
-
-interface Case {
-  readonly owner: SeenNode;
-  readonly view: ServerView;
-  readonly owners: readonly SeenNode[];
-  readonly nodes: readonly SeenNode[];
-}
-
-function forMaster(run: RunState, { owner, view, owners, nodes }: Case): Outlook {
-  const need = view.needed;
-  const replicas = nodes.filter(
-    ({ status, node }) => status === 'up' && myMaster(node.cluster) === owner.node.cluster.id,
+  const running = nodes.filter(({ status }) => status === 'up');
+  const masters = running.filter(({ cluster }) => iAmMaster(cluster));
+  const voters = masters.filter(
+    ({ cluster }) => claims.slots.has(cluster.id) && cluster.table.slots[cluster.id] !== 0,
   );
-  const votersFor = (replica: SeenNode): number =>
-    owners.filter((voter) => voter !== owner && canTalk(run, replica, voter)).length;
-  const best = replicas.toSorted((a, b) => votersFor(b) - votersFor(a))[0];
-  const result = (state: Outlook['state'], more: Partial<Outlook> = {}): Outlook => ({
-    master: view.name,
-    state,
-    replica: best?.name ?? null,
-    due: null,
-    have: view.suspicions,
-    need,
-    ...more,
+  const need = Math.floor(claims.owners / 2) + 1;
+  const cluster: Cluster = { run, bus: busOf(run, nodes), running, masters, voters, need };
+  return nodes.flatMap((owner, i) => {
+    const view = views[i];
+    if (!view || view.slots.length === 0) return [];
+    const isBusy =
+      view.condition === 'busy' ||
+      (view.condition === 'diskStalled' && (run.processes[owner.index]?.busyUntil ?? 0) > run.now);
+    const hasMoved = voters.slice(0, 2).some((other) => cluster.bus(other, owner) === 'newAddress');
+    if (view.state === 'up' && !view.cutOff && !isBusy && !hasMoved) return [];
+    const failure = { ...cluster, ...detectionOf(cluster, owner, isBusy), owner, view };
+    const verdict = verdictOf(failure);
+    const { silence, willSuspect, willFail } = failure;
+    const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };
+    return verdict ? [{ ...usual, silence, willSuspect, willFail, ...verdict }] : [];
   });
-
-  const voters = best
-    ? votersFor(best)
-    : owners.filter(
-        (voter) => voter !== owner && voter.status === 'up' && !isCut(run.paths, voter.index, owner.index),
-      ).length;
-  if (voters < need) return result('noQuorum', { have: voters });
-  if (!best) return result('noReplica', { have: 0, need: 1 });
-  if (!view.failed) return result(view.state === 'suspected' ? 'suspected' : 'unnoticed');
-  return election(replicas, result);
 }
 
-/** The shard's outlook is that of the replica whose election begins first. */
-function election(
-  replicas: readonly SeenNode[],
-  result: (state: Outlook['state'], more?: Partial<Outlook>) => Outlook,
-): Outlook {
-  const standing = replicas.filter(({ node }) => node.cluster.election.refusal === null);
-  const refused = replicas[0]?.node.cluster.election.refusal;
-  if (standing.length === 0 && refused)
-    return refused.why === 'forbidden'
-      ? result('forbidden', { have: 0, need: 1 })
-      : result('dataTooOld', { have: refused.age, need: refused.limit });
-  const first = standing.toSorted(
-    (a, b) => a.node.cluster.election.startsAt - b.node.cluster.election.startsAt,
-  )[0];
-  if (!first) return result('waitingElection');
-  const { election: attempt, size } = first.node.cluster;
-  const replica = first.name;
-  const need = Math.floor(size / 2) + 1;
-  if (attempt.expired) return result('retry', { replica, have: attempt.votes.length, need });
-  if (attempt.asked) return result('waitingVotes', { replica, have: attempt.votes.length, need });
-  return result('waitingElection', {
-    replica,
-    due: attempt.startsAt > 0 ? toInstant(attempt.startsAt) : null,
-  });
+/** The shard's outlook is that of the replica that gets furthest. */
+const furthest: readonly Outlook['state'][] = [
+  'waitingVotes',
+  'waitingElection',
+  'retry',
+  'suspected',
+  'unnoticed',
+  'uncertain',
+  'dataTooOld',
+  'forbidden',
+  'newAddresses',
+  'replicaCutOff',
+  'noQuorum',
+];
+
+function bestCandidacy(failure: Failure): Verdict | undefined {
+  const { running, owner, view } = failure;
+  const slot = view.slots[0]?.[0] ?? 0;
+  // A node that has missed a failover in its shard will follow the new master when it hears of it.
+  const isInShard = ({ cluster }: SeenNode): boolean =>
+    myMaster(cluster) === owner.cluster.id ||
+    (cluster.ownership !== owner.cluster.ownership && ownerOf(cluster.ownership, slot) === myShard(cluster));
+  const never = Number.MAX_SAFE_INTEGER;
+  return running
+    .filter((node) => node !== owner && isInShard(node))
+    .map((replica) => candidacyOf(failure, replica))
+    .toSorted(
+      (a, b) =>
+        furthest.indexOf(a.state) - furthest.indexOf(b.state) ||
+        (a.due ?? never) - (b.due ?? never) ||
+        (b.have ?? 0) - (a.have ?? 0),
+    )[0];
+}
+
+function verdictOf(failure: Failure): Verdict | null {
+  const { running, voters, owner, need, willFail } = failure;
+  if (running.length === 0) return { state: 'nobodyLeft', have: 0 };
+  if (owner.status === 'up' && !willFail) return whileRunning(failure);
+  const have = voters.filter((voter) => voter !== owner).length;
+  return (
+    bestCandidacy(failure) ??
+    (have < need ? { state: 'noQuorum', have } : { state: 'noReplica', have: 0, need: 1 })
+  );
+}
+
+/** Too few masters miss it. It is well, unless an earlier FAIL has begun an election or it has lost its own majority. */
+function whileRunning(failure: Failure): Verdict | null {
+  const { bus, voters, owner, view, need, accusers, silence } = failure;
+  const best = view.failed ? bestCandidacy(failure) : undefined;
+  if (best && furthest.indexOf(best.state) <= furthest.indexOf('uncertain')) return best;
+  if (accusers === 0) return null;
+  const have = voters.filter((voter) => bus(owner, voter) === null).length;
+  if (have >= need) return null;
+  if (silence === 'newAddress') return { state: 'newAddresses', have };
+  return silence === 'cut' ? { state: 'minority', have } : { state: 'uncertain' };
 }

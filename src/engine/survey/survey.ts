@@ -18,7 +18,8 @@ import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './copyLoops';
 import { actingMaster, lastRole } from './roles';
 import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, staleness, totals } from './observers';
-import { toInstant, outlook } from './outlook';
+import { toInstant } from './candidacy';
+import { outlook } from './outlook';
 import { highestClaims, rangesByOwner } from './ring';
 import type { Claims } from './ring';
 import {

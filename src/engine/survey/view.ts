@@ -210,19 +210,35 @@ export interface Cut {
   readonly oneWay: boolean;
 }
 
-/** Whether the slots of a master that does not serve will be taken over, or why not. One for each such master. */
+/**
+ * Whether the slots of a master will be taken over if nothing changes, or why not. There is one for each master that does not run,
+ * that a majority misses, or that a cut or new addresses keep from a majority. One cut link or a short command makes none.
+ */
 export interface Outlook {
   readonly master: string;
   readonly state:
-    | 'unnoticed' // no node suspects it yet
-    | 'suspected' // some node holds it PFAIL; a quorum is possible, but not reached
-    | 'noQuorum' // fewer than a majority of masters can talk to each other
+    // A replica will ask for votes, or does.
+    | 'unnoticed' // no node suspects the master yet
+    | 'suspected' // some node holds it PFAIL
     | 'waitingElection' // FAIL; a replica waits for its delay
     | 'waitingVotes'
+    | 'retry' // the last election is over; the next one may begin when it is due
+    // No replica will take over.
+    | 'nobodyLeft' // no node runs
+    | 'noQuorum' // too few of the other masters run
+    | 'minority' // it runs and reaches too few masters, itself included; but no majority can agree that it has failed
+    | 'newAddresses' // nodes have restarted under new addresses and cannot find each other
     | 'noReplica' // no replica of it runs
-    | 'dataTooOld' // its replicas were disconnected for too long
+    | 'replicaCutOff' // enough masters run, but the replica reaches too few of them
+    | 'dataTooOld' // its replicas were disconnected for too long; this may end when `due`
     | 'forbidden' // cluster-replica-no-failover keeps its replicas from standing
-    | 'retry'; // an election expired; the next attempt is scheduled
+    // It depends on timing: a slow link, a manual failover, a FAIL that is about to end, tables that differ.
+    | 'uncertain';
+  /** Why other masters get no answer from it. Null if they do. */
+  readonly silence: 'dead' | 'frozen' | 'busy' | 'cut' | 'slowLink' | 'newAddress' | null;
+  /** Some node misses it; enough masters miss it, and can tell one node, for a FAIL. Either may have happened already. */
+  readonly willSuspect: boolean;
+  readonly willFail: boolean;
   readonly replica: string | null;
   /** The earliest time (µs) of the next step, if the rules fix one. */
   readonly due: number | null;

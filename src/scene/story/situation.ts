@@ -33,6 +33,11 @@ const urgency: Readonly<Record<Outlook['state'], number>> = {
   retry: 6,
   suspected: 7,
   unnoticed: 8,
+  nobodyLeft: 9,
+  minority: 9,
+  newAddresses: 9,
+  replicaCutOff: 9,
+  uncertain: 9,
 };
 
 function failover(known: Known): Situation | null {
@@ -59,7 +64,7 @@ function isInTrouble({ master }: Outlook, { nodes, ring, notes }: Known): boolea
 }
 
 /** `alike` are all masters in the same state. */
-function fromOutlook(first: Outlook, alike: readonly Outlook[], known: Known): Situation {
+function fromOutlook(first: Outlook, alike: readonly Outlook[], known: Known): Situation | null {
   const { master: node, replica, have, need, state } = first;
   const masters = alike.map(({ master }) => master);
   const refused = refusedBy(masters, known);
@@ -84,6 +89,8 @@ function fromOutlook(first: Outlook, alike: readonly Outlook[], known: Known): S
       return { type: 'dataTooOld', node, replica, never: wasNever(have) };
     case 'forbidden':
       return { type: 'forbidden', node, replica };
+    default:
+      return null;
   }
 }
 

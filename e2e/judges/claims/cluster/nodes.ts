@@ -1,0 +1,70 @@
+// What claims read from the nodes of a cluster: their own tables, and the network between them.
+import { nodeNamed, nodesOf } from '../../../../src/engine/checkers/world';
+import type { SeenNode } from '../../../../src/engine/checkers/world';
+import { myMaster } from '../../../../src/engine/cluster/cluster';
+import { peerAddress } from '../../../../src/engine/cluster/links';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import { hasFlag, isVoter, knows } from '../../../../src/engine/cluster/table';
+import type { Screen } from '../../screens';
+import { isBlocked } from '../headlines/truth';
+import { coming, horizon } from './future';
+
+export const allNodes = ({ run }: Screen): SeenNode[] => nodesOf(run.simulation.state);
+export const running = (screen: Screen): SeenNode[] =>
+  allNodes(screen).filter(({ status }) => status === 'up');
+
+export function nodeOf({ run }: Screen, name: string | null): SeenNode {
+  const node = nodeNamed(run.simulation.state, name ?? '');
+  if (!node) throw new Error(`seed ${run.simulation.seed}: the page names "${name}", which is no node`);
+  return node;
+}
+
+export const hasSlots = ({ cluster }: SeenNode): boolean => isVoter(cluster.table, cluster.id);
+
+export const replicasOf = (screen: Screen, master: string): SeenNode[] =>
+  running(screen).filter(({ cluster }) => myMaster(cluster) === nodeOf(screen, master).cluster.id);
+
+export const follows = (screen: Screen, replica: string | null, master: string): boolean =>
+  replicasOf(screen, master).some(({ name }) => name === replica);
+
+/** The running nodes whose tables show the node with that flag. */
+export const flaggedBy = (screen: Screen, name: string, flag: number): SeenNode[] =>
+  running(screen).filter(({ cluster }) => hasFlag(cluster.table, nodeOf(screen, name).cluster.id, flag));
+
+export const isApart = (screen: Screen, a: string, b: string): boolean =>
+  isBlocked(screen, a, b) || isBlocked(screen, b, a);
+
+export function hasOldAddress({ run }: Screen, { cluster }: SeenNode, peer: SeenNode): boolean {
+  if (!knows(cluster.table, peer.cluster.id)) return false;
+  const { ip, port } = peerAddress(cluster.table, peer.cluster.id, {
+    textOf: (id) => run.simulation.state.texts[id] ?? '',
+  });
+  return ip !== peer.server.address.ip || port !== peer.server.address.port;
+}
+
+/** A replica wins slots that this master claims. */
+export function willBeReplaced(screen: Screen, master: string, within = horizon(screen, 3, 3)): boolean {
+  const { ownership, id } = nodeOf(screen, master).cluster;
+  return (
+    coming(
+      screen,
+      (note) => note.type === 'promoted' && ownerOf(ownership, Number.parseInt(note.slots, 10)) === id,
+      within,
+    ) !== null
+  );
+}
+
+export const willBe = (screen: Screen, type: 'pfail' | 'fail', master: string): boolean =>
+  coming(
+    screen,
+    (note) => (note.type === type || note.type === 'fail') && note.about === master,
+    horizon(screen, 4, 20),
+  ) !== null;
+
+/** One of these replicas asks for votes. */
+export const willAsk = (screen: Screen, replicas: readonly SeenNode[], within: number): boolean =>
+  coming(
+    screen,
+    ({ type, process }) => type === 'electionStarted' && replicas.some(({ name }) => name === process),
+    within,
+  ) !== null;

@@ -1,0 +1,104 @@
+// How far one replica will get with replacing its master, if nothing changes. Source: SPEC E1 to E7, F6.
+// Boundary: reads only; outlook.ts chooses among the replicas.
+import type { SeenNode } from '../checkers/world';
+import { CLOCK_BASE_MS, myMaster, quorum } from '../cluster/cluster';
+import { dataAge, deadlines, oldestData } from '../cluster/election';
+import { FAIL, hasFlag, knows } from '../cluster/table';
+import type { Instant } from '../kernel/time';
+import { replicaLink } from '../server';
+import { nodeTimeoutUs } from './bus';
+import { ELECTION_DELAY } from './detection';
+import type { Cluster, Detection } from './detection';
+import type { Outlook, ServerView } from './view';
+
+/** From a node's clock (ms) to virtual time (µs). */
+export const toInstant = (clockMs: number): number => (clockMs - CLOCK_BASE_MS) * 1000;
+
+export interface Failure extends Cluster, Detection {
+  readonly owner: SeenNode;
+  readonly view: ServerView;
+}
+
+export type Verdict = Pick<Outlook, 'state'> & Partial<Pick<Outlook, 'replica' | 'due' | 'have' | 'need'>>;
+
+export function candidacyOf(failure: Failure, replica: SeenNode): Verdict {
+  const verdict = lackOfVotes(failure, replica) ?? refusal(failure, replica) ?? progress(failure, replica);
+  return { replica: replica.name, ...verdict };
+}
+
+const isAsking = ({ run }: Failure, { cluster: { election }, node }: SeenNode): boolean =>
+  election.asked && !election.expired && run.now <= toInstant(election.startsAt + deadlines(node).retry);
+
+function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
+  const { bus, voters, owner, need } = failure;
+  const { election, attempt } = replica.cluster;
+  const barriers = voters
+    .filter((voter) => voter !== owner)
+    .map(
+      (voter) => bus(replica, voter) ?? (knows(voter.cluster.table, replica.cluster.id) ? null : 'unknown'),
+    );
+  const count = (barrier: (typeof barriers)[number]): number =>
+    barriers.filter((one) => one === barrier).length;
+  const have = count(null);
+  if (attempt !== null || quorum(replica.cluster) !== need) return { state: 'uncertain' };
+  if (have >= need) return null;
+  // Votes may be on their way, and gossip introduces unknown nodes.
+  const hasJustAsked = failure.run.now - toInstant(election.startsAt) < ELECTION_DELAY / 2;
+  if ((isAsking(failure, replica) && hasJustAsked) || have + count('slowLink') + count('unknown') >= need)
+    return { state: 'uncertain' };
+  if (barriers.length < need) return { state: 'noQuorum', have: barriers.length };
+  const state = have + count('newAddress') >= need ? 'newAddresses' : 'replicaCutOff';
+  return { state, have: have + count('slowLink') + count('unknown') };
+}
+
+function refusal({ run, owner, bus }: Failure, replica: SeenNode): Verdict | null {
+  const { server, node, cluster } = replica;
+  if (server.parameters['cluster-replica-no-failover']) return { state: 'forbidden', have: 0, need: 1 };
+  if (myMaster(cluster) !== owner.cluster.id) return { state: 'uncertain' };
+  const [have, need] = [dataAge(node, { now: run.now as Instant }), oldestData(node)];
+  if (have <= need) return null;
+  if ((bus(replica, owner) ?? 'slowLink') === 'slowLink') return { state: 'uncertain' };
+  // E2. When a silent link times out, the age counts from then.
+  const { lastInteraction } = replicaLink(server);
+  const due =
+    lastInteraction === null ? null : lastInteraction + server.parameters['repl-timeout'] * 1_000_000;
+  return { state: 'dataTooOld', have, need, due };
+}
+
+/** F6. The node holds the master FAIL at that time. */
+function holdsFailAt({ owner, misses, willFail, view }: Failure, node: SeenNode, at: number): boolean {
+  const { table } = node.cluster;
+  const { id } = owner.cluster;
+  if (hasFlag(table, id, FAIL))
+    return misses(node) || at < toInstant(table.failedAt.get(id) ?? 0) + 2 * nodeTimeoutUs(node);
+  return (
+    willFail &&
+    knows(table, id) &&
+    (misses(node) || (!view.failed && 2 * nodeTimeoutUs(node) > ELECTION_DELAY))
+  );
+}
+
+function progress(failure: Failure, replica: SeenNode): Verdict {
+  const { run, view, voters, bus, need, owner } = failure;
+  const { election } = replica.cluster;
+  const have = election.votes.length;
+  const isFailed = hasFlag(replica.cluster.table, owner.cluster.id, FAIL);
+  if (isFailed && isAsking(failure, replica)) return { state: 'waitingVotes', have };
+  const retryAt = election.startsAt > 0 ? toInstant(election.startsAt + deadlines(replica.node).retry) : -1;
+  const isRecent = run.now <= retryAt;
+  const due = isRecent && !election.asked && !election.expired ? toInstant(election.startsAt) : null;
+  const failsAt = run.now + (view.failed ? 0 : 2 * nodeTimeoutUs(replica));
+  const asksAt = isFailed && due !== null ? due + 200_000 : Math.max(failsAt, retryAt) + ELECTION_DELAY;
+  const isFed = replicaLink(replica.server).up && !failure.misses(replica);
+  const isSure =
+    (isFed || dataAge(replica.node, { now: asksAt as Instant }) <= oldestData(replica.node)) &&
+    holdsFailAt(failure, replica, asksAt) &&
+    voters.filter(
+      (voter) => voter !== owner && holdsFailAt(failure, voter, asksAt) && bus(replica, voter) === null,
+    ).length >= need;
+  if (!isSure) return { state: 'uncertain' };
+  if (!view.failed) return { state: view.state === 'suspected' ? 'suspected' : 'unnoticed' };
+  return isRecent && due === null
+    ? { state: 'retry', have, due: retryAt }
+    : { state: 'waitingElection', due };
+}

@@ -1,0 +1,74 @@
+// Whether the nodes will suspect a master and agree that it has failed, if nothing changes. Source: SPEC F1 to F4.
+// Boundary: reads only; outlook.ts says what follows.
+import type { SeenNode } from '../checkers/world';
+import { myMaster } from '../cluster/cluster';
+import { FAILING, NOADDR, hasFlag, knows } from '../cluster/table';
+import { processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { nodeTimeoutUs } from './bus';
+import type { Bus } from './bus';
+import { monitorOf } from './observers';
+import type { Outlook } from './view';
+
+export interface Cluster {
+  readonly run: RunState;
+  readonly bus: Bus;
+  /** The nodes that run; the masters among them; and those that have slots. */
+  readonly running: readonly SeenNode[];
+  readonly masters: readonly SeenNode[];
+  readonly voters: readonly SeenNode[];
+  readonly need: number;
+}
+
+export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
+  /** The node gets no answer from the master, for long enough to suspect it. */
+  readonly misses: (node: SeenNode) => boolean;
+  /** How many masters miss it. */
+  readonly accusers: number;
+}
+
+/** E3. The longest time from FAIL to the first request for votes, with two crons, µs. */
+export const ELECTION_DELAY = 1_200_000;
+const FOUR_CRONS = 400_000;
+
+/** Detection takes up to two node timeouts. F6. A FAIL then stays for two more, in which the election must begin. */
+function isBusyTooLong(run: RunState, owner: SeenNode): boolean {
+  const { busyUntil } = processAtIndex(run, owner.index);
+  const since = monitorOf(run).episodes[owner.index]?.from ?? run.now;
+  const twice = 2 * nodeTimeoutUs(owner);
+  return (
+    busyUntil > run.now &&
+    busyUntil - since > twice + FOUR_CRONS + (twice < ELECTION_DELAY ? ELECTION_DELAY : 0)
+  );
+}
+
+/** In a large cluster, so many nodes are asked whether they would hear enough reports. */
+const SAMPLE = 24;
+
+export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean): Detection {
+  const { run, bus, running, masters, need } = cluster;
+  const { id } = owner.cluster;
+  const isSilent = owner.status !== 'up' || (isBusy && isBusyTooLong(run, owner));
+  const misses = (node: SeenNode): boolean => {
+    const { table } = node.cluster;
+    if (node === owner || !knows(table, id)) return false;
+    if (hasFlag(table, id, NOADDR) && !hasFlag(table, id, FAILING)) return false;
+    const barrier = isSilent ? 'stopped' : bus(node, owner);
+    return barrier === 'slowLink' ? hasFlag(table, id, FAILING) : barrier !== null;
+  };
+  const accusers = masters.filter(misses);
+  const step = Math.ceil(running.length / SAMPLE);
+  const agrees = (node: SeenNode, i: number): boolean =>
+    (i % step === 0 || myMaster(node.cluster) === id) &&
+    misses(node) &&
+    accusers.filter((other) => bus(node, other) === null).length >= need;
+  const barrier = accusers[0] ? bus(accusers[0], owner) : null;
+  const network = barrier === 'stopped' || barrier === 'unknown' ? null : barrier;
+  return {
+    silence: owner.status === 'up' ? (isBusy ? 'busy' : network) : owner.status,
+    willSuspect: accusers.length > 0 || running.some(misses),
+    willFail: accusers.length >= need && running.some(agrees),
+    misses,
+    accusers: accusers.length,
+  };
+}
