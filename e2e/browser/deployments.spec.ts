@@ -60,10 +60,10 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
 }) => {
   await openPage(page, '?scenario=alone&speed=10');
   await kill(page, 'n1');
-  await expect(sentence(page)).toContainText('clients wait until it is back');
+  await expect(sentence(page)).toContainText('requests fail until it is back');
   await node(page, 'n1').click();
   await button(page, 'Bring n1 back').click();
-  await expect(sentence(page)).toContainText('n1 is back, and empty', told);
+  await expect(sentence(page)).toContainText('n1 came back empty', told);
   await act(page, 'n1', 'Log the writes of n1 to an append-only file');
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
@@ -71,7 +71,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await node(page, 'n1').click();
   await button(page, 'Bring n1 back').click();
   await expect(sentence(page)).toContainText(
-    /n1 is back with \d+ keys? They come from its append-only file/,
+    /n1 came back with \d+ keys? It loaded its append-only file/,
     told,
   );
 });
@@ -85,6 +85,8 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'replica');
   await act(page, 'n2', 'Make n2 the master');
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'master', told);
+  await expect(sentence(page)).toContainText('Clients still use the address of n1', told);
+  await act(page, 'n2', 'Point the clients at n2');
   await expect(sentence(page)).toContainText('n2 is the new master n3 does not follow it yet', told);
   await act(page, 'n3', 'Make n3 a replica of n2');
   await expect(sentence(page)).not.toContainText('does not follow', told);
@@ -136,7 +138,7 @@ test('sentinel: sdown, odown, a leader, a promotion, and the client is led there
 test('sentinel: with one of two left nobody can be elected, and the page says why', async ({ page }) => {
   await openPage(page, '?scenario=too-few-sentinels&speed=10');
   await kill(page, 'n1');
-  await expect(sentence(page)).toContainText('takes two sentinels, and only one runs', told);
+  await expect(sentence(page)).toContainText('takes two sentinels, and only one is watching', told);
 });
 
 test('cluster: a server more, it joins, and slots move to it', async ({ page }) => {

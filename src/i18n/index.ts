@@ -7,15 +7,7 @@ import { catalogue as english } from './en';
 export type { Language };
 export type { ArticleTexts } from './articles';
 export type { Catalogue, SituationTexts } from './catalogue';
-export type {
-  Deployment,
-  FormField,
-  SlotlessLabels,
-  SlotlessSituation,
-  SlotlessSituationTexts,
-  SlotlessTexts,
-  Keeps,
-} from './slotless';
+export type { Deployment, FormField, SlotlessLabels, SlotlessTexts } from './slotless';
 export type { ClassTexts } from './class';
 export type { CompareTexts } from './compare';
 export type { DetailsSection, DetailsTexts } from './details';
@@ -29,6 +21,7 @@ export type { ShareTexts } from './share';
 export type { NetworkTexts } from './network';
 export type { Outage } from './outage';
 export type { Away, Cost, CutLine, Refused, Returning, Said, Situation } from './situation';
+export type { SlotlessSituation, SlotlessSituationTexts } from './slotlessSituation';
 export type { SlotTexts } from './slots';
 export type { StageTexts } from './stage';
 export type { TermId } from './terms';

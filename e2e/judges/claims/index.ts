@@ -3,5 +3,6 @@ import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 import { outlookJudge } from './cluster/outlook';
 import { labels } from './labels';
+import { slotlessJudge } from './slotless';
 
-export const claimJudges: readonly ClaimJudge[] = [outlookJudge, labels, chapterJudge];
+export const claimJudges: readonly ClaimJudge[] = [outlookJudge, slotlessJudge, labels, chapterJudge];

@@ -1,5 +1,5 @@
-// Which servers will lose their data, as things look now: those that will copy a server without these data.
-// Source: SPEC W11; E1, F3, Q6, S6. Boundary: a forecast from outside; a healed cut or a person's command can change it.
+// Which nodes of a cluster will lose their data, as things look now: those that will copy a server without these data.
+// Source: SPEC W11; E1, F3, S6. Boundary: a forecast from outside; a healed cut or a person's command can change it.
 import type { ClusterState } from '../cluster/cluster';
 import { iAmMaster, myMaster, quorum } from '../cluster/cluster';
 import { eachRun } from '../cluster/slots';
@@ -8,7 +8,6 @@ import { isCut } from '../kernel/paths';
 import { extentsOf } from './copies';
 import { reaches } from './histories';
 import type { Histories } from './histories';
-import { sentinelsOf } from './watchers';
 import { mastersIn, nodesOf, ownersIn, serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 
@@ -31,8 +30,7 @@ export function lasting(world: Observed, histories: Histories): readonly SeenSer
       servers.find(({ server: { address } }) => address.ip === at.ip && address.port === at.port) ?? null
     );
   };
-  const succession = servers[0]?.cluster ? amongNodes(world) : amongServers(world, histories);
-  const { isInTrouble, couldReplace, isReplaced } = succession;
+  const { isInTrouble, couldReplace, isReplaced } = amongNodes(world);
   const stays = (seen: SeenServer, steps: number): boolean => {
     const source = steps === 0 || isMaster(seen) ? null : sourceOf(seen);
     if (source === null) {
@@ -103,50 +101,4 @@ function firstSlot({ ownership, id }: ClusterState): number {
     if (owner === id && slot === -1) slot = first;
   });
   return slot;
-}
-
-/** Q6, Q8. Sentinels replace a master that most of them cannot reach. Without them, a promoted server has replaced it. */
-function amongServers(world: Observed, histories: Histories): Succession {
-  const sentinels = sentinelsOf(world);
-  const hasMajority = (seen: SeenServer): boolean =>
-    sentinels.filter((sentinel) => sentinel.status === 'up' && canTalk(world, sentinel, seen)).length * 2 >
-    sentinels.length;
-  const followed = followedBy(sentinels);
-  const masters = serversOf(world).filter(({ status, server }) => status === 'up' && server.master === null);
-  const isAt = ({ server: { address } }: SeenServer, at: Place | undefined): boolean =>
-    address.ip === at?.ip && address.port === at.port;
-  return {
-    isInTrouble: (master) => sentinels.length > 0 && !hasMajority(master),
-    couldReplace: (replica, master) =>
-      sentinels.length > 0 &&
-      replica.status === 'up' &&
-      isAt(master, replica.server.master?.at) &&
-      hasMajority(replica),
-    isReplaced: (master) =>
-      masters.some((other) => {
-        if (other.index === master.index) return false;
-        if (followed) return isAt(other, followed);
-        return extentsOf(master.server).some(({ replid }) =>
-          descends(histories, other.server.replid, replid),
-        );
-      }),
-  };
-}
-
-interface Place {
-  readonly ip: string;
-  readonly port: number;
-}
-
-/** The master's address in the newest configuration. */
-function followedBy(sentinels: ReturnType<typeof sentinelsOf>): Place | undefined {
-  const groups = sentinels.flatMap(({ sentinel }) => [...sentinel.masters.values()]);
-  return groups.toSorted((a, b) => Number(b.configEpoch) - Number(a.configEpoch))[0]?.address;
-}
-
-/** Whether a history continues another one, directly or through others. */
-function descends(histories: Histories, replid: string, from: string): boolean {
-  for (let at = histories.get(replid); at !== undefined; at = histories.get(at.replid))
-    if (at.replid === from) return true;
-  return false;
 }

@@ -100,3 +100,48 @@ describe('[W11] without slots', () => {
     expect(until(simulation, 4)).toEqual({ atRisk: 1, lost: 0 });
   });
 });
+
+describe('[W11] the writes at risk are those that are lost in the end', () => {
+  const say = (id: string, line: string): Action => ({ type: 'command', id, argv: line.split(' ') });
+  const cut = (from: string, ...to: string[]): Action => ({ type: 'cut', from: [from], to, oneWay: false });
+  const kill: Action = { type: 'kill', id: 'n1' };
+  const promote = say('n2', 'REPLICAOF NO ONE');
+  const follow = ['n1', 'n3'].map((id) => say(id, 'REPLICAOF 127.0.0.1 7001'));
+  const watched = { deployment: 'sentinel', 'down-after-milliseconds': 2000 } as const;
+  const plain = { deployment: 'replication' } as const;
+
+  // Numbers are instants, in seconds.
+  test.each<[string, object, (Action | number)[], Action[]]>([
+    ['a forced failover', watched, [say('s1', 'SENTINEL FAILOVER mymaster'), 1.8], []],
+    [
+      'the preferred replica lacks them',
+      watched,
+      [say('n3', 'CONFIG SET replica-priority 0'), cut('n1', 'n2'), 12, kill, 13],
+      [{ type: 'heal' }],
+    ],
+    ['a promotion that sentinels undo', watched, [promote, 2, say('n2', 'SET a 1'), 3], []],
+    ['a promotion beside a running master', plain, [promote, 2], follow],
+    [
+      'a promotion of the replica that is behind',
+      plain,
+      [cut('n1', 'n2'), 2, kill, promote, 3],
+      follow.slice(1),
+    ],
+    [
+      'clients write to an old master that came back empty',
+      plain,
+      [kill, promote, 2, { type: 'restart', id: 'n1', disk: false }, 4],
+      follow,
+    ],
+  ])('%s', (_name, config, steps, repairs) => {
+    const simulation = create({ ...config, replicas: 2, rate: 20, reads: 0, keys: 100_000 }, 7);
+    for (const step of [1, ...steps])
+      if (typeof step === 'number') until(simulation, step);
+      else act(simulation, step);
+    act(simulation, { type: 'workload', rate: 0 });
+    const { atRisk, lost } = until(simulation, simulation.now / 1_000_000 + 0.0625);
+    expect(atRisk).toBeGreaterThan(0);
+    act(simulation, ...repairs);
+    expect(until(simulation, 45)).toEqual({ atRisk: 0, lost: lost + atRisk });
+  });
+});

@@ -3,21 +3,25 @@
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import { isWhole } from '../kernel/paths';
+import type { RunState } from '../kernel/state';
 import { dataOf, extentsOf } from './copies';
 import { lasting } from './fates';
 import { holds } from './histories';
 import type { Ledger } from './ledger';
+import { survivors } from './survivors';
+import type { Choices } from './survivors';
 import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 
 /** W11. */
-export function writesAtRisk(ledger: Ledger, world: Observed): number {
+export function writesAtRisk(ledger: Ledger, world: RunState, choices: Choices): number {
   const { adrift, histories, pending, last } = ledger;
   if (ledger.acknowledged === 0) return 0;
   const servers = serversOf(world);
   if (isCalm(world, servers)) return 0;
-  const extents = lasting(world, histories).flatMap(({ server }) => extentsOf(server));
+  const keeping = servers[0]?.cluster ? lasting(world, histories) : survivors(world, choices);
+  const extents = keeping.flatMap(({ server }) => extentsOf(server));
   const isAtRisk = (write: Write): boolean =>
     adrift.has(write.number) ||
     (!extents.some((extent) => holds(histories, extent, write)) && isThere(servers, write));

@@ -48,7 +48,7 @@ export interface SentinelOutlook {
   readonly need: number;
   /** Running sentinels that get no valid answer from the master, or hear that it is a replica, even if they do not know yet. */
   readonly missedBy: readonly string[];
-  /** Their down-after-milliseconds in µs, if it is the same for all. */
+  /** Their down-after-milliseconds in µs, if it is the same for all and nothing else makes them wait. */
   readonly timeout: number | null;
   readonly obstacle: SentinelObstacle | null;
   /** No new attempt begins before then (µs): twice failover-timeout after the last one, or at the end of TILT. */
@@ -90,6 +90,7 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
   const [timeout = null, ...others] = new Set(missing.map(({ group }) => Number(group.downAfter) * 1000));
   const agreed = down.filter(({ group }) => group.odown);
   const counting = [agreed, down, missing].find(({ length }) => length > 0) ?? all;
+  const ahead = forecast(run, all, missing, at);
   const outlook: SentinelOutlook = {
     master: nameAt(run, at),
     step: agreed.length > 0 ? 'odown' : down.length > 0 ? 'sdown' : 'unnoticed',
@@ -99,21 +100,29 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
     have: down.length,
     need: Math.min(...counting.map(({ group }) => group.quorum)),
     missedBy: missing.map(({ name }) => name),
-    timeout: others.length === 0 ? timeout : null,
-    ...forecast(run, all, missing, at),
+    timeout:
+      others.length === 0 && missing.every((each) => current.includes(each) && !each.sentinel.tilt)
+        ? timeout
+        : null,
+    ...ahead,
     certain:
       down.every((each) => missing.includes(each)) &&
       missing.every((each) => current.includes(each)) &&
-      isPredictable(run, running),
+      ahead.certain,
   };
   return leader ? { ...outlook, ...attemptOf(run, leader, running) } : outlook;
 }
 
-/** What would keep the sentinels from replacing this server if it died now, and how long they would wait. */
-export function readiness(run: RunState, master: number): Forecast & { readonly certain: boolean } {
+/** What would keep the sentinels from replacing a master if it died now. `need`: the fewest votes that elect a leader. */
+export type Readiness = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'need' | 'certain'>;
+
+/** Null if no sentinel watches anything. */
+export function readiness(run: RunState, master: number): Readiness | null {
   const all = watchersIn(run);
+  if (all.length === 0) return null;
   const running = all.filter(({ status }) => status === 'up');
-  return { ...forecast(run, all, running, master), certain: isPredictable(run, running) };
+  const need = Math.min(...(running.length > 0 ? running : all).map(({ group }) => votesNeeded(group)));
+  return { ...forecast(run, all, running, master), need };
 }
 
 function misses(run: RunState, watcher: Watcher, at: number, isDown: boolean): boolean {
@@ -150,12 +159,13 @@ function attemptOf(run: RunState, leader: Watcher, running: readonly Watcher[]):
   return { ...led, replica: nameAt(run, at), obstacle: isLost ? { type: 'replicaLost' } : null };
 }
 
-type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay'>;
+type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'certain'>;
 
 /** Q6 to Q8. A sentinel needs 1) a quorum that misses the master, 2) the votes of a majority, 3) a suitable replica. */
 function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watcher[], at: number): Forecast {
   const running = all.filter(({ status }) => status === 'up');
-  const never = (obstacle: SentinelObstacle): Forecast => ({ obstacle, delay: null });
+  const certain = isPredictable(run, running);
+  const never = (obstacle: SentinelObstacle): Forecast => ({ obstacle, delay: null, certain });
   const quorum = Math.min(...(missing.length > 0 ? missing : all).map(({ group }) => group.quorum));
   if (missing.length < running.length && missing.length < quorum)
     return never({ type: 'answers', have: missing.length, need: quorum });
@@ -183,7 +193,11 @@ function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watc
   const [delay] = electable
     .map(({ watcher, witnesses }) => earliestAttempt(watcher, witnesses))
     .toSorted((a, b) => a.until - b.until);
-  return { obstacle: null, delay: delay && delay.until > run.now ? delay : null };
+  return {
+    obstacle: null,
+    delay: delay && delay.until > run.now ? delay : null,
+    certain: certain && reasons.every((reason) => reason === null),
+  };
 }
 
 /** Q7, Q13. A sentinel in TILT neither begins a failover nor tells others that the master is down. */

@@ -106,7 +106,9 @@ function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): Unsui
   if (seen?.status !== 'up') return seen ? 'stopped' : 'none';
   if (answerOf(run, watcher, seen.index) === 'none') return 'unreachable';
   const { master, parameters } = seen.server;
-  if ((master ? parameters['replica-priority'] : replica.priority) === 0) return 'priority';
+  // At ODOWN the choice is too near for another INFO.
+  if ((master && !watcher.group.odown ? parameters['replica-priority'] : replica.priority) === 0)
+    return 'priority';
   if (!master || master.state === 'connected' || master.downSince === null) return null;
   const { sdown, sdownSince, downAfter } = watcher.group;
   const downAt = sdown ? toInstant(watcher, sdownSince) : run.now;
@@ -125,3 +127,19 @@ export function unsuitability(run: RunState, watcher: Watcher, master: number): 
   });
   return found.includes(null) ? null : (reasons.find((reason) => found.includes(reason)) ?? 'none');
 }
+
+/** By process index. */
+export const suitableReplicas = (run: RunState, watcher: Watcher): number[] =>
+  [...watcher.group.replicas.values()]
+    .filter((replica) => reasonAgainst(run, watcher, replica) === null)
+    .map(({ address }) => listenerAt(run, address));
+
+/** Q10. Some sentinel will tell this second master to copy the real one. */
+export const willConvert = (run: RunState, rival: number, master: number): boolean =>
+  watchersIn(run).some((watcher) => {
+    const { status, sentinel, group } = watcher;
+    const isReady = status === 'up' && !sentinel.tilt && group.failover === 'none';
+    const isKnown = [...group.replicas.values()].some(({ address }) => listenerAt(run, address) === rival);
+    const reachesBoth = [rival, master].every((at) => answerOf(run, watcher, at) === 'prompt');
+    return isReady && isKnown && reachesBoth && listenerAt(run, group.address) === master;
+  });

@@ -286,7 +286,7 @@ export function totals(run: RunState): Totals {
   return {
     ...sum,
     writesLost,
-    writesAtRisk: writesAtRisk(checkers.ledger, run),
+    writesAtRisk: writesAtRisk(checkers.ledger, run, rolesOf(run)),
     unserved,
     unreadable: totalAt(monitor.reads, run.now),
     unservedInIncident: unserved - before.unserved,

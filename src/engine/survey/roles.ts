@@ -1,6 +1,7 @@
 // Which server is the master of a world without a cluster. Source: SPEC R14, Q4.
 // Boundary: an observer's memory holds what the servers cannot: a dead one has only the role in its redis.conf.
 import { newestOf, watchersIn } from '../checkers/sentinelReach';
+import type { Choices } from '../checkers/survivors';
 import { mastersIn, serversOf } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import type { NoteBody } from '../kernel/process';
@@ -11,16 +12,12 @@ import type { ServerNote } from '../server/notes';
 import type { Monitor } from '../availability/monitor';
 import type { ServerView } from './view';
 
-export interface Roles {
+export interface Roles extends Choices {
   /** The master that each server was last told to copy since its start, or null for none. */
   readonly told: Map<string, string | null>;
-  /** Servers that were promoted, the latest last. */
-  promoted: readonly string[];
-  /** Added servers that have had nothing to do with the others yet. */
-  readonly spares: Set<string>;
 }
 
-export const createRoles = (): Roles => ({ told: new Map(), promoted: [], spares: new Set() });
+export const createRoles = (): Roles => ({ told: new Map(), preferred: [], spares: new Set() });
 
 export function followRoles(roles: Roles, process: string, body: NoteBody): void {
   const { told, spares } = roles;
@@ -29,8 +26,8 @@ export function followRoles(roles: Roles, process: string, body: NoteBody): void
   if (body.type === 'repointed') spares.delete(process);
   if (body.type === 'restarted') told.delete(process);
   if (note.type === 'becameMaster' || note.type === 'failoverAborted') told.set(process, null);
-  if (note.type === 'becameMaster')
-    roles.promoted = [...roles.promoted.filter((name) => name !== process), process];
+  if (note.type === 'becameMaster' || body.type === 'repointed')
+    roles.preferred = [...roles.preferred.filter((name) => name !== process), process];
   if (note.type !== 'becameReplica') return;
   told.set(process, note.master);
   spares.delete(process);
@@ -67,6 +64,6 @@ export function actingMaster(run: RunState, roles: Roles, monitor: Monitor): See
   if (given?.status === 'up' && masters.includes(given) && monitor.blocker?.cause !== 'oldAddress')
     return given;
   const rank = ({ name, status }: SeenServer): number =>
-    roles.promoted.indexOf(name) + (status === 'up' ? servers.length + 1 : 0);
+    roles.preferred.indexOf(name) + (status === 'up' ? servers.length + 1 : 0);
   return masters.toSorted((a, b) => rank(b) - rank(a))[0] ?? given ?? servers[0];
 }

@@ -16,6 +16,7 @@ import { isOperating } from '../actions/operator';
 import { hotKeyOf } from './hotKey';
 import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './copyLoops';
+import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
 import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, staleness, totals } from './observers';
 import { toInstant } from './candidacy';
@@ -46,8 +47,12 @@ export const survey = (run: RunState, config: Config): Survey => withRelations(r
 function observe(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {
     const sentinels = config.deployment === 'sentinel' ? sentinelViews(run, config) : [];
-    const master = actingMaster(run, rolesOf(run), monitorOf(run))?.name ?? null;
-    const { ring, ...processes } = withoutSlots(serverViews(run, config, master), sentinels, master);
+    const master = actingMaster(run, rolesOf(run), monitorOf(run));
+    const { ring, ...processes } = withoutSlots(
+      serverViews(run, config, master?.index ?? -1),
+      sentinels,
+      master?.name,
+    );
     return {
       ...processes,
       ring: withService(run, ring),
@@ -78,7 +83,7 @@ function observe(run: RunState, config: Config): Survey {
 }
 
 /** The views of servers without a cluster, each by itself. */
-function serverViews(run: RunState, config: Config, master: string | null): ServerAlone[] {
+function serverViews(run: RunState, config: Config, master: number): ServerAlone[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const cut = cutProcesses(run.paths);
@@ -89,7 +94,8 @@ function serverViews(run: RunState, config: Config, master: string | null): Serv
     ...ownView(run, seen, masterOf(seen), headOf(seen, masterOf)),
     ...lastRole(rolesOf(run), seen),
     spare: rolesOf(run).spares.has(seen.name),
-    sentinelOutlook: seen.name === master ? sentinelOutlook(run) : null,
+    sentinelOutlook: seen.index === master ? sentinelOutlook(run) : null,
+    prospects: prospectsOf(run, seen, masterOf(seen), master),
     zone: zoneOf(config, seen.name),
     id: seen.server.runId,
     shard: 0,

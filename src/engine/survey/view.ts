@@ -1,7 +1,7 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
 import type { Why as LossReason } from '../checkers/row';
-import type { SentinelOutlook } from '../checkers/sentinelOutlook';
+import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
@@ -91,8 +91,21 @@ export interface ServerView extends ProcessView {
   readonly sentinelOutlook: SentinelOutlook | null;
   /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
   readonly spare: boolean;
+  /** Absent in a cluster. */
+  readonly prospects?: Prospects;
   /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */
   readonly isEndpoint?: boolean;
+}
+
+export interface Prospects {
+  /** What a crash leaves: nothing, a snapshot, or an append-only file synced each second or at each write. Null if none fits. */
+  readonly keeps: 'nothing' | 'rdb' | 'aof' | 'aofAlways' | null;
+  /** Of a replica: the way from the server that it copies. `blocked` also if that one does not run. */
+  readonly feed: 'open' | 'slow' | 'blocked' | null;
+  /** Of the acting master, if sentinels watch. */
+  readonly readiness: Readiness | null;
+  /** Of a second master: a sentinel will make it a replica. */
+  readonly willFollow: boolean;
 }
 
 /** A full copy that starts again and again. */

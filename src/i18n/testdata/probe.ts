@@ -47,6 +47,7 @@ const ours: Readonly<Record<string, string>> = {
   did: 'killed',
   cause: 'diskStalled',
   fails: 'both',
+  unsuitable: 'priority',
   why: 'unreplicated',
 };
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;

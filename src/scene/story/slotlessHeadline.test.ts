@@ -35,8 +35,10 @@ const pages: Readonly<Record<string, Played>> = {
       [1, kill('n1')],
       [2, say('n2', 'REPLICAOF NO ONE')],
       [3, say('n3', 'REPLICAOF 127.0.0.1 7001')],
+      [4, { type: 'repoint', id: 'n2' }],
+      [5, kill('n2')],
     ],
-    until: 5,
+    until: 6,
   },
   'A replica reads old values': {
     config: { ...copied, reads: 0.5, rate: 100, 'read-from': 'any' },
@@ -79,6 +81,67 @@ const pages: Readonly<Record<string, Played>> = {
     config: { ...watched, 'down-after-milliseconds': 2000 },
     acts: [[1, cut(['s1'], 'n1')]],
     until: 4,
+  },
+  'A forced failover': {
+    config: { ...watched, reads: 0.2 },
+    acts: [[1, say('s1', 'SENTINEL FAILOVER mymaster')]],
+    until: 20,
+  },
+  'A quorum of 1': { config: { ...watched, quorum: 1 }, acts: [[1, kill('n1')]], until: 3 },
+  'The sentinels are reset, and the master dies before they have asked it for its replicas': {
+    config: { ...watched, sentinels: 1, quorum: 1 },
+    acts: [
+      [1, say('s1', 'SENTINEL RESET mymaster')],
+      [1.01, kill('n1')],
+    ],
+    until: 4,
+  },
+  'A replica is promoted without the sentinels, which are too few': {
+    config: watched,
+    acts: [
+      [1, kill('s2')],
+      [1, kill('s3')],
+      [2, kill('n1')],
+      [4, say('n2', 'REPLICAOF NO ONE')],
+    ],
+    until: 5,
+  },
+  'Sentinels undo a promotion': { config: watched, acts: [[1, say('n2', 'REPLICAOF NO ONE')]], until: 28 },
+  'The sentinels cannot reach each other': {
+    config: watched,
+    acts: [
+      [1, cut(['s1'], 's2', 's3')],
+      [1, cut(['s2'], 's3')],
+      [2, kill('n1')],
+    ],
+    until: 4,
+  },
+  'The replica is back after the attempt has failed': {
+    config: { ...watched, replicas: 1, 'failover-timeout': 4000 },
+    acts: [
+      [1, kill('n2')],
+      [1, kill('n1')],
+      [5, restart('n2')],
+    ],
+    until: 13,
+  },
+  'The new master has too few replicas to take writes': {
+    config: { ...watched, replicas: 1, parameters: guarded },
+    acts: [[1, kill('n1')]],
+    until: 6,
+  },
+  'A master runs out of memory': {
+    config: copied,
+    acts: [[1, say('n1', 'CONFIG SET maxmemory 1')]],
+    until: 2,
+  },
+  'A server is added, and the master dies': {
+    config: copied,
+    acts: [
+      [1, { type: 'add' }],
+      [2, kill('n1')],
+    ],
+    until: 3,
   },
 };
 

@@ -1,6 +1,7 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
-import type { SlotlessSituationTexts, Keeps } from '../../slotless';
+import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { count } from '../format';
+import { outage } from '../outages';
 import {
   atRisk,
   capital,
@@ -14,8 +15,8 @@ import {
   names,
   replicaIsAway,
   some,
-  waiting,
 } from '../said';
+import { sentinelSituations } from './sentinels';
 
 const keeping: Readonly<Record<Keeps, string>> = {
   nothing: 'It keeps nothing on disk: a crash loses everything.',
@@ -24,33 +25,19 @@ const keeping: Readonly<Record<Keeps, string>> = {
   aofAlways: 'Its append-only file keeps every write.',
 };
 
-const STEADY = 'There was a master all the time.';
+const STEADY = 'Clients could write all the time.';
 
 const came = { rdb: 'its RDB file', aof: 'its append-only file' } as const;
 
-/** By Redis's name of the step. */
-const steps = (state: string, replica: string): string => {
-  switch (state) {
-    case 'select_slave':
-      return 'It chooses the best replica.';
-    case 'send_slaveof_noone':
-    case 'wait_promotion':
-      return `It makes ${replica} the master.`;
-    case 'reconf_slaves':
-      return `${replica} is the master. The other replicas are told to follow it.`;
-    default:
-      return `${replica} is the master. The other sentinels are told.`;
-  }
-};
-
 export const situations: SlotlessSituationTexts = {
+  ...sentinelSituations,
   alone: ({ node, keeps }) => ({
     headline: `${node} has all keys`,
-    line: keeps ? keeping[keeps] : 'While it is away, clients have to wait.',
+    line: keeps ? keeping[keeps] : 'If it dies, requests fail until it is back.',
   }),
   copied: ({ node, replicas, chained }) =>
     replicas === 0
-      ? { headline: `${node} has no replica`, line: 'While it is away, clients have to wait.' }
+      ? { headline: `${node} has no replica`, line: 'If it dies, requests fail until it is back.' }
       : {
           headline: `One master, ${some(replicas, 'replica', 'replicas')}`,
           line:
@@ -58,118 +45,82 @@ export const situations: SlotlessSituationTexts = {
               ? `${capital(some(chained, 'replica copies', 'replicas copy'))} another replica instead of ${node}.`
               : `${capital(few(replicas + 1))} copies take ${replicas === 1 ? 'twice' : `${few(replicas + 1)} times`} the memory. If ${node} dies, you have to promote a replica.`,
         },
-  watched: ({ node, sentinels, need }) => ({
-    headline: `${capital(some(sentinels, 'sentinel watches', 'sentinels watch'))} the master`,
-    line:
-      sentinels === 1
-        ? `If ${node} dies, it makes a replica the master.`
-        : `If ${node} dies, ${few(need)} of them must agree. Then a replica takes over.`,
-  }),
-  silent: ({ node, away, hope, timeout, atRisk: open }) => ({
+  silent: ({ node, away, hope }) => ({
     headline: isAway([node], away),
-    line:
-      open > 0
-        ? `It still takes writes. ${atRisk(open)}`
-        : {
-            restart: 'No other server has its keys: clients wait until it is back.',
-            hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
-            sentinels: `The sentinels have not noticed yet. After ${timeout === null ? 'some time' : waiting(timeout)} without an answer they call it down.`,
-          }[hope],
+    line: {
+      restart: 'No other server has its keys: requests fail until it is back.',
+      hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
+      none: 'No replica is running that could take its place.',
+    }[hope],
+  }),
+  oldAddress: ({ node, master }) => ({
+    headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
+    line: `Their writes fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
+  }),
+  noMaster: ({ node, served }) => ({
+    headline: `${node} is a replica, and no master is left`,
+    line: `${served ? '' : 'Writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
+  }),
+  twoMasters: ({ nodes, refusing, atRisk: open }) => ({
+    headline: `${names(nodes, 'servers')} are masters at once`,
+    line: `${refusing.length > 0 ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.` : 'Writes to one do not reach another.'} ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
   starting: ({ node }) => ({
     headline: `${node} is back`,
-    line: 'Only the data on its disk is left.',
-  }),
-  returning: ({ node, master }) => ({
-    headline: `${node} is back`,
-    line: `It still thinks it is the master. The sentinels are about to make it follow ${master}.`,
+    line: 'It starts with only the data on its disk.',
   }),
   back: ({ node, from, keys, ...cost }) => ({
-    headline: from ? `${node} is back with ${count(keys, 'key', 'keys')}` : `${node} is back, and empty`,
-    line: `${from ? `They come from ${came[from]}.` : 'Its disk had no data.'} ${lossOf(cost)}`.trim(),
+    headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}` : 'empty'}`,
+    line: `${from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.'} ${lossOf(cost)}`,
   }),
-  stale: ({ nodes, seen }) =>
-    seen
-      ? {
-          headline: `A client read an old value from ${names(nodes)}`,
-          line: `${names(nodes)} has not received the latest write yet.`,
-        }
-      : {
-          headline: `${does(nodes, 'is', 'are', 'replicas')} behind the master`,
-          line: 'Clients that read there may get old values.',
-        },
-  copying: ({ node, master }) => ({
-    headline: `${node} copies all data from ${master}`,
-    line: 'When it is done, it follows write by write.',
-  }),
-  replicaAway: ({ nodes, away, master, alone, behind }) => ({
-    headline: replicaIsAway(nodes, away),
-    line:
-      behind.length > 0
-        ? `${does(behind, 'gets', 'get', 'replicas')} no new writes.`
-        : `${master} goes on ${alone ? 'without a replica' : 'with fewer replicas'}.`,
-  }),
-  refusing: ({ nodes }) => ({
-    headline: `${does(nodes, 'refuses', 'refuse')} writes`,
-    line: 'Too few replicas keep up (min-replicas-to-write).',
-  }),
-  twoMasters: ({ nodes, refusing, atRisk: open }) => ({
-    headline: `${names(nodes)} are masters at once`,
-    line:
-      open > 0
-        ? `Only one of them keeps its writes in the end. ${atRisk(open)}`
-        : refusing.length > 0
-          ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.`
-          : 'Only one of them keeps its writes in the end.',
-  }),
-  byHand: ({ node, others, ...cost }) => ({
+  promoted: ({ node, others, ...cost }) => ({
     headline: `${node} is the new master`,
     line:
       others.length > 0
         ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. REPLICAOF changes that.`
         : costOf(cost, STEADY),
   }),
-  sdown: ({ node, have, need }) => ({
-    headline: `${node} does not answer the sentinels`,
-    line: `${capital(some(have, 'sentinel calls', 'sentinels call'))} it down. ${have < need ? `${capital(few(need))} must agree.` : 'Once they have told each other, it counts as down.'}`,
-  }),
-  odown: ({ node }) => ({
-    headline: `The sentinels agree: ${node} is down`,
-    line: 'One of them is about to ask the others for their votes.',
-  }),
-  tooFew: ({ node, have, need }) => ({
-    headline: `${node} cannot be replaced`,
-    line: `That takes ${some(need, 'sentinel', 'sentinels')}, and ${have === 0 ? 'none runs' : `only ${some(have, 'runs', 'run')}`}.`,
-  }),
-  noReplica: ({ node }) => ({
-    headline: `No replica can replace ${node}`,
-    line: 'Clients wait until it is back.',
-  }),
-  leader: ({ node, sentinel, have, need }) => ({
-    headline: `The sentinels agree: ${node} is down`,
-    line: `${sentinel} wants to replace it. It ${have < need ? `needs ${some(need, 'vote', 'votes')} and has ${few(have)}` : 'has the votes that it needs'}.`,
-  }),
-  leads: ({ sentinel, state, promoted }) => ({
-    headline: `${sentinel} leads the failover`,
-    line: steps(state, promoted ?? 'the replica'),
-  }),
-  switched: ({ node, ...cost }) => ({ headline: `${node} is the new master`, line: costOf(cost, STEADY) }),
-  sentinelAway: ({ node, away, have, need }) => ({
-    headline: `Sentinel ${isAway([node], away)}`,
-    line:
-      have >= need
-        ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a master.`
-        : `${capital(have === 0 ? 'none' : few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${few(need)}.`,
-  }),
-  tilt: ({ sentinel }) => ({
-    headline: `${sentinel} does not trust its clock`,
-    line: 'For 30 s it only watches (TILT).',
-  }),
-  follows: ({ node, master, ...cost }) => ({
+  follows: ({ node, master, linked, ...cost }) => ({
     headline: `${node} is a replica of ${master} now`,
-    line: cost.lost || cost.atRisk > 0 ? lossOf(cost) : `It copies what ${master} has.`,
+    line:
+      cost.lost || cost.atRisk > 0
+        ? lossOf(cost)
+        : linked
+          ? `It copies what ${master} has.`
+          : 'It is not in sync yet.',
+  }),
+  staleRead: ({ node }) => ({
+    headline: `A client read an old value from ${node}`,
+    line: `${node} did not have the latest write.`,
+  }),
+  lagging: ({ nodes }) => ({
+    headline: `${does(nodes, 'gets', 'get', 'replicas')} writes late`,
+    line: 'Clients that read there may get old values.',
+  }),
+  unfed: ({ nodes, master }) => ({
+    headline: `${does(nodes, 'is', 'are', 'replicas')} not in sync with ${master}`,
+    line: 'New writes do not arrive there for now.',
+  }),
+  copying: ({ node, master }) => ({
+    headline: `${node} copies all data from ${master}`,
+    line: 'When it is done, it follows write by write.',
+  }),
+  serverAway: ({ nodes, areReplicas, away, master, left, behind }) => ({
+    headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away, 'servers'),
+    line:
+      behind.length > 0
+        ? `${does(behind, 'gets', 'get', 'replicas')} no new writes from ${master}.`
+        : `${master} goes on ${left === 0 ? 'without a replica' : `with ${some(left, 'replica', 'replicas')}`}.`,
+  }),
+  spare: ({ node }) => ({
+    headline: `${node} is a new, separate server`,
+    line: 'REPLICAOF makes it a replica.',
+  }),
+  well: ({ afterCut, ...cost }) => ({
+    headline: afterCut ? 'No link is cut any more' : 'All servers are back',
+    line: costOf(cost, STEADY),
   }),
   cutLine: lineIsCut,
+  outage,
   repeatedCopy,
-  well: (cost) => ({ headline: 'All servers are back', line: costOf(cost, STEADY) }),
 };

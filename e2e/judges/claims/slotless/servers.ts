@@ -1,0 +1,219 @@
+// The claims of headlines about servers without a cluster.
+import type { Action } from '../../../../src/engine';
+import type { ServerSituation } from '../../../../src/i18n/slotlessSituation';
+import type { Screen } from '../../screens';
+import { repeatedCopyClauses } from '../headlines/copyLoop';
+import { costClauses, riskClauses } from '../headlines/cost';
+import { cutClauses } from '../headlines/cut';
+import { outageClauses } from '../headlines/outage';
+import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import {
+  SECOND,
+  areSame,
+  canWrite,
+  chainOf,
+  forkWith,
+  getsWrites,
+  isMaster,
+  lastNote,
+  mastersIn,
+  nameAt,
+  pathOf,
+  replicasIn,
+  runs,
+  sentinelsIn,
+  serversIn,
+  sourceOf,
+  stateOf,
+  wasReplica,
+} from './truth';
+import type { Claims } from './truth';
+
+function causeAfter(screen: Screen, ...actions: readonly Action[]): string | undefined {
+  const copy = forkWith(screen, ...actions);
+  copy.waitFor(() => false, SECOND);
+  return copy.simulation.service().blocker?.cause;
+}
+
+function loadedAtStart(screen: Screen, node: string) {
+  const note = lastNote(screen, node, 'loaded', 'restarted');
+  return note?.type === 'loaded' ? note : { from: null, keys: 0 };
+}
+
+export const serverClaims: Claims<ServerSituation> = {
+  alone: {
+    now: ({ node, keeps }, screen) => ({
+      'it is the only server': areSame(serversIn(screen), [node]) && isMaster(screen, node),
+      'it syncs each second': keeps !== 'aof' || serverOf(screen, node).parameters.appendfsync === 'everysec',
+    }),
+    later({ node: id, keeps }, screen): Clauses {
+      if (keeps === null)
+        return { 'requests fail without it': causeAfter(screen, { type: 'kill', id }) === 'dead' };
+      const copy = forkWith(
+        screen,
+        { type: keeps === 'aofAlways' ? 'unplug' : 'kill', id },
+        { type: 'restart', id },
+      );
+      copy.waitFor(() => false, SECOND / 10);
+      const { loading } = serverOf({ ...screen, run: { ...screen.run, ...copy } }, id).persistence;
+      const from = loading?.source ?? copy.notes.find((note) => note.type === 'loaded')?.from;
+      if (keeps === 'nothing') return { 'a crash leaves nothing': from === undefined };
+      if (keeps === 'rdb') return { 'a crash leaves at most an RDB file': from !== 'aof' };
+      return {
+        'a crash loses nothing': copy.simulation.ledger().lost === screen.run.simulation.ledger().lost,
+      };
+    },
+  },
+  copied: {
+    now: ({ node, replicas, chained }, screen) => ({
+      'it is the one master': areSame(
+        serversIn(screen).filter((name) => isMaster(screen, name)),
+        [node],
+      ),
+      'so many copy it':
+        replicasIn(screen).filter((name) => getsWrites(screen, name, node)).length === replicas,
+      'so many copy a replica':
+        replicasIn(screen).filter((name) => chainOf(screen, name).length > 2).length === chained,
+      'no sentinel would replace it': sentinelsIn(screen).length === 0,
+    }),
+  },
+  silent: {
+    now: ({ node, away, hope }, screen) => ({
+      'it went away like that': endedAs(screen, node, away),
+      'no master runs': mastersIn(screen).length === 0,
+      'it is the only server': hope !== 'restart' || (serversIn(screen).length === 1 && !canWrite(screen)),
+      'it says whether a replica runs': (hope === 'hand') === replicasIn(screen).length > 0,
+      'no sentinel will promote one': sentinelsIn(screen).length === 0,
+    }),
+  },
+  oldAddress: {
+    now: ({ node, master }, screen) => ({
+      'writes fail there': serviceOf(screen).every(({ blocker }) => blocker?.node === node),
+      'that is a master': isMaster(screen, master),
+      'it has moved': node !== master || lastNote(screen, node, 'restarted') !== undefined,
+      'clients were not pointed at it':
+        nameAt(screen, stateOf(screen).endpoint ?? { ip: '', port: 0 }) !== master,
+    }),
+    later: ({ master: id }, screen) => ({
+      'it stays so': causeAfter(screen) !== undefined,
+      'pointing them at it helps': causeAfter(screen, { type: 'repoint', id }) !== 'oldAddress',
+    }),
+  },
+  noMaster: {
+    now: ({ node, served }, screen) => ({
+      'it is a replica': replicasIn(screen).includes(node),
+      'no master runs': mastersIn(screen).length === 0,
+      'it says whether writes fail': served === canWrite(screen),
+    }),
+  },
+  twoMasters: {
+    now: ({ nodes, refusing, atRisk }, screen) => ({
+      'these are masters': nodes.length > 1 && nodes.every((name) => isMaster(screen, name)),
+      'these lack replicas': refusing.every((name) => {
+        const { goodReplicas, parameters } = serverOf(screen, name);
+        return goodReplicas < parameters['min-replicas-to-write'];
+      }),
+      'it tells of failing writes': canWrite(screen) || refusing.length > 0,
+      ...riskClauses(atRisk, screen),
+    }),
+  },
+  starting: {
+    now: ({ node }, screen) => ({
+      'it has just been restarted':
+        runs(screen, node) &&
+        stateOf(screen).now - (lastNote(screen, node, 'restarted')?.at ?? -Infinity) <= SECOND,
+    }),
+  },
+  back: {
+    now: ({ node, from, keys, ...cost }, screen) => ({
+      'it was restarted': runs(screen, node) && lastNote(screen, node, 'restarted') !== undefined,
+      'it has finished loading': serverOf(screen, node).persistence.loading === null,
+      'it loaded that':
+        loadedAtStart(screen, node).from === from && loadedAtStart(screen, node).keys === keys,
+      ...costClauses(cost, screen),
+    }),
+  },
+  promoted: {
+    now: ({ node, others, ...cost }, screen) => ({
+      'it was promoted': isMaster(screen, node) && lastNote(screen, node, 'becameMaster') !== undefined,
+      'these do not follow it': others.every(
+        (name) => runs(screen, name) && sourceOf(screen, name) !== node && !getsWrites(screen, name, node),
+      ),
+      'it tells of failing writes': canWrite(screen) || others.length === 0,
+      ...costClauses(cost, screen),
+    }),
+  },
+  follows: {
+    now: ({ node, master, linked, ...cost }, screen) => ({
+      'it is its replica': runs(screen, node) && sourceOf(screen, node) === master,
+      'it says whether it is in sync': linked === getsWrites(screen, node, master),
+      ...costClauses(cost, screen),
+    }),
+  },
+  staleRead: {
+    now: ({ node }, screen) => ({
+      'a client has just read an old value there': screen.run.notes.some(
+        (note) => note.type === 'staleRead' && note.from === node && stateOf(screen).now - note.at <= SECOND,
+      ),
+    }),
+  },
+  lagging: {
+    now: ({ nodes }, screen) => ({
+      'their links are slow': nodes.every((name) => {
+        const { latency, loss } = pathOf(screen, sourceOf(screen, name) ?? name, name);
+        return loss < 1 && (loss > 0 || latency > 10_000);
+      }),
+    }),
+  },
+  unfed: {
+    now: ({ nodes, master }, screen) => ({
+      'writes do not reach these': areSame(
+        nodes,
+        replicasIn(screen).filter((name) => !getsWrites(screen, name, master)),
+      ),
+    }),
+  },
+  copying: {
+    now: ({ node, master }, screen) => ({
+      'a copy is under way': runs(screen, node) && serverOf(screen, node).master?.state === 'transfer',
+      'it comes from there': sourceOf(screen, node) === master && runs(screen, master),
+    }),
+  },
+  serverAway: {
+    now: ({ nodes, areReplicas, away, master, left, behind }, screen) => ({
+      'they went away like that': nodes.every((name) => endedAs(screen, name, away)),
+      'they were replicas': !areReplicas || nodes.every((name) => wasReplica(screen, name)),
+      'the master goes on': isMaster(screen, master),
+      'these get no writes': behind.every((name) => !getsWrites(screen, name, master)),
+      'so many replicas are left':
+        replicasIn(screen).filter((name) => getsWrites(screen, name, master)).length === left - behind.length,
+    }),
+  },
+  spare: {
+    now: ({ node }, screen) => ({
+      'it was added': lastNote(screen, node, 'added') !== undefined,
+      'it is separate': isMaster(screen, node) && serverOf(screen, node).replicas === 0,
+    }),
+  },
+  well: {
+    now({ afterCut, ...cost }, screen) {
+      const { processes } = stateOf(screen);
+      return {
+        'all run': processes.every(
+          ({ kind, status }) => status === 'up' || !['server', 'sentinel'].includes(kind),
+        ),
+        'no server is cut off': serversIn(screen).every((a) =>
+          processes.every(({ name }) => !isBlocked(screen, a, name) && !isBlocked(screen, name, a)),
+        ),
+        'there was a cut':
+          !afterCut ||
+          screen.run.timeline.some(({ action }) => action.type === 'cut' || action.type === 'chaos'),
+        ...costClauses(cost, screen),
+      };
+    },
+  },
+  cutLine: { now: cutClauses },
+  outage: { now: outageClauses },
+  repeatedCopy: { now: repeatedCopyClauses },
+};

@@ -1,0 +1,61 @@
+// Which servers of a world without a cluster have the data that all will have in the end. Source: SPEC W11; Q8, Q10.
+// Boundary: a forecast from outside; a healed cut or a person's command can change it.
+import { isCut } from '../kernel/paths';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { currentAddress } from '../sentinel/addresses';
+import { sentinelOutlook } from './sentinelOutlook';
+import { newestOf, suitableReplicas, watchersIn } from './sentinelReach';
+import { mastersIn, serversOf } from './world';
+import type { SeenServer } from './world';
+
+/** What people have done, which the servers do not remember. */
+export interface Choices {
+  /** Servers that were promoted, or that clients were pointed at; the latest last. */
+  preferred: readonly string[];
+  /** Added servers that have had nothing to do with the others yet. */
+  readonly spares: Set<string>;
+}
+
+const isRunningMaster = ({ status, server }: SeenServer): boolean =>
+  status === 'up' && server.master === null;
+
+/** While no master runs and none is coming, any server may be the one. */
+export function survivors(run: RunState, { preferred, spares }: Choices): readonly SeenServer[] {
+  const servers = serversOf(run);
+  const byHand = servers
+    .filter((seen) => isRunningMaster(seen) && !spares.has(seen.name))
+    .toSorted((a, b) => preferred.indexOf(b.name) - preferred.indexOf(a.name));
+  const masters = bySentinels(run, servers) ?? byHand.slice(0, 1);
+  return masters.length === 0 ? servers : [...masters, ...servers.filter(({ name }) => spares.has(name))];
+}
+
+/** The replicas that may be promoted, or else the master that stays. */
+function bySentinels(run: RunState, servers: readonly SeenServer[]): readonly SeenServer[] | null {
+  const watchers = watchersIn(run);
+  const newest = newestOf(watchers);
+  if (!newest) return null;
+  const outlook = sentinelOutlook(run);
+  if (outlook === null || outlook.obstacle !== null) {
+    const master = servers.find(({ index }) => index === listenerAt(run, currentAddress(newest.group)));
+    return master && isRunningMaster(master) ? [master] : null;
+  }
+  const { leader, missedBy, replica } = outlook;
+  const suitable = watchers
+    .filter(({ name }) => name === leader || missedBy.includes(name))
+    .flatMap((watcher) => suitableReplicas(run, watcher));
+  const candidates = servers.filter(({ index, name }) =>
+    replica ? name === replica : suitable.includes(index),
+  );
+  const priorityOf = ({ server }: SeenServer): number => server.parameters['replica-priority'];
+  const best = Math.min(...candidates.map(priorityOf));
+  const masterOf = mastersIn(servers);
+  return candidates
+    .filter((seen) => priorityOf(seen) === best)
+    .map((seen) => {
+      // Until its promotion, a replica still gets what its master has.
+      const source = masterOf(seen);
+      const isFed = source?.status === 'up' && seen.server.master?.state === 'connected';
+      return isFed && !isCut(run.paths, source.index, seen.index) ? source : seen;
+    });
+}

@@ -1,0 +1,137 @@
+// What sentinels do or cannot do, in English: a short sentence, and a quieter line below it.
+import type { Unsuitable } from '../../../engine/survey/view';
+import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
+import { number } from '../format';
+import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
+
+const unsuitability: Readonly<Record<Unsuitable, string>> = {
+  priority: 'A replica with replica-priority 0 is never promoted.',
+  stale: 'A replica that lost its link long ago is too far behind.',
+  unknown: 'A replica runs, but the sentinels do not know its address.',
+  unreachable: 'A replica runs, but does not answer a sentinel that could promote it.',
+  stopped: 'No replica is running.',
+  none: 'It has none.',
+};
+
+function shortageOf(shortage: Shortage, have: number, reset: boolean): string {
+  if (shortage === 'stopped')
+    return have === 0 ? 'none is watching' : `only ${some(have, 'is', 'are')} watching`;
+  return shortage === 'split'
+    ? 'too few can reach each other'
+    : reset
+      ? 'SENTINEL RESET made them forget each other'
+      : 'too few know each other';
+}
+
+const silence = (node: string, by: readonly string[] | null): string =>
+  `${node} does not answer ${by ? names(by, 'sentinels') : 'the sentinels'}`;
+const verdict = (node: string, alone: string | null): string =>
+  alone ? `${alone} declares ${node} down (quorum 1)` : `The sentinels agree: ${node} is down`;
+const writes = (served: boolean): string => (served ? 'Clients can still write.' : 'Writes fail.');
+
+export const sentinelSituations: TextsOf<SentinelSituation> = {
+  watched: ({ node, sentinels, need, ready }) => ({
+    headline: `${capital(some(sentinels, 'sentinel watches', 'sentinels watch'))} the master`,
+    line: !ready
+      ? `A failover takes ${some(need, 'sentinel', 'sentinels')}.`
+      : need === 1
+        ? `If ${node} dies, one sentinel is enough to promote a replica.`
+        : `If ${node} dies, ${few(need)} of them must agree. Then a replica takes over.`,
+  }),
+  unwatched: ({ node }) => ({
+    headline: `No sentinel watches ${node}`,
+    line: 'If it dies, no replica takes over by itself.',
+  }),
+  unnoticed: ({ node, by, away, timeout, atRisk: open }) => ({
+    headline:
+      away === 'cutOff'
+        ? `${node} is cut off from the sentinels`
+        : away
+          ? isAway([node], away)
+          : silence(node, by),
+    line: `The sentinels have not noticed yet. ${open > 0 ? atRisk(open) : timeout === null ? '' : `After ${waiting(timeout)} without an answer they call it down.`}`.trim(),
+  }),
+  sdown: ({ node, by, have, need, atRisk: open }) => ({
+    headline: silence(node, by),
+    line: `${capital(some(have, 'sentinel calls', 'sentinels call'))} it down. ${open > 0 ? atRisk(open) : have < need ? `${capital(few(need))} must agree.` : 'They have yet to agree on it.'}`,
+  }),
+  noQuorum: ({ node, by, answered, need }) => ({
+    headline: silence(node, by),
+    line: `It still answers ${some(answered, 'sentinel', 'sentinels')}. A failover starts only if ${few(need)} agree that it is down.`,
+  }),
+  doubted: ({ node, by }) => ({
+    headline: `${does(by, 'still calls', 'still call', 'sentinels')} ${node} down`,
+    line: `${node} is running, and clients can write.`,
+  }),
+  odown: ({ node, alone, soon }) => ({
+    headline: verdict(node, alone),
+    line: soon ? 'A sentinel is about to ask for votes.' : 'No sentinel leads a failover yet.',
+  }),
+  leader: ({ node, alone, agreed, sentinel, have, need }) => ({
+    headline: agreed ? verdict(node, alone) : `${node} no longer counts as down`,
+    line: `${sentinel} ${agreed ? '' : 'still '}wants to replace it. It ${have < need ? `needs ${some(need, 'vote', 'votes')} and has ${few(have)}` : 'has the votes that it needs'}.`,
+  }),
+  leads: ({ sentinel, step, replica, forced, atRisk: open }) => ({
+    headline: `${sentinel} leads ${forced ? 'a forced' : 'the'} failover`,
+    line: [
+      {
+        selection: 'It chooses the best replica.',
+        promotion: `It makes ${replica} the master.`,
+        stuck: 'The replica that it chose does not answer.',
+        reconfiguration: `${replica} is the master.`,
+      }[step],
+      open > 0
+        ? atRisk(open)
+        : step === 'reconfiguration'
+          ? 'Any other replicas are told to follow it.'
+          : forced
+            ? 'SENTINEL FAILOVER needs no votes.'
+            : '',
+    ]
+      .join(' ')
+      .trim(),
+  }),
+  tooFew: ({ node, wanted, served, shortage, have, need, reset }) => ({
+    headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
+    line: `${wanted ? 'That' : 'A failover'} takes ${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served)}`,
+  }),
+  noReplica: ({ node, wanted, served, unsuitable, reset }) => ({
+    headline: wanted ? `No replica can replace ${node}` : `No replica could replace ${node} right now`,
+    line: `${reset && unsuitable === 'unknown' ? 'SENTINEL RESET made the sentinels forget its replicas.' : unsuitability[unsuitable]} ${writes(served)}`,
+  }),
+  delayed: ({ node, wanted, tilt, until }) => ({
+    headline: wanted ? `The failover of ${node} has to wait` : `A failover of ${node} would have to wait`,
+    line: `${tilt ? 'A sentinel in TILT only watches.' : 'After an attempt, sentinels wait twice failover-timeout.'} It cannot start before the clock shows ${number(Math.floor(until / 1_000_000))} s.`,
+  }),
+  misdirected: ({ node, served }) => ({
+    headline:
+      node === null ? 'The sentinels watch an old address' : `The sentinels take ${node} for the master`,
+    line: `${node === null ? 'No server is there any more.' : 'It is a replica now.'} ${writes(served)}`,
+  }),
+  sentinelAway: ({ nodes, away, have, need, enough }) => ({
+    headline: `${nodes.length === 1 ? 'Sentinel ' : nodes.length === 2 ? 'Sentinels ' : ''}${isAway(nodes, away, 'sentinels')}`,
+    line:
+      enough === null
+        ? `${capital(some(have, 'sentinel is', 'sentinels are'))} still watching.`
+        : enough
+          ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a master.`
+          : `${capital(few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${few(need)}.`,
+  }),
+  ignored: ({ node, master }) => ({
+    headline: `${node} is a master, but clients go to ${master}`,
+    line: `Writes fail. Clients ask the sentinels, and those cannot replace ${master}.`,
+  }),
+  tilt: ({ sentinel }) => ({
+    headline: `${sentinel} does not trust its clock`,
+    line: 'For now it watches, but starts no failover (TILT).',
+  }),
+  returning: ({ node, master, how, atRisk: open }) => ({
+    headline:
+      how === 'back'
+        ? `${node} is back`
+        : how === 'byHand'
+          ? `${node} was promoted without the sentinels`
+          : `${node} still thinks it is the master`,
+    line: `${how === 'back' && open === 0 ? 'It still thinks it is the master. ' : ''}The sentinels will make it follow ${master}. ${open > 0 ? atRisk(open) : ''}`.trim(),
+  }),
+};

@@ -1,0 +1,136 @@
+// Everything that can be going on in a world without slots, as data. Each kind has a claim in e2e/judges/claims/slotless.
+// Boundary: types only; scene/story finds out which one holds.
+import type { Prospects, SentinelObstacle, Unsuitable } from '../engine/survey/view';
+import type { Outage } from './outage';
+import type { Away, Cost, CutLine, RepeatedCopy, Said } from './situation';
+
+export type Keeps = NonNullable<Prospects['keeps']>;
+export type Shortage = Extract<SentinelObstacle, { type: 'tooFew' }>['why'];
+
+interface About {
+  readonly node: string;
+}
+
+interface Count {
+  readonly have: number;
+  readonly need: number;
+}
+
+/** `by` are the sentinels that it does not answer; null for all that run. */
+interface Missed extends About {
+  readonly by: readonly string[] | null;
+  readonly atRisk: number;
+}
+
+/** `alone` is the sentinel that needs no second opinion, because its quorum is 1. */
+interface Down extends About {
+  readonly alone: string | null;
+}
+
+/** `wanted`: sentinels miss the master. Otherwise it is about what would happen if it died. `served`: clients can write. */
+interface Irreplaceable extends About {
+  readonly wanted: boolean;
+  readonly served: boolean;
+  /** What they do not know, SENTINEL RESET has made them forget. */
+  readonly reset: boolean;
+}
+
+/** What sentinels do, or cannot do. `node` is their master. */
+interface OfSentinels {
+  /** `ready`: nothing stands in the way of a failover. */
+  readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
+  readonly unwatched: About;
+  /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. */
+  readonly unnoticed: Missed & { readonly away: Away | null; readonly timeout: number | null };
+  readonly sdown: Missed & Count;
+  /** It answers so many other sentinels, and no quorum of `need` comes together. */
+  readonly noQuorum: About & {
+    readonly by: readonly string[];
+    readonly answered: number;
+    readonly need: number;
+  };
+  /** These sentinels still hold it down, though nothing keeps it from answering. */
+  readonly doubted: About & { readonly by: readonly string[] };
+  /** `soon`: an attempt is about to begin. */
+  readonly odown: Down & { readonly soon: boolean };
+  /** `agreed`: the master still counts as down. */
+  readonly leader: Down & Count & { readonly sentinel: string; readonly agreed: boolean };
+  /** `stuck`: the chosen replica does not answer. */
+  readonly leads: {
+    readonly sentinel: string;
+    readonly step: 'selection' | 'promotion' | 'stuck' | 'reconfiguration';
+    readonly replica: string;
+    readonly forced: boolean;
+    readonly atRisk: number;
+  };
+  readonly tooFew: Irreplaceable & Count & { readonly shortage: Shortage };
+  readonly noReplica: Irreplaceable & { readonly unsuitable: Unsuitable };
+  /** No attempt begins before `until`, µs. */
+  readonly delayed: About & { readonly wanted: boolean; readonly tilt: boolean; readonly until: number };
+  /** The sentinels watch `node`, which is a replica now, or (null) an address without a server. */
+  readonly misdirected: { readonly node: string | null; readonly served: boolean };
+  /** `have` still watch. `enough` is null if more than their number may stand in the way of a failover. */
+  readonly sentinelAway: Count & {
+    readonly nodes: readonly string[];
+    readonly away: Away;
+    readonly enough: boolean | null;
+  };
+  /** `node` is a running master, but sentinels give clients `master`, which does not run and which they cannot replace. */
+  readonly ignored: About & { readonly master: string };
+  readonly tilt: { readonly sentinel: string };
+  /** The sentinels will make it follow `master`. It has come back, was promoted without them, or was replaced while it ran. */
+  readonly returning: About & {
+    readonly master: string;
+    readonly how: 'back' | 'byHand' | 'replaced';
+    readonly atRisk: number;
+  };
+}
+
+interface OfServers {
+  readonly alone: About & { readonly keeps: Keeps | null };
+  readonly copied: About & { readonly replicas: number; readonly chained: number };
+  /** The master does not run, and nothing replaces it. It is the only server, a replica runs, or none does. */
+  readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'none' };
+  /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
+  readonly oldAddress: About & { readonly master: string };
+  readonly noMaster: About & { readonly served: boolean };
+  /** `refusing` are those among them that refuse writes. */
+  readonly twoMasters: {
+    readonly nodes: readonly string[];
+    readonly refusing: readonly string[];
+    readonly atRisk: number;
+  };
+  readonly starting: About;
+  readonly back: About & Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
+  /** `others` copy another server, and no sentinel is there to change that. */
+  readonly promoted: About & Cost & { readonly others: readonly string[] };
+  readonly follows: About & Cost & { readonly master: string; readonly linked: boolean };
+  /** A client has just read an old value there. */
+  readonly staleRead: About;
+  readonly lagging: { readonly nodes: readonly string[] };
+  /** Running replicas that the master's writes do not reach. */
+  readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
+  readonly copying: About & { readonly master: string };
+  /** `master` goes on with `left` running replicas. Those in `behind` get no new writes. */
+  readonly serverAway: {
+    readonly nodes: readonly string[];
+    readonly areReplicas: boolean;
+    readonly away: Away;
+    readonly master: string;
+    readonly left: number;
+    readonly behind: readonly string[];
+  };
+  readonly spare: About;
+  readonly well: Cost & { readonly afterCut: boolean };
+}
+
+type Tagged<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[keyof Kinds];
+
+export type SentinelSituation = Tagged<OfSentinels>;
+export type ServerSituation = Tagged<OfServers> | CutLine | Outage | RepeatedCopy;
+export type SlotlessSituation = SentinelSituation | ServerSituation;
+
+export type TextsOf<S extends SlotlessSituation> = {
+  readonly [K in S['type']]: (situation: Extract<S, { readonly type: K }>) => Said;
+};
+export type SlotlessSituationTexts = TextsOf<SlotlessSituation>;

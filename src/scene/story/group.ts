@@ -1,0 +1,44 @@
+// A world without slots as its situations see it: one acting master, and the servers around it. Pure.
+import type { Away } from '../../i18n';
+import type { NodeView, Note, ServerView } from '../run';
+import { awayOf } from './facts';
+import type { Known } from './facts';
+
+export interface Group extends Known {
+  readonly master: ServerView;
+  /** All running replicas, whichever server they copy. */
+  readonly replicas: readonly ServerView[];
+  /** Clients can write. */
+  readonly served: boolean;
+}
+
+export const isUp = ({ process }: NodeView): boolean => process === 'up';
+export const namesOf = (nodes: readonly NodeView[]): readonly string[] => nodes.map(({ name }) => name);
+
+export function groupOf(known: Known): Group | null {
+  const { nodes, ring } = known;
+  const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
+  const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
+  return master ? { ...known, master, replicas, served: ring.every(({ served }) => served) } : null;
+}
+
+/** The running replicas from which no chain of fitting replicas leads to the master. */
+export function detached(
+  { nodes, master, replicas }: Group,
+  fits: (replica: ServerView) => boolean,
+): readonly string[] {
+  const attached = new Set([master.name]);
+  for (const name of attached)
+    for (const node of nodes) if (node.master === name && fits(node)) attached.add(node.name);
+  return namesOf(replicas).filter((name) => !attached.has(name));
+}
+
+/** The processes that went away in the same way as the first one that does not run. */
+export function alikeAway(
+  among: readonly NodeView[],
+  notes: readonly Note[],
+): { readonly nodes: readonly NodeView[]; readonly away: Away } | null {
+  const gone = among.filter((node) => !isUp(node));
+  const away = gone[0] && awayOf(gone[0], notes);
+  return away ? { nodes: gone.filter((node) => awayOf(node, notes) === away), away } : null;
+}

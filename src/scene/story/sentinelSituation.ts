@@ -1,0 +1,142 @@
+// What the sentinels do about their master, or why they cannot, from the engine's outlook. Pure; i18n has the words.
+import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
+import type { SlotlessSituation } from '../../i18n';
+import type { SentinelView } from '../run';
+import { awayOf } from './facts';
+import { alikeAway, isUp, namesOf } from './group';
+import type { Group } from './group';
+import { outageOf } from './outage';
+
+const watching = ({ sentinels }: Group): readonly SentinelView[] =>
+  sentinels.filter((one) => isUp(one) && one.follows !== null);
+
+/** Null unless enough sentinels miss the master, or one of them replaces it. */
+export function failover(group: Group): SlotlessSituation | null {
+  const { master, served } = group;
+  const outlook = master.sentinelOutlook;
+  if (!outlook) return null;
+  const { step, obstacle, delay } = outlook;
+  if (outlook.leader !== null && step !== 'election' && obstacle?.type !== 'noReplica')
+    return led(group, outlook);
+  const node = outlook.master;
+  if (node !== master.name || master.role === 'replica') return { type: 'misdirected', node, served };
+  const isEarly = step === 'unnoticed' || step === 'sdown';
+  if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
+  // What keeps a running master from answering its clients says more than the sentinels' doubts.
+  const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
+  if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
+  const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
+  if (never) return ignored(group) ?? never;
+  if (isEarly) return missed(group, outlook);
+  if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
+  const sure = watching(group).filter(({ verdicts }) =>
+    verdicts.some((one) => one.about === node && one.odown),
+  );
+  const single = sure.find(({ name }) => name === outlook.leader) ?? sure[0];
+  const alone = single && sure.every(({ quorum }) => quorum === 1) ? single.name : null;
+  const { leader: sentinel, have, need, certain } = outlook;
+  return sentinel === null
+    ? { type: 'odown', node, alone, soon: certain }
+    : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
+}
+
+function ignored({ nodes, master, ring }: Group): SlotlessSituation | null {
+  const rival = nodes.find((node) => isUp(node) && node.claims !== null);
+  return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
+    ? { type: 'ignored', node: rival.name, master: master.name }
+    : null;
+}
+
+function led(group: Group, { leader, step, replica, forced, obstacle }: SentinelOutlook): SlotlessSituation {
+  const outage =
+    step === 'reconfiguration' && outageOf(group, ({ node }) => node === replica || node === null);
+  if (outage) return outage;
+  const shown = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
+  return {
+    type: 'leads',
+    sentinel: leader ?? '',
+    step: obstacle ? 'stuck' : shown,
+    replica: replica ?? '',
+    forced,
+    atRisk: group.atRisk,
+  };
+}
+
+function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelOutlook): SlotlessSituation {
+  const { master, cuts, notes, atRisk } = group;
+  const node = master.name;
+  const by = missedBy.length < watching(group).length ? missedBy : null;
+  if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
+  const severed = cuts.flatMap(({ from, to }) => (from.includes(node) ? to : to.includes(node) ? from : []));
+  const isAway = !isUp(master) || (by === null && missedBy.every((name) => severed.includes(name)));
+  return { type: 'unnoticed', node, by, away: isAway ? awayOf(master, notes) : null, timeout, atRisk };
+}
+
+function irreplaceable(
+  group: Group,
+  obstacle: SentinelObstacle | null,
+  wanted: boolean,
+): SlotlessSituation | null {
+  const { master, served, notes } = group;
+  const reset = watching(group).some(
+    ({ name, knownReplicas, knownSentinels }) =>
+      (obstacle?.type === 'noReplica' ? knownReplicas : knownSentinels) === 0 &&
+      notes.some(({ type, process }) => type === '+reset-master' && process === name),
+  );
+  const about = { node: master.name, wanted, served, reset };
+  if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
+  if (obstacle?.type !== 'tooFew') return null;
+  return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
+}
+
+/** Some sentinels miss the master or hold it down, but too few for a failover. */
+export function doubts(group: Group): SlotlessSituation | null {
+  const { name: node, sentinelOutlook: outlook, suspectedBy } = group.master;
+  if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
+  const by = outlook.missedBy;
+  if (by.length === 0 || outlook.step !== 'sdown') return { type: 'doubted', node, by: suspectedBy };
+  return {
+    type: 'noQuorum',
+    node,
+    by,
+    answered: watching(group).length - by.length,
+    need: outlook.obstacle.need,
+  };
+}
+
+export function sentinelTrouble(group: Group): SlotlessSituation | null {
+  const { sentinels, master, notes } = group;
+  const readiness = master.prospects?.readiness;
+  const gone = alikeAway(sentinels, notes);
+  if (gone && readiness) {
+    const { need, obstacle, delay, certain } = readiness;
+    const have = watching(group).length;
+    const enough = have < need ? false : obstacle || delay || !certain ? null : true;
+    return { type: 'sentinelAway', nodes: namesOf(gone.nodes), away: gone.away, have, need, enough };
+  }
+  const tilted = sentinels.find((node) => isUp(node) && node.tilt);
+  return tilted ? { type: 'tilt', sentinel: tilted.name } : null;
+}
+
+/** The master is well, but could not be replaced. */
+export function unready(group: Group): SlotlessSituation | null {
+  const { name: node, prospects } = group.master;
+  if (group.sentinels.length === 0) return null;
+  return prospects?.readiness
+    ? irreplaceable(group, prospects.readiness.obstacle, false)
+    : { type: 'unwatched', node };
+}
+
+export function watched(group: Group): SlotlessSituation | null {
+  const { name: node, prospects } = group.master;
+  if (!prospects?.readiness) return null;
+  const { delay, need, certain } = prospects.readiness;
+  if (delay) return { type: 'delayed', node, wanted: false, tilt: delay.why === 'tilt', until: delay.until };
+  return {
+    type: 'watched',
+    node,
+    sentinels: watching(group).filter(({ follows }) => follows === node).length,
+    need,
+    ready: certain,
+  };
+}
