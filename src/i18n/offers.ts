@@ -35,6 +35,17 @@ export type OfferKind =
   | 'keepRdb'
   | 'keepAof'
   | 'memory'
+  // Repairs of one cause.
+  | 'healLink'
+  | 'restoreLink'
+  | 'moveBack'
+  | 'reboot'
+  | 'unlock'
+  | 'unpause'
+  | 'monitor'
+  | 'meetAll'
+  | 'assign'
+  | 'closeSlots'
   // The whole.
   | 'healAll'
   | 'add'

@@ -3,6 +3,7 @@ import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 import { outlookJudge } from './cluster/outlook';
 import { labels } from './labels';
+import { offers } from './offers';
 import { slotlessJudge } from './slotless';
 
-export const claimJudges: readonly ClaimJudge[] = [outlookJudge, slotlessJudge, labels, chapterJudge];
+export const claimJudges: readonly ClaimJudge[] = [outlookJudge, slotlessJudge, labels, chapterJudge, offers];

@@ -74,6 +74,9 @@ export function membershipIn(
       addressUnknown: movedFrom !== null && members.some(hasOldAddress),
       manualFailover: cluster.attempt !== null,
       lacks: table.members.ids.length > 1 ? once(lacked, table.members, lacks) : [],
+      stillListed:
+        table.members.ids.length === 1 &&
+        members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id)),
       migrating: [...cluster.migrating.keys()],
       importing: [...cluster.importing.keys()],
       mustWait: voted.has(myMaster(cluster)) || now - election.startsAt <= deadlines(node).retry,

@@ -8,7 +8,8 @@ import { serversOf } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
-import { eachSpecial } from '../kernel/paths';
+import { CLIENT, SERVER, processAt } from '../kernel/connections';
+import { eachSpecial, isCut } from '../kernel/paths';
 import type { Address } from '../kernel/process';
 import { listenerAt, processAtIndex } from '../kernel/state';
 import type { ProcessRecord, RunState } from '../kernel/state';
@@ -31,6 +32,19 @@ function slowLinks(run: RunState): Map<number, string[]> {
       slow.set(from, [...(slow.get(from) ?? []), processAtIndex(run, to).name]);
   });
   return slow;
+}
+
+const MOST_NAMED = 16;
+
+function resending({ connections, paths, processes }: RunState): Map<number, string[]> {
+  const held = new Map<number, string[]>();
+  for (const key of connections.held.keys()) {
+    const [from, to] = [processAt(connections, key >> 1, CLIENT), processAt(connections, key >> 1, SERVER)];
+    const [names, name] = [held.get(from) ?? [], processes[to]?.name];
+    if (name && names.length < MOST_NAMED && !isCut(paths, from, to) && !isCut(paths, to, from))
+      held.set(from, [...names, name]);
+  }
+  return held;
 }
 
 function isLocked(process: ProcessRecord): boolean {
@@ -76,7 +90,8 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
     if (watcher) {
       const { sentinel, group, startTimeMs } = watcher;
       const replica = selectReplica(sentinel, group, startTimeMs + Math.floor(run.now / 1000));
-      const wouldPromote = (replica && run.processes[listenerAt(run, replica.address)]?.name) ?? null;
+      const heir = replica && run.processes[listenerAt(run, replica.address)];
+      const wouldPromote = heir && serverOf(heir).parameters['replica-priority'] > 0 ? heir.name : null;
       return { wouldPromote, manualFailover: group.forced };
     }
     const { length } = writes.filter(({ at, blocker }) => at === index && blocker === null);
@@ -89,7 +104,7 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
 
 export function withRelations(run: RunState, survey: Survey): Survey {
   const { replaced, firstAddresses } = pastOf(run);
-  const slow = slowLinks(run);
+  const [slow, held] = [slowLinks(run), resending(run)];
   const own = new Map(
     run.processes.flatMap(({ kind, alias, state }) =>
       kind === 'plain' ? [[alias, state as ClientState]] : [],
@@ -105,6 +120,9 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       replaced: replaced.has(view.name),
       movedFrom,
       slowTo: slow.get(view.index) ?? noRelations.slowTo,
+      resendsTo: held.get(view.index) ?? noRelations.resendsTo,
+      operated: survey.operating,
+      dark: run.paths.dark.has(view.index),
       locked: isLocked(process),
       takesCommands: takesCommands(run, process, own.get(view.name)),
       ...inDeployment(view, movedFrom),

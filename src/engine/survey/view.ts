@@ -125,6 +125,12 @@ export interface Relations {
   readonly addressUnknown: boolean;
   /** The processes to which its link is much slower, or loses much more, than the usual one. */
   readonly slowTo: readonly string[];
+  /** The first few processes that it can reach again, but to which TCP has not sent what it holds yet. */
+  readonly resendsTo: readonly string[];
+  /** redis-cli --cluster is at work on its cluster. */
+  readonly operated: boolean;
+  /** Its machine has no power, so a connection to it is not even refused. */
+  readonly dark: boolean;
   /** It turns new connections away: by requirepass or maxclients. */
   readonly locked: boolean;
   /** It would run a person's command now. */
@@ -137,6 +143,8 @@ export interface Relations {
   readonly wouldPromote: string | null;
   /** Of a node that knows others: the first few members of the cluster that it does not know. */
   readonly lacks: readonly string[];
+  /** It knows no other node, but is still in a member's table, as after CLUSTER RESET. */
+  readonly stillListed: boolean;
   /** The slots without an owner in its own table, and those that it migrates or imports. */
   readonly freeSlots: readonly Range[];
   readonly migrating: readonly number[];

@@ -1,9 +1,11 @@
 // What can be done now, in English.
 import type { OfferTexts } from '../offers';
 import { count, length } from './format';
-import { isZoneName } from '../../engine/names';
+import { isWorkloadName, isZoneName } from '../../engine/names';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${who.replace(/^zone-/, '')}` : who);
+/** The picture does not show the workload's name. */
+const peer = (name: string): string => (isWorkloadName(name) ? 'the client' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? 'no limit' : bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`;
 const time = (us: number): string => length(us).replace('.0', '');
@@ -43,6 +45,16 @@ export const offers: OfferTexts = {
     keepAof: ({ who }) => `Log the writes of ${who} to an append-only file`,
     memory: ({ who, amount }) =>
       amount === 0 ? `Take the memory limit off ${who}` : `Limit the memory of ${who} to ${size(amount)}`,
+    healLink: ({ who, whom }) => `Heal the link between ${who} and ${peer(whom)}`,
+    restoreLink: ({ who, whom }) => `Restore the link between ${who} and ${peer(whom)}`,
+    moveBack: ({ who }) => `Restart ${who} at its old address`,
+    reboot: ({ who }) => `Restart ${who} with its redis.conf`,
+    unlock: ({ who }) => `Let ${who} accept all clients`,
+    unpause: ({ who }) => `End the pause of ${who}`,
+    monitor: ({ who, whom }) => `Make ${who} watch ${whom}`,
+    meetAll: () => 'Introduce the nodes to each other',
+    assign: ({ who }) => `Give ${who} the slots that no node claims`,
+    closeSlots: ({ who }) => `Cancel the slot migration on ${who}`,
     healAll: () => 'Heal the network',
     add: () => 'Start another server',
     rebalance: () => 'Spread the slots evenly',

@@ -2,9 +2,10 @@
 import { josa } from '../josa';
 import type { OfferTexts } from '../offers';
 import { length } from './format';
-import { isZoneName } from '../../engine/names';
+import { isWorkloadName, isZoneName } from '../../engine/names';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${who.replace(/^zone-/, '')}` : who);
+const peer = (name: string): string => (isWorkloadName(name) ? '클라이언트' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? '제한 없음' : bytes < 1 << 20 ? `${bytes >> 10}kB` : `${bytes >> 20}MB`;
 const time = (us: number): string => length(us).replace('.0', '');
@@ -42,6 +43,16 @@ export const offers: OfferTexts = {
     keepAof: ({ who }) => `${who} AOF 저장`,
     memory: ({ who, amount }) =>
       amount === 0 ? `${who} 메모리 제한 해제` : `${who} 메모리 한도 ${size(amount)}`,
+    healLink: ({ who, whom }) => `${who} ↔ ${peer(whom)} 링크 차단 해제`,
+    restoreLink: ({ who, whom }) => `${who} ↔ ${peer(whom)} 링크 지연과 손실 해제`,
+    moveBack: ({ who }) => `이전 주소로 ${who} 재시작`,
+    reboot: ({ who }) => `redis.conf 설정으로 ${who} 재시작`,
+    unlock: ({ who }) => `${who} 비밀번호와 연결 수 제한 해제`,
+    unpause: ({ who }) => `${who} 쓰기 보류 해제`,
+    monitor: ({ who, whom }) => `${who}의 감시 대상을 ${josa(whom, '으로/로')} 지정`,
+    meetAll: () => '노드끼리 연결(MEET)',
+    assign: ({ who }) => `담당 없는 슬롯을 ${who}에 할당`,
+    closeSlots: ({ who }) => `${who} 슬롯 이동 취소`,
     healAll: () => '네트워크 차단 모두 해제',
     add: () => '새 서버 시작',
     rebalance: () => '슬롯 균등 분배',

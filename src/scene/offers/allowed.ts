@@ -39,7 +39,7 @@ function placeOf(action: Action): string | null {
 }
 
 /** What a process can undergo only in some states: then the page's own offers tell whether it makes sense now. */
-const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw', 'heal']);
+const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw']);
 
 /** Those that make sense now, in the author's order. */
 export function possible(allowed: readonly Allowed[], context: OfferContext): readonly Allowed[] {
@@ -51,7 +51,25 @@ export function possible(allowed: readonly Allowed[], context: OfferContext): re
     offers.some(
       ({ actions: [first, ...more] }) => more.length === 0 && first && isSame(first, withoutAddress(action)),
     );
-  return allowed.filter(({ action }) => !ofState.has(action.type) || isOffered(action));
+  return allowed.filter(({ action }) =>
+    action.type === 'heal' ? wouldHeal(action, context) : !ofState.has(action.type) || isOffered(action),
+  );
+}
+
+function wouldHeal(
+  { from = ['*'], to = ['*'] }: Extract<Action, { type: 'heal' }>,
+  { cuts, nodes }: OfferContext,
+): boolean {
+  const meets = (named: readonly string[], side: readonly string[]): boolean =>
+    named.some(
+      (each) =>
+        each === '*' ||
+        side.includes(each) ||
+        nodes.some(({ name, zone }) => zone === each && side.includes(name)),
+    );
+  return cuts.some(
+    (cut) => (meets(from, cut.from) && meets(to, cut.to)) || (meets(from, cut.to) && meets(to, cut.from)),
+  );
 }
 
 /** No offer of the page's own names an address. */

@@ -2,8 +2,10 @@
 import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import {
+  canTalk,
   isMaster,
-  isReached,
+  isPrompt,
+  obeys,
   isReplica,
   isStranger,
   isUp,
@@ -14,32 +16,69 @@ import {
   say,
   serverNamed,
 } from './offer';
+import { introductions } from './clusterRepairs';
 import type { Offer, OfferContext } from './offer';
 
 const mastersOf = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => isMaster(node) && hasSlots(node));
 
-/**
- * The node to which redis-cli --cluster connects first. In the end it connects to all of them, and would wait for a frozen one.
- */
-const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefined =>
-  context.servers.some(({ process }) => process === 'frozen')
-    ? undefined
-    : mastersOf(context).find((node) => node !== but && isReached(node, context));
+const knows = (node: ServerView, other: ServerView): boolean =>
+  !isStranger(node) && !isStranger(other) && !node.relations.lacks.includes(other.name);
+const hears = (a: ServerView, b: ServerView, context: OfferContext): boolean =>
+  canTalk(a, b, context) &&
+  knows(a, b) &&
+  knows(b, a) &&
+  !a.relations.addressUnknown &&
+  !b.relations.addressUnknown;
+const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
+  servers.filter((node) => !isStranger(node) || hasSlots(node) || node.relations.stillListed);
 
-/** Whether enough masters can vote. */
-const hasMajority = (context: OfferContext): boolean => {
-  const masters = mastersOf(context);
-  return masters.filter((node) => isReached(node, context)).length > masters.length / 2;
-};
+/** redis-cli --cluster connects to every member. It skips a dead replica, and waits for or fails at anything else. */
+function isOperable(node: ServerView): boolean {
+  const { process, condition, cutOff, state, relations } = node;
+  const { operated, locked, lacks, slowTo, resendsTo, addressUnknown, agrees, manualFailover } = relations;
+  if (process === 'dead') return !hasSlots(node) && !relations.dark;
+  const isHindered = operated || locked || addressUnknown || manualFailover || cutOff || condition !== null;
+  return (
+    isPrompt(node) &&
+    state === 'up' &&
+    agrees &&
+    !isHindered &&
+    lacks.length + slowTo.length + resendsTo.length === 0
+  );
+}
+
+/** The node to which redis-cli --cluster connects first. */
+const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefined =>
+  membersOf(context).every(isOperable) ? mastersOf(context).find((node) => node !== but) : undefined;
+
+/** What `redis-cli --cluster check` asks for: all slots have an owner, and none is open. */
+const isHealthy = (context: OfferContext): boolean =>
+  membersOf(context)
+    .filter(isUp)
+    .every(
+      ({ clusterState, relations: { freeSlots, migrating, importing } }) =>
+        clusterState === 'ok' && freeSlots.length + migrating.length + importing.length === 0,
+    );
 
 /** A replica takes over with its master's help, without it (FORCE), or without any votes (TAKEOVER). */
-function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, node.master);
-  const isHeard = master !== undefined && isReached(master, context) && !master.failed && node.linkUp;
+  if (!master || !hasSlots(master) || !obeys(node)) return [];
+  const isHeard =
+    hears(node, master, context) && !master.failed && node.linkUp && master.condition !== 'paused';
   const who = { who: node };
   const forced = say(node, 'CLUSTER', 'FAILOVER', 'FORCE');
-  const canWin = isReached(node, context) && hasMajority(context);
+  const voters = mastersOf(context).filter(
+    (voter) =>
+      hears(node, voter, context) &&
+      !voter.relations.lacks.includes(master.name) &&
+      voter.currentEpoch <= node.currentEpoch,
+  );
+  const isAlone = replicasOf(master, context).every(
+    ({ election, relations }) => !election && !relations.manualFailover,
+  );
+  const canWin = isAlone && !node.relations.mustWait && voters.length >= node.needed;
   return [
     ...(canWin ? [offer('promote', who, isHeard ? say(node, 'CLUSTER', 'FAILOVER') : forced)] : []),
     ...(canWin && isHeard ? [offer('promoteUnasked', { who: node, whom: master }, forced)] : []),
@@ -48,32 +87,41 @@ function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
 }
 
 function followings(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!obeys(node) || node.claims !== null || !node.relations.agrees) return [];
   return mastersOf(context)
-    .filter((whom) => whom !== node && whom.name !== node.master && isReached(whom, context))
+    .filter((whom) => whom !== node && whom.name !== node.master && hears(node, whom, context))
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'CLUSTER', 'REPLICATE', whom.id)));
 }
 
 /** Two nodes that do not know each other: one of them is new, or was forgotten. */
-function meetings(node: ServerView, { servers }: OfferContext): readonly Offer[] {
-  return servers
-    .filter((whom) => whom !== node && isUp(whom) && (whom.knows !== node.knows || isStranger(node)))
+function meetings(node: ServerView, context: OfferContext): readonly Offer[] {
+  return context.servers
+    .filter((whom) => whom !== node && obeys(node) && !knows(node, whom) && canTalk(node, whom, context))
     .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
 }
 
-/** All nodes that know it are told to forget it, except its replicas. */
+/** All nodes that know it are told to forget it. A replica would refuse to forget its master. */
 function forgetting(node: ServerView, context: OfferContext): readonly Offer[] {
   const others = context.servers.filter(
-    (other) => other !== node && isUp(other) && !isStranger(other) && other.master !== node.name,
+    (other) => other !== node && other.process !== 'dead' && knows(other, node),
   );
-  const isKnown = isUp(node) ? others.some(({ knows }) => knows >= node.knows) : node.state !== 'dead';
-  if (!isKnown || others.length === 0) return [];
+  if (others.length === 0 || !others.every((other) => obeys(other) && other.master !== node.name)) return [];
   return [offer('forget', { who: node }, ...others.map((other) => say(other, 'CLUSTER', 'FORGET', node.id)))];
 }
 
 function joinings(node: ServerView, context: OfferContext): readonly Offer[] {
   const entry = entryFor(context, node);
-  if (!entry) return [];
-  const heads = mastersOf(context).filter((whom) => isReached(whom, context));
+  const isEmpty = !hasSlots(node) && node.claims === null;
+  if (
+    !entry ||
+    !isHealthy(context) ||
+    !isEmpty ||
+    !canTalk(node, entry, context) ||
+    node.relations.locked ||
+    node.condition !== null
+  )
+    return [];
+  const heads = mastersOf(context);
   return [
     offer('join', { who: node }, operate('add-node', node.name, entry.name)),
     ...heads.map((whom) =>
@@ -117,15 +165,6 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
   ];
 }
 
-const isReachable = (context: OfferContext): boolean =>
-  mastersOf(context).every((node) => isReached(node, context));
-
-/** Slots can move only while all masters run and all members know each other. */
-function isHealthy(context: OfferContext): boolean {
-  const running = context.servers.filter((node) => isUp(node) && !isStranger(node));
-  return isReachable(context) && new Set(running.map(({ knows }) => knows)).size === 1;
-}
-
 const slotsOf = ({ slots }: ServerView): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 const tolerated = 0.02; // of a master's share: redis-cli does not move fewer
@@ -139,10 +178,12 @@ function isUneven(context: OfferContext): boolean {
 /** Offers for the whole cluster. */
 export function cluster(context: OfferContext): readonly Offer[] {
   const entry = entryFor(context);
-  if (!entry) return [];
+  if (!entry) return introductions(context);
   const evened = operate('rebalance', entry.name, '--cluster-use-empty-masters');
   return [
     ...(isHealthy(context) && isUneven(context) ? [offer('rebalance', {}, evened)] : []),
-    ...(isReachable(context) ? [offer('repair', {}, operate('fix', entry.name))] : []),
+    ...(membersOf(context).every((node) => isUp(node) || isReplica(node))
+      ? [offer('repair', {}, operate('fix', entry.name))]
+      : []),
   ];
 }

@@ -1,25 +1,23 @@
 // Makes the world of offers from what the page knows. Pure.
-import { isServer } from '../diagram/servers';
-import { divisionOf } from '../diagram/cuts';
+import { cutTest, divisionOf } from '../diagram/cuts';
+import { isSentinel, isServer } from '../diagram/servers';
 import type { RunInfo, RunView } from '../run';
 import type { OfferContext } from './offer';
 
-/** The processes on the smaller side of each cut. Given the nodes, only those that are walled off, as on the stage. */
-export const isolatedIn = (cuts: RunView['cuts'], nodes?: RunView['nodes']): readonly string[] =>
-  nodes
-    ? [...divisionOf(cuts, nodes).walled]
-    : cuts.flatMap(({ from, to }) => (from.length <= to.length ? from : to));
+type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> & { readonly run: Pick<RunInfo, 'config'> | null };
 
-export const offerContextOf = (
-  { nodes, run }: Pick<RunView, 'nodes'> & { readonly run: Pick<RunInfo, 'config'> | null },
-  isolated: readonly string[],
-): OfferContext => ({
-  deployment: run?.config.deployment ?? 'cluster',
-  nodes,
-  servers: nodes.filter(isServer),
-  isolated: new Set(isolated),
-  announced: {
-    ip: run?.config.parameters['replica-announce-ip'] ?? '',
-    port: run?.config.parameters['replica-announce-port'] ?? '',
-  },
-});
+export function offerContextOf({ nodes, ring, cuts, run }: Seen): OfferContext {
+  const isCut = cutTest(cuts);
+  return {
+    deployment: run?.config.deployment ?? 'cluster',
+    config: run?.config ?? null,
+    nodes,
+    servers: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    blockers: ring.flatMap(({ blocker }) => blocker ?? []),
+    ring,
+    cuts,
+    isolated: divisionOf(cuts, nodes).walled,
+    isApart: (a, b) => isCut(a, b) || isCut(b, a),
+  };
+}

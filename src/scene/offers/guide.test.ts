@@ -8,7 +8,7 @@ import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
 import { guides } from './guide';
 import { nextOffers } from './next';
 import { promptIn } from './prompt';
-import { isolatedIn, offerContextOf } from './context';
+import { offerContextOf } from './context';
 
 const longest = 90; // virtual seconds for the whole
 
@@ -26,10 +26,10 @@ describe.each(presetNames)('%s', (name) => {
       const coming = comingOf(chapters, now);
       const hasShown = chapters.some(({ summary }) => summary.type === shows) || coming.never?.why === shows;
       if (hasShown) return;
-      const context = offerContextOf(now, isolatedIn(now.cuts));
+      const context = offerContextOf(now);
       const prompted = promptIn(context, { notes: now.notes, preset: name });
       const isResting = hasBegun(chapters) && isAtRest(coming);
-      const offer = prompted ?? (isResting ? nextOffers(context, name, taken)[0] : undefined);
+      const offer = prompted ?? (isResting ? nextOffers(context, name)[0] : undefined);
       if (!offer || second < opened + 2) continue;
       expect(offer).toMatchObject(steps[taken] ?? {});
       for (const action of offer.actions) played.act(action);

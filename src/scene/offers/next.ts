@@ -1,67 +1,59 @@
-// The page's next suggestions, as offers: the world's own steps first, then repairs, then the kill of one more master. Pure.
+// The page's next suggestions, as offers: what brings service back, then other repairs, then the kill of one more master.
+// Boundary: pure. A world's guide only chooses among the offers that the state asks for.
 import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
-import { hasMaster, isMaster, isReached, replicasOf } from './offer';
+import { isMaster, isReached, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers, offersFor, offersForAll } from './offers';
+import { lifeOffers, zoneOffers } from './offers';
+import { curesIn, mendings } from './repairs';
 
 const most = 2;
 
 export const fits =
   ({ kind, who }: Suggestion) =>
-  (offer: Offer): boolean =>
+  (offer: Suggestion): boolean =>
     offer.kind === kind && offer.who === who;
-
-/**
- * In a cluster, a kill is worth seeing only if slots lose their master; a world without slots names the right node itself. A
- * replica needs another master only if it has lost its own.
- */
-function wouldShow({ kind }: Suggestion, node: NodeView | undefined, context: OfferContext): boolean {
-  if (!node) return true;
-  if (kind === 'kill') return hasSlots(node) || !context.nodes.some(hasSlots);
-  return kind !== 'follow' || !hasMaster(node, context);
-}
-
-/** The next step of the world's guide that can be done now. */
-function guided(preset: string | null, taken: number, context: OfferContext): readonly Offer[] {
-  const steps = guideOf(preset)?.steps.slice(taken) ?? [];
-  return steps
-    .flatMap((step) => {
-      const node = context.nodes.find(({ name }) => name === step.who);
-      if (!wouldShow(step, node, context)) return [];
-      return (node ? offersFor(node, context) : offersForAll(context)).find(fits(step)) ?? [];
-    })
-    .slice(0, 1);
-}
-
-const mending = new Set<Offer['kind']>(['healAll', 'restart', 'thaw']);
-
-/** Repairs. With a thousand nodes, each must be judged without looking at the others. */
-const mendingIn = (context: OfferContext): readonly Offer[] =>
-  [
-    ...offersForAll(context),
-    ...context.nodes.flatMap((node) => lifeOffers(node, context.isolated.has(node.name))),
-  ].filter(({ kind }) => mending.has(kind));
 
 /** A replica can take over from it. */
 const isReplaceable = (node: NodeView, context: OfferContext): boolean =>
   isMaster(node) &&
   hasSlots(node) &&
   isReached(node, context) &&
-  replicasOf(node, context).some((replica) => isReached(replica, context));
+  replicasOf(node, context).some((replica) => isReached(replica, context) && !replica.copyLoop);
 
-/** `taken` is the number of a person's actions in this run. */
-export function nextOffers(context: OfferContext, preset: string | null, taken: number): readonly Offer[] {
-  const victim = context.nodes.find((node) => isReplaceable(node, context));
-  const wanted = [
-    ...guided(preset, taken, context),
-    ...mendingIn(context),
-    ...(victim ? lifeOffers(victim, false).filter(({ kind }) => kind === 'kill') : []),
+/** The guide's kill is its next step while it would hit a master, and nothing is broken that the guide does not expect. */
+function guidedKill(
+  [first, ...later]: readonly Suggestion[],
+  broken: readonly Offer[],
+  context: OfferContext,
+): readonly Offer[] {
+  const hit = context.nodes.filter(({ name, zone }) => name === first?.who || zone === first?.who);
+  if (first?.kind !== 'kill' || !hit.some(hasSlots) || !broken.every((offer) => later.some(fits(offer))))
+    return [];
+  return [...hit.flatMap(lifeOffers), ...zoneOffers(context)].filter(fits(first));
+}
+
+export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
+  const steps = guideOf(preset)?.steps ?? [];
+  const guided = (offers: readonly Offer[]) => [
+    ...steps.flatMap((step) => offers.filter(fits(step))),
+    ...offers,
   ];
-  const key = ({ kind, who }: Offer): string => `${kind} ${who}`;
-  return wanted
-    .filter((offer, at) => wanted.findIndex((other) => key(other) === key(offer)) === at)
-    .slice(0, most);
+  const broken = guided(mendings(context));
+  const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+  const victim = isServed ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
+  const wanted = [
+    ...(isServed ? guidedKill(steps, broken, context) : guided(curesIn(context))),
+    ...broken,
+    ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),
+  ];
+  const chosen: Offer[] = [];
+  // A second replica to promote, or the same link from its other end, is no other suggestion.
+  const isLike = (a: Offer, b: Offer): boolean =>
+    a.kind === b.kind && (a.who === b.who || a.kind !== 'restart');
+  for (const offer of wanted)
+    if (chosen.length < most && !chosen.some((other) => isLike(other, offer))) chosen.push(offer);
+  return chosen;
 }

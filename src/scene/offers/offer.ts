@@ -2,7 +2,7 @@
 import type { Action, Duration } from '../../engine/record';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
-import type { NodeView, ServerView } from '../run';
+import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../run';
 
 /** One action that makes sense now, or several in order. */
 export interface Offer extends Offered {
@@ -12,27 +12,57 @@ export interface Offer extends Offered {
 }
 
 /** Everything from which offers are made. */
-export interface OfferContext {
+export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
   /** The nodes that are no sentinels. */
   readonly servers: readonly ServerView[];
-  /** The nodes on the smaller side of a cut. */
+  readonly sentinels: readonly SentinelView[];
+  /** Null until a run is open. */
+  readonly config: RunInfo['config'] | null;
+  /** Why writes fail; empty while all succeed. */
+  readonly blockers: readonly Blocker[];
+  /** The nodes without a way to the largest side of the network. */
   readonly isolated: ReadonlySet<string>;
-  /** Host and port by which masters know their replicas, if redis.conf announces others than their own. */
-  readonly announced: { readonly ip: string; readonly port: string };
+  /** Their link is cut, in one direction or both. */
+  readonly isApart: (a: string, b: string) => boolean;
 }
 
 /** Offers after which data in memory, or all data, is gone. They are red. */
-const grave: ReadonlySet<OfferKind> = new Set(['kill', 'unplug', 'restartEmpty']);
+const grave: ReadonlySet<OfferKind> = new Set(['kill', 'unplug', 'restartEmpty', 'moveBack', 'reboot']);
 export const isGrave = ({ kind }: Offer): boolean => grave.has(kind);
 
 const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
-  process: ['kill', 'restart', 'freeze', 'thaw', 'cutOff', 'heal', 'healAll'],
-  role: ['repoint', 'promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach'],
-  members: ['add', 'join', 'joinAsReplica', 'meet', 'empty', 'remove', 'forget', 'rebalance', 'repair'],
+  process: [
+    'kill',
+    'restart',
+    'freeze',
+    'thaw',
+    'cutOff',
+    'heal',
+    'healAll',
+    'healLink',
+    'restoreLink',
+    'unpause',
+    'unlock',
+  ],
+  role: ['repoint', 'promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach', 'monitor'],
+  members: [
+    'add',
+    'join',
+    'joinAsReplica',
+    'meet',
+    'empty',
+    'remove',
+    'forget',
+    'rebalance',
+    'repair',
+    'meetAll',
+    'assign',
+    'closeSlots',
+  ],
   promises: ['wait', 'guard', 'keepNothing', 'keepRdb', 'keepAof', 'memory'],
-  machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk'],
+  machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk', 'moveBack', 'reboot'],
 };
 export const isIn = (group: OfferGroup, { kind }: Offer): boolean => groups[group].includes(kind);
 
@@ -79,6 +109,28 @@ export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
 /** It runs and can be reached. */
 export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
   isUp(node) && !isolated.has(node.name);
+const waits: ReadonlySet<ServerView['condition']> = new Set([
+  'loading',
+  'busy',
+  'overloaded',
+  'diskStalled',
+] as const);
+const slowestPrompt = 10_000; // µs for each command
+/** It would run a person's command now. */
+export const obeys = (node: NodeView): boolean =>
+  isUp(node) && node.relations.takesCommands && (node.role === 'sentinel' || !waits.has(node.condition));
+/** It answers its peers in time. */
+export const isPrompt = (node: NodeView): boolean =>
+  isUp(node) &&
+  (node.role === 'sentinel' || (!waits.has(node.condition) && node.commandTime <= slowestPrompt));
+const isLate = ({ relations }: NodeView, { name }: NodeView): boolean =>
+  relations.slowTo.includes(name) || relations.resendsTo.includes(name);
+/** What one sends, the other answers in time. */
+export const canTalk = (a: NodeView, b: NodeView, { isApart }: OfferContext): boolean =>
+  isPrompt(a) && isPrompt(b) && !isApart(a.name, b.name) && !isLate(a, b) && !isLate(b, a);
+/** Without a cluster: the master that clients use, or should use. */
+export const actingMaster = ({ servers }: OfferContext): ServerView | undefined =>
+  servers.find(({ slots }) => slots.length > 0);
 export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
 /** It follows a master that can be reached. */

@@ -3,15 +3,20 @@ import { describe, expect, test } from 'vitest';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
 import type { NodeView, Note, SentinelView, ServerView } from '../run';
-import { isServer } from '../diagram/servers';
+import { create } from '../../engine';
+import { offerContextOf } from './context';
 import type { Offer, OfferContext } from './offer';
 import { mostWanted, offersFor, offersForAll } from './offers';
 import { promptIn } from './prompt';
 
 type Change = Partial<ServerView>;
 
+const usual = create({ rate: 1 }, 1);
+const [plain] = usual.survey().nodes;
+
 const node = (name: string, change: Change = {}): ServerView =>
   ({
+    ...plain,
     name,
     id: `${name}-id`,
     address: `::1:${6999 + Number(name.slice(1))}`,
@@ -46,19 +51,17 @@ const group = (changes: Readonly<Record<string, Change>> = {}): ServerView[] =>
     ...each,
     ...changes[each.name],
   }));
-const sentinel = { role: 'sentinel', name: 's1', process: 'up', follows: 'n1' } as SentinelView;
+const sentinel = create({ deployment: 'sentinel', replicas: 2 }, 1).survey().sentinels[0] as SentinelView;
 
 const context = (
   deployment: OfferContext['deployment'],
   nodes: NodeView[],
   isolated: string[] = [],
-): OfferContext => ({
-  deployment,
-  nodes,
-  servers: nodes.filter(isServer),
-  isolated: new Set(isolated),
-  announced: { ip: '', port: '' },
-});
+): OfferContext => {
+  const others = nodes.flatMap(({ name }) => (isolated.includes(name) ? [] : name));
+  const cuts = isolated.length > 0 ? [{ from: isolated, to: others, oneWay: false }] : [];
+  return offerContextOf({ nodes, ring: [], cuts, run: { config: { ...usual.config, deployment } } });
+};
 
 const said = (offers: readonly Offer[], texts = english): string[] =>
   offers.map((offer) => texts.names[offer.kind](offer));
@@ -131,7 +134,10 @@ describe('without a cluster', () => {
       'Cut n1 off',
     ]);
     expect(menu('n2', context('replication', group({ n1: dead })))[0]).toBe('Make n2 the master');
-    const promoted = group({ n1: dead, n2: { role: 'master', master: null } });
+    const promoted = group({
+      n1: { ...dead, slots: [] },
+      n2: { role: 'master', master: null, slots: [[0, 16_383]] },
+    });
     expect(menu('n3', context('replication', promoted))[0]).toBe('Make n3 a replica of n2');
   });
   test('sentinels replace the master', () => {
@@ -146,7 +152,7 @@ test('zones are killed, cut off and brought back as a whole', () => {
   expect(said(offersForAll(context('replication', nodes, ['n2'])))).toEqual([
     'Heal the network',
     'Bring zone z1 back',
-    'Cut zone z1 off',
+    'Reconnect zone z1',
     'Kill zone z2',
     'Reconnect zone z2',
     'Start another server',

@@ -7,6 +7,8 @@ import { cluster, clusterRoles } from './clusterOffers';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, isUp, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { cuttings, healings, restorings } from './networkOffers';
+import { movingsBack, unlockings, unpausings } from './serverRepairs';
 import { promises } from './promiseOffers';
 
 /** The most wanted first: repairs, then actions that start a story, then the rest. */
@@ -14,7 +16,10 @@ const order: readonly OfferKind[] = [
   'restart',
   'thaw',
   'heal',
+  'healLink',
   'healAll',
+  'unpause',
+  'monitor',
   'repoint',
   'join',
   'joinAsReplica',
@@ -44,23 +49,20 @@ function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number
   };
 }
 
-/** Offers to end, start, cut off and reconnect a process. They are made without looking at any other node. */
-export function lifeOffers(node: NodeView, isIsolated: boolean): readonly Offer[] {
+/** Offers to end and start a process. They are made without looking at any other node. */
+export function lifeOffers(node: NodeView): readonly Offer[] {
   const { name: id, process } = node;
   const who = { who: node };
-  const healed = isIsolated ? [offer('heal', who, { type: 'heal', from: [id], to: ['*'] })] : [];
   if (process === 'dead')
     return [
       offer('restart', who, { type: 'restart', id }),
-      ...healed,
       ...(isServer(node) ? [offer('restartEmpty', who, { type: 'restart', id, disk: false })] : []),
     ];
   return [
-    ...(process === 'frozen' ? [offer('thaw', who, { type: 'thaw', id })] : []),
-    ...healed,
+    process === 'frozen'
+      ? offer('thaw', who, { type: 'thaw', id })
+      : offer('freeze', who, { type: 'freeze', id }),
     offer('kill', who, { type: 'kill', id }),
-    ...(process === 'up' ? [offer('freeze', who, { type: 'freeze', id })] : []),
-    ...(isIsolated ? [] : [offer('cutOff', who, { type: 'cut', from: [id], to: ['*'], oneWay: false })]),
     offer('unplug', who, { type: 'unplug', id }),
   ];
 }
@@ -85,6 +87,8 @@ function machineOffers(node: ServerView): readonly Offer[] {
 
 const serverOffers = (server: ServerView, context: OfferContext): readonly Offer[] => [
   ...(context.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, context),
+  ...unpausings(server, context),
+  ...unlockings(server, context),
   ...promises(server, context),
   ...machineOffers(server),
 ];
@@ -93,7 +97,8 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
 export function offersFor(node: NodeView, context: OfferContext): readonly Offer[] {
   const rank = rankIn(context, node);
   return [
-    ...lifeOffers(node, context.isolated.has(node.name)),
+    ...lifeOffers(node),
+    ...[healings, cuttings, restorings, movingsBack].flatMap((offers) => offers(node, context)),
     ...(isServer(node) ? serverOffers(node, context) : sentinelRoles(node, context)),
   ].toSorted((a, b) => rank(a) - rank(b));
 }
@@ -111,7 +116,7 @@ export function mostWanted(offers: readonly Offer[], count: number): readonly Of
 /** The offers for the whole world. */
 export function offersForAll(context: OfferContext): readonly Offer[] {
   return [
-    ...(context.isolated.size > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
+    ...(context.cuts.length > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
     ...zoneOffers(context),
     offer('add', {}, { type: 'add' }),
     ...(context.deployment === 'cluster' ? cluster(context) : []),
@@ -119,11 +124,13 @@ export function offersForAll(context: OfferContext): readonly Offer[] {
 }
 
 /** Only offers that change something in the zone. */
-function zoneOffers({ nodes, isolated }: OfferContext): readonly Offer[] {
+export function zoneOffers({ nodes, isApart }: OfferContext): readonly Offer[] {
   const zones = [...new Set(nodes.flatMap(({ zone }) => zone ?? []))].sort();
   return zones.flatMap((zone) => {
     const members = nodes.filter((node) => node.zone === zone);
     const who = { who: zone };
+    const others = nodes.filter((node) => node.zone !== zone);
+    const isCutOff = members.every((member) => others.every((other) => isApart(member.name, other.name)));
     return [
       ...(members.some(({ process }) => process === 'dead')
         ? [offer('restart', who, { type: 'restart', id: zone })]
@@ -131,9 +138,13 @@ function zoneOffers({ nodes, isolated }: OfferContext): readonly Offer[] {
       ...(members.some(({ process }) => process !== 'dead')
         ? [offer('kill', who, { type: 'kill', id: zone })]
         : []),
-      members.every(({ name }) => isolated.has(name))
-        ? offer('heal', who, { type: 'heal', from: [zone], to: ['*'] })
-        : offer('cutOff', who, { type: 'cut', from: [zone], to: ['*'], oneWay: false }),
+      ...(others.length === 0
+        ? []
+        : [
+            isCutOff
+              ? offer('heal', who, { type: 'heal', from: [zone], to: ['*'] })
+              : offer('cutOff', who, { type: 'cut', from: [zone], to: ['*'], oneWay: false }),
+          ]),
     ];
   });
 }

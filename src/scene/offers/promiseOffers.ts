@@ -3,7 +3,7 @@ import { keySlot } from '../../engine';
 import type { Action } from '../../engine/record';
 import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
-import { isMaster, isUp, offer, replicasOf, say } from './offer';
+import { isMaster, obeys, offer, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** A key in a slot of the node; any key in a world without slots. */
@@ -43,12 +43,18 @@ const kept = (
 const sizes = [900 << 10, 950 << 10, 1 << 20, 4 << 20, 0];
 const guards = [0, 1, 2];
 
+const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
+  node.condition === null &&
+  (deployment !== 'cluster' || (hasSlots(node) && node.claims === null && node.clusterState === 'ok'));
+
 export function promises(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!isUp(node)) return [];
+  if (!obeys(node)) return [];
   const isCopied = isMaster(node) && replicasOf(node, context).length > 0;
   return [
-    ...(isCopied ? [offer('wait', { who: node, amount: 1 }, ...waitFor(node, '1', '1000'))] : []),
-    ...(isCopied ? guards : []).map((amount) =>
+    ...(isCopied && takesWrites(node, context)
+      ? [offer('wait', { who: node, amount: 1 }, ...waitFor(node, '1', '1000'))]
+      : []),
+    ...(isCopied ? guards : node.refusesWrites ? [0] : []).map((amount) =>
       offer(
         'guard',
         { who: node, amount },

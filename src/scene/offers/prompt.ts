@@ -20,7 +20,7 @@ function victimIn({ servers }: OfferContext): string | null {
 
 export function promptIn(context: OfferContext, { notes, preset }: Seen): Offer | null {
   const script = scriptOf(preset);
-  if (notes.some((note) => isDone(note) && !script.has(note.at))) return null;
+  if (context.blockers.length > 0 || notes.some((note) => isDone(note) && !script.has(note.at))) return null;
   const [step = { kind: 'kill' as const, who: victimIn(context) ?? '' }] = guideOf(preset)?.steps ?? [];
   const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
   if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken

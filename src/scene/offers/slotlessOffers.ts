@@ -1,15 +1,37 @@
 // Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
 import type { SentinelView, ServerView } from '../run';
-import { isMaster, isReached, isReplica, isUp, offer, placeOf, replicasOf, say, serverNamed } from './offer';
+import {
+  actingMaster,
+  canTalk,
+  isMaster,
+  isReplica,
+  isUp,
+  obeys,
+  offer,
+  placeOf,
+  replicasOf,
+  say,
+  serverNamed,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 
 const mayTake = '5000'; // ms until FAILOVER gives up
+const group = 'mymaster';
+
+/** During a FAILOVER, Redis refuses REPLICAOF. A sentinel that leads a failover gives its own orders. */
+const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
+  obeys(node) &&
+  node.pausedBy !== 'failover' &&
+  !sentinels.some((each) => isUp(each) && each.failover && each.failover.state !== 'wait_start');
 
 /** The old master becomes a replica of the new one, and no write is lost. */
-function handedOver(to: ServerView, from: ServerView, { announced }: OfferContext): Offer {
+function handedOver(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
+  const isReady = to.linkUp && to.condition === null && !to.relations.locked && canTalk(to, from, context);
+  if (to.master !== from.name || !isReady || !mayChange(from, context)) return [];
   const [host, port] = placeOf(to);
-  const known = [announced.ip || host, announced.port || port];
-  return offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...known, 'TIMEOUT', mayTake));
+  const parameters = context.config?.parameters;
+  const known = [parameters?.['replica-announce-ip'] || host, parameters?.['replica-announce-port'] || port];
+  return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...known, 'TIMEOUT', mayTake))];
 }
 
 /** The node and all replicas behind it. It must not follow one of them, or they would copy each other in a circle. */
@@ -25,58 +47,111 @@ function behind(
   );
 }
 
-function ofReplica(node: ServerView, context: OfferContext): readonly Offer[] {
-  const master = serverNamed(context, node.master);
-  const free = say(node, 'REPLICAOF', 'NO', 'ONE');
-  if (!context.servers.some((other) => isMaster(other) && isReached(other, context)))
-    return [offer('promote', { who: node }, free)];
-  return [
-    ...(master && isMaster(master) && isReached(master, context) && node.linkUp
-      ? [handedOver(node, master, context)]
-      : []),
-    offer('detach', { who: node, whom: node.master }, free),
-  ];
+const freeing = (node: ServerView) => say(node, 'REPLICAOF', 'NO', 'ONE');
+
+/** Sentinels do not send clients to a replica that a person promotes, unless they take it for the master already. */
+export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  if (!master || !isReplica(node) || !mayChange(node, context)) return [];
+  const freed = [offer('promote', { who: node }, freeing(node))];
+  if (context.deployment === 'sentinel')
+    return context.sentinels.every(({ follows, failover }) => follows === node.name && !failover)
+      ? freed
+      : [];
+  const isOnlyWay = context.blockers.some(
+    ({ cause, client }) =>
+      cause === 'unreachable' && (client === null ? !node.cutOff : !context.isApart(client, node.name)),
+  );
+  return !isUp(master) || !isMaster(master) || isOnlyWay ? freed : handedOver(node, master, context);
 }
 
 /** One sentinel is enough: a failover that a person orders needs no agreement. */
-function replaced(
-  master: ServerView | undefined,
-  teller: SentinelView | undefined,
-  context: OfferContext,
-): readonly Offer[] {
-  if (!master || !teller || !replicasOf(master, context).some((replica) => isReached(replica, context)))
+export function replacings(teller: SentinelView, context: OfferContext): readonly Offer[] {
+  const master = serverNamed(context, teller.follows);
+  const heir = serverNamed(context, teller.relations.wouldPromote);
+  const isFree =
+    obeys(teller) &&
+    !teller.tilt &&
+    context.sentinels.every(
+      (each) => !isUp(each) || (!each.failover && each.configEpoch <= teller.configEpoch),
+    );
+  if (
+    !master ||
+    !heir ||
+    !isFree ||
+    heir.master !== master.name ||
+    (isUp(master) && !master.cutOff && !heir.linkUp)
+  )
     return [];
-  return [offer('replace', { who: master }, say(teller, 'SENTINEL', 'FAILOVER', 'mymaster'))];
+  // Which replica it chooses can change until the command arrives.
+  const heirs = context.servers.filter(
+    (node) =>
+      node !== master &&
+      !node.spare &&
+      !teller.verdicts.some(({ about }) => about === node.name) &&
+      node.process !== 'dead',
+  );
+  const isReady = (node: ServerView): boolean =>
+    canTalk(teller, node, context) && node.condition !== 'paused' && !node.relations.locked;
+  return [heir, ...heirs].every(isReady)
+    ? [offer('replace', { who: master }, say(teller, 'SENTINEL', 'FAILOVER', group))]
+    : [];
 }
 
-export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] =>
-  isUp(sentinel) ? replaced(serverNamed(context, sentinel.follows), sentinel, context) : [];
+/** For a sentinel that watches nothing, or an address at which no server is. */
+export function monitorings(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+  const { config } = context;
+  const whom = actingMaster(context);
+  if (!config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
+    return [];
+  const timeouts = (['down-after-milliseconds', 'failover-timeout'] as const).flatMap((name) => [
+    name,
+    `${config[name]}`,
+  ]);
+  return [
+    offer(
+      'monitor',
+      { who: sentinel, whom },
+      ...(sentinel.follows === null ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
+      say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(whom), `${config.quorum}`),
+      say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
+    ),
+  ];
+}
+
+export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
+  ...replacings(sentinel, context),
+  ...monitorings(sentinel, context),
+];
 
 /** Without sentinels, only a person can tell the clients of another master. */
-const repointing = (node: ServerView): readonly Offer[] =>
-  isMaster(node) && node.isEndpoint === false
+export const repointings = (node: ServerView): readonly Offer[] =>
+  isUp(node) && isMaster(node) && node.isEndpoint === false
     ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
     : [];
 
-export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!isUp(node))
-    return replicasOf(node, context)
-      .filter(isUp)
-      .flatMap((copy) => ofReplica(copy, context))
-      .filter(({ kind }) => kind === 'promote');
+export function followings(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!mayChange(node, context)) return [];
   const own = behind(node, context);
-  const heads = context.servers.filter(
-    (other) => isUp(other) && !own.has(other.name) && other.name !== node.master,
+  return context.servers
+    .filter((other) => isUp(other) && !own.has(other.name) && other.name !== node.master)
+    .toSorted((a, b) => b.slots.length - a.slots.length)
+    .map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom))));
+}
+
+export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
+  const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) =>
+    promotions(each, context),
   );
-  const copies = replicasOf(node, context).filter((copy) => isReached(copy, context) && copy.linkUp);
-  const teller = context.nodes.find(
-    (each): each is SentinelView =>
-      each.role === 'sentinel' && each.follows === node.name && isReached(each, context),
-  );
+  const isFreed = promoted.some(({ actions: [first] }) => first && 'id' in first && first.id === node.name);
+  const tellers = context.sentinels.filter(({ follows }) => follows === node.name);
   return [
-    ...(isReplica(node) ? ofReplica(node, context) : copies.map((copy) => handedOver(copy, node, context))),
-    ...repointing(node),
-    ...replaced(node, teller, context),
-    ...heads.map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom)))),
+    ...promoted,
+    ...(isReplica(node) && node.master !== null && mayChange(node, context) && !isFreed
+      ? [offer('detach', { who: node, whom: node.master }, freeing(node))]
+      : []),
+    ...repointings(node),
+    ...tellers.flatMap((teller) => replacings(teller, context)).slice(0, 1),
+    ...followings(node, context),
   ];
 }

@@ -1,7 +1,7 @@
 // A preset played in the engine, as the page would hear of it: for tests of the story.
 import { create } from '../../../engine';
 import type { Action, Instant, Note } from '../../../engine/record';
-import type { Cut, Outlook, NodeView, RunInfo } from '../../run';
+import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../../run';
 import { presetNamed } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { isShown } from '../../../worker/story';
@@ -11,6 +11,7 @@ export interface Played {
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
   readonly outlook: readonly Outlook[];
+  readonly ring: readonly Segment[];
   readonly cuts: readonly Cut[];
 }
 
@@ -42,10 +43,10 @@ export function begin(name: PresetName): Playing {
     },
     act: (action) => void simulation.act(action),
     look() {
-      const { nodes, sentinels, outlook, cuts } = simulation.survey();
+      const { nodes, sentinels, outlook, cuts, ring } = simulation.survey();
       const { config } = simulation;
       const run = { config, preset: name };
-      return { run, notes: [...notes], nodes: [...nodes, ...sentinels], outlook, cuts };
+      return { run, ring, notes: [...notes], nodes: [...nodes, ...sentinels], outlook, cuts };
     },
   };
 }

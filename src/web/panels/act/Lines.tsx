@@ -11,9 +11,7 @@ export function Lines({ of: { actions } }: { readonly of: Pick<Offer, 'actions'>
   return (
     <code>
       {shown.map((line) => (
-        <span key={line} title={line}>
-          {line}
-        </span>
+        <span key={line}>{line}</span>
       ))}
     </code>
   );

@@ -2,14 +2,12 @@
 import { useMemo } from 'react';
 import { useRunState } from '../../ui/runStores';
 import type { OfferContext } from '../../../scene/offers/offer';
-import { isolatedIn, offerContextOf } from '../../../scene/offers/context';
+import { offerContextOf } from '../../../scene/offers/context';
 
 export function useOfferContext(): OfferContext {
   const nodes = useRunState((state) => state.nodes);
   const run = useRunState((state) => state.run);
-  const isolated = useRunState(({ cuts }) => isolatedIn(cuts).join(' '));
-  return useMemo(
-    () => offerContextOf({ nodes, run }, isolated === '' ? [] : isolated.split(' ')),
-    [nodes, run, isolated],
-  );
+  const ring = useRunState((state) => state.ring);
+  const cuts = useRunState((state) => state.cuts);
+  return useMemo(() => offerContextOf({ nodes, ring, cuts, run }), [nodes, ring, cuts, run]);
 }

@@ -22,10 +22,9 @@ export function NextActions({
   const { offers, chapters: texts } = useWords();
   const context = useOfferContext();
   const preset = useRunState(({ run }) => run?.preset ?? null);
-  const taken = chapters.filter(isAct).length;
-  const isResting = hasBegun(chapters) && isAtRest(coming);
+  const isResting = (hasBegun(chapters) || context.blockers.length > 0) && isAtRest(coming);
   if (!isResting) return null;
-  const next = nextOffers(context, preset, taken);
+  const next = nextOffers(context, preset);
   return (
     <div className="next-acts">
       {next.map((offer, index) => (
@@ -38,7 +37,7 @@ export function NextActions({
           {offers.names[offer.kind](offer)}
         </button>
       ))}
-      {taken > 0 && (
+      {chapters.some(isAct) && (
         <button type="button" className="soft" onClick={replay}>
           {texts.replay}
         </button>

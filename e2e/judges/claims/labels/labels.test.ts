@@ -1,0 +1,139 @@
+// What stands beside a node and at the top of its details, off the usual failover too. The judge agrees with each screen.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { catalogue as ko } from '../../../../src/i18n/ko';
+import type { Screen } from '../../screens';
+import { labels } from '.';
+import { allMoved, cluster, full, named, noReplicas, replicas, screenAfter, watched } from './screenAfter';
+
+const findings = (screen: Screen): string[] =>
+  labels.statements(screen).flatMap((each) => each.check() ?? each.checkInFork?.() ?? []);
+
+const promoted = `${replicas}; kill n1; node n2 REPLICAOF NO ONE`;
+const bigKey = `${cluster}; node n1 SADD b ${Array.from({ length: 2500 }, (_, n) => n).join(' ')}; cpu n1 elements-per-ms=1`;
+
+test.each<[what: string, lines: string, said: string[]]>([
+  ['all is well', cluster, ['n1: slots 0–5460', 'n1 owns slots 0–5460', 'n4 follows n1']],
+  [
+    'a master has just died',
+    `${cluster}; kill n1; run for=1s`,
+    ['n1: slots 0–5460 not served', 'n1 is dead: slots 0–5460 are not served', 'n4 has lost its master n1'],
+  ],
+  [
+    'its replica asks for votes',
+    `${cluster}; kill n1; run until=electionStarted within=9s`,
+    [
+      'n4: candidate',
+      'n4 asks for votes: it has 0 of 2',
+      'n2: slots 5461–10922',
+      'n2 is a master, but writes fail: n2 answers CLUSTERDOWN',
+    ],
+  ],
+  [
+    'it is replaced',
+    `${cluster}; kill n1; run for=8s`,
+    ['n1: former master', 'n1 is dead, and n4 has taken its place'],
+  ],
+  ['a node is frozen', `${cluster}; freeze n1`, ['n1 is frozen: it answers nothing']],
+  [
+    'one link is cut',
+    `${cluster}; cut n1 | n2; run for=1s`,
+    ['n1: link to n2 is cut', 'The link between n2 and n1 is cut'],
+  ],
+  [
+    'only the isolated node is cut off',
+    `${cluster}; cut n1 | *`,
+    ['n1 is cut off from others', 'n2 owns slots 5461–10922'],
+  ],
+  [
+    'a replica that was reset is no former master',
+    `${cluster}; node n4 CLUSTER RESET`,
+    ['n4: master', 'n4 knows no other node'],
+  ],
+  [
+    'clients have the address of a dead master',
+    `${promoted}; run for=1s`,
+    ['n2: clients use an old address'],
+  ],
+  [
+    'they were given the new one',
+    `${promoted}; repoint n2; run for=1s`,
+    ['n2: takes all writes', 'n2 is the master'],
+  ],
+  ['the new master dies too', `${promoted}; repoint n2; kill n2`, ['n2: master', 'n2 is dead']],
+  [
+    'servers have names',
+    `${named}; kill cache-0; node cache-1 REPLICAOF NO ONE`,
+    ['cache-0: former master', 'cache-1: clients use an old address'],
+  ],
+  [
+    'sentinels do not know of a promotion',
+    `${watched}; kill s2; kill s3; kill n1; node n2 REPLICAOF NO ONE`,
+    ['n2: second master', 'n2: no client writes to it'],
+  ],
+  [
+    'a forced failover needs no votes',
+    `${watched}; node s1 SENTINEL FAILOVER mymaster`,
+    ['s1: leads the failover (s1 leads the failover)'],
+  ],
+  [
+    'clients are on both sides',
+    `${watched}; cut n1 w1 | *; run for=8s; client c1 SET a 1`,
+    ['n1: still takes writes', ': takes some writes'],
+  ],
+  ['too few replicas', noReplicas, ['n2: refuses writes: too few replicas']],
+  ['no memory', full, ['n1: refuses writes: out of memory']],
+  ['a big key is deleted', `${bigKey}; node n1 DEL b wait=no; run for=1s`, ['n1: busy with DEL']],
+  [
+    'a big key migrates',
+    `${bigKey}; node n1 MIGRATE 127.0.0.1 7001 b 0 60000 wait=no; run for=1s`,
+    ['n1: busy with MIGRATE'],
+  ],
+  [
+    'a key is hot',
+    `${replicas}; cpu n1 command-time=10ms; workload rate=200 distribution=hot; run for=2s`,
+    ['n1: overloaded by a hot key'],
+  ],
+  ['a disk stalls', `${replicas}; disk n1 stall=5s; run for=1s`, ['n1: its disk is stalled']],
+  [
+    'a shutdown waits',
+    `${replicas}; freeze n2; run for=1s; node n1 SHUTDOWN wait=no; run for=1s`,
+    ['n1: shutting down'],
+  ],
+  [
+    'a planned failover waits',
+    `${named}; freeze cache-1; node cache-0 SET a 1; node cache-0 FAILOVER; run for=1s`,
+    ['cache-0: pauses for a planned failover'],
+  ],
+  ['all nodes have moved', allMoved, ['n1: new address, not known to all']],
+  [
+    'a full copy starts again',
+    'replication replicas=1 repl-backlog-size=16kb client-output-buffer-limit=replica,64kb,0,0 rdb-key-save-delay=10000 rate=500 reads=0% seed=1; run for=5s; kill n2; run for=3s; restart n2; run for=20s',
+    ['n2: full copy again: attempt'],
+  ],
+])('%s', (_, lines, said) => {
+  const screen = screenAfter(lines);
+  const [english, korean] = [en, ko].map((words) =>
+    labels
+      .statements(screen)
+      .map((each) => each.text(words))
+      .join('\n'),
+  );
+  for (const text of said) expect(english).toContain(text);
+  expect(`${english}${korean}`).not.toMatch(/undefined|null|NaN/);
+  expect(findings(screen)).toEqual([]);
+});
+
+test('the judge rejects "takes all writes" of a master without memory', () => {
+  const { run } = screenAfter(`${replicas}; node n1 CONFIG SET maxmemory 1`);
+  expect(findings({ look: screenAfter(replicas).look, run })).toContain(
+    'it is not true that it accepts writes',
+  );
+});
+
+test('the judge rejects "cut off" at one cut link', () => {
+  const { run } = screenAfter(`${cluster}; cut n1 | n2`);
+  expect(findings({ look: screenAfter(`${cluster}; cut n1 | *`).look, run })).toContain(
+    'it is not true that it is cut off',
+  );
+});

@@ -1,0 +1,90 @@
+// The judge of next acts, the prompt and the menus. A screen has a hundred offers, so some screens have one of them pressed.
+import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
+import { offerContextOf } from '../../../../src/scene/offers/context';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { isIn } from '../../../../src/scene/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { offersFor, offersForAll } from '../../../../src/scene/offers/offers';
+import { promptIn } from '../../../../src/scene/offers/prompt';
+import { oneOf } from '../../randomWorld';
+import type { Screen } from '../../screens';
+import type { ClaimJudge, Statement } from '../claim';
+import { outcomes } from './outcomes';
+import { followNextActs, press } from './press';
+
+/** An offer is pressed at one of so many screens. */
+const PRESS_EVERY = 8;
+/** The next acts are followed once writes have failed for so long without an action, µs. */
+const STUCK_AFTER = 7_000_000;
+
+export const allOffers = (context: OfferContext): readonly Offer[] => [
+  ...offersForAll(context),
+  ...context.nodes.flatMap((node) => offersFor(node, context)),
+];
+
+/** A command that is still on its way can change what the next one does. */
+function sample(screen: Screen, context: OfferContext, next: readonly Offer[]): readonly Offer[] {
+  const {
+    simulation: { seed, now, config },
+    timeline,
+  } = screen.run;
+  const chance = chanceFrom(seed + Math.imul(now, 2_654_435_761));
+  if (chance(PRESS_EVERY) > 0 || now - (timeline.at(-1)?.at ?? 0) < 10 * config.latency) return [];
+  const all = allOffers(context);
+  const some = oneOf(chance, [
+    next,
+    all,
+    all.filter((offer) => isIn('role', offer) || isIn('members', offer)),
+  ]);
+  if (some.length === 0) return [];
+  const wanted = oneOf(chance, [...new Set(some.map(({ kind }) => kind))]);
+  return [
+    oneOf(
+      chance,
+      some.filter(({ kind }) => kind === wanted),
+    ),
+  ];
+}
+
+function wayBack(screen: Screen): readonly Statement[] {
+  const { simulation, timeline } = screen.run;
+  const { since } = simulation.service();
+  if (since === null || simulation.now - Math.max(since, timeline.at(-1)?.at ?? 0) < STUCK_AFTER) return [];
+  function checkInFork(): string | null {
+    const { pressed, blocker } = followNextActs(screen);
+    return (
+      blocker &&
+      `writes still fail (${blocker.cause} at ${blocker.node}) after: ${[...new Set(pressed)].join(', ')}`
+    );
+  }
+  return [
+    { kind: 'wayBack', text: () => '(the next acts bring service back)', check: () => null, checkInFork },
+  ];
+}
+
+export const offers: ClaimJudge = {
+  name: 'offers',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: ['next', 'wayBack', ...Object.keys(outcomes)],
+  statements(screen) {
+    const { look } = screen;
+    const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
+    const next = nextOffers(context, look.run.preset);
+    const suggested = [...next, promptIn(context, { notes: look.notes, preset: look.run.preset })];
+    const harms = suggested.some((offer) => offer?.actions.at(-1)?.type === 'kill');
+    return [
+      {
+        kind: 'next',
+        text: (words) => next.map((offer) => words.offers.names[offer.kind](offer)).join(', '),
+        check: () => (harms && look.ring.some(({ served }) => !served) ? 'writes fail already' : null),
+      },
+      ...wayBack(screen),
+      ...sample(screen, context, next).map((offer): Statement => ({
+        kind: offer.kind,
+        text: (words) => words.offers.names[offer.kind](offer),
+        check: () => null,
+        checkInFork: () => press(screen, offer),
+      })),
+    ];
+  },
+};

@@ -1,0 +1,196 @@
+// Every offer does what it says, and the next acts bring service back.
+import { describe, expect, test } from 'vitest';
+import { hasSlots } from '../../../../src/scene/diagram/servers';
+import { possible, readAllowed } from '../../../../src/scene/offers/allowed';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/scene/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { mostWanted, offersFor } from '../../../../src/scene/offers/offers';
+import { actionOf } from '../../randomRun';
+import {
+  allMoved,
+  cluster,
+  full,
+  named,
+  noReplicas,
+  replicas,
+  screenAfter,
+  watched,
+} from '../labels/screenAfter';
+import { allOffers } from '.';
+import { outcomes } from './outcomes';
+import { contextOf, followNextActs, press, textOf } from './press';
+
+const after = (lines: string): OfferContext => contextOf(screenAfter(lines).run.simulation);
+
+const outages: [what: string, lines: string, pressed: string[]][] = [
+  ['a dead master', `${replicas}; kill n1`, ['Make n2 the master', 'Point the clients at n2']],
+  [
+    'a dead master with a name',
+    `${named}; kill cache-0`,
+    ['Make cache-1 the master', 'Point the clients at cache-1'],
+  ],
+  [
+    'a planned failover',
+    `${replicas}; node n1 FAILOVER TO 127.0.0.1 7002; run for=2s`,
+    ['Point the clients at n3'],
+  ],
+  ['too few sentinels', `${watched}; kill s2; kill s3; kill n1; run for=5s`, ['Bring s2 back']],
+  ['too few replicas', noReplicas, ['Bring n1 back']],
+  ['no memory', full, ['Take the memory limit off n1']],
+  ['a cut link', `${cluster}; cut w1 | n1; run for=1s`, ['Heal the link between n1 and the client']],
+  ['a slow link', `${replicas}; link w1 n1 latency=3s`, ['Restore the link between n1 and the client']],
+  ['a pause', `${replicas}; node n1 CLIENT PAUSE 900000 WRITE`, ['End the pause of n1']],
+  [
+    'a password',
+    `${replicas}; node n1 CONFIG SET requirepass x; node n1 CLIENT KILL TYPE normal; run for=1s`,
+    ['Let n1 accept all clients'],
+  ],
+  [
+    'a password that locks us out',
+    `${replicas}; node n1#2 CONFIG SET requirepass x; node n1#2 CLIENT KILL TYPE normal; run for=1s`,
+    ['Restart n1 with its redis.conf'],
+  ],
+  [
+    'six dead nodes',
+    `${cluster}; kill n1; kill n2; kill n3; kill n4; kill n5; kill n6`,
+    ['Bring n1 back', 'Bring n2 back'],
+  ],
+  ['new addresses', allMoved, ['Introduce the nodes to each other', 'Restart n4 at its old address']],
+  [
+    'a slot without an owner',
+    `${cluster}; node n2 CLUSTER DELSLOTS 6000; run for=1s`,
+    ['Give n2 the slots that no node claims'],
+  ],
+  [
+    'half a migration',
+    `${cluster}; node n1 CLUSTER SETSLOT 0 MIGRATING <n2>`,
+    ['Cancel the slot migration on n1'],
+  ],
+];
+
+describe('the next acts', () => {
+  test.each(outages)('end the outage of %s', (_, lines, first) => {
+    const { pressed, blocker } = followNextActs(screenAfter(lines));
+    expect(pressed.slice(0, first.length)).toEqual(first);
+    expect(pressed.join()).not.toContain('Kill');
+    expect(blocker).toBeNull();
+  });
+
+  test('keep to the guide, whatever else was done', () => {
+    const context = after(`${replicas}; freeze n2; thaw n2; freeze n2; thaw n2; kill n1`);
+    expect(nextOffers(context, 'stale-reads').map(textOf)).toEqual(['Make n3 the master', 'Bring n1 back']);
+  });
+});
+
+describe('a menu', () => {
+  const menu = (name: string, context: OfferContext): string[] =>
+    context.nodes
+      .filter((node) => node.name === name)
+      .flatMap((node) => mostWanted(offersFor(node, context), 4).map(textOf));
+
+  test('heals a cut link from both of its ends', () => {
+    const context = after(`${cluster}; cut n1 | n4`);
+    expect(menu('n1', context)[0]).toBe('Heal the link between n1 and n4');
+    expect(menu('n4', context)[0]).toBe('Heal the link between n4 and n1');
+  });
+
+  test('promotes through the sentinels, since clients would not find another master', () => {
+    const context = after(`${watched}; kill s2; kill s3; kill n1; run for=12s`);
+    expect(menu('n1', context)).toEqual(['Bring n1 back', 'Let the sentinels replace n1']);
+  });
+});
+
+test('a figure shows an allowed heal while it would heal something', () => {
+  const lines = ['heal', 'heal n1 | *', 'heal n2 | n1', 'heal n3 | *', 'kill n1', 'restart n1'];
+  const { allowed } = readAllowed(lines);
+  const shown = (run: string) => possible(allowed, after(run)).map((each) => lines[allowed.indexOf(each)]);
+  expect(shown(cluster)).toEqual(['kill n1']);
+  expect(shown(`${cluster}; cut n1 | n2; kill n1`)).toEqual([
+    'heal',
+    'heal n1 | *',
+    'heal n2 | n1',
+    'restart n1',
+  ]);
+});
+
+test('the judge rejects an offer that is refused, and one that does something else', () => {
+  const screen = screenAfter(watched);
+  expect(press(screen, made('repoint', { who: 'n1' }, actionOf('repoint n1')))).toContain('refuses');
+  expect(press(screen, made('promote', { who: 'n2' }, actionOf('node n2 REPLICAOF NO ONE')))).toBe(
+    'nothing comes of it',
+  );
+});
+
+const fewSlots = 200; // more would take the test a minute
+
+/** Of offers that differ only in which of several similar nodes they are about, the first. */
+function distinct(context: OfferContext): Offer[] {
+  const kindOf = (name: string): string => {
+    const node = context.nodes.find((one) => one.name === name);
+    return node ? `${node.role} ${node.state} ${hasSlots(node)} ${replicasOf(node, context).length > 0}` : '';
+  };
+  const keyed = allOffers(context).map(
+    (offer) => [`${offer.kind} ${kindOf(offer.who)} ${kindOf(offer.whom)} ${offer.amount}`, offer] as const,
+  );
+  return [...new Map(keyed.toReversed()).values()];
+}
+
+function isQuick({ kind, who }: Offer, context: OfferContext): boolean {
+  const slotsOf = (name: string): number =>
+    (serverNamed(context, name)?.slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  if (kind === 'empty') return slotsOf(who) < fewSlots;
+  return kind === 'rebalance' && context.servers.every(({ name }) => slotsOf(name) < 16_384 / 3 + fewSlots);
+}
+
+/** Three masters, the second and the third from these slots on. */
+const shared = (second: number, third: number): string =>
+  [
+    'cluster masters=3 replicas=0 formed=no',
+    `node n1 CLUSTER ADDSLOTSRANGE 0 ${second - 1}`,
+    `node n2 CLUSTER ADDSLOTSRANGE ${second} ${third - 1}`,
+    `node n3 CLUSTER ADDSLOTSRANGE ${third} 16383`,
+    'node n1 CLUSTER MEET 127.0.0.1 7001; node n1 CLUSTER MEET 127.0.0.1 7002; run for=10s',
+  ].join('; ');
+
+const moments = [
+  'cluster masters=3 replicas=1 spares=1 zones=3 rate=10; run for=2s',
+  'cluster masters=3 replicas=1 spares=1 ip=::1; run for=2s',
+  `${cluster}; kill n1; run for=1s`,
+  `${cluster}; kill n1; run for=15s`,
+  `${cluster}; cut n1 | *; freeze n5; run for=1s`,
+  shared(84, 8000),
+  shared(5600, 11_000),
+  'standalone rate=10; run for=2s',
+  'standalone rate=10; add; run for=2s',
+  replicas,
+  'replication replicas=2 ip=::1; run for=2s',
+  'replication replicas=2 replica-announce-ip=localhost; run for=2s',
+  `${replicas}; kill n1; run for=1s`,
+  `${replicas}; kill n1; node n2 REPLICAOF NO ONE; run for=1s`,
+  named,
+  `${watched}; node s3 SENTINEL REMOVE mymaster`,
+];
+
+test('every offer is accepted, and does what it says', () => {
+  const carried = new Set<string>();
+  const settings = new Set<string>();
+  const wrong = [...moments, ...outages.map(([, lines]) => lines)].flatMap((lines) => {
+    const screen = screenAfter(lines);
+    const context = contextOf(screen.run.simulation);
+    const offers = moments.includes(lines)
+      ? distinct(context)
+      : [...nextOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
+    return offers.flatMap((offer) => {
+      // The effect of a setting does not depend on the state of the world.
+      const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;
+      if ((isIn('promises', offer) || isIn('machine', offer)) && settings.has(setting)) return [];
+      settings.add(setting);
+      carried.add(offer.kind);
+      const why = press(screen, offer, isQuick(offer, context));
+      return why === null ? [] : `${lines}: ${textOf(offer)}: ${why}`;
+    });
+  });
+  expect(wrong).toEqual([]);
+  expect([...carried].toSorted()).toEqual(Object.keys(outcomes).toSorted());
+});

@@ -1,0 +1,143 @@
+// What each offer promises: a test of the engine's state that must come true after it is pressed.
+import type { Note, Simulation } from '../../../../src/engine';
+import { addressOf, knows } from '../../../../src/engine/cluster/table';
+import { pathBetween } from '../../../../src/engine/kernel/paths';
+import { zoneOf } from '../../../../src/engine/world/zones';
+import type { OfferKind } from '../../../../src/i18n/offers';
+import type { Offer } from '../../../../src/scene/offers/offer';
+import type { Truth } from '../labels/truth';
+
+export interface After extends Truth {
+  readonly before: Truth;
+  readonly simulation: Simulation;
+  /** Since the press. */
+  readonly notes: readonly Note[];
+  /** Whether to wait until all slots have moved, or only for the first ones. */
+  readonly toTheEnd: boolean;
+}
+type Outcome = (offer: Offer, after: After) => boolean;
+
+const meant = (who: string, { seated, simulation }: After): string[] =>
+  seated.filter((name) => name === who || zoneOf(simulation.config, name) === who);
+const pairs = (who: string, after: After) =>
+  meant(who, after).flatMap((a) =>
+    [...after.seated, ...after.named('workload')]
+      .filter((b) => !meant(who, after).includes(b))
+      .map((b) => after.isApart(a, b)),
+  );
+const status =
+  (wanted: string): Outcome =>
+  ({ who }, after) =>
+    meant(who, after).every((name) => after.process(name).status === wanted);
+const noted =
+  (type: Note['type']): Outcome =>
+  (_, { notes }) =>
+    notes.some((note) => note.type === type);
+const all =
+  (...outcomes: Outcome[]): Outcome =>
+  (offer, after) =>
+    outcomes.every((each) => each(offer, after));
+const slotCount = (name: string, truth: Truth): number =>
+  truth.slots(name).reduce((sum, [first, last]) => sum + last - first + 1, 0);
+const isKnownTo = (by: string, name: string, truth: Truth): boolean =>
+  knows(truth.cluster(by).table, truth.cluster(name).id);
+const running = (truth: Truth): string[] => truth.named('node').filter(truth.isUp);
+
+const isDetached: Outcome = ({ who }, { server }) => server(who).master === null;
+/** "The master" is the one that owns the keys, not just any master. */
+const isTheMaster = all(isDetached, ({ who }, after) =>
+  after.slotted ? slotCount(who, after) > 0 : after.simulation.survey().ring[0]?.owner === who,
+);
+const follows: Outcome = ({ who, whom }, { masterOf }) => masterOf(who) === whom;
+const isDone: Outcome = (_, { notes }) => notes.some((note) => note.type === 'operatorDone' && note.ok);
+const isForgotten: Outcome = ({ who }, after) =>
+  running(after).every((by) => by === who || !isKnownTo(by, who, after));
+const isOpen: Outcome = ({ who }, { server }) =>
+  server(who).parameters.requirepass === '' && server(who).parameters.maxclients > 1000;
+const keeps =
+  (saves: boolean, logs: boolean): Outcome =>
+  ({ who }, { server }) =>
+    [server(who).parameters, server(who).configFile.parameters].every(
+      ({ save, appendonly }) => save.length > 0 === saves && appendonly === logs,
+    );
+
+/** Pairs of which one has the other's present address. */
+const acquaintances = (truth: Truth): number =>
+  running(truth).flatMap((by) =>
+    running(truth).filter(
+      (name) =>
+        isKnownTo(by, name, truth) &&
+        addressOf(truth.cluster(by).table, truth.cluster(name).id) === truth.cluster(name).address,
+    ),
+  ).length;
+
+function spread(truth: Truth): number {
+  const masters = running(truth).filter(
+    (name) => truth.server(name).master === null && truth.cluster(name).table.members.ids.length > 1,
+  );
+  return masters.reduce((sum, name) => sum + Math.abs(slotCount(name, truth) - 16_384 / masters.length), 0);
+}
+
+export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
+  kill: status('dead'),
+  unplug: all(status('dead'), noted('unplugged')),
+  restart: ({ who }, after) => meant(who, after).every((name) => after.process(name).status !== 'dead'),
+  restartEmpty: all(status('up'), (_, { notes }) =>
+    notes.some((note) => note.type === 'restarted' && note.disk === 'empty'),
+  ),
+  freeze: status('frozen'),
+  thaw: noted('thawed'),
+  cutOff: ({ who }, after) => !pairs(who, after).includes(false),
+  heal: ({ who }, after) => !pairs(who, after).includes(true),
+  healLink: ({ who, whom }, { isApart, before }) => before.isApart(who, whom) && !isApart(who, whom),
+  healAll: (_, { state, before }) => before.state.paths.cuts.size > 0 && state.paths.cuts.size === 0,
+  restoreLink({ who, whom }, { state: { paths, processes }, process }) {
+    const { latency, loss } = pathBetween(
+      paths,
+      processes.indexOf(process(who)),
+      processes.indexOf(process(whom)),
+    );
+    return latency === paths.usual.latency && loss === paths.usual.loss;
+  },
+  processor: ({ who, amount }, { server }) => server(who).serviceTime.command === amount,
+  stallDisk: ({ who, amount }, { server, before }) =>
+    server(who).persistence.stalledUntil >= before.state.now + amount,
+  moveBack: all(
+    status('up'),
+    ({ who }, { process, before }) => before.at(process(who).addresses.client) === null,
+  ),
+  reboot: all(status('up'), isOpen),
+  unlock: isOpen,
+  unpause: ({ who }, { server, before }) => server(who).pauses.size < before.server(who).pauses.size,
+  promote: isTheMaster,
+  promoteUnasked: isTheMaster,
+  promoteUnvoted: isTheMaster,
+  detach: isDetached,
+  follow: follows,
+  replace: noted('+promoted-slave'),
+  repoint: all(isDetached, ({ who }, { state: { endpoint }, at }) => !!endpoint && at(endpoint) === who),
+  monitor: ({ who, whom }, { group, at }) => at(group(who)?.address ?? { ip: '', port: 0 }) === whom,
+  join: all(isDone, ({ who }, after) =>
+    running(after).some((by) => by !== who && isKnownTo(by, who, after) && isKnownTo(who, by, after)),
+  ),
+  joinAsReplica: all(isDone, follows),
+  meet: ({ who, whom }, after) => isKnownTo(who, whom, after) && isKnownTo(whom, who, after),
+  meetAll: (_, after) => acquaintances(after) > acquaintances(after.before),
+  assign: ({ who }, after) =>
+    slotCount(who, after) > slotCount(who, after.before) &&
+    after.simulation.survey().ring.every(({ blocker }) => blocker?.cause !== 'noOwner'),
+  closeSlots: ({ who }, { cluster }) => cluster(who).migrating.size === 0,
+  empty: ({ who }, after) => slotCount(who, after) < (after.toTheEnd ? 1 : slotCount(who, after.before)),
+  rebalance: (_, after) =>
+    spread(after) < (after.toTheEnd ? running(after).length : spread(after.before) - 1),
+  remove: all(isDone, isForgotten),
+  forget: isForgotten,
+  repair: all(isDone, (_, after) => running(after).every((name) => after.cluster(name).migrating.size === 0)),
+  wait: (_, { notes }) => notes.some((note) => note.type === 'reply' && note.reply.type === 'integer'),
+  guard: ({ who, amount }, { server }) => server(who).parameters['min-replicas-to-write'] === amount,
+  keepNothing: keeps(false, false),
+  keepRdb: keeps(true, false),
+  keepAof: keeps(false, true),
+  memory: ({ who, amount }, { server }) => server(who).parameters.maxmemory === amount,
+  add: (_, { seated, before }) => seated.length === before.seated.length + 1,
+};

@@ -1,0 +1,58 @@
+// Presses offers in a fork of the run: one, to see that it does what it says; or each next act, until service is back.
+import { refusalText } from '../../../../src/engine';
+import type { Instant, Simulation } from '../../../../src/engine';
+import { offers as words } from '../../../../src/i18n/en/offers';
+import { offerContextOf } from '../../../../src/scene/offers/context';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { fork } from '../../screens';
+import type { Screen } from '../../screens';
+import { truthOf } from '../labels/truth';
+import { outcomes } from './outcomes';
+
+const SECOND = 1_000_000;
+
+export const textOf = (offer: Offer): string => words.names[offer.kind](offer);
+
+export function contextOf(simulation: Simulation): OfferContext {
+  const { nodes, sentinels, ring, cuts } = simulation.survey();
+  return offerContextOf({ nodes: [...nodes, ...sentinels], ring, cuts, run: simulation });
+}
+
+const wait = (simulation: Simulation, us: number): void =>
+  simulation.runUntil((simulation.now + us) as Instant);
+
+/** Why the offer does not do what it says, or null. */
+export function press(screen: Screen, offer: Offer, toTheEnd = false): string | null {
+  const { simulation, notes } = fork(screen);
+  const before = truthOf(screen.run.simulation);
+  const [refusal] = offer.actions.flatMap((action) => simulation.act(action) ?? []);
+  if (refusal) return `the engine refuses it: ${refusalText(refusal)}`;
+  const end = simulation.now + (toTheEnd ? 120 : 12) * SECOND;
+  for (let step = 500; simulation.now < end; step = Math.min(2 * step, SECOND / 10)) {
+    if (outcomes[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
+      return null;
+    wait(simulation, step);
+  }
+  const errors = notes.flatMap((note) =>
+    note.type === 'reply' && note.reply.type === 'error' ? note.reply.text : [],
+  );
+  return ['nothing comes of it', ...errors].join('; ');
+}
+
+/** A person reads for so long between two presses, and gives up after so many looks. */
+const [READING, LOOKS] = [3 * SECOND, 25];
+
+/** Presses the first next act while writes fail. Returns what was pressed, and why they still fail, if they do. */
+export function followNextActs(screen: Screen, preset: string | null = null) {
+  const { simulation } = fork(screen);
+  const pressed: string[] = [];
+  for (let look = 0; look < LOOKS; look++) {
+    const [offer] = nextOffers(contextOf(simulation), preset);
+    for (const action of offer?.actions ?? []) simulation.act(action);
+    if (offer) pressed.push(textOf(offer));
+    wait(simulation, READING);
+    if (simulation.service().blocker === null) break;
+  }
+  return { pressed, blocker: simulation.service().blocker };
+}

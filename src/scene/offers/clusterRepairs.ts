@@ -1,0 +1,59 @@
+// Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
+import { hasSlots } from '../diagram/servers';
+import type { Range, ServerView } from '../run';
+import { canTalk, isMaster, isStranger, obeys, offer, placeOf, say } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+/** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
+export function introductions(context: OfferContext): readonly Offer[] {
+  const members = context.servers.filter(
+    (node) => obeys(node) && (!isStranger(node) || hasSlots(node) || node.relations.stillListed),
+  );
+  const entry = members.find((node) => !isStranger(node)) ?? members[0];
+  const actions = members.flatMap((node) => {
+    const { lacks, addressUnknown } = node.relations;
+    const lacked = lacks.length > 0 ? members.filter(({ name }) => lacks.includes(name)) : [];
+    return [...lacked, ...(entry && (addressUnknown || isStranger(node)) ? [entry] : [])]
+      .filter((whom) => whom !== node && canTalk(node, whom, context))
+      .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
+  });
+  return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
+}
+
+const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
+  some
+    .flatMap(([a, b]) => others.map(([c, d]): Range => [Math.max(a, c), Math.min(b, d)]))
+    .filter(([first, last]) => first <= last);
+
+export function assignings(node: ServerView, { ring }: OfferContext): readonly Offer[] {
+  if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
+  const unclaimed = ring
+    .filter(({ blocker }) => blocker?.cause === 'noOwner')
+    .map(({ first, last }): Range => [first, last]);
+  if (unclaimed.length === 0) return [];
+  const taken = common(unclaimed, complement(node.relations.freeSlots));
+  const range = (verb: string, slots: readonly Range[]) =>
+    say(node, 'CLUSTER', verb, ...slots.flat().map(String));
+  // A node refuses a slot that has an owner in its table, and the others believe it only with a newer epoch.
+  return [
+    offer(
+      'assign',
+      { who: node },
+      ...(taken.length > 0 ? [range('DELSLOTSRANGE', taken)] : []),
+      range('ADDSLOTSRANGE', unclaimed),
+      say(node, 'CLUSTER', 'BUMPEPOCH'),
+    ),
+  ];
+}
+
+const complement = (ranges: readonly Range[]): Range[] =>
+  [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, (next as number) - 1]);
+
+export function closings(node: ServerView): readonly Offer[] {
+  const actions = node.relations.migrating.map((slot) =>
+    say(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
+  );
+  return actions.length > 0 && isMaster(node) && obeys(node)
+    ? [offer('closeSlots', { who: node }, ...actions)]
+    : [];
+}

@@ -1,0 +1,181 @@
+// What brings service back, by the cause of the outage; and what else is broken. The gentlest comes first. Pure.
+// Boundary: with a thousand nodes, only a few may be compared with all others.
+import { hasSlots } from '../diagram/servers';
+import type { NodeView, OutageCause, ServerView } from '../run';
+import { promotions as takeovers } from './clusterOffers';
+import { assignings, closings, introductions } from './clusterRepairs';
+import { healLink, restorings } from './networkOffers';
+import { actingMaster, isMaster, isReplica, isUp, offer, replicasOf, serverNamed } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { lifeOffers, offersFor, zoneOffers } from './offers';
+import { movingsBack, unlockings, unpausings } from './serverRepairs';
+import { followings, monitorings, promotions, repointings, replacings } from './slotlessOffers';
+
+const few = 8;
+
+const revivals = (node: NodeView): readonly Offer[] =>
+  lifeOffers(node).filter(({ kind }) => kind === 'restart' || kind === 'thaw');
+
+function healings({ cuts, nodes }: OfferContext): readonly Offer[] {
+  const ends = cuts.flatMap(({ from, to }) => [...from, ...to]);
+  const node = ends.length === 2 ? nodes.find(({ name }) => ends.includes(name)) : undefined;
+  if (node) return ends.flatMap((other) => (other === node.name ? [] : healLink(node.name, other)));
+  return cuts.length > 0 ? [offer('healAll', {}, { type: 'heal' })] : [];
+}
+
+const deadZones = (context: OfferContext): readonly Offer[] =>
+  zoneOffers(context).filter(({ kind, who }) => {
+    const members = context.nodes.filter(({ zone }) => zone === who);
+    return kind === 'restart' && members.length > 1 && members.every(({ process }) => process === 'dead');
+  });
+
+/** In plain replication nothing but a person attaches a stray server to the master. */
+function attachments(context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];
+  function isStray(node: ServerView): boolean {
+    const own = serverNamed(context, node.master);
+    return isReplica(node) ? !own || own.process === 'dead' : node !== master && node.relations.replaced;
+  }
+  return context.servers
+    .filter(isStray)
+    .slice(0, few)
+    .flatMap((node) => followings(node, context).filter(({ whom }) => whom === master.name));
+}
+
+/** What is broken, whether clients notice it or not. Masters come first. */
+export const mendings = (context: OfferContext): readonly Offer[] => [
+  ...healings(context),
+  ...attachments(context),
+  ...deadZones(context),
+  ...context.nodes.toSorted((a, b) => Number(hasSlots(b)) - Number(hasSlots(a))).flatMap(revivals),
+];
+
+function inCluster(context: OfferContext): readonly Offer[] {
+  const { servers, ring } = context;
+  const believed = new Set(ring.flatMap(({ owner, blocker }) => (blocker?.cause === 'noOwner' ? owner : [])));
+  const rank = (node: ServerView): number => 2 * Number(believed.has(node.name)) + Number(hasSlots(node));
+  const masters = servers.filter(isMaster).toSorted((a, b) => rank(b) - rank(a));
+  return [
+    ...introductions(context),
+    ...masters
+      .slice(0, few)
+      .flatMap((node) => assignings(node, context))
+      .slice(0, 1),
+  ];
+}
+
+/** A master for the clients, and a way to tell them of it. */
+function newMasters(context: OfferContext): readonly Offer[] {
+  const { servers, sentinels, deployment } = context;
+  const master = actingMaster(context);
+  if (deployment === 'cluster' || !master) return [];
+  const isThere = isUp(master) && isMaster(master) && deployment !== 'sentinel';
+  return [
+    ...repointings(master),
+    ...(isThere ? [] : servers.flatMap((node) => promotions(node, context))),
+    ...sentinels.flatMap((sentinel) => monitorings(sentinel, context)),
+  ];
+}
+
+const slowServers = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter(({ condition }) => condition === 'overloaded')
+    .slice(0, few)
+    .flatMap((node) => faster(node, context));
+
+/** For an outage whose cause may lie at any node or link. */
+const anywhere = (context: OfferContext): readonly Offer[] => [
+  ...mendings(context),
+  ...context.nodes.flatMap((node) => restorings(node, context)),
+  ...slowServers(context),
+  ...(context.deployment === 'cluster' ? inCluster(context) : newMasters(context)),
+];
+
+type Cure = (node: NodeView | undefined, context: OfferContext) => readonly Offer[];
+
+const atServer =
+  (offers: (node: ServerView, context: OfferContext) => readonly Offer[]): Cure =>
+  (node, context) =>
+    node && node.role !== 'sentinel' ? offers(node, context) : [];
+
+const setting = (node: ServerView, context: OfferContext, wanted: Offer['kind'], value: number) =>
+  offersFor(node, context).filter(({ kind, amount }) => kind === wanted && amount === value);
+
+const faster = (node: ServerView, context: OfferContext) =>
+  setting(node, context, 'processor', node.commandTime > 10 ? 10 : 1);
+
+/** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
+const gone: Cure = (node, context) => {
+  const { deployment, sentinels } = context;
+  const heirs = node && deployment === 'cluster' ? replicasOf(node, context) : [];
+  return [
+    ...(node?.process === 'frozen' ? revivals(node) : []),
+    ...newMasters(context),
+    ...deadZones(context),
+    ...sentinels.flatMap(revivals),
+    ...(node ? revivals(node) : []),
+    ...heirs.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
+    ...sentinels.flatMap((sentinel) => replacings(sentinel, context)),
+  ];
+};
+
+/** Clients find a cluster by its nodes, and a master by its sentinels. If all of these have moved, one must return. */
+const lost: Cure = (_, context) => {
+  const guides = context.deployment === 'cluster' ? context.servers : context.sentinels;
+  const cheapest = guides.toSorted((a, b) => Number(hasSlots(a)) - Number(hasSlots(b)));
+  const isLost = guides.every(
+    (node) => node.relations.movedFrom || (node.role !== 'sentinel' && node.knows === 1 && !hasSlots(node)),
+  );
+  return [
+    ...newMasters(context),
+    ...anywhere(context),
+    ...(isLost ? cheapest.slice(0, few).flatMap((node) => movingsBack(node, context)) : []),
+  ];
+};
+
+const endsByItself: Cure = () => [];
+
+const cures: Readonly<Record<OutageCause, Cure>> = {
+  dead: gone,
+  frozen: gone,
+  unreachable: (_, context) => healings(context),
+  slowLink: (node, context) => (node ? restorings(node, context) : []),
+  oldAddress: lost,
+  noSentinel: (node, context) => [...context.sentinels.flatMap(revivals), ...lost(node, context)],
+  readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
+  masterDown: (_, context) => anywhere(context),
+  clusterDown: (_, context) => anywhere(context),
+  noOwner: (_, context) => anywhere(context),
+  redirectLoop: (_, { servers }) => servers.flatMap(closings),
+  noReplicas: atServer((node, context) => [
+    ...anywhere(context),
+    ...setting(node, context, 'guard', 0),
+    ...unlockings(node, context),
+  ]),
+  outOfMemory: atServer((node, context) => [
+    ...setting(node, context, 'memory', 0),
+    ...unlockings(node, context),
+  ]),
+  overloaded: atServer(faster),
+  paused: atServer(unpausings),
+  noAuth: atServer(unlockings),
+  maxClients: atServer(unlockings),
+  busy: endsByItself,
+  loading: endsByItself,
+  diskStalled: endsByItself,
+  retransmission: endsByItself,
+};
+
+/** One blocker of each cause. CLUSTERDOWN comes last, since it follows from another cause. */
+export function curesIn(context: OfferContext): readonly Offer[] {
+  const blockers = new Map(context.blockers.toReversed().map(({ cause, node }) => [cause, node]));
+  return [...blockers]
+    .toSorted(([a], [b]) => Number(a === 'clusterDown') - Number(b === 'clusterDown'))
+    .flatMap(([cause, at]) =>
+      cures[cause](
+        context.nodes.find(({ name }) => name === at),
+        context,
+      ),
+    );
+}

@@ -1,0 +1,43 @@
+// Offers that undo what keeps clients from a running process: a pause, a password, maxclients, a new address. Pure.
+import type { NodeView, ServerView } from '../run';
+import { isUp, obeys, offer, say } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+const usualClients = '10000'; // Redis's default of maxclients
+
+export function unpausings(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
+  if (node.condition !== 'paused' || !obeys(node)) return [];
+  if (node.pausedBy === 'command') return [offer('unpause', { who: node }, say(node, 'CLIENT', 'UNPAUSE'))];
+  // A cluster gives a manual failover up by itself.
+  return deployment === 'cluster' ? [] : [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+}
+
+/** A server that has locked its operator out too can only be restarted. */
+export function unlockings(node: ServerView, { config }: OfferContext): readonly Offer[] {
+  const { name: id, relations } = node;
+  if (!isUp(node) || !relations.locked) return [];
+  if (obeys(node))
+    return [
+      offer(
+        'unlock',
+        { who: node },
+        say(node, 'CONFIG', 'SET', 'requirepass', '', 'maxclients', usualClients),
+      ),
+    ];
+  const isInFile = ['requirepass', 'maxclients'].some((name) => name in (config?.parameters ?? {}));
+  return isInFile ? [] : [offer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
+}
+
+export function movingsBack(node: NodeView, { nodes }: OfferContext): readonly Offer[] {
+  const {
+    name: id,
+    relations: { movedFrom },
+  } = node;
+  if (
+    !isUp(node) ||
+    !movedFrom ||
+    nodes.some(({ address }) => address === `${movedFrom.ip}:${movedFrom.port}`)
+  )
+    return [];
+  return [offer('moveBack', { who: node }, { type: 'kill', id }, { type: 'restart', id, ...movedFrom })];
+}
