@@ -67,6 +67,22 @@ test.for([
   expect(middle()).toMatch(new RegExp(`^[GS]ET .*, n1 ${how}$`));
 });
 
+test('a request into a cut ends at the fence', () => {
+  const { act, play, picture } = paused();
+  act('cut w1 | n1');
+  play(5, { ticks: 2 });
+  const {
+    rays,
+    layout: { geometry },
+  } = picture().scene;
+  expect(
+    rays.map(({ server, to }) => [
+      server,
+      Math.hypot(to.x - geometry.x, to.y - geometry.y) < geometry.ringInner,
+    ]),
+  ).toEqual([['n1', true]]);
+});
+
 test('requests for votes travel during the vote, and not after fast play', () => {
   const { act, press, play, picture, triple } = paused();
   act('kill n1');

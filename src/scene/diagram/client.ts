@@ -5,13 +5,18 @@ import { raysOf } from './exchange';
 import type { Drawn } from './pill';
 import { slotAngle } from './geometry';
 import type { Scene } from './shapes';
-import type { Exchange } from './stage';
+import type { Cut, Exchange } from './stage';
 
 type ClientShapes = Pick<Scene, 'rays' | 'pills' | 'mark' | 'centre'>;
 
 /** `quiet`: only the command stays, because something else is more important now. */
-export const clientShapes = (exchange: Exchange | null, quiet: boolean, drawn: Drawn): ClientShapes => ({
-  ...raysOf(quiet ? null : exchange, drawn),
+export const clientShapes = (
+  exchange: Exchange | null,
+  quiet: boolean,
+  drawn: Drawn,
+  cuts: readonly Cut[],
+): ClientShapes => ({
+  ...raysOf(quiet ? null : exchange, drawn, cuts),
   mark: exchange?.slot == null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
   centre: centreOf(exchange, drawn),
 });

@@ -1,11 +1,10 @@
 // What the cuts in force amount to: sides that are walled off, borders that some nodes get past, and single links.
 // Source: Survey.cuts. Boundary: pure; names only. walls.ts gives them shapes.
 import { isWorkloadName } from '../../engine/names';
-import type { Cut } from '../run';
+import type { Cut, NodeView } from '../run';
 
 type Names = readonly string[];
 type Pair = readonly [string, string];
-type Named = readonly { readonly name: string }[];
 type IsCut = (from: string, to: string) => boolean;
 
 export interface Border {
@@ -84,16 +83,19 @@ const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
       .filter(({ from, to }) => from.length > 0 && to.length > 0);
   });
 
-function divide(cuts: readonly Cut[], names: Names): Division {
+function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
   const isCut = cutTest(cuts);
   const isApart: IsCut = (a, b) => isCut(a, b) || isCut(b, a);
   const clients = cuts.flatMap(({ from, to }) => [...from, ...to].filter(isWorkloadName));
   const hidden = (side: Names) => side.filter((name) => clients.some((each) => isApart(each, name))).length;
   const isOneLink = names.length === 2 && hidden(names) !== 1;
-  // Of two equal sides, the one without the clients is walled off.
+  const votes = (side: Names) => side.length - without(side, voters).length;
+  // Of two equal sides, the one with fewer votes, or else the one without the clients, is walled off.
   const sides = isOneLink
     ? [names]
-    : sidesOf(names, isApart).toSorted((a, b) => a.length - b.length || hidden(b) - hidden(a));
+    : sidesOf(names, isApart).toSorted(
+        (a, b) => a.length - b.length || votes(a) - votes(b) || hidden(b) - hidden(a),
+      );
   const walled = sides.slice(0, -1);
   const borders = walled.map((inside): Border => ({
     inside,
@@ -123,11 +125,14 @@ const undivided: Division = { walled: new Set(), borders: [], links: [] };
 const known = new WeakMap<readonly Cut[], { readonly world: string; readonly division: Division }>();
 
 /** `nodes` are all servers and sentinels. */
-export function divisionOf(cuts: readonly Cut[], nodes: Named): Division {
+export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Division {
   if (cuts.length === 0) return undivided;
   const names = nodes.map(({ name }) => name);
-  const [before, world] = [known.get(cuts), names.join()];
-  const division = before?.world === world ? before.division : divide(cuts, names);
+  const voters = nodes.flatMap((node) =>
+    node.role === 'sentinel' || (node.knows > 0 && node.slots.length > 0) ? node.name : [],
+  );
+  const [before, world] = [known.get(cuts), `${names.join()} ${voters.join()}`];
+  const division = before?.world === world ? before.division : divide(cuts, names, voters);
   known.set(cuts, { world, division });
   return division;
 }

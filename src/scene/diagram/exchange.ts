@@ -1,13 +1,14 @@
 // The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
-import { towards } from './geometry';
+import { cutTest } from './cuts';
+import { fenceRadius, towards } from './geometry';
 import type { Layout } from './layout';
 import { straight } from './paths';
 import { pillOf } from './pill';
 import type { Drawn } from './pill';
 import type { Seat } from './seating';
 import type { PillShape, RayKind, RayShape, Tone } from './shapes';
-import type { Exchange, Hop } from './stage';
+import type { Cut, Exchange, Hop } from './stage';
 
 interface Rays {
   readonly rays: RayShape[];
@@ -68,7 +69,7 @@ function rayOf(
 /** The last two nodes that were asked: the one that redirected, and the one that answered. */
 const shownHops = ({ hops }: Exchange) => (isSentOn(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
 
-export function raysOf(exchange: Exchange | null, drawn: Drawn): Rays {
+export function raysOf(exchange: Exchange | null, drawn: Drawn, cuts: readonly Cut[]): Rays {
   if (!exchange) return { rays: [], pills: [] };
   const { layout } = drawn;
   const shown = shownHops(exchange);
@@ -76,6 +77,7 @@ export function raysOf(exchange: Exchange | null, drawn: Drawn): Rays {
   for (const [index, hop] of shown.entries()) {
     const seat = layout.seats.get(hop.to);
     if (!seat) continue;
+    const isSwallowed = hop.answer === '' && cutTest(cuts)(exchange.client, hop.to);
     const kinds = kindsOf(hop, index > 0);
     for (const kind of kinds) {
       const way = isOutward(kind) ? 'there' : 'back';
@@ -87,6 +89,7 @@ export function raysOf(exchange: Exchange | null, drawn: Drawn): Rays {
         server: hop.to,
         past,
         ...rayOf(kind, seat, layout, kinds.length > 1 ? aside : 0),
+        ...(isSwallowed && { to: towards(layout.geometry, seat, fenceRadius(layout.geometry) - 3) }),
       });
     }
   }

@@ -36,6 +36,9 @@ export interface Geometry extends Point {
   readonly client: number;
 }
 
+/** Where a cut between the client and a server is drawn. */
+export const fenceRadius = ({ client, ringInner }: Geometry): number => client + (ringInner - client) * 0.45;
+
 export const slotAngle = (slot: number) => (slot / SLOTS) * TURN;
 
 export const polar = (centre: Point, angle: number, radius: number): Point => ({

@@ -1,7 +1,7 @@
 // One closed line around any set of nodes: a lobe for each row of neighbours, joined by a corridor between ring and track.
 // Boundary: geometry only.
-import { TURN, between, normal, polar } from './geometry';
-import type { Geometry, Point } from './geometry';
+import { TURN, between, distance, normal, polar, towards } from './geometry';
+import type { Circle, Geometry, Point } from './geometry';
 import type { Layout } from './layout';
 
 /** Neighbouring nodes, and the angles before the first and after the last of them. */
@@ -47,7 +47,7 @@ export const marginOf = ({ masterRadius, ring }: Geometry): number =>
 /** A corner of the outline, unrolled: x runs along the circle of the nodes and y outwards. `r` rounds it. */
 type Corner = Point & { readonly r: number };
 
-const stepPx = 10;
+const stepPx = 6;
 
 function roundedThrough(corners: readonly Corner[]): Point[] {
   const near = (corner: Corner, other: Point): Point =>
@@ -56,7 +56,7 @@ function roundedThrough(corners: readonly Corner[]): Point[] {
     const next = corners[(index + 1) % corners.length] ?? corner;
     const [begin, end] = [near(corner, corners.at(index - 1) ?? corner), near(corner, next)];
     const bends = Math.min(10, Math.ceil(Math.abs(begin.x - end.x) / 2) + 1);
-    const steps = Math.ceil(Math.abs(next.x - corner.x) / stepPx);
+    const steps = Math.ceil(distance(corner, next) / stepPx);
     return [
       ...Array.from({ length: bends + 1 }, (_, i) =>
         between(between(begin, corner, i / bends), between(corner, end, i / bends), i / bends),
@@ -69,10 +69,11 @@ function roundedThrough(corners: readonly Corner[]): Point[] {
 /** `lane` of `lanes` keeps the corridors of several outlines apart. */
 export function outlineOf(
   rows: readonly Row[],
-  geometry: Geometry,
+  layout: Layout,
   { lane, lanes }: { lane: number; lanes: number },
 ): Point[] {
-  const { ring, nodes, masterRadius } = geometry;
+  const { geometry, seats, detail } = layout;
+  const { ring, nodes } = geometry;
   const width = (ring * 0.12) / lanes;
   const floor = ring * 1.04 + width * lane;
   const [ceiling, margin] = [floor + width * 0.65, marginOf(geometry)];
@@ -82,8 +83,20 @@ export function outlineOf(
     { x: to * nodes, y: nodes + margin, r: margin * 1.2 },
     { x: to * nodes, y: index === rows.length - 1 ? floor : ceiling, r: margin / 3 },
   ]);
-  return roundedThrough(corners).map(({ x, y }) => {
-    const crown = Math.max(0, Math.cos(x / nodes)) ** 2 * masterRadius * 0.5;
-    return polar(geometry, x / nodes, y + (crown * Math.max(0, y - nodes)) / margin);
+  const members =
+    detail === 'labels' ? rows.flatMap(({ names }) => names.flatMap((name) => seats.get(name) ?? [])) : [];
+  const crowned = members.filter(({ front }) => front);
+  return roundedThrough(corners).map((unrolled) => {
+    const { x, y } = crowned.reduce(pastCrown, polar(geometry, unrolled.x / nodes, unrolled.y));
+    return { x: within(x, layout.width), y: within(y, layout.height) };
   });
+}
+
+/** Between two distant nodes, their circle may leave the stage. */
+const within = (at: number, size: number): number => Math.min(size - 2, Math.max(2, at));
+
+function pastCrown(point: Point, node: Circle): Point {
+  const fromTop = Math.atan2(point.x - node.x, node.y - point.y);
+  const least = node.r * (1.1 + 0.8 * Math.exp(-(fromTop ** 2)));
+  return distance(node, point) < least ? towards(node, point, least) : point;
 }

@@ -92,7 +92,7 @@ export function scene(request: SceneRequest): Scene {
     thread: threadOf(input, layout),
     nodes: nodeShapes({ input, layout, type, measure }),
     walls: wallsOf(input, { client: client?.name ?? null, arrows: links }, drawn),
-    ...clientShapes(exchange, quiet, drawn),
+    ...clientShapes(exchange, quiet, drawn, input.cuts),
     client,
   };
 }

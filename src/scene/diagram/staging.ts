@@ -105,7 +105,7 @@ export function updateStaging(staging: Staging, input: StageInput, wall: number)
       scene: scene({ input, layout, type, head: headOn(layout), exchange, quiet, measure }),
     };
   } else if (exchange !== showcase.shown || quiet !== wasQuiet) {
-    const client = clientShapes(exchange, quiet, { layout, texts: input.texts, type, measure });
+    const client = clientShapes(exchange, quiet, { layout, texts: input.texts, type, measure }, input.cuts);
     staged = { changed: 'client', scene: { ...before, ...client } };
   } else staged = { changed: 'nothing', scene: before };
   staging.scene = staged.scene;

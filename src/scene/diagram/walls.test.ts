@@ -15,7 +15,8 @@ test.for<[string, string[], string]>([
   ['cut n1 -> n2', ['wall link n2 n1, passes "one way"'], ''],
   ['cut n1 | *', ['wall border n1', 'wall fence n1'], 'n1'],
   ['cut n1 | n2 n3; cut n4 n5 n6 | n1', ['wall border n1'], 'n1'],
-  ['cut n1 n2 n3 | n4 n5 n6', ['wall border n1 n2 n3'], 'n1 n2 n3'],
+  ['cut n1 n2 n3 | n4 n5 n6', ['wall border n4 n5 n6'], 'n4 n5 n6'],
+  ['cut n1 n4 n5 w1 | *', ['wall border n1 n4 n5', 'wall fence n2 n3 n6'], 'n1 n4 n5'],
   ['cut n1 n2 n3 w1 | n4 n5 n6', ['wall border n4 n5 n6', 'wall fence n4 n5 n6'], 'n4 n5 n6'],
   ['cut n1 w1 | *', ['wall border n1', 'wall fence n2 n3 n4 n5 n6'], 'n1'],
   ['cut n1 n4 | n2 n3 n5 n6; heal n1 | n2', ['wall border n1 n4', 'wall open n1 n2, open'], ''],
@@ -67,6 +68,7 @@ test('the border of every partition is one line around exactly the smaller side'
   for (const scene of [...scenes, sceneAfter('cluster masters=60 replicas=1 zones=3', 'cut z2 | *')]) {
     const path = scene.walls.flatMap((wall) => (wall.kind === 'fence' ? [] : wall.path)).join('');
     const inside = scene.nodes.filter((node) => encloses(path, node)).map(({ name }) => name);
+    expect(path, 'it stays on the stage').not.toContain('-');
     expect(path.match(/M/g)).toHaveLength(1);
     expect(inside.join(' ')).toBe(walled(scene));
     expect(inside.length * 2).toBeLessThanOrEqual(scene.nodes.length);

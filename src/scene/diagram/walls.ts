@@ -2,7 +2,7 @@
 // cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
 import { cutTest, divisionOf } from './cuts';
 import type { Border } from './cuts';
-import { TURN, overlaps, pathThrough, polar, touchesCircle } from './geometry';
+import { TURN, fenceRadius, overlaps, pathThrough, polar, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
 import { linkPath } from './links';
 import { shownName } from './marks';
@@ -48,7 +48,7 @@ function borderShapes(borders: readonly Border[], input: StageInput, { layout }:
     return {
       kind: border.against ? 'partial' : 'border',
       names: border.inside,
-      path: `${pathThrough(outlineOf(rows, geometry, { lane, lanes: borders.length }))}Z`,
+      path: `${pathThrough(outlineOf(rows, layout, { lane, lanes: borders.length }))}Z`,
       fine: rows.length > mostLobes,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
       signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],
@@ -67,7 +67,7 @@ function linkShape(
   const [from, to] = names.map((name) => layout.seats.get(name));
   if (!from || !to) return [];
   const kind = isCut(from.name, to.name) ? 'cut' : isCut(to.name, from.name) ? 'passes' : 'open';
-  const path = linkPath(from, to, layout.geometry);
+  const path = linkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
   // Half way there may be another node, to which the sign would seem to belong.
   const isClear = (share: number): boolean => {
     const { x, y } = pointAt(path, share);
@@ -95,7 +95,7 @@ function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Dr
   const isCut = cutTest(cuts);
   const names = nodes.flatMap(({ name }) => (isCut(client, name) || isCut(name, client) ? name : []));
   if (names.length === 0) return [];
-  const radius = geometry.client + (geometry.ringInner - geometry.client) * 0.3;
+  const radius = fenceRadius(geometry);
   const rows = rowsOf(names, layout, 0.3);
   const arcs = rows.map(({ from, to }) => {
     const steps = Math.ceil((to - from) * 12);
@@ -131,18 +131,24 @@ function placeWords(
   const angles =
     crossings.length > 0 ? crossings : signs.map(({ x, y }) => Math.atan2(x - geometry.x, geometry.y - y));
   const places = [
+    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
     ...angles.map((angle, index) => {
       const aside = crossings.length > 0 ? (reach(angle + TURN / 4) + 4) / geometry.nodes : 0;
       return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
     }),
-    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
     ...angles.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
   ];
   for (const { x, y } of places) {
     const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
     if (box.left < 0 || box.top < 0 || box.right > width || box.bottom > height) continue;
     if (taken.some((other) => overlaps(box, other))) continue;
-    if ([...seats.values(), { ...geometry, r: geometry.client }].some((each) => touchesCircle(box, each)))
+    if (
+      [
+        ...seats.values(),
+        ...signs.map((sign) => ({ ...sign, r: type.facts })),
+        { ...geometry, r: geometry.client },
+      ].some((each) => touchesCircle(box, each))
+    )
       continue;
     taken.push(box);
     return { x, y };
