@@ -24,5 +24,6 @@ export { isParameter, wrongDirective, wrongInWorld } from './directives';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
 export { keySlot } from './server/keyspace/slot';
-export { firstKey } from './client/keys';
-export { flightsIn, stuckRequest } from './survey/pending';
+export { firstKey, isWrite } from './client/keys';
+export { readSpec } from './server/specs/parse';
+export { stuckRequest } from './survey/pending';

@@ -26,6 +26,7 @@ import {
 import type { Observers, Service } from './survey/observers';
 import type { Action, Flight, Listener, Note } from './record';
 import { withContext } from './survey/noteContext';
+import { flightsIn } from './survey/pending';
 import { survey } from './survey/survey';
 import type { LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';
 import { membersOf, namesOf } from './world/zones';
@@ -60,6 +61,8 @@ export interface Simulation {
   checkpoint(): Checkpoint;
   restore(checkpoint: Checkpoint): void;
   survey(): Survey;
+  /** The messages that are on the wire now. */
+  flights(): readonly Flight[];
   /** Whether the whole ring of a survey is served, at a fraction of its cost. */
   isServed(): boolean;
   /** What clients get now, and for how long they got nothing. */
@@ -137,6 +140,7 @@ export function begin(config: Config, seed: number, kinds: Behaviours, options: 
       observers.onRestored();
     },
     survey: () => survey(held.run, config),
+    flights: () => flightsIn(held.run),
     isServed: () => monitorOf(held.run).blocker === null,
     service: () => service(held),
     read: (reader) => reader({ run: held.run, config }),

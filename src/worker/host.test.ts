@@ -5,6 +5,7 @@ import type { Config, Instant } from '../engine';
 import type { CreateSimulation } from '../runs/timeline';
 import { createFake, refusalOf } from '../runs/timeline/testdata/fake';
 import { createHost } from './host';
+import { FLIGHT_STRIDE } from './protocol';
 import type { Frame, FromWorker, ToWorker } from './protocol';
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
@@ -138,6 +139,7 @@ describe('the host', () => {
     const frame = tick();
     expect(frame).toMatchObject({ at: 5_000_000, reset: true, end: 9_000_000 });
     expect(frame.notes.map(({ at }) => at)).toEqual([2_000_000, 4_000_000]);
+    expect(frame.flights).toHaveLength(FLIGHT_STRIDE); // the message of that very instant
   });
 
   test('replays the last action from just before it', () => {

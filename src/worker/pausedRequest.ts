@@ -1,8 +1,7 @@
 // The request in the middle of a paused picture: a person's last command, else one that is stuck, a redirect, or the latest one.
 // An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
-import { firstKey, keySlot, stuckRequest } from '../engine';
+import { firstKey, isWrite, keySlot, stuckRequest } from '../engine';
 import type { Simulation, Survey } from '../engine';
-import { isWrite } from '../engine/client/keys';
 import type { FollowedHop } from './protocol';
 import { isRedirect } from './requests';
 import type { Request, Requests } from './requests';

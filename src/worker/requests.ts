@@ -1,9 +1,9 @@
 // Follows client requests over their hops. It reads only messages and notes, and is saved with each checkpoint, so it is the same
 // however an instant was reached. Boundary: exchanges.ts and pausedRequest.ts choose the one that is shown.
+import { readSpec } from '../engine';
 import type { ServerMessage } from '../engine';
 import { isWorkloadName } from '../engine/names';
 import type { Flight, Note } from '../engine/record';
-import { readSpec } from '../engine/server/specs/parse';
 import { splitText } from '../runs/transcript/words';
 import type { FollowedHop } from './protocol';
 import type { Places } from './watching';
@@ -45,6 +45,8 @@ const FOLLOWED_AT_MOST = 256;
 const FORGOTTEN_US = 30_000_000;
 const MOST_HOPS = 17;
 const MOST_PROCESSES = 65_536;
+/** In place of the number that a request gets on the wire. */
+const UNSENT = -1;
 const ITEMS_READ = 8;
 const BYTES_READ = 80;
 
@@ -69,6 +71,8 @@ export const isNotable = (hop: FollowedHop): boolean => isRedirect(hop) || hop.h
 const idOf = (client: number, number: number): number => number * MOST_PROCESSES + client;
 const find = ({ own, open }: Requests, id: number): Request | undefined =>
   own?.id === id ? own : open.get(id);
+
+const withLast = ({ hops }: Request, hop: FollowedHop): FollowedHop[] => [...hops.slice(0, -1), hop];
 
 function keep(all: Requests, request: Request): Request {
   all.open.set(request.id, request);
@@ -141,7 +145,7 @@ function onReply(
   const error = reply.type === 'error' ? reply.text : null;
   const how =
     error === null ? 'ok' : error.startsWith('ASK ') ? 'ask' : error.startsWith('MOVED ') ? 'moved' : 'error';
-  const hops = found.hops.with(-1, { ...last, answeredAt: arrivesAt, how, reply: beginning(reply) });
+  const hops = withLast(found, { ...last, answeredAt: arrivesAt, how, reply: beginning(reply) });
   return keep(all, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 
@@ -190,7 +194,7 @@ function onCommand(all: Requests, { n, at, process }: Note, argv: readonly strin
   if (argv.length === 0) return null;
   const client = /^[ct]\d+$/.test(process) ? process : '';
   all.speaker = process;
-  all.own = { id: -n, client, number: -n, argv, hops: [], done: false, cause: n, at };
+  all.own = { id: UNSENT, client, number: UNSENT, argv, hops: [], done: false, cause: n, at };
   return null;
 }
 
@@ -198,7 +202,7 @@ function failed(request: Request, { to, how, at }: { to: string; how: How; at: n
   const last = request.hops.at(-1);
   const hops =
     last?.how === 'waiting'
-      ? request.hops.with(-1, { ...last, how, answeredAt: at })
+      ? withLast(request, { ...last, how, answeredAt: at })
       : [...request.hops.slice(1 - MOST_HOPS), { to, how, askedAt: at, answeredAt: at, reply: null }];
   return { ...request, hops, at };
 }
@@ -242,7 +246,7 @@ function onStaleRead(
   );
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'ok') return null;
-  return keep(all, { ...found, hops: found.hops.with(-1, { ...last, how: 'stale' }), at });
+  return keep(all, { ...found, hops: withLast(found, { ...last, how: 'stale' }), at });
 }
 
 /** An answer may be a report on a thousand nodes, but the page shows one line of it. */

@@ -1,6 +1,5 @@
 // The messages and the request of a frame. While the run plays, they are samples that an eye can follow. When it stands still, they
 // follow from the run and the instant alone. Boundary: hears the run and changes nothing in it.
-import { flightsIn } from '../engine';
 import type { Flight, Note, Simulation, Survey } from '../engine';
 import { createExchanges, offer, playingRequest, reportRequest } from './exchanges';
 import type { Exchanges } from './exchanges';
@@ -70,17 +69,13 @@ export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): 
 /** `exact`: the samples give way to what there is at this instant, and play goes on from that. */
 export function printTraffic(
   traffic: Traffic,
-  simulation: Pick<Simulation, 'now' | 'read' | 'config'>,
+  simulation: Pick<Simulation, 'now' | 'read' | 'config' | 'flights'>,
   { survey, exact }: { readonly survey: Survey; readonly exact: boolean },
 ): Pick<Frame, 'flights' | 'exchanges'> {
   const { now, config } = simulation;
   if (exact) {
     learnPlaces(traffic.places, traffic.names());
-    showExactly(
-      traffic.flights,
-      simulation.read(({ run }) => flightsIn(run)),
-      now,
-    );
+    showExactly(traffic.flights, simulation.flights(), now);
     traffic.exchanges = createExchanges(pausedRequest(traffic.requests, simulation, survey));
   } else if (traffic.jumping) return { flights: new Float64Array(), exchanges: [] };
   const request = exact ? traffic.exchanges.shown : playingRequest(traffic.exchanges);

@@ -14,7 +14,7 @@ export const clientShapes = (
   exchange: Exchange | null,
   quiet: boolean,
   drawn: Drawn,
-  cuts: readonly Cut[],
+  cuts: readonly Cut[] = [],
 ): ClientShapes => ({
   ...raysOf(quiet ? null : exchange, drawn, cuts),
   mark: exchange?.slot == null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },

@@ -2,7 +2,6 @@
 // another order, or from a wrong place, shows. `kill boom` breaks it, `kill n9` is refused.
 import type { ActionRefusal } from '../../../engine/actions/refusals';
 import type { Config } from '../../../engine/config';
-import { createRunState } from '../../../engine/kernel/state';
 import type { Flight, Instant, Listener, Note } from '../../../engine/record';
 import type { Survey } from '../../../engine/survey/view';
 import type { Played } from '../player';
@@ -64,19 +63,18 @@ export function createFake(config: Config, seed: number, options: { listener: Li
     } as unknown as Note);
   };
 
+  function ping(): Flight {
+    const message = { immutable: true, kind: 'ping', bytes: 1, aside: { failing: null }, gossip: [] };
+    const sentAt = state.events * EVERY_US;
+    return { from: 0, to: 1, message, sentAt, arrivesAt: sentAt + 200 } as unknown as Flight;
+  }
+
   function step(until = Infinity): boolean {
     if (nextAt() > until) return false;
     state.now = nextAt();
     state.events++;
     state.mix = mixed(state.mix, state.now);
-    const message = { immutable: true, kind: 'ping', bytes: 1, aside: { failing: null }, gossip: [] };
-    listener?.flight?.({
-      from: 0,
-      to: 1,
-      message,
-      sentAt: state.now,
-      arrivesAt: state.now + 200,
-    } as unknown as Flight);
+    listener?.flight?.(ping());
     if (state.events % NOTE_EVERY === 0) note({ type: 'pfail', about: `n${state.events}`, silence: 0 });
     return true;
   }
@@ -118,8 +116,10 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       blocker: null,
       outages: [],
     }),
-    read: (reader) =>
-      reader({ run: createRunState(seed, { latency: 200, jitter: 0, loss: 0, duplicate: 0 }), config }),
+    flights: () => (state.events > 0 && ping().sentAt + 200 > state.now ? [ping()] : []),
+    read() {
+      throw new Error('a fake cannot be looked into');
+    },
     hash: () => state.mix.toString(16),
     listen(next) {
       listener = next;
