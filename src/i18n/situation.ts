@@ -1,5 +1,5 @@
 // Everything that can be going on in a cluster, as data. The page says it in a short sentence, with a quieter line below it.
-// Boundary: types only; panels/story finds out which one holds.
+// Boundary: types only; scene/story finds out which one holds.
 import type { CopyLoop, Range } from '../engine/survey/view';
 import type { Away, Outage } from './outage';
 
@@ -12,8 +12,14 @@ export interface Said {
 
 export type { Away };
 
-/** The keys that clients cannot read or write meanwhile: all, those of the masters in question, or none. */
-export type Refused = 'all' | 'own' | 'none';
+/** What fails meanwhile: the cluster refuses everything, or all writes; the keys of the masters in question; something else. */
+export type Refused = 'all' | 'writes' | 'own' | 'some' | 'none';
+
+/** A master was busy when the others marked it FAIL. */
+export interface LongCommand {
+  readonly node: string;
+  readonly command: string | null;
+}
 
 /** A cut that is in force. Each side lists its servers and sentinels; an empty side stands for a client. */
 export interface CutLine {
@@ -77,37 +83,56 @@ export type Situation =
   | { readonly type: 'unfed'; readonly node: string; readonly master: string }
   | CutLine
   | Outage
+  | RepeatedCopy
 
   // A master is away, and the others have to agree on it.
-  /** `timeout` is how long they wait, µs, if it is the same for all. */
+  /** `partly`: it still reaches some nodes. `timeout` is how long the others wait, µs, if it is the same for all. */
   | {
       readonly type: 'unnoticed';
       readonly nodes: readonly string[];
       readonly away: Away;
+      readonly partly: boolean;
       readonly timeout: number | null;
       readonly atRisk: number;
     }
-  /** `reached`: clients can still reach it. */
+  /** `atRisk` is 0 unless clients still reach it. */
   | {
       readonly type: 'suspected';
       readonly node: string;
+      readonly how: 'stopped' | 'busy' | 'isolated' | 'partly';
+      readonly command: string | null;
       readonly have: number;
       readonly need: number;
-      readonly reached: boolean;
       readonly atRisk: number;
     }
-  | { readonly type: 'failed'; readonly nodes: readonly string[]; readonly candidate: string | null }
+  | {
+      readonly type: 'failed';
+      readonly nodes: readonly string[];
+      readonly candidate: string | null;
+      readonly busy: boolean;
+    }
+  /** It is marked FAIL, and timing decides whether a replica takes over. */
+  | { readonly type: 'undecided'; readonly node: string; readonly refused: Refused }
+  /** `yes` have voted for the first replica. */
   | {
       readonly type: 'asksVotes';
       readonly nodes: readonly string[];
       readonly masters: readonly string[];
       readonly need: number;
-      /** The nodes that have voted for the first replica, in order. */
       readonly yes: readonly string[];
       readonly refused: Refused;
     }
+  | {
+      readonly type: 'retry';
+      readonly node: string;
+      readonly replica: string;
+      readonly have: number;
+      readonly need: number;
+    }
 
-  // Five reasons why no promotion is coming (with the last one: not yet).
+  // Why no promotion is coming.
+  | { readonly type: 'nobodyLeft' }
+  | { readonly type: 'newAddresses'; readonly nodes: readonly string[]; readonly refused: Refused }
   | {
       readonly type: 'noQuorum';
       readonly nodes: readonly string[];
@@ -115,28 +140,32 @@ export type Situation =
       readonly need: number;
       readonly refused: Refused;
     }
+  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refused: Refused }
   | { readonly type: 'noReplica'; readonly nodes: readonly string[]; readonly refused: Refused }
-  /** `never`: it has not been connected since it started. */
   | {
-      readonly type: 'dataTooOld';
+      readonly type: 'replicaCutOff';
       readonly node: string;
-      readonly replica: string | null;
-      readonly never: boolean;
-    }
-  | { readonly type: 'forbidden'; readonly node: string; readonly replica: string | null }
-  | {
-      readonly type: 'retry';
-      readonly node: string;
-      readonly replica: string | null;
+      readonly replica: string;
       readonly have: number;
       readonly need: number;
+      readonly refused: Refused;
     }
+  /** `never`: it has not been connected since it started. */
+  | { readonly type: 'dataTooOld'; readonly node: string; readonly replica: string; readonly never: boolean }
+  | { readonly type: 'forbidden'; readonly node: string; readonly replica: string }
 
   // What came of it.
-  /** `open`: some slots are not served yet. */
-  | (Cost & { readonly type: 'promoted'; readonly nodes: readonly string[]; readonly open: boolean })
+  /** New masters, while requests still fail: at the `old` master, or else at masters with an outdated table. */
+  | { readonly type: 'switchover'; readonly nodes: readonly string[]; readonly old: string | null }
+  | (Cost & {
+      readonly type: 'promoted';
+      readonly nodes: readonly string[];
+      readonly busy: LongCommand | null;
+    })
   /** It runs and can be reached again, but something is not settled yet. */
-  | { readonly type: 'returning'; readonly node: string; readonly how: Returning }
+  | { readonly type: 'returning'; readonly node: string; readonly how: Returning; readonly refused: Refused }
+  /** `node` claims slots that belong to `master` now. */
+  | { readonly type: 'twoMasters'; readonly node: string; readonly master: string; readonly atRisk: number }
   | (Cost & { readonly type: 'rejoined'; readonly node: string; readonly master: string })
   | (Cost & { readonly type: 'recovered' })
 
@@ -145,41 +174,42 @@ export type Situation =
       readonly type: 'manualFailover';
       readonly node: string;
       readonly master: string;
-      readonly how: 'FAILOVER' | 'FORCE' | 'TAKEOVER';
+      readonly step: 'asked' | 'paused' | 'forced';
+      readonly refused: Refused;
     }
-  /** A manual failover is done. */
+  /** A manual failover is done, or has timed out. */
   | (Cost & { readonly type: 'handedOver'; readonly node: string; readonly master: string })
+  | { readonly type: 'notHandedOver'; readonly node: string; readonly master: string }
   /** Slots move to another master. `from` and `to` are null if there are several. */
   | { readonly type: 'moving'; readonly from: string | null; readonly to: string | null }
-  /** `slots` belonged to this node, which has forgotten the others; `heirs` are its replicas. */
+  /** It has given its last slot to `master`. */
+  | { readonly type: 'drained'; readonly node: string; readonly master: string }
+  /** A master has forgotten the others. A forced failover would promote `heir`. */
   | {
       readonly type: 'reset';
       readonly node: string;
       readonly how: 'soft' | 'hard';
-      readonly heirs: readonly string[];
+      readonly heir: string | null;
     }
-  /** A server was added and has no slots yet. `known`: the cluster has taken it in. */
-  | { readonly type: 'newcomer'; readonly node: string; readonly known: boolean }
+  | { readonly type: 'newcomer'; readonly node: string; readonly step: 'alone' | 'meeting' | 'joined' }
   /** `left` is the master that it followed before, if it changed by itself. */
-  | {
-      readonly type: 'follows';
-      readonly node: string;
-      readonly master: string;
-      readonly left: string | null;
-    }
+  | { readonly type: 'follows'; readonly node: string; readonly master: string; readonly left: string | null }
   /** `learns`: the client remembers the new place of the key. */
   | {
       readonly type: 'redirected';
       readonly by: string;
       readonly to: string;
       readonly how: 'MOVED' | 'ASK';
+      readonly slot: number;
       readonly learns: boolean;
     }
 
-  // Smaller problems.
-  | { readonly type: 'stale'; readonly node: string }
+  // Other problems.
+  /** They run, and some node suspects them. */
+  | { readonly type: 'doubted'; readonly nodes: readonly string[] }
+  | { readonly type: 'unsynced'; readonly node: string; readonly master: string }
   | { readonly type: 'copying'; readonly node: string; readonly master: string }
-  /** Replicas are away; `masters` go on without them, and `alone` without any replica. */
+  /** Nodes without slots are away; `masters` go on without them, and `alone` without any replica. */
   | {
       readonly type: 'replicaAway';
       readonly nodes: readonly string[];
@@ -187,14 +217,13 @@ export type Situation =
       readonly masters: readonly string[];
       readonly alone: boolean;
     }
-  /** These masters refuse writes, because too few replicas keep up with them. */
-  | { readonly type: 'refusing'; readonly nodes: readonly string[] }
-  /** These nodes answer CLUSTERDOWN; `everywhere`: all running nodes do. */
+  /** These masters answer CLUSTERDOWN; `everywhere`: for all slots; `reads`: also to reads. */
   | {
       readonly type: 'clusterDown';
-      readonly why: 'uncovered' | 'minority';
+      readonly why: 'uncovered' | 'minority' | 'waiting';
       readonly nodes: readonly string[];
       readonly everywhere: boolean;
+      readonly reads: boolean;
     };
 
 export type SituationOf<K extends Situation['type']> = Extract<Situation, { readonly type: K }>;

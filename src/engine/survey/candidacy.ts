@@ -3,7 +3,7 @@
 import type { SeenNode } from '../checkers/world';
 import { CLOCK_BASE_MS, myMaster, quorum } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
-import { FAIL, hasFlag, knows } from '../cluster/table';
+import { FAIL, hasFlag, isVoter, knows } from '../cluster/table';
 import type { Instant } from '../kernel/time';
 import { replicaLink } from '../server';
 import { nodeTimeoutUs } from './bus';
@@ -42,6 +42,12 @@ function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
   const have = count(null);
   if (attempt !== null || quorum(replica.cluster) !== need) return { state: 'uncertain' };
   if (have >= need) return null;
+  // A master that has not heard of its own replacement still votes.
+  const believed = failure.masters.filter(
+    ({ cluster }) => isVoter(cluster.table, cluster.id) && isVoter(replica.cluster.table, cluster.id),
+  );
+  if (believed.filter((voter) => voter !== owner && bus(replica, voter) === null).length >= need)
+    return { state: 'uncertain' };
   // Votes may be on their way, and gossip introduces unknown nodes.
   const hasJustAsked = failure.run.now - toInstant(election.startsAt) < ELECTION_DELAY / 2;
   if ((isAsking(failure, replica) && hasJustAsked) || have + count('slowLink') + count('unknown') >= need)

@@ -19,6 +19,8 @@ import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
 import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, staleness, totals } from './observers';
+import { nodeTimeoutUs } from './bus';
+import { downBecause, slotMoves } from './duties';
 import { toInstant } from './candidacy';
 import { outlook } from './outlook';
 import { highestClaims, rangesByOwner } from './ring';
@@ -68,8 +70,8 @@ function observe(run: RunState, config: Config): Survey {
   const doubts = doubtsOf(nodes);
   const cut = cutProcesses(run.paths);
   const byId = new Map(nodes.map((each) => [each.node.cluster.id, each]));
-  const claimsOf = ownClaims();
-  const views = nodes.map((each) => viewOf(run, each, { byId, claims, claimsOf, doubts, cut, config }));
+  const whole = { byId, claims, claimsOf: ownClaims(), doubts, cut, moves: slotMoves(run, nodes), config };
+  const views = nodes.map((each) => viewOf(run, each, whole));
   return {
     nodes: views,
     sentinels: [],
@@ -142,6 +144,9 @@ const blank: ServerView = {
   slots: [],
   claims: null,
   clusterState: 'ok',
+  downBecause: null,
+  movesSlotsTo: null,
+  nodeTimeout: 0,
   knows: 0,
   suspectedBy: [],
   suspicions: 0,
@@ -253,6 +258,7 @@ interface Whole {
   /** The slots that a node claims by its own table. */
   claimsOf(seen: SeenNode): readonly Range[];
   readonly doubts: ReadonlyMap<number, Doubt>;
+  readonly moves: ReadonlyMap<number, number>;
   readonly cut: ReadonlySet<number>;
   readonly config: Config;
 }
@@ -275,6 +281,9 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
     slots: held ?? [],
     claims: status === 'dead' || sameRanges(own, held ?? []) ? null : own,
     clusterState: cluster.state,
+    downBecause: downBecause(each),
+    movesSlotsTo: run.processes[whole.moves.get(index) ?? -1]?.name ?? null,
+    nodeTimeout: nodeTimeoutUs(each),
     knows: cluster.table.members.ids.length,
     suspectedBy: doubt?.by ?? [],
     suspicions: doubt?.voters ?? 0,

@@ -14,6 +14,7 @@ import {
   lineIsCut,
   lossOf,
   names,
+  repeatedCopy,
   replicaIsAway,
   some,
   waiting,
@@ -23,12 +24,21 @@ const STEADY = 'Every slot was served all the time.';
 
 const masters = (n: number): string => some(n, 'master', 'masters');
 
-/** "Until then the cluster refuses all reads and writes." */
-function refusal(until: string, refused: Refused, gone: readonly string[]): string {
+const USABLE = 'Every key can still be used.';
+
+const sentences = (...parts: readonly string[]): string => parts.filter(Boolean).join(' ');
+const busyWith = (command: string | null): string => (command ? `busy with ${command}` : 'busy');
+
+/** "The cluster refuses all reads and writes." */
+function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
-  return refused === 'all'
-    ? `${until} the cluster refuses all reads and writes.`
-    : `${until} the keys of ${names(gone, 'masters')} cannot be read or written.`;
+  const what = {
+    all: 'the cluster refuses all reads and writes.',
+    writes: 'the cluster refuses all writes.',
+    own: `the keys of ${names(gone, 'masters')} cannot be read or written.`,
+    some: 'some requests fail.',
+  }[refused];
+  return capital(sentences(when, what));
 }
 
 function sharing({ masters: owners, replicas, each }: SituationOf<'quiet'>): string {
@@ -41,15 +51,22 @@ function sharing({ masters: owners, replicas, each }: SituationOf<'quiet'>): str
   return `${capital(some(replicas, 'replica follows', 'replicas follow'))} them. ${asking}`;
 }
 
-function missing({ nodes, timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
-  if (open > 0) return `The other nodes have not noticed yet. ${atRisk(open)}`;
+function missing({ nodes, partly, timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
+  const unaware = `${partly ? 'They' : 'The other nodes'} have not noticed yet.`;
+  if (open > 0) return `${unaware} ${atRisk(open)}`;
   const wait = timeout === null ? 'the node timeout' : waiting(timeout);
   const them = nodes.length === 1 ? 'it' : 'them';
-  return `The other nodes have not noticed yet. After ${wait} without an answer they suspect ${them}.`;
+  return `${unaware} After ${wait} without an answer they suspect ${them}.`;
 }
 
-function suspicion({ have, need, reached, atRisk: open }: SituationOf<'suspected'>): string {
-  if (reached && open > 0) return `Clients still reach it. ${atRisk(open)}`;
+function silence({ node, how, command }: SituationOf<'suspected'>): string {
+  if (how === 'partly') return `Other masters cannot reach ${node}`;
+  if (how === 'busy') return `${node} is ${busyWith(command)} and does not answer`;
+  return `${node} does not answer${how === 'isolated' ? ' the other nodes' : ''}`;
+}
+
+function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
+  if (open > 0) return `Clients still reach it. ${atRisk(open)}`;
   if (have === 0)
     return `No master suspects it yet. ${capital(masters(need))} must agree that it has failed.`;
   const so = `${capital(some(have, 'master suspects', 'masters suspect'))} it.`;
@@ -60,14 +77,14 @@ function suspicion({ have, need, reached, atRisk: open }: SituationOf<'suspected
 
 function voting({ nodes, masters: gone, need, yes, refused }: SituationOf<'asksVotes'>): string {
   const rule = `${capital(masters(need))} must say yes`;
-  if (nodes.length > 1) return `${rule} to each of them. ${refusal('Until then', refused, gone)}`;
-  if (yes.length === 0) return `${rule}. ${refusal('Until then', refused, gone)}`;
-  return yes.length === 1 ? `${rule}. ${yes[0]} just did.` : `${rule}. ${capital(few(yes.length))} have.`;
+  if (nodes.length > 1) return `${rule} to each of them. ${refusal(refused, gone, 'Meanwhile')}`;
+  if (yes.length === 0) return `${rule}. ${refusal(refused, gone, 'Meanwhile')}`;
+  return yes.length === 1 ? `${rule}. ${yes[0]} already did.` : `${rule}. ${capital(few(yes.length))} have.`;
 }
 
 const returns = {
-  claims: 'It still thinks it is a master. The others are about to correct it.',
-  doubted: 'The other nodes have not accepted it again yet.',
+  claims: 'It was replaced, but still thinks it is a master.',
+  doubted: 'Not all nodes have accepted it again yet.',
   waits: 'It waits a moment for news from the others before it serves its keys.',
 } as const;
 
@@ -87,12 +104,12 @@ export const situations: SituationTexts = {
         ? `Slot ${range[0]} has no master`
         : `${range ? `Slots ${rangeText(range)}` : `${number(count)} slots`} have no master`,
     line:
-      refused === 'all'
-        ? 'Until every slot has one, the cluster refuses all reads and writes.'
+      refused === 'all' || refused === 'writes'
+        ? refusal(refused)
         : 'Keys that belong there cannot be read or written.',
   }),
   lagging: ({ replicas, masters: ahead }) => ({
-    headline: `${does(replicas, 'falls', 'fall', 'replicas')} behind ${names(ahead, 'masters')}`,
+    headline: `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(ahead, 'masters')}`,
     line: `If ${ahead.length === 1 ? ahead[0] : 'a master'} fails now, its latest writes may be lost.`,
   }),
 
@@ -102,57 +119,97 @@ export const situations: SituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  repeatedCopy,
 
-  unnoticed: (gone) => ({ headline: isAway(gone.nodes, gone.away), line: missing(gone) }),
-  suspected: (suspect) => ({
-    headline: `${suspect.node} does not answer${suspect.reached ? ' the other nodes' : ''}`,
-    line: suspicion(suspect),
+  unnoticed: (gone) => ({
+    headline: `${isAway(gone.nodes, gone.away, 'masters')}${gone.partly ? ' from other masters' : ''}`,
+    line: missing(gone),
   }),
-  failed: ({ nodes, candidate }) => ({
+  suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
+  failed: ({ nodes, candidate, busy }) => ({
     headline: `The masters agree: ${does(nodes, 'has', 'have')} failed`,
-    line: candidate
-      ? `Its replica ${candidate} is about to ask for votes.`
-      : `${nodes.length === 1 ? 'Its' : 'Their'} replicas are about to ask for votes.`,
+    line: sentences(
+      busy ? 'It is only busy, but they cannot tell.' : '',
+      `${candidate ? `Its replica ${candidate}` : `A replica${nodes.length > 1 ? ' of each' : ''}`} is about to ask for votes.`,
+    ),
+  }),
+  undecided: ({ node, refused }) => ({
+    headline: `${node} is marked as failed`,
+    line: sentences('No replica has taken over.', refusal(refused, [node])),
   }),
   asksVotes: (election) => ({
     headline: `${does(election.nodes, 'asks', 'ask', 'replicas')} for votes`,
     line: voting(election).trim(),
   }),
+  nobodyLeft: () => ({
+    headline: 'No node is running',
+    line: 'All requests fail, and no node is left to take over.',
+  }),
+  newAddresses: ({ nodes, refused }) => ({
+    headline: `${does(nodes, 'has a new address', 'have new addresses')}`,
+    line: sentences('They look for each other at the old ones.', refusal(refused)),
+  }),
   noQuorum: ({ nodes, have, need, refused }) => ({
     headline: `${names(nodes, 'masters')} cannot be replaced`,
-    line: [
-      `That takes the votes of ${masters(need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
-      refused === 'all' ? 'The cluster refuses all reads and writes.' : '',
-    ]
-      .join(' ')
-      .trim(),
+    line: sentences(
+      `That takes the ${need === 1 ? 'vote' : 'votes'} of ${masters(need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
+      refusal(refused, nodes),
+    ),
+  }),
+  minority: ({ nodes, refused }) => ({
+    headline: `${names(nodes, 'masters')} cannot reach a majority`,
+    line: sentences('Too few masters can agree on a failover.', refusal(refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
     headline: `No replica can replace ${names(nodes, 'masters')}`,
-    line:
-      refusal(`Until ${nodes.length === 1 ? 'it returns' : 'they return'},`, refused, nodes) ||
-      'If it fails, its keys cannot be used until it is back.',
+    line: sentences(
+      `${nodes.length === 1 ? 'It has' : 'They have'} no running replica.`,
+      refusal(refused, nodes),
+    ),
+  }),
+  replicaCutOff: ({ node, replica, have, need, refused }) => ({
+    headline: `${replica} cannot replace ${node}`,
+    line: sentences(
+      `It needs the votes of ${some(need, 'other master', 'other masters')}, and reaches ${have === 0 ? 'none' : `only ${few(have)}`}.`,
+      refusal(refused, [node]),
+    ),
   }),
   dataTooOld: ({ node, replica, never }) => ({
-    headline: `${replica ?? 'The replica'} may not replace ${node}`,
+    headline: `${replica} may not replace ${node}`,
     line: never
-      ? `It has not reached ${node} since it started, so its data may be old.`
+      ? `It has not synced with ${node} yet, so its data may be old.`
       : `It was without ${node} for too long: its data is too old.`,
   }),
   forbidden: ({ node, replica }) => ({
-    headline: `${replica ?? 'The replica'} may not replace ${node}`,
+    headline: `${replica} may not replace ${node}`,
     line: 'Its setting cluster-replica-no-failover keeps it from asking for votes.',
   }),
   retry: ({ replica, have, need }) => ({
-    headline: `${replica ?? 'The replica'} did not get enough votes`,
+    headline: `${replica} did not get enough votes`,
     line: `It got ${few(have)} of ${few(need)} in time. It will ask again.`,
   }),
 
-  promoted: ({ nodes, open, ...cost }) => ({
+  switchover: ({ nodes, old }) => ({
     headline: does(nodes, 'is the new master', 'are new masters', 'replicas'),
-    line: open ? 'The other masters serve again as soon as they hear of it.' : costOf(cost, STEADY),
+    line: old
+      ? `A client still tries ${old}, which does not take its writes.`
+      : 'Masters with an outdated slot table still refuse requests.',
   }),
-  returning: ({ node, how }) => ({ headline: `${node} is back`, line: returns[how] }),
+  promoted: ({ nodes, busy, ...cost }) => ({
+    headline: does(nodes, 'is the new master', 'are new masters', 'replicas'),
+    line: sentences(
+      busy?.node ? `${busy.node} was ${busyWith(busy.command)} for too long.` : '',
+      costOf(cost, STEADY),
+    ),
+  }),
+  returning: ({ node, how, refused }) => ({
+    headline: `${node} is back`,
+    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : refusal(refused)),
+  }),
+  twoMasters: ({ node, master, atRisk: open }) => ({
+    headline: `${node} and ${master} claim the same slots`,
+    line: sentences(`${node} has not heard that it was replaced.`, open > 0 ? atRisk(open) : ''),
+  }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${node} is a replica of ${master} now`,
     line: `${master} had replaced it. ${cost.lost || cost.atRisk > 0 ? lossOf(cost) : `It copies what ${master} has.`}`,
@@ -162,40 +219,57 @@ export const situations: SituationTexts = {
     line: costOf(cost, STEADY),
   }),
 
-  manualFailover: ({ node, master, how }) => ({
-    headline: `${node} takes over from ${master}`,
+  manualFailover: ({ node, master, step, refused }) => ({
+    headline: `${node} is told to take over from ${master}`,
     line:
-      how === 'FAILOVER'
-        ? `${master} takes no writes until ${node} has caught up.`
-        : `It was told to, and does not wait for ${master}.`,
+      step === 'paused'
+        ? `${master} holds back writes, so that ${node} can catch up and be elected.`
+        : sentences(
+            step === 'forced'
+              ? `It needs votes, but does not wait for ${master}.`
+              : `It has asked ${master} to pause its writes.`,
+            refusal(refused, [master]),
+          ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
     headline: `${node} is the new master`,
-    line: `It was told to take over from ${master}. ${lossOf(cost)}`.trim(),
+    line: `It was told to take over from ${master}. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+  }),
+  notHandedOver: ({ node, master }) => ({
+    headline: 'The manual failover has timed out',
+    line: `${node} is still a replica of ${master}.`,
+  }),
+  drained: ({ node, master }) => ({
+    headline: `${node} has given all its slots away`,
+    line: `It is now a replica of ${master}, which got the last one.`,
   }),
   moving: ({ from, to }) => ({
     headline: from && to ? `Slots move from ${from} to ${to}` : 'Slots move between masters',
     line: 'Every key can still be used. If a key has moved already, its client is redirected (ASK).',
   }),
-  reset: ({ node, how, heirs: [heir] }) => ({
+  reset: ({ node, how, heir }) => ({
     headline: how === 'hard' ? `${node} starts over as a new node` : `${node} has forgotten the cluster`,
-    line: [
+    line: sentences(
       how === 'hard'
-        ? 'It has a new ID and no slots.'
-        : 'It has no slots, but the others still think it does.',
-      heir ? `${heir} takes over only when told: CLUSTER FAILOVER FORCE.` : 'No replica can take over.',
-    ].join(' '),
+        ? 'Its old slots are not served.'
+        : 'It serves no slots, but others still think it does.',
+      heir ? `CLUSTER FAILOVER FORCE lets ${heir} take over.` : '',
+    ),
   }),
-  newcomer: ({ node, known }) => ({
-    headline: known ? `${node} has joined the cluster` : `${node} is not part of the cluster`,
-    line: known
-      ? 'It has no slots yet, so it serves no keys.'
-      : 'It is empty and knows no other node. CLUSTER MEET adds it.',
-  }),
+  newcomer: ({ node, step }) =>
+    step === 'alone'
+      ? {
+          headline: `${node} is not part of the cluster`,
+          line: 'It knows no other node. CLUSTER MEET introduces it.',
+        }
+      : {
+          headline: `${node} ${step === 'joined' ? 'has joined the cluster' : 'tries to meet another node'}`,
+          line: 'It has no slots yet, so it serves no keys.',
+        },
   follows: ({ node, master, left }) => ({
     headline: `${node} is a replica of ${master} now`,
     line: left
-      ? `${master} had no replica left, and ${left} can spare one.`
+      ? `${master} seemed to have no replica left, so it came over from ${left}.`
       : `It was told to, and copies what ${master} has.`,
   }),
   redirected: ({ by, to, how, learns }) =>
@@ -208,12 +282,16 @@ export const situations: SituationTexts = {
           headline: `Wrong server: ${by} sends the client to ${to}`,
           line: learns
             ? `The client remembers this and asks ${to} directly next time.`
-            : `${to} has the key. A cluster client would ask there and remember it.`,
+            : `${to} owns the key's slot. A cluster client would ask there and remember it.`,
         },
 
-  stale: ({ node }) => ({
-    headline: `A client read an old value from ${node}`,
-    line: `${node} has not received the latest write yet.`,
+  doubted: ({ nodes }) => ({
+    headline: does(nodes, 'runs, but is suspected', 'run, but are suspected'),
+    line: USABLE,
+  }),
+  unsynced: ({ node, master }) => ({
+    headline: `${node} waits to sync with ${master}`,
+    line: `It gets no new writes meanwhile. ${USABLE}`,
   }),
   copying: ({ node, master }) => ({
     headline: `${node} copies all data from ${master}`,
@@ -223,20 +301,16 @@ export const situations: SituationTexts = {
     headline: left.length === 0 ? isAway(nodes, away) : replicaIsAway(nodes, away),
     line:
       left.length === 0
-        ? `${nodes.length === 1 ? 'It' : 'They'} served no slots, so every key can still be used.`
-        : `Every key can still be used. ${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`,
+        ? `${nodes.length === 1 ? 'It owns' : 'They own'} no slots, so every key can still be used.`
+        : `${USABLE} ${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`,
   }),
-  refusing: ({ nodes }) => ({
-    headline: `${does(nodes, 'refuses', 'refuse', 'masters')} writes`,
-    line: 'Too few replicas keep up (min-replicas-to-write).',
-  }),
-  clusterDown: ({ why, nodes, everywhere }) => ({
-    headline: everywhere
-      ? 'The cluster refuses all reads and writes'
-      : `${does(nodes, 'refuses', 'refuse', 'masters')} all reads and writes`,
+  clusterDown: ({ why, nodes, everywhere, reads }) => ({
+    headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes`,
     line:
       why === 'uncovered'
-        ? `${everywhere ? 'There is' : nodes.length === 1 ? 'It knows' : 'They know'} no working master for some slots.`
-        : 'A master stops when it cannot reach a majority of the masters.',
+        ? `${everywhere ? 'Its masters know' : nodes.length === 1 ? 'It knows' : 'They know'} no working master for some slots.`
+        : why === 'minority'
+          ? 'A master stops when it has lost contact with the majority of masters.'
+          : 'After a start or a loss of contact, a master waits a moment before it serves.',
   }),
 };

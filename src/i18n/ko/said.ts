@@ -19,8 +19,8 @@ const ends: Readonly<Record<Away, string>> = {
 };
 
 /** n1이 강제 종료됐습니다 */
-export const isAway = (nodes: readonly string[], away: Away): string =>
-  `${josa(names(nodes), '이/가')} ${ends[away]}`;
+export const isAway = (nodes: readonly string[], away: Away, noun = '노드'): string =>
+  `${josa(names(nodes, noun), '이/가')} ${ends[away]}`;
 
 export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
   `${nodes.length > 3 ? '' : '레플리카 '}${josa(names(nodes, '레플리카'), '이/가')} ${ends[away]}`;

@@ -5,16 +5,35 @@ import { josa } from '../josa';
 import type { Refused, SituationOf } from '../situation';
 import { number } from './format';
 import { outage } from './outages';
-import { atRisk, costOf, isAway, lineIsCut, lossOf, names, replicaIsAway, waiting } from './said';
+import {
+  atRisk,
+  costOf,
+  isAway,
+  lineIsCut,
+  lossOf,
+  names,
+  repeatedCopy,
+  replicaIsAway,
+  waiting,
+} from './said';
 
 const STEADY = '서비스 중단은 없었습니다.';
 
-/** 그때까지 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
-function refusal(until: string, refused: Refused, gone: readonly string[]): string {
+const USABLE = '모든 키를 읽고 쓸 수 있습니다.';
+
+const sentences = (...parts: readonly string[]): string => parts.filter(Boolean).join(' ');
+const work = (command: string | null): string => (command ? `${command} 명령` : '긴 작업');
+
+/** 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
+function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
-  return refused === 'all'
-    ? `${until} 클러스터는 모든 키의 읽기와 쓰기를 거부합니다.`
-    : `${until} ${josa(names(gone, '마스터'), '이/가')} 맡던 키는 읽고 쓸 수 없습니다.`;
+  const what = {
+    all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
+    writes: '클러스터는 모든 쓰기를 거부합니다.',
+    own: `${names(gone, '마스터')}의 키는 읽고 쓸 수 없습니다.`,
+    some: '일부 요청이 실패합니다.',
+  }[refused];
+  return sentences(when, what);
 }
 
 function sharing({ masters, replicas, each }: SituationOf<'quiet'>): string {
@@ -32,8 +51,14 @@ function missing({ timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
   return `다른 노드는 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : soon}`;
 }
 
-function suspicion({ have, need, reached, atRisk: open }: SituationOf<'suspected'>): string {
-  if (reached && open > 0) return `클라이언트 연결은 유지됩니다. ${atRisk(open)}`;
+function silence({ node, how, command }: SituationOf<'suspected'>): string {
+  if (how === 'partly') return `다른 마스터가 ${josa(node, '과/와')} 통신할 수 없습니다`;
+  if (how === 'busy') return `${josa(node, '이/가')} ${work(command)} 때문에 응답하지 못합니다`;
+  return `${josa(node, '이/가')} ${how === 'isolated' ? '다른 노드에 ' : ''}응답하지 않습니다`;
+}
+
+function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
+  if (open > 0) return `클라이언트 연결은 유지됩니다. ${atRisk(open)}`;
   return have < need
     ? `마스터 ${need}대가 장애로 판단하면 FAIL로 확정됩니다.`
     : `마스터 ${have}대가 장애로 판단했습니다. 서로 확인하면 FAIL로 확정됩니다.`;
@@ -41,16 +66,16 @@ function suspicion({ have, need, reached, atRisk: open }: SituationOf<'suspected
 
 function voting({ nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>): string {
   const rule = `${nodes.length > 1 ? '각각 ' : ''}마스터 ${need}대의 표가 필요합니다.`;
-  if (yes.length === 0 || nodes.length > 1) return `${rule} ${refusal('그때까지', refused, masters)}`;
+  if (yes.length === 0 || nodes.length > 1) return `${rule} ${refusal(refused, masters, '그동안')}`;
   return yes.length === 1
-    ? `${rule} ${josa(yes[0] ?? '', '이/가')} 방금 찬성했습니다.`
+    ? `${rule} ${josa(yes[0] ?? '', '이/가')} 찬성했습니다.`
     : `${rule} 지금까지 ${yes.length}표를 받았습니다.`;
 }
 
 const returns = {
-  claims: '아직 자신을 마스터로 인식합니다. 곧 다른 노드에서 최신 정보를 받습니다.',
-  doubted: '다른 노드가 아직 장애 표시를 해제하지 않았습니다.',
-  waits: '다른 노드의 최신 정보를 받은 뒤 서비스를 재개합니다.',
+  claims: '다른 노드가 승격됐지만 아직 자신을 마스터로 인식합니다.',
+  doubted: '아직 장애 표시를 해제하지 않은 노드가 있습니다.',
+  waits: '서비스를 재개하기 전에 다른 노드의 최신 정보를 잠시 기다립니다.',
 } as const;
 
 export const situations: SituationTexts = {
@@ -68,12 +93,10 @@ export const situations: SituationTexts = {
   unowned: ({ count, range, refused }) => ({
     headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 마스터가 없습니다`,
     line:
-      refused === 'all'
-        ? '모든 슬롯을 할당할 때까지 클러스터는 모든 키의 읽기와 쓰기를 거부합니다.'
-        : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
+      refused === 'all' || refused === 'writes' ? refusal(refused) : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
   lagging: ({ replicas, masters }) => ({
-    headline: `${josa(names(replicas, '레플리카'), '이/가')} ${names(masters, '마스터')}보다 뒤처져 있습니다`,
+    headline: `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, '마스터')} 사이의 연결 상태가 나쁩니다`,
     line: `지금 ${masters.length === 1 ? masters[0] : '마스터'}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`,
   }),
 
@@ -83,69 +106,128 @@ export const situations: SituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  repeatedCopy,
 
-  unnoticed: (gone) => ({ headline: isAway(gone.nodes, gone.away), line: missing(gone) }),
-  suspected: (suspect) => ({
-    headline: `${josa(suspect.node, '이/가')} ${suspect.reached ? '다른 노드에 ' : ''}응답하지 않습니다`,
-    line: suspicion(suspect),
+  unnoticed: (gone) => ({
+    headline: gone.partly
+      ? `${josa(names(gone.nodes), '이/가')} 다른 마스터와 단절됐습니다`
+      : isAway(gone.nodes, gone.away, '마스터'),
+    line: missing(gone),
   }),
-  failed: ({ nodes, candidate }) => ({
+  suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
+  failed: ({ nodes, candidate, busy }) => ({
     headline: `${names(nodes)} 장애가 FAIL로 확정됐습니다`,
-    line: `${josa(candidate ? `레플리카 ${candidate}` : '레플리카', '이/가')} 곧 투표를 요청합니다.`,
+    line: sentences(
+      busy ? '작업 중일 뿐이지만 장애와 구별되지 않습니다.' : '',
+      `${josa(candidate ? `레플리카 ${candidate}` : '레플리카', '이/가')} 곧 투표를 요청합니다.`,
+    ),
+  }),
+  undecided: ({ node, refused }) => ({
+    headline: `${josa(node, '이/가')} FAIL로 표시됐습니다`,
+    line: sentences('승격된 레플리카가 없습니다.', refusal(refused, [node])),
   }),
   asksVotes: (election) => ({
     headline: `${josa(names(election.nodes, '레플리카'), '이/가')} 투표를 요청합니다`,
     line: voting(election).trim(),
   }),
+  nobodyLeft: () => ({
+    headline: '실행 중인 노드가 없습니다',
+    line: '모든 요청이 실패하고, 승격할 노드도 없습니다.',
+  }),
+  newAddresses: ({ nodes, refused }) => ({
+    headline: `${names(nodes)}의 주소가 바뀌었습니다`,
+    line: sentences('서로 이전 주소로 연결을 시도합니다.', refusal(refused)),
+  }),
   noQuorum: ({ nodes, have, need, refused }) => ({
     headline: `${names(nodes, '마스터')} 페일오버가 불가능합니다`,
-    line: [
+    line: sentences(
       `과반수인 마스터 ${need}대의 표가 필요한데, 투표할 수 있는 마스터${have === 0 ? '가 없습니다' : `는 ${have}대뿐입니다`}.`,
-      refused === 'all' ? '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.' : '',
-    ]
-      .join(' ')
-      .trim(),
+      refusal(refused, nodes),
+    ),
+  }),
+  minority: ({ nodes, refused }) => ({
+    headline: `${josa(names(nodes, '마스터'), '이/가')} 과반수와 통신할 수 없습니다`,
+    line: sentences('페일오버에 합의할 마스터도 부족합니다.', refusal(refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
     headline: `${josa(names(nodes, '마스터'), '을/를')} 대신할 레플리카가 없습니다`,
-    line: refusal('복구될 때까지', refused, nodes) || '장애가 나면 복구될 때까지 키를 읽고 쓸 수 없습니다.',
+    line: refusal(refused, nodes) || '실행 중인 레플리카가 있어야 페일오버할 수 있습니다.',
+  }),
+  replicaCutOff: ({ node, replica, have, need, refused }) => ({
+    headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
+    line: sentences(
+      `다른 마스터 ${need}대의 표가 필요한데, ${have === 0 ? '한 대와도 통신할 수 없습니다' : `${have}대와만 통신됩니다`}.`,
+      refusal(refused, [node]),
+    ),
   }),
   dataTooOld: ({ node, replica, never }) => ({
-    headline: `${josa(replica ?? '레플리카', '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
+    headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: never
-      ? `시작한 뒤로 ${node}에 연결된 적이 없어 데이터가 오래됐을 수 있습니다.`
+      ? `아직 ${josa(node, '과/와')} 동기화하지 못해 데이터가 오래됐을 수 있습니다.`
       : `${josa(node, '과/와')} 연결이 너무 오래 끊겨 최신 데이터가 없습니다.`,
   }),
   forbidden: ({ node, replica }) => ({
-    headline: `${josa(replica ?? '레플리카', '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
+    headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: 'cluster-replica-no-failover 설정 때문에 투표를 요청하지 않습니다.',
   }),
   retry: ({ replica, have, need }) => ({
-    headline: `${josa(replica ?? '레플리카', '이/가')} 과반수를 얻지 못했습니다`,
-    line: `필요한 ${need}표 중 ${have === 0 ? '한 표도 받지 못했습니다' : `${have}표만 받았습니다`}. 곧 다시 투표를 요청합니다.`,
+    headline: `${josa(replica, '이/가')} 과반수를 얻지 못했습니다`,
+    line: `필요한 ${need}표 중 ${have === 0 ? '한 표도 받지 못했습니다' : `${have}표만 받았습니다`}. 대기한 뒤 다시 투표를 요청합니다.`,
   }),
 
-  promoted: ({ nodes, open, ...cost }) => ({
+  switchover: ({ nodes, old }) => ({
     headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
-    line: open ? '다른 마스터도 승격 알림을 받으면 서비스를 재개합니다.' : costOf(cost, STEADY),
+    line: old
+      ? `아직 ${old}에 요청하는 클라이언트는 쓰기를 할 수 없습니다.`
+      : '슬롯 정보가 갱신되지 않은 마스터는 아직 요청을 거부합니다.',
   }),
-  returning: ({ node, how }) => ({ headline: `${josa(node, '이/가')} 복귀했습니다`, line: returns[how] }),
+  promoted: ({ nodes, busy, ...cost }) => ({
+    headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
+    line: sentences(
+      busy?.node ? `${busy.node}의 ${work(busy.command)}이 너무 오래 걸렸습니다.` : '',
+      costOf(cost, STEADY),
+    ),
+  }),
+  returning: ({ node, how, refused }) => ({
+    headline: `${josa(node, '이/가')} 복귀했습니다`,
+    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : refusal(refused)),
+  }),
+  twoMasters: ({ node, master, atRisk: open }) => ({
+    headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
+    line: sentences(
+      `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`,
+      open > 0 ? atRisk(open) : '',
+    ),
+  }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
     line: `그사이 ${josa(master, '이/가')} 마스터로 승격됐습니다. ${cost.lost || cost.atRisk > 0 ? lossOf(cost) : `${master}의 데이터를 복제합니다.`}`,
   }),
   recovered: (cost) => ({ headline: '모든 키를 읽고 쓸 수 있습니다', line: costOf(cost, STEADY) }),
 
-  manualFailover: ({ node, master, how }) => ({
-    headline: `${josa(node, '이/가')} ${master}의 마스터 역할을 넘겨받습니다`,
+  manualFailover: ({ node, master, step, refused }) => ({
+    headline: `${master}에서 ${josa(node, '으로/로')} 수동 페일오버 중입니다`,
     line:
-      how === 'FAILOVER'
-        ? `${josa(node, '이/가')} 이전 쓰기를 모두 복제할 때까지 ${josa(master, '은/는')} 새 쓰기를 보류합니다.`
-        : `명령에 따라 ${josa(master, '을/를')} 기다리지 않고 진행합니다.`,
+      step === 'paused'
+        ? `${josa(node, '이/가')} 복제를 마치고 선출될 수 있도록 ${josa(master, '은/는')} 새 쓰기를 보류합니다.`
+        : sentences(
+            step === 'forced'
+              ? `투표는 필요하지만 ${josa(master, '을/를')} 기다리지는 않습니다.`
+              : `${master}에 쓰기 보류를 요청했습니다.`,
+            refusal(refused, [master]),
+          ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
     headline: `${josa(node, '이/가')} 새 마스터가 됐습니다`,
-    line: `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${lossOf(cost)}`.trim(),
+    line: `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+  }),
+  notHandedOver: ({ node, master }) => ({
+    headline: '수동 페일오버가 시한 안에 끝나지 않았습니다',
+    line: `${josa(node, '은/는')} 그대로 ${master}의 레플리카입니다.`,
+  }),
+  drained: ({ node, master }) => ({
+    headline: `${josa(node, '이/가')} 슬롯을 모두 넘겼습니다`,
+    line: `마지막 슬롯을 받은 ${master}의 레플리카가 됐습니다.`,
   }),
   moving: ({ from, to }) => ({
     headline:
@@ -154,38 +236,38 @@ export const situations: SituationTexts = {
         : '슬롯이 마스터 사이에서 이동하고 있습니다',
     line: '그동안에도 모든 키를 읽고 쓸 수 있습니다. 이미 옮겨진 키는 ASK로 안내합니다.',
   }),
-  reset: ({ node, how, heirs: [heir] }) => ({
+  reset: ({ node, how, heir }) => ({
     headline:
       how === 'hard'
         ? `${josa(node, '이/가')} 새 노드로 초기화됐습니다`
         : `${josa(node, '이/가')} 클러스터 정보를 지웠습니다`,
-    line: [
+    line: sentences(
       how === 'hard'
-        ? 'ID가 새로 바뀌었고 맡은 슬롯이 없습니다.'
-        : '맡은 슬롯이 없지만 다른 노드는 아직 마스터로 인식합니다.',
-      heir
-        ? `${josa(heir, '은/는')} CLUSTER FAILOVER FORCE 명령을 실행해야 마스터가 됩니다.`
-        : '대신할 레플리카가 없습니다.',
-    ].join(' '),
+        ? '이전에 맡던 슬롯은 서비스되지 않습니다.'
+        : '슬롯을 처리하지 않지만 다른 노드는 아직 담당 마스터로 인식합니다.',
+      heir ? `CLUSTER FAILOVER FORCE 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다.` : '',
+    ),
   }),
-  newcomer: ({ node, known }) => ({
-    headline: known
-      ? `${josa(node, '이/가')} 클러스터에 추가됐습니다`
-      : `${josa(node, '은/는')} 클러스터에 속해 있지 않습니다`,
-    line: known
-      ? '아직 맡은 슬롯이 없어 처리할 키가 없습니다.'
-      : '데이터도, 연결된 노드도 없습니다. CLUSTER MEET 명령으로 추가합니다.',
-  }),
+  newcomer: ({ node, step }) =>
+    step === 'alone'
+      ? {
+          headline: `${josa(node, '은/는')} 클러스터에 속해 있지 않습니다`,
+          line: '노드 목록에 다른 노드가 없습니다. CLUSTER MEET 명령으로 추가합니다.',
+        }
+      : {
+          headline: `${josa(node, '이/가')} ${step === 'joined' ? '클러스터에 추가됐습니다' : '다른 노드에 연결을 시도합니다'}`,
+          line: '아직 맡은 슬롯이 없어 처리할 키가 없습니다.',
+        },
   follows: ({ node, master, left }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
     line: left
-      ? `${master}에 남은 레플리카가 없어, 레플리카가 여럿인 ${left}에서 옮겨 왔습니다.`
+      ? `${master}에 남은 레플리카가 없다고 판단해 ${left}에서 옮겨 왔습니다.`
       : `명령에 따라 ${master}의 데이터를 복제합니다.`,
   }),
   redirected: ({ by, to, how, learns }) =>
     how === 'ASK'
       ? {
-          headline: `이 키는 ${josa(to, '으로/로')} 옮겨졌습니다`,
+          headline: `이 키는 ${to}에 요청해야 합니다`,
           line: `슬롯이 이동하는 중이라 ${josa(by, '이/가')} ASK로 ${josa(to, '을/를')} 알려 줍니다. 클라이언트는 이번 요청만 ${to}에 보냅니다.`,
         }
       : {
@@ -193,9 +275,13 @@ export const situations: SituationTexts = {
           line: `${josa(by, '이/가')} MOVED로 ${josa(to, '을/를')} 알려 줍니다. ${learns ? `클라이언트는 이를 기억해 다음부터 ${to}에 바로 요청합니다.` : `클러스터 클라이언트는 ${to}에 다시 요청합니다.`}`,
         },
 
-  stale: ({ node }) => ({
-    headline: `클라이언트가 ${node}에서 오래된 값을 읽었습니다`,
-    line: `${josa(node, '이/가')} 아직 최신 쓰기를 복제하지 못했습니다.`,
+  doubted: ({ nodes }) => ({
+    headline: `${josa(names(nodes), '은/는')} 실행 중이지만 장애 의심 상태입니다`,
+    line: USABLE,
+  }),
+  unsynced: ({ node, master }) => ({
+    headline: `${josa(node, '이/가')} ${josa(master, '과/와')}의 동기화를 기다립니다`,
+    line: `그동안 새 쓰기는 복제되지 않습니다. ${USABLE}`,
   }),
   copying: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
@@ -208,15 +294,13 @@ export const situations: SituationTexts = {
           headline: replicaIsAway(nodes, away),
           line: `서비스 영향은 없지만, ${names(masters, '마스터')}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
         },
-  refusing: ({ nodes }) => ({
-    headline: `${josa(names(nodes, '마스터'), '이/가')} 쓰기를 거부합니다`,
-    line: '연결된 레플리카가 min-replicas-to-write 설정보다 적습니다.',
-  }),
-  clusterDown: ({ why, nodes, everywhere }) => ({
-    headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 키의 읽기와 쓰기를 거부합니다`,
+  clusterDown: ({ why, nodes, everywhere, reads }) => ({
+    headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,
     line:
       why === 'uncovered'
-        ? '정상 마스터가 없는 슬롯이 있습니다.'
-        : '마스터는 과반수와 통신할 수 없으면 서비스를 멈춥니다.',
+        ? '정상 마스터가 없는 슬롯이 있다고 판단합니다.'
+        : why === 'minority'
+          ? '마스터는 과반수와 통신이 끊기면 서비스를 멈춥니다.'
+          : '시작하거나 다시 연결된 마스터는 잠시 기다린 뒤 요청을 처리합니다.',
   }),
 };

@@ -48,6 +48,7 @@ const ours: Readonly<Record<string, string>> = {
   cause: 'diskStalled',
   fails: 'both',
   unsuitable: 'priority',
+  refused: 'all',
   why: 'unreplicated',
 };
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;

@@ -1,5 +1,4 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
-import { isFault } from '../../engine/actions/notes';
 import type { Away, Cost, CutLine } from '../../i18n';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from '../run';
 import { hasSeat } from '../../engine/names';
@@ -36,12 +35,6 @@ type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 
 export const latest = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
-
-/** The notes since the last fault or repair. */
-export function sinceFault(notes: readonly Note[]): readonly Note[] {
-  const fault = notes.findLastIndex(isFault);
-  return notes.slice(fault + 1);
-}
 
 /** Whether something was taken away. After an added server or a changed message there is nothing to recover from. */
 export const isLoss = ({ type }: Note): boolean =>
@@ -89,16 +82,3 @@ export function isSlow(name: string, notes: readonly Note[], master?: string | n
   );
   return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
 }
-
-/** A timeout from redis.conf or sentinel.conf, in µs; null once a person has changed it by a command. */
-export function waitOf(
-  { run, notes }: Known,
-  setting: 'cluster-node-timeout' | 'down-after-milliseconds',
-): number | null {
-  const isChanged = notes.some((note) => wordsOf(note).toLowerCase().includes(setting));
-  return isChanged ? null : run.config[setting] * 1000;
-}
-
-/** The command of a note that a person has typed or sent. */
-export const wordsOf = (note: Note): string =>
-  note.type === 'command' ? note.argv.join(' ') : note.type === 'typed' ? note.line : '';

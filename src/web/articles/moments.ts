@@ -75,6 +75,7 @@ function watch({ config, seed }: SeededWorld, { note: record }: Listener): Watch
   const notes: Note[] = [];
   const traffic = createTraffic(() => simulation.processes);
   const listener: Listener = {
+    withContext: true,
     note(note) {
       record?.(note);
       markNote(strip, note);

@@ -6,7 +6,7 @@ import { peerAddress } from '../../../../src/engine/cluster/links';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { hasFlag, isVoter, knows } from '../../../../src/engine/cluster/table';
 import type { Screen } from '../../screens';
-import { isBlocked } from '../headlines/truth';
+import { isBlocked, processOf, serviceOf } from '../headlines/truth';
 import { coming, horizon } from './future';
 
 export const allNodes = ({ run }: Screen): SeenNode[] => nodesOf(run.simulation.state);
@@ -68,3 +68,37 @@ export const willAsk = (screen: Screen, replicas: readonly SeenNode[], within: n
     ({ type, process }) => type === 'electionStarted' && replicas.some(({ name }) => name === process),
     within,
   ) !== null;
+
+export const claims = ({ cluster }: SeenNode, slot: number): boolean =>
+  ownerOf(cluster.ownership, slot) === cluster.id;
+
+const epochOf = ({ cluster }: SeenNode): number => cluster.table.configEpoch[cluster.id] ?? 0;
+
+/** The nodes that claim its first slot under a config epoch that is no lower. */
+export function successorsOf(screen: Screen, node: SeenNode): SeenNode[] {
+  const { ownership, id } = node.cluster;
+  const slot = ownership.firsts[ownership.owners.indexOf(id)];
+  if (slot === undefined) return [];
+  return allNodes(screen).filter(
+    (other) => other.name !== node.name && claims(other, slot) && epochOf(other) >= epochOf(node),
+  );
+}
+
+/** By the ring, which is the observer's one definition of an owner. */
+export const isOwner = (screen: Screen, name: string): boolean =>
+  serviceOf(screen).some(({ owner }) => owner === name);
+
+export const votersBesides = (screen: Screen, master: string): SeenNode[] =>
+  running(screen).filter((node) => node.name !== master && hasSlots(node) && isOwner(screen, node.name));
+
+/** Some running node counts so many masters as a majority. */
+export const isMajority = (screen: Screen, need: number): boolean =>
+  running(screen).some(
+    ({ cluster }) => need === 1 + (new Set(cluster.ownership.owners.filter(Boolean)).size >> 1),
+  );
+
+export const isIsolated = (screen: Screen, name: string): boolean =>
+  running(screen).every((other) => other.name === name || isApart(screen, name, other.name));
+
+export const isBusy = (screen: Screen, name: string): boolean =>
+  processOf(screen, name).busyUntil >= screen.run.simulation.now;

@@ -25,6 +25,7 @@ export function* play({ config, seed = 7, acts = [], until }: Played): Generator
   const strip = createStrip();
   const notes: Note[] = [];
   const listener = {
+    withContext: true,
     note(note: Note): void {
       markNote(strip, note);
       if (isShown(note, sentence)) notes.push(note);

@@ -1,0 +1,57 @@
+// The shape of a claim about a cluster's headline, and the clauses that many of them share.
+import type { Note } from '../../../../src/engine';
+import type { Refused, Situation, SituationOf } from '../../../../src/i18n/situation';
+import type { Screen } from '../../screens';
+import { isAllServed, serviceOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { hasSlots, running } from './nodes';
+
+export interface Claim<S> {
+  /** The sentence tells of a missing master or of failing requests. Any other one is false while requests fail. */
+  readonly alarms?: true;
+  now(said: S, screen: Screen): Clauses;
+  /** What it predicts or rules out. */
+  later?(said: S, screen: Screen): Clauses;
+}
+
+export type Claims = { readonly [K in Situation['type']]: Claim<SituationOf<K>> };
+
+export function refusedClauses(refused: Refused, masters: readonly string[], screen: Screen): Clauses {
+  const ring = serviceOf(screen);
+  const isDown =
+    ring.every(({ blocker }) => blocker) &&
+    running(screen).every(
+      (node) => !hasSlots(node) || node.cluster.state === 'fail' || masters.includes(node.name),
+    );
+  const holds = {
+    all: isDown && ring.every(({ readBlocker }) => readBlocker),
+    writes: isDown,
+    own:
+      masters.length > 0 &&
+      ring.every(
+        ({ owner, blocker, readBlocker }) => !masters.includes(owner ?? '') || (blocker && readBlocker),
+      ),
+    some: !isAllServed(screen),
+    none: isAllServed(screen),
+  };
+  return { [`the requests that fail are: ${refused}`]: holds[refused] };
+}
+
+export const lastNote = <K extends Note['type']>({ run }: Screen, process: string, ...types: readonly K[]) =>
+  run.notes.findLast(
+    (note): note is Extract<Note, { readonly type: K }> =>
+      note.process === process && (types as readonly string[]).includes(note.type),
+  );
+
+/** The notes that have led to this one, itself included. */
+export function ancestryOf({ run }: Screen, note: Note | undefined, depth: number): Note[] {
+  const causesOf = (each: Note, left: number): Note[] => [
+    each,
+    ...(left === 0
+      ? []
+      : each.causes
+          .flatMap((n) => run.notes.findLast((one) => one.n === n) ?? [])
+          .flatMap((cause) => causesOf(cause, left - 1))),
+  ];
+  return note ? causesOf(note, depth) : [];
+}

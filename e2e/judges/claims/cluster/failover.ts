@@ -1,0 +1,247 @@
+// The claims of sentences about a missing master: how far its replacement has come, or why none comes.
+import { FAIL, FAILING } from '../../../../src/engine/cluster/table';
+import { replicaLink } from '../../../../src/engine/server';
+import type { Screen } from '../../screens';
+import { riskClauses } from '../headlines/cost';
+import { endedAs, isAllServed, serviceOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { lastNote, refusedClauses } from './claim';
+import type { Claims } from './claim';
+import { horizon } from './future';
+import {
+  flaggedBy,
+  follows,
+  hasOldAddress,
+  hasSlots,
+  isApart,
+  isBusy,
+  isIsolated,
+  isMajority,
+  isOwner,
+  nodeOf,
+  replicasOf,
+  running,
+  votersBesides,
+  willAsk,
+  willBe,
+  willBeReplaced,
+} from './nodes';
+
+const stay = (masters: readonly string[], screen: Screen): Clauses => ({
+  'no replica takes over': masters.every((master) => !willBeReplaced(screen, master)),
+});
+
+const isFailed = (screen: Screen, name: string): boolean => flaggedBy(screen, name, FAIL).length > 0;
+
+/** Nobody speaks of replacing a master that is well. */
+const missed = (masters: readonly string[], screen: Screen): Clauses => ({
+  'other masters miss it': masters.every((name) => {
+    const master = nodeOf(screen, name);
+    const isLost = running(screen).some(
+      (other) =>
+        other.name !== name && (isApart(screen, name, other.name) || hasOldAddress(screen, other, master)),
+    );
+    return (
+      isOwner(screen, name) &&
+      (master.status !== 'up' || isLost || flaggedBy(screen, name, FAILING).length > 0)
+    );
+  }),
+});
+
+export const failoverClaims = {
+  unnoticed: {
+    alarms: true,
+    now: ({ nodes, away, partly, timeout, atRisk }, screen) => ({
+      'they are away in that way': nodes.every((name) => {
+        if (away !== 'cutOff') return endedAs(screen, name, away);
+        return partly
+          ? running(screen).some((other) => hasSlots(other) && isApart(screen, name, other.name))
+          : isIsolated(screen, name);
+      }),
+      'no node suspects them': nodes.every((name) => flaggedBy(screen, name, FAILING).length === 0),
+      'that is the timeout':
+        timeout === null ||
+        running(screen).every(
+          ({ name, server }) =>
+            nodes.includes(name) || server.parameters['cluster-node-timeout'] * 1000 === timeout,
+        ),
+      ...(atRisk > 0 && riskClauses(atRisk, screen)),
+    }),
+    later: ({ nodes }, screen) => ({
+      'they get suspected': nodes.every((name) => willBe(screen, 'pfail', name)),
+    }),
+  },
+  suspected: {
+    alarms: true,
+    now: ({ node, how, have, need, atRisk }, screen) => ({
+      ...missed([node], screen),
+      'it is silent in that way': {
+        stopped: nodeOf(screen, node).status !== 'up',
+        busy: isBusy(screen, node),
+        isolated: isIsolated(screen, node),
+        partly: nodeOf(screen, node).status === 'up',
+      }[how],
+      'so many masters suspect it': flaggedBy(screen, node, FAILING).filter(hasSlots).length === have,
+      'that is the majority': isMajority(screen, need),
+      'it is not failed yet': !isFailed(screen, node),
+      ...(atRisk > 0 && { 'clients reach it': isAllServed(screen), ...riskClauses(atRisk, screen) }),
+    }),
+    later: ({ node }, screen) => ({ 'they agree': willBe(screen, 'fail', node) }),
+  },
+  failed: {
+    alarms: true,
+    now: ({ nodes, candidate, busy }, screen) => ({
+      'they are marked FAIL': nodes.every((name) => isFailed(screen, name)),
+      'that is its replica': candidate === null || nodes.every((name) => follows(screen, candidate, name)),
+      'it is only busy':
+        !busy || nodes.every((name) => isBusy(screen, name) && nodeOf(screen, name).status === 'up'),
+    }),
+    later: ({ nodes, candidate }, screen) => ({
+      'a replica asks soon': nodes.every((name) =>
+        willAsk(
+          screen,
+          candidate ? [nodeOf(screen, candidate)] : replicasOf(screen, name),
+          horizon(screen, 2, 4),
+        ),
+      ),
+    }),
+  },
+  undecided: {
+    alarms: true,
+    now: ({ node, refused }, screen) => ({
+      'it is marked FAIL': isFailed(screen, node),
+      'it still owns slots': isOwner(screen, node),
+      ...refusedClauses(refused, [node], screen),
+    }),
+  },
+  asksVotes: {
+    alarms: true,
+    now({ nodes, masters, need, yes, refused }, screen) {
+      const started = nodes.map((name) =>
+        lastNote(screen, name, 'electionStarted', 'electionExpired', 'promoted', 'restarted'),
+      );
+      const votes = screen.run.notes.flatMap((note) =>
+        note.type === 'voteCounted' && note.process === nodes[0] && note.n > (started[0]?.n ?? 0)
+          ? note.from
+          : [],
+      );
+      return {
+        'they are replicas of these masters': nodes.every((name, i) =>
+          follows(screen, name, masters[i] ?? ''),
+        ),
+        'their elections are open': started.every((note) => note?.type === 'electionStarted'),
+        'that is the majority': isMajority(screen, need),
+        'these have voted': votes.join() === yes.join(),
+        ...refusedClauses(refused, masters, screen),
+      };
+    },
+  },
+  retry: {
+    alarms: true,
+    now({ replica, have, need }, screen) {
+      const end = lastNote(screen, replica, 'electionStarted', 'electionExpired');
+      return {
+        'its election expired with these votes':
+          end?.type === 'electionExpired' && end.votes === have && end.needed === need && have < need,
+      };
+    },
+    later: ({ node }, screen) => ({
+      'there is another election': willAsk(screen, replicasOf(screen, node), horizon(screen, 4, 8)),
+    }),
+  },
+  nobodyLeft: {
+    alarms: true,
+    now: (_, screen) => ({
+      'no node runs': running(screen).length === 0,
+      'all requests fail': serviceOf(screen).every(({ blocker, readBlocker }) => blocker && readBlocker),
+    }),
+  },
+  newAddresses: {
+    alarms: true,
+    now: ({ nodes, refused }, screen) => ({
+      'another of them has an old address of each': nodes.every((name) =>
+        nodes.some(
+          (other) => other !== name && hasOldAddress(screen, nodeOf(screen, other), nodeOf(screen, name)),
+        ),
+      ),
+      ...refusedClauses(refused, [], screen),
+    }),
+  },
+  noQuorum: {
+    alarms: true,
+    now: ({ nodes, have, need, refused }, screen) => ({
+      ...missed(nodes, screen),
+      'so many can vote': nodes.every((name) => votersBesides(screen, name).length === have),
+      'that is less than the majority': have < need && isMajority(screen, need),
+      ...refusedClauses(refused, nodes, screen),
+    }),
+    later: ({ nodes }, screen) => stay(nodes, screen),
+  },
+  minority: {
+    alarms: true,
+    now: ({ nodes, refused }, screen) => ({
+      'each reaches no majority': nodes.every((name) => {
+        const node = nodeOf(screen, name);
+        const reached = votersBesides(screen, name).filter(
+          (other) => !isApart(screen, name, other.name) && !hasOldAddress(screen, node, other),
+        );
+        return 2 * (reached.length + 1) <= new Set(node.cluster.ownership.owners.filter(Boolean)).size;
+      }),
+      ...refusedClauses(refused, nodes, screen),
+    }),
+    later: ({ nodes }, screen) => stay(nodes, screen),
+  },
+  noReplica: {
+    alarms: true,
+    now: ({ nodes, refused }, screen) => ({
+      ...missed(nodes, screen),
+      'no replica of them runs': nodes.every((name) => replicasOf(screen, name).length === 0),
+      ...refusedClauses(refused, nodes, screen),
+    }),
+    later: ({ nodes }, screen) => stay(nodes, screen),
+  },
+  replicaCutOff: {
+    alarms: true,
+    now: ({ node, replica, have, need, refused }, screen) => ({
+      ...missed([node], screen),
+      'it reaches so many voters':
+        votersBesides(screen, node).filter(
+          (voter) =>
+            !isApart(screen, replica, voter.name) &&
+            !(
+              hasOldAddress(screen, voter, nodeOf(screen, replica)) &&
+              hasOldAddress(screen, nodeOf(screen, replica), voter)
+            ),
+        ).length === have,
+      'that is less than the majority': have < need && isMajority(screen, need),
+      ...refusedClauses(refused, [node], screen),
+    }),
+    later: ({ node }, screen) => stay([node], screen),
+  },
+  dataTooOld: {
+    alarms: true,
+    now({ node, replica, never }, screen) {
+      const { server } = nodeOf(screen, replica);
+      const { lastInteraction, downSince } = replicaLink(server);
+      const heard = lastInteraction ?? downSince;
+      const limit =
+        server.parameters['cluster-replica-validity-factor'] *
+        server.parameters['cluster-node-timeout'] *
+        1000;
+      return {
+        ...missed([node], screen),
+        'that is its replica': follows(screen, replica, node),
+        'its data is too old':
+          limit > 0 && (heard === null ? never : !never && screen.run.simulation.now - heard > limit),
+      };
+    },
+  },
+  forbidden: {
+    alarms: true,
+    now: ({ node, replica }, screen) => ({
+      ...missed([node], screen),
+      'it has that setting': nodeOf(screen, replica).server.parameters['cluster-replica-no-failover'],
+    }),
+    later: ({ node }, screen) => stay([node], screen),
+  },
+} satisfies Partial<Claims>;

@@ -1,0 +1,39 @@
+// The judge of headlines and quiet lines in clusters.
+import type { Said, Situation } from '../../../../src/i18n';
+import { situationOf } from '../../../../src/scene/story/situation';
+import type { Screen } from '../../screens';
+import type { ClaimJudge, Statement } from '../claim';
+import { outageKind, outageKinds } from '../headlines/outage';
+import { firstFalse, isAllServed } from '../headlines/truth';
+import type { Claim, Claims } from './claim';
+import { failoverClaims } from './failover';
+import { isCommandPending } from './future';
+import { outcomeClaims } from './outcome';
+import { serviceClaims } from './service';
+
+const claims: Claims = { ...failoverClaims, ...outcomeClaims, ...serviceClaims };
+
+/** Causes that a cluster does not have, or tells in a sentence of its own. */
+const elsewhere = ['outage', ...['noSentinel', 'readOnly', 'masterDown', 'noOwner'].map(outageKind)];
+
+export function statementOf(said: Situation, screen: Screen): Statement {
+  const claim = claims[said.type] as Claim<Situation>;
+  return {
+    kind: said.type === 'outage' ? outageKind(said.cause) : said.type,
+    text({ situations }) {
+      const { headline, line } = (situations[said.type] as (of: Situation) => Said)(said);
+      return `${headline} / ${line}`;
+    },
+    check: () =>
+      firstFalse({ ...claim.now(said, screen), 'clients are served': claim.alarms ?? isAllServed(screen) }),
+    ...(claim.later &&
+      !isCommandPending(screen) && { checkInFork: () => firstFalse(claim.later?.(said, screen) ?? {}) }),
+  };
+}
+
+export const clusterJudge: ClaimJudge = {
+  name: 'cluster',
+  deployments: ['cluster'],
+  kinds: [...Object.keys(claims), ...outageKinds].filter((kind) => !elsewhere.includes(kind)),
+  statements: (screen) => [statementOf(situationOf(screen.look), screen)],
+};

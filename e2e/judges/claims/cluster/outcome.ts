@@ -1,0 +1,238 @@
+// The claims of sentences about what has happened, and about what people do to a cluster.
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import { FAILING, isVoter } from '../../../../src/engine/cluster/table';
+import { isOperating } from '../../../../src/engine/actions/operator';
+import { actionOf } from '../../randomRun';
+import { fork } from '../../screens';
+import type { Screen } from '../../screens';
+import { costClauses, riskClauses } from '../headlines/cost';
+import { isAllServed, processOf, serviceOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { ancestryOf, lastNote, refusedClauses } from './claim';
+import type { Claims } from './claim';
+import {
+  allNodes,
+  claims,
+  flaggedBy,
+  follows,
+  hasSlots,
+  isApart,
+  isOwner,
+  nodeOf,
+  running,
+  successorsOf,
+} from './nodes';
+
+const newMasters = (nodes: readonly string[], screen: Screen): Clauses => ({
+  'they were promoted, and run as masters': nodes.every((name) => {
+    const node = nodeOf(screen, name);
+    return (
+      lastNote(screen, name, 'promoted', 'demoted')?.type === 'promoted' &&
+      node.status === 'up' &&
+      hasSlots(node) &&
+      isOwner(screen, name)
+    );
+  }),
+});
+
+const copies = (node: string, master: string, screen: Screen): Clauses => ({
+  'it is a replica of that master': follows(screen, node, master),
+  'it can copy it': nodeOf(screen, master).status === 'up' && !isApart(screen, node, master),
+});
+
+const knowsNobody = (screen: Screen, name: string): boolean =>
+  nodeOf(screen, name).cluster.table.members.ids.length === 1;
+
+export const outcomeClaims = {
+  switchover: {
+    alarms: true,
+    now: ({ nodes, old }, screen) => ({
+      ...newMasters(nodes, screen),
+      'writes fail at a former master':
+        old === null ||
+        (!isOwner(screen, old) && serviceOf(screen).some(({ blocker }) => blocker?.node === old)),
+      'a master with an outdated table refuses':
+        old !== null ||
+        running(screen).some(
+          ({ cluster }) =>
+            cluster.state === 'fail' &&
+            serviceOf(screen).some(
+              ({ first, owner }) =>
+                owner && ownerOf(cluster.ownership, first) !== nodeOf(screen, owner).cluster.id,
+            ),
+        ),
+    }),
+  },
+  promoted: {
+    now(said, screen) {
+      const { nodes, busy } = said;
+      const suspicions = busy
+        ? ancestryOf(screen, lastNote(screen, nodes[0] ?? '', 'promoted'), 8).filter(
+            (note) => note.type === 'pfail' && note.about === busy.node,
+          )
+        : [];
+      const sent = JSON.stringify(screen.run.timeline).toUpperCase();
+      return {
+        ...newMasters(nodes, screen),
+        ...costClauses(said, screen),
+        'the old master was suspected while it was busy with that':
+          !busy ||
+          (sent.includes(busy.command ?? '') &&
+            suspicions.some(({ at }) => at <= processOf(screen, busy.node).busyUntil)),
+      };
+    },
+  },
+  returning: {
+    alarms: true,
+    now({ node, how, refused }, screen) {
+      const seen = nodeOf(screen, node);
+      const wasAway = screen.run.notes.some((note) =>
+        note.type === 'cut'
+          ? [...note.from, ...note.to].includes(node)
+          : note.process === node && ['restarted', 'thawed'].includes(note.type),
+      );
+      const unsettled = {
+        claims: hasSlots(seen) && !isOwner(screen, node),
+        doubted: flaggedBy(screen, node, FAILING).length > 0,
+        waits: hasSlots(seen) && seen.cluster.state === 'fail',
+      };
+      return {
+        'it was away, and is back':
+          wasAway &&
+          seen.status === 'up' &&
+          running(screen).every(({ name }) => !isApart(screen, node, name)),
+        [`it is unsettled: ${how}`]: unsettled[how],
+        ...refusedClauses(refused, [], screen),
+      };
+    },
+  },
+  twoMasters: {
+    now: ({ node, master, atRisk }, screen) => ({
+      'the other has the newer claim': successorsOf(screen, nodeOf(screen, node)).some(
+        ({ name }) => name === master,
+      ),
+      ...riskClauses(atRisk, screen),
+    }),
+  },
+  rejoined: {
+    now: (said, screen) => ({
+      ...copies(said.node, said.master, screen),
+      'it was demoted after that promotion':
+        (lastNote(screen, said.node, 'demoted')?.n ?? 0) >
+        (lastNote(screen, said.master, 'promoted')?.n ?? Infinity),
+      ...costClauses(said, screen),
+    }),
+  },
+  manualFailover: {
+    alarms: true,
+    now: ({ node, master, step, refused }, screen) => ({
+      'it tries to take over': follows(screen, node, master) && nodeOf(screen, node).cluster.attempt !== null,
+      'the command had that option':
+        (lastNote(screen, node, 'manualFailoverStarted')?.how === 'FORCE') === (step === 'forced'),
+      'the master holds back writes':
+        step !== 'paused' || nodeOf(screen, master).server.pauses.has('failover'),
+      ...refusedClauses(refused, [master], screen),
+    }),
+  },
+  handedOver: {
+    now(said, screen) {
+      const [order, promoted] = [
+        lastNote(screen, said.node, 'manualFailoverStarted'),
+        lastNote(screen, said.node, 'promoted'),
+      ];
+      const gaveUp = lastNote(screen, said.node, 'manualFailoverTimedOut')?.n ?? 0;
+      return {
+        ...newMasters([said.node], screen),
+        'it was told to': order?.master === said.master && (gaveUp < order.n || gaveUp > (promoted?.n ?? 0)),
+        ...costClauses(said, screen),
+      };
+    },
+  },
+  notHandedOver: {
+    now: ({ node, master }, screen) => ({
+      'its attempt timed out':
+        lastNote(screen, node, 'manualFailoverStarted', 'manualFailoverTimedOut')?.type ===
+        'manualFailoverTimedOut',
+      'it is still that replica':
+        follows(screen, node, master) && lastNote(screen, node, 'manualFailoverStarted')?.master === master,
+    }),
+  },
+  moving: {
+    now({ from, to }, screen) {
+      const { state } = screen.run.simulation;
+      const nameOf = (id: number) => state.processes[state.claims.get(id) ?? -1]?.name;
+      const open = allNodes(screen).flatMap(({ name, cluster }) => [
+        ...[...cluster.migrating.values()].map(({ peer }) => `${name} ${nameOf(peer)}`),
+        ...[...cluster.importing.values()].map(({ peer }) => `${nameOf(peer)} ${name}`),
+      ]);
+      const isOpen = from === null ? open.length > 0 : open.includes(`${from} ${to}`);
+      return {
+        'a slot is open between them, or redis-cli is between two slots': isOpen || isOperating(state),
+      };
+    },
+  },
+  drained: {
+    now: ({ node, master }, screen) => ({
+      ...copies(node, master, screen),
+      'a command moved its last slot': ancestryOf(screen, lastNote(screen, node, 'demoted'), 3).some(
+        ({ type }) => type === 'slotsAssigned' || type === 'epochBumped',
+      ),
+    }),
+  },
+  reset: {
+    alarms: true,
+    now({ node, how }, screen) {
+      const { index, cluster } = nodeOf(screen, node);
+      const ids = [...screen.run.simulation.state.claims].flatMap(([id, at]) =>
+        at === index && (id === cluster.id) === (how === 'soft') ? id : [],
+      );
+      return {
+        'it knows no node and has no slot': knowsNobody(screen, node) && !hasSlots(nodeOf(screen, node)),
+        'others still give it slots': running(screen).some((other) =>
+          ids.some((id) => isVoter(other.cluster.table, id)),
+        ),
+        'requests fail': !isAllServed(screen),
+      };
+    },
+    later({ heir }, screen): Clauses {
+      if (heir === null) return {};
+      const copy = fork(screen);
+      copy.simulation.act(actionOf(`node ${heir} CLUSTER FAILOVER FORCE`));
+      return {
+        'the command promotes it':
+          copy.waitFor(({ type, process }) => type === 'promoted' && process === heir, 5_000_000) !== null,
+      };
+    },
+  },
+  newcomer: {
+    now: ({ node, step }, screen) => ({
+      'it runs without slots': nodeOf(screen, node).status === 'up' && !hasSlots(nodeOf(screen, node)),
+      'it knows others, unless it is alone': knowsNobody(screen, node) === (step === 'alone'),
+      'it is in a handshake': step !== 'meeting' || nodeOf(screen, node).cluster.table.handshakes.size > 0,
+    }),
+  },
+  follows: {
+    now({ node, master, left }, screen) {
+      const note = lastNote(screen, node, 'replicates', 'replicaMigrated');
+      return {
+        ...copies(node, master, screen),
+        'that is why':
+          note?.type === 'replicaMigrated' ? note.from === left : note?.why === 'told' && left === null,
+      };
+    },
+  },
+  redirected: {
+    now: ({ by, to, how, slot }, screen) => ({
+      'it gave that answer': screen.run.notes.some(
+        (note) =>
+          note.type === 'redirected' &&
+          note.process === by &&
+          note.to === to &&
+          note.how === how &&
+          note.slot === slot,
+      ),
+      'the target owns or imports the slot':
+        how === 'ASK' ? nodeOf(screen, to).cluster.importing.has(slot) : claims(nodeOf(screen, to), slot),
+    }),
+  },
+} satisfies Partial<Claims>;

@@ -1,0 +1,158 @@
+// The claims of sentences about a calm cluster, its smaller problems, and refused requests.
+import { FAIL, FAILING, hasFlag } from '../../../../src/engine/cluster/table';
+import { pathBetween } from '../../../../src/engine/kernel/paths';
+import type { Screen } from '../../screens';
+import { repeatedCopyClauses } from '../headlines/copyLoop';
+import { costClauses } from '../headlines/cost';
+import { cutClauses } from '../headlines/cut';
+import { outageClauses } from '../headlines/outage';
+import { endedAs, indexOf, isBlocked, serviceOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { refusedClauses } from './claim';
+import type { Claims } from './claim';
+import {
+  allNodes,
+  claims,
+  flaggedBy,
+  follows,
+  hasSlots,
+  isApart,
+  isIsolated,
+  isOwner,
+  nodeOf,
+  replicasOf,
+  running,
+} from './nodes';
+import { myMaster } from '../../../../src/engine/cluster/cluster';
+
+function nothingToTell(screen: Screen): Clauses {
+  const nodes = allNodes(screen);
+  return {
+    'all nodes run': nodes.every(({ status }) => status === 'up'),
+    'no link is cut': nodes.every((a) => nodes.every((b) => !isApart(screen, a.name, b.name))),
+  };
+}
+
+function whyDown(screen: Screen, name: string): string {
+  const { cluster, server } = nodeOf(screen, name);
+  const owners = [...new Set(cluster.ownership.owners)];
+  const masters = owners.filter(Boolean);
+  if (cluster.state === 'ok') return 'ok';
+  if (masters.filter((id) => hasFlag(cluster.table, id, FAILING)).length >= masters.length / 2)
+    return 'minority';
+  const isCovered = owners.every((id) => id !== 0 && !hasFlag(cluster.table, id, FAIL));
+  return isCovered || !server.parameters['cluster-require-full-coverage'] ? 'waiting' : 'uncovered';
+}
+
+export const serviceClaims = {
+  quiet: {
+    now({ masters, replicas, each }, screen) {
+      const counts = running(screen)
+        .filter(hasSlots)
+        .map(({ name }) => replicasOf(screen, name).length);
+      return {
+        ...nothingToTell(screen),
+        'so many masters have slots': counts.length === masters,
+        'so many replicas follow them': counts.reduce((sum, count) => sum + count, 0) === replicas,
+        'each has so many': each === null || counts.every((count) => count === each),
+      };
+    },
+  },
+  recovered: { now: (said, screen) => ({ ...nothingToTell(screen), ...costClauses(said, screen) }) },
+  unformed: {
+    alarms: true,
+    now: ({ nodes }, screen) => ({
+      'there are so many servers': allNodes(screen).length === nodes,
+      'none knows another or has slots': allNodes(screen).every(
+        (node) => node.cluster.table.members.ids.length === 1 && !hasSlots(node),
+      ),
+    }),
+  },
+  unowned: {
+    alarms: true,
+    now({ count, range, refused }, screen) {
+      const free = serviceOf(screen).filter(({ blocker }) => blocker?.cause === 'noOwner');
+      return {
+        'no running node claims them': free.every(({ first, last }) =>
+          running(screen).every((node) => !claims(node, first) && !claims(node, last)),
+        ),
+        'they are so many': free.reduce((sum, { first, last }) => sum + 1 + last - first, 0) === count,
+        'that is their range':
+          range === null || (range[0] === free[0]?.first && range[1] === range[0] + count - 1),
+        ...refusedClauses(refused, [], screen),
+      };
+    },
+  },
+  lagging: {
+    now: ({ replicas, masters }, screen) => ({
+      'each has a bad link to its master': replicas.every((replica) =>
+        masters.some((master) => {
+          const { loss, latency } = pathBetween(
+            screen.run.simulation.state.paths,
+            indexOf(screen, master),
+            indexOf(screen, replica),
+          );
+          return follows(screen, replica, master) && (loss > 0 || latency > 10_000);
+        }),
+      ),
+    }),
+  },
+  unfed: {
+    now: ({ node, master }, screen) => ({
+      'nothing gets from its master to it': follows(screen, node, master) && isBlocked(screen, master, node),
+    }),
+  },
+  cutLine: { now: cutClauses },
+  outage: { alarms: true, now: outageClauses },
+  repeatedCopy: { now: repeatedCopyClauses },
+  doubted: {
+    now: ({ nodes }, screen) => ({
+      'they run and are suspected': nodes.every(
+        (name) => nodeOf(screen, name).status === 'up' && flaggedBy(screen, name, FAILING).length > 0,
+      ),
+    }),
+  },
+  unsynced: {
+    now: ({ node, master }, screen) => ({
+      'its link to that master is not up':
+        follows(screen, node, master) && nodeOf(screen, node).server.master?.state !== 'connected',
+    }),
+  },
+  copying: {
+    now: ({ node, master }, screen) => ({
+      'it receives a copy from that master':
+        follows(screen, node, master) && Boolean(nodeOf(screen, node).server.master?.transfer),
+    }),
+  },
+  replicaAway: {
+    now: ({ nodes, away, masters, alone }, screen) => ({
+      'they are away in that way': nodes.every((name) =>
+        away === 'cutOff' ? isIsolated(screen, name) : endedAs(screen, name, away),
+      ),
+      'they own no slots': nodes.every((name) => !isOwner(screen, name)),
+      'these masters go on': masters.every(
+        (name) => nodeOf(screen, name).status === 'up' && hasSlots(nodeOf(screen, name)),
+      ),
+      'they followed these':
+        masters.length === 0 ||
+        nodes.every((name) =>
+          masters.some(
+            (master) => myMaster(nodeOf(screen, name).cluster) === nodeOf(screen, master).cluster.id,
+          ),
+        ),
+      'it says whether a replica is left':
+        alone ===
+        masters.flatMap((master) => replicasOf(screen, master)).every(({ name }) => nodes.includes(name)),
+    }),
+  },
+  clusterDown: {
+    alarms: true,
+    now: ({ why, nodes, everywhere, reads }, screen) => ({
+      'they are down for that reason': nodes.every((name) => whyDown(screen, name) === why),
+      'no key can be written': !everywhere || serviceOf(screen).every(({ served }) => !served),
+      'they refuse reads':
+        !reads ||
+        nodes.every((name) => !nodeOf(screen, name).server.parameters['cluster-allow-reads-when-down']),
+    }),
+  },
+} satisfies Partial<Claims>;

@@ -1,0 +1,48 @@
+// What a running node of a cluster does with its slots: why it refuses them, and where it moves some. Source: SPEC S7 to S10, M1.
+// Boundary: reads only.
+import type { SeenNode } from '../checkers/world';
+import { NOBODY } from '../cluster/slots';
+import { countVoters } from '../cluster/state';
+import { FAIL, hasFlag } from '../cluster/table';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { MoveSlot } from '../operator/program';
+import type { OperatorState } from '../operator/state';
+import type { TerminalState } from '../terminal/state';
+import type { ServerView } from './view';
+
+export function downBecause({ status, cluster, server }: SeenNode): ServerView['downBecause'] {
+  const { table, ownership, id, state, size } = cluster;
+  if (status !== 'up' || state === 'ok' || table.slots[id] === 0) return null;
+  if (2 * (table.failed + table.suspects.length) >= size) {
+    const { voters, reachable } = countVoters(cluster);
+    if (2 * reachable <= voters) return 'minority';
+  }
+  const isLacking = (owner: number): boolean => owner === NOBODY || hasFlag(table, owner, FAIL);
+  return server.parameters['cluster-require-full-coverage'] && ownership.owners.some(isLacking)
+    ? 'uncovered'
+    : 'waiting';
+}
+
+function operatorsIn({ processes }: RunState): OperatorState[] {
+  return processes.flatMap(({ kind, state }) => {
+    if (kind === 'operator') return [state as OperatorState];
+    return kind === 'terminal'
+      ? (state as TerminalState).programs.filter((one) => one.kind === 'operator')
+      : [];
+  });
+}
+
+/** The target of each source, by process index. Between two slots, only redis-cli knows that the move goes on. */
+export function slotMoves(run: RunState, nodes: readonly SeenNode[]): Map<number, number> {
+  const moves = new Map<number, number>();
+  for (const { index, cluster } of nodes) {
+    for (const { peer } of cluster.migrating.values()) moves.set(index, run.claims.get(peer) ?? -1);
+    for (const { peer } of cluster.importing.values()) moves.set(run.claims.get(peer) ?? -1, index);
+  }
+  for (const { program, input } of operatorsIn(run).flatMap(({ jobs }) => jobs)) {
+    const move = program === 'moveSlot' ? (input as MoveSlot) : null;
+    if (move) moves.set(listenerAt(run, move.source), listenerAt(run, move.target));
+  }
+  return moves;
+}

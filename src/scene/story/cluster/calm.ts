@@ -1,0 +1,101 @@
+// Situations in which clients can read and write every key: smaller trouble, and none. Pure.
+import type { Situation } from '../../../i18n';
+import type { ServerView } from '../../run';
+import { awayOf, costOf, cutLine, isLoss, isSlow, latest } from '../facts';
+import type { Known } from '../facts';
+import { claimsSlots, isIsolated, isOwner, isUp, namesOf, newsIn, reachesMaster } from './nodes';
+import { redirected } from './operations';
+
+export function trouble(known: Known): Situation | null {
+  const isCutNews = newsIn(known)[0]?.type === 'cut';
+  const stopped = (): Situation | null => away((node) => !isUp(node), known);
+  const network = (): Situation | null =>
+    away((node) => isUp(node) && node.failed && isIsolated(known, node.name), known) ??
+    unfed(known) ??
+    cutLine(known);
+  return (
+    twoMasters(known) ?? (isCutNews ? (network() ?? stopped()) : (stopped() ?? network())) ?? unsettled(known)
+  );
+}
+
+function twoMasters({ nodes, atRisk }: Known): Situation | null {
+  for (const old of nodes.filter((node) => isUp(node) && !isOwner(node) && claimsSlots(node))) {
+    const slot = old.claims?.[0]?.[0] ?? -1;
+    const owner = nodes.find(
+      (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
+    );
+    if (owner && old.movesSlotsTo === null)
+      return { type: 'twoMasters', node: old.name, master: owner.name, atRisk };
+  }
+  return null;
+}
+
+function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {
+  const { nodes, notes } = known;
+  const gone = nodes.filter((node) => !isOwner(node) && isGone(node));
+  const last = newsIn(known)[0]?.process;
+  const first = gone.find(({ name }) => name === last) ?? gone[0];
+  if (!first) return null;
+  const owners = new Set(namesOf(nodes.filter((node) => isOwner(node) && isUp(node))));
+  const isReplica = ({ master }: ServerView): boolean => owners.has(master ?? '');
+  const how = awayOf(first, notes);
+  const alike = gone.filter((node) => awayOf(node, notes) === how && isReplica(node) === isReplica(first));
+  const masters = [...new Set(alike.filter(isReplica).flatMap(({ master }) => master ?? []))];
+  const alone = !nodes.some(
+    (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
+  );
+  return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone };
+}
+
+/** From then on it is worth a word, µs. */
+const UNFED_US = 1_000_000;
+
+/** The only cut is between a replica and its master, and the replica lacks writes. */
+function unfed(known: Known): Situation | null {
+  const cut = cutLine(known);
+  if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
+  const ends = known.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
+  const master = ends.find(isOwner)?.name;
+  const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= UNFED_US);
+  return node && master ? { type: 'unfed', node: node.name, master } : null;
+}
+
+function unsettled(known: Known): Situation | null {
+  const { nodes } = known;
+  const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
+  if (suspects.length > 0) return { type: 'doubted', nodes: namesOf(suspects) };
+  // What an incident has cost matters more than the copy that follows it.
+  if (known.lost + known.atRisk > 0) return null;
+  const node = nodes.find((one) => one.role === 'replica' && !one.linkUp && reachesMaster(known, one));
+  return node?.master
+    ? { type: node.copying === null ? 'unsynced' : 'copying', node: node.name, master: node.master }
+    : null;
+}
+
+export function passing(known: Known): Situation | null {
+  const { notes, justFrom } = known;
+  const note = latest(notes, 'redirected');
+  if (!note || note.n < justFrom) return null;
+  const isByPerson = notes.some(
+    ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
+  );
+  return isByPerson ? null : redirected(known, note, true);
+}
+
+export function calm(known: Known): Situation {
+  const { nodes, notes, unserved, lost, atRisk } = known;
+  const hasRecovered = notes.some(isLoss) || lost + atRisk > 0 || (unserved > 0 && known.run.config.formed);
+  const slow = latest(notes, 'linkChanged')
+    ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
+    : [];
+  if (slow.length > 0 && (!hasRecovered || newsIn(known)[0]?.type === 'linkChanged')) {
+    const masters = [...new Set(slow.map(({ master }) => master ?? ''))];
+    return { type: 'lagging', replicas: namesOf(slow), masters };
+  }
+  if (hasRecovered) return { type: 'recovered', ...costOf(known) };
+  const counts = new Map(nodes.filter(isOwner).map(({ name }) => [name, 0]));
+  const followed = nodes.flatMap(({ master }) => (master !== null && counts.has(master) ? master : []));
+  for (const master of followed) counts.set(master, (counts.get(master) ?? 0) + 1);
+  const each = new Set(counts.values()).size === 1 ? followed.length / counts.size : null;
+  return { type: 'quiet', masters: counts.size, replicas: followed.length, each };
+}

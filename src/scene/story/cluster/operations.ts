@@ -1,0 +1,126 @@
+// Situations that people have caused: a manual failover, slots that move, a node that forgets the others, a command to the wrong
+// server. Pure.
+import { isAction } from '../../../engine/actions/notes';
+import { isClientName } from '../../../engine/names';
+import type { Situation } from '../../../i18n';
+import type { Note, ServerView } from '../../run';
+import type { Known } from '../facts';
+import { claimsSlots, isOwner, isUp, named, newsIn } from './nodes';
+import { refusedBy } from './service';
+
+type Redirect = Extract<Note, { readonly type: 'redirected' }>;
+
+/** A CLUSTER FAILOVER, until it is done or has timed out. */
+export function manualFailover(known: Known): Situation | null {
+  const node = known.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
+  const master = named(known, node?.master);
+  if (!node || !master) return null;
+  const order = known.notes.findLast(
+    ({ type, process }) => type === 'manualFailoverStarted' && process === node.name,
+  );
+  if (order?.type !== 'manualFailoverStarted') return null;
+  const isPaused = isUp(master) && master.relations.manualFailover;
+  const step = order.how === 'FORCE' ? 'forced' : isPaused ? 'paused' : 'asked';
+  return {
+    type: 'manualFailover',
+    node: node.name,
+    master: master.name,
+    step,
+    refused: refusedBy([master.name], known),
+  };
+}
+
+/** A person has just asked the wrong server. */
+export function asked(known: Known): Situation | null {
+  const action = known.notes.findLast((note) => isAction(note) || note.type === 'promoted');
+  if (action?.type !== 'command' && action?.type !== 'typed') return null;
+  const note = known.notes.findLast(
+    (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
+  );
+  return note ? redirected(known, note, isClientName(action.process)) : null;
+}
+
+/** Null once the answer is out of date. `learns`: the client keeps a table of the slots. */
+export function redirected(
+  known: Known,
+  { process: by, to, how, slot }: Redirect,
+  learns: boolean,
+): Situation | null {
+  const target = named(known, to);
+  const holds =
+    how === 'ASK'
+      ? target?.relations.importing.includes(slot)
+      : (target?.claims ?? target?.slots)?.some(([first, last]) => first <= slot && slot <= last);
+  return holds ? { type: 'redirected', by, to, how, slot, learns } : null;
+}
+
+export function moving({ nodes }: Known): Situation | null {
+  const [first, second] = nodes.filter(
+    ({ name, movesSlotsTo }) => movesSlotsTo !== null && movesSlotsTo !== name,
+  );
+  if (!first) return null;
+  return second
+    ? { type: 'moving', from: null, to: null }
+    : { type: 'moving', from: first.name, to: first.movesSlotsTo };
+}
+
+const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
+
+/** A master that has lost its table, by CLUSTER RESET or with its disk, while the others still count on it. */
+export function reset(known: Known): Situation | null {
+  const { nodes, notes, ring } = known;
+  const soft = nodes.find((node) => isStranger(node) && isOwner(node));
+  if (soft) return { type: 'reset', node: soft.name, how: 'soft', heir: heirOf(soft, soft.name, known) };
+  if (
+    ring.every(({ owner }) => owner !== null) ||
+    !nodes.some((node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0)
+  )
+    return null;
+  const renewed = notes.filter(
+    (note) =>
+      (note.type === 'nodeReset' && note.how === 'hard') || (note.type === 'restarted' && note.disk === 'empty'),
+  );
+  const [hard, another] = nodes.filter(({ name }) => renewed.some(({ process }) => process === name));
+  return hard && !another && isStranger(hard)
+    ? { type: 'reset', node: hard.name, how: 'hard', heir: heirOf(hard, null, known) }
+    : null;
+}
+
+/** The replica that a forced failover would promote, in a cluster that has no other trouble. */
+function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known): string | null {
+  const others = nodes.filter((node) => node !== old && (isOwner(node) || node.role === 'replica'));
+  const isWell = ({
+    relations: { takesCommands, slowTo, lacks, addressUnknown, mustWait, freeSlots },
+    knows,
+  }: ServerView): boolean =>
+    takesCommands &&
+    knows > 1 &&
+    !addressUnknown &&
+    !mustWait &&
+    slowTo.length + lacks.length + freeSlots.length === 0;
+  if (cuts.length > 0 || !others.every(isWell) || others.filter(isOwner).length < 2) return null;
+  return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
+}
+
+/** A server without slots that was just added, or has just left. */
+export function newcomer(known: Known): Situation | null {
+  const news = newsIn(known);
+  const [turn] = news;
+  if (turn?.type !== 'added' && turn?.type !== 'nodeReset' && turn?.type !== 'restarted') return null;
+  const node = named(known, turn.process);
+  if (!node || !isUp(node) || node.role !== 'master' || claimsSlots(node)) return null;
+  if (news.some(({ type }) => type === 'promoted')) return null;
+  if (node.knows === 1) return { type: 'newcomer', node: node.name, step: 'alone' };
+  const hasMet = news.some((note) => note.type === 'met' && [note.process, note.with].includes(node.name));
+  if (hasMet) return { type: 'newcomer', node: node.name, step: 'joined' };
+  return turn.type === 'restarted' ? null : { type: 'newcomer', node: node.name, step: 'meeting' };
+}
+
+export function unowned(known: Known): Situation | null {
+  const free = known.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
+  if (free.length === 0) return null;
+  const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const [only] = free.length === 1 ? free : [];
+  const range = only ? ([only.first, only.last] as const) : null;
+  return { type: 'unowned', count, range, refused: refusedBy([], known) };
+}

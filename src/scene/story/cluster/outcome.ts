@@ -1,0 +1,123 @@
+// What a fault, a repair or a command has led to. Each is told only while the nodes still show it. Pure.
+import type { Situation } from '../../../i18n';
+import type { LongCommand } from '../../../i18n/situation';
+import type { Note, ServerView } from '../../run';
+import { costOf, latest, smallerSide } from '../facts';
+import type { Known } from '../facts';
+import { claimsSlots, isOwner, isUp, named, namesOf, newsIn, reachesMaster } from './nodes';
+import { refusedBy } from './service';
+
+/** The nodes promoted since the last fault that are still masters. */
+function newMasters(known: Known): ServerView[] {
+  const names = new Set(newsIn(known).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
+  return known.nodes.filter(
+    (node) => names.has(node.name) && isUp(node) && isOwner(node) && claimsSlots(node),
+  );
+}
+
+/** A replica is promoted, and requests fail only because others have not followed. */
+export function switchover(known: Known): Situation | null {
+  const masters = newMasters(known);
+  if (masters.length === 0) return null;
+  const nodes = namesOf(masters);
+  const places = [...new Set(known.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : [])))].map(
+    (name) => named(known, name),
+  );
+  const old = places.find((node) => node && node.relations.replaced && !isOwner(node));
+  const isUnaware = (node: ServerView | undefined): boolean =>
+    node?.downBecause === 'uncovered' && !node.relations.agrees;
+  if (!places.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
+  const isFresh = (latest(known.notes, 'promoted')?.n ?? 0) >= known.justFrom;
+  if (places.some((node) => node !== old)) return isFresh ? { type: 'switchover', nodes, old: null } : null;
+  return old ? { type: 'switchover', nodes, old: old.name } : null;
+}
+
+export function outcome(known: Known): Situation | null {
+  const news = newsIn(known);
+  const masters = newMasters(known);
+  for (const note of news.toReversed()) {
+    const found =
+      note.type === 'promoted' ? promotion(note, masters, known) : changeOfMaster(note, masters, known);
+    if (found) return found;
+  }
+  return null;
+}
+
+/** The note with which the node's last promotion began: a command, or an election of its own accord. */
+function originOf(name: string, { notes }: Known): Note | undefined {
+  const promoted = notes.findLast(({ type, process }) => type === 'promoted' && process === name)?.n ?? 0;
+  return notes.findLast(
+    (note) =>
+      note.n < promoted &&
+      note.process === name &&
+      ((note.type === 'manualFailoverStarted' && note.how === 'TAKEOVER') || note.type === 'electionStarted'),
+  );
+}
+
+function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
+  if (!namesOf(masters).includes(node)) return null;
+  const origin = originOf(node, known);
+  const master = origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
+  if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
+    return { type: 'handedOver', node, master, ...costOf(known) };
+  const busy = longCommandOf(named(known, master), origin?.n ?? 0, known);
+  return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...costOf(known) };
+}
+
+/** What the master was doing when the others last agreed that it had failed, before that note. */
+function longCommandOf(master: ServerView | undefined, before: number, { notes }: Known): LongCommand | null {
+  if (!master || !isUp(master) || master.cutOff) return null;
+  const failedAt =
+    notes.findLast((note) => note.n < before && note.type === 'fail' && note.about === master.name)?.at ?? -1;
+  const period = master.history?.findLast(({ from }) => from <= failedAt);
+  if (
+    period?.condition !== 'busy' ||
+    (period.overAt ?? (master.condition === 'busy' ? Infinity : 0)) < failedAt
+  )
+    return null;
+  return { node: master.name, command: period.command };
+}
+
+function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Known): Situation | null {
+  const { type, process: node } = note;
+  if (
+    type !== 'demoted' &&
+    type !== 'replicates' &&
+    type !== 'replicaMigrated' &&
+    type !== 'manualFailoverTimedOut'
+  )
+    return null;
+  const view = named(known, node);
+  if (!view?.master || !isUp(view)) return null;
+  const { master } = view;
+  if (type === 'manualFailoverTimedOut') return { type: 'notHandedOver', node, master };
+  if (note.master !== master || !reachesMaster(known, view)) return null;
+  if (type === 'replicaMigrated') return { type: 'follows', node, master, left: note.from };
+  if (type === 'replicates')
+    return note.why === 'told' ? { type: 'follows', node, master, left: null } : null;
+  if (note.context?.isDrained) return { type: 'drained', node, master };
+  if (namesOf(promoted).includes(master) || !originOf(master, known)) return null;
+  return { type: 'rejoined', node, master, ...costOf(known) };
+}
+
+/** The nodes that the last repair has brought back. */
+function returned(known: Known): readonly string[] {
+  const [turn] = newsIn(known);
+  if (turn?.type === 'restarted' || turn?.type === 'thawed') return [turn.process];
+  const cut = latest(known.notes, 'cut');
+  return turn?.type === 'healed' && cut ? smallerSide(cut) : [];
+}
+
+/** It runs and can be reached again, but something is not settled yet. */
+export function returning(known: Known): Situation | null {
+  const names = new Set(returned(known));
+  for (const node of known.nodes) {
+    if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
+    const refused = refusedBy([], known);
+    const waits = node.downBecause === 'waiting' ? 'waits' : null;
+    const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : 'doubted';
+    if (how && (refused === 'none' || claimsSlots(node)))
+      return { type: 'returning', node: node.name, how, refused };
+  }
+  return null;
+}
