@@ -27,7 +27,7 @@ export function failover(group: Group): SlotlessSituation | null {
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
   const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
   if (never) return ignored(group) ?? never;
-  if (isEarly) return missed(group, outlook);
+  if (isEarly && !(step === 'sdown' && delay)) return missed(group, outlook);
   if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
   const sure = watching(group).filter(({ verdicts }) =>
     verdicts.some((one) => one.about === node && one.odown),

@@ -1,0 +1,152 @@
+// Headlines without a cluster in chosen runs: each says the right thing, and every claim on the way holds.
+import { describe, expect, test } from 'vitest';
+import { create } from '../../../../src/engine';
+import type { Action, Instant, Note, TimedAction } from '../../../../src/engine';
+import { english } from '../../../../src/i18n';
+import type { SlotlessSituation } from '../../../../src/i18n';
+import { deploymentOf, presets } from '../../../../src/runs/share/presets';
+import { isMistake, parseTranscript } from '../../../../src/runs/transcript';
+import type { SeededWorld } from '../../../../src/runs/transcript';
+import { guides } from '../../../../src/scene/offers/guide';
+import { checkClaims } from '../../checkClaims';
+import { actionOf } from '../../randomRun';
+import type { RandomRun } from '../../randomRun';
+import { screensOf } from '../../screens';
+import type { Screen } from '../../screens';
+import { slotlessJudge, statementOf } from '.';
+import { SECOND } from './truth';
+
+/** Actions or their lines, and seconds that pass. */
+type Steps = readonly (string | Action | number)[];
+
+function runOf({ config, seed }: SeededWorld, steps: Steps, before: readonly TimedAction[] = []): RandomRun {
+  const [notes, timeline, due]: [Note[], TimedAction[], TimedAction[]] = [[], [], [...before]];
+  let end = (before.at(-1)?.at ?? 0) + SECOND;
+  for (const each of steps)
+    if (typeof each === 'number') end += each * SECOND;
+    else due.push({ at: end as Instant, action: typeof each === 'string' ? actionOf(each) : each });
+  const simulation = create(config, seed, { listener: { note: (note) => notes.push(note) } });
+  function step(until: number): boolean {
+    const [next] = due;
+    const stop = Math.min(until, next?.at ?? end) as Instant;
+    if (simulation.step(stop)) return true;
+    simulation.runUntil(stop);
+    if (next?.at !== stop) return stop < end;
+    expect(simulation.act(next.action)).toBe(null);
+    timeline.push(...due.splice(0, 1));
+    return true;
+  }
+  return { simulation, notes, timeline, step };
+}
+
+function worldOf(lines: string): SeededWorld {
+  const script = parseTranscript(lines);
+  if (isMistake(script)) throw new Error(script.message);
+  return script.world;
+}
+
+/** Judges every screen, and returns the words of the last one. */
+function lastWords(run: RandomRun): string {
+  let words = '';
+  const statements = (screen: Screen) => {
+    const found = slotlessJudge.statements(screen);
+    words = found[0]?.text(english) ?? '';
+    return found;
+  };
+  expect(checkClaims(run, [{ ...slotlessJudge, statements }])).toEqual([]);
+  return words;
+}
+
+const watched = 'sentinel replicas=1 down-after-milliseconds=2000 rate=10 reads=50% seed=1';
+const named = 'server cache-a 10.0.0.1:6379 master=cache-b\nserver cache-b 10.0.0.2:6379';
+const looping =
+  'repl-backlog-size=16kb client-output-buffer-limit=replica,32kb,0,0 rdb-key-save-delay=10000 repl-diskless-sync-delay=0';
+const resets = ['s1', 's2', 's3'].map((name) => `node ${name} SENTINEL RESET mymaster`);
+
+test.each<[words: string, world: string, steps: Steps]>([
+  ['n2 refuses writes', `${watched} min-replicas-to-write=1`, ['kill n1', 7]],
+  ['n1 is out of memory', 'replication replicas=1 maxmemory=1200kb rate=1000 reads=0% keys=100000', [6]],
+  [
+    'The full copy to n2 keeps starting over',
+    `replication replicas=1 ${looping} rate=500 reads=0% keys=300`,
+    ['kill n2', 1, 'restart n2', 8],
+  ],
+  ['It still answers two sentinels', watched, ['cut s1 | n1', 5]],
+  ['s1 leads a forced failover', watched, ['node s1 SENTINEL FAILOVER mymaster', 0.25]],
+  ['SENTINEL RESET made them forget each other', watched, [...resets, 'kill n1', 4]],
+  ['replica-priority 0', `${watched} replica-priority=0`, ['kill n1', 5]],
+  ['lost its link long ago', watched, ['cut n1 | n2', 'node n2 CLIENT KILL TYPE master', 25, 'kill n1', 5]],
+  [
+    'A sentinel in TILT only watches',
+    watched,
+    ['freeze s1', 'freeze s2', 3, 'thaw s1', 'thaw s2', 1, 'kill n1', 5],
+  ],
+  ['The sentinels take n1 for the master', watched, ['node n1 FAILOVER', 3]],
+  ['n1 is busy with DEBUG', `${watched} enable-debug-command=yes`, ['node n1 DEBUG SLEEP 5', 1]],
+  ['Clients still use the old address of n1', 'standalone rate=10', ['kill n1', 'restart n1 port=7100', 2]],
+  [
+    'Clients still use the address of cache-b',
+    `replication rate=10\n${named}`,
+    [
+      { type: 'kill', id: 'cache-b' },
+      { type: 'command', id: 'cache-a', argv: ['REPLICAOF', 'NO', 'ONE'] },
+      2,
+    ],
+  ],
+  [
+    'cache-a is the new master',
+    `sentinel down-after-milliseconds=2000 rate=10\n${named}`,
+    [{ type: 'kill', id: 'cache-b' }, 7],
+  ],
+])('%s', (words, world, steps) => {
+  expect(lastWords(runOf(worldOf(world), steps))).toContain(words);
+});
+
+test.each(presets.filter((preset) => deploymentOf(preset) !== 'cluster'))(
+  'the steps that $name suggests end with service',
+  ({ name, config, seed, timeline }) => {
+    const { steps } = guides[name];
+    const master = steps.find(({ kind }) => kind === 'promote')?.who ?? 'n1';
+    const lines = steps.flatMap(({ kind, who }) => {
+      const commands: Partial<Record<typeof kind, string>> = {
+        promote: `node ${who} REPLICAOF NO ONE`,
+        follow: `node ${who} REPLICAOF 127.0.0.1 ${6999 + Number(master.slice(1))}`,
+        healAll: 'heal',
+      };
+      return [9, commands[kind] ?? `${kind} ${who}`];
+    });
+    const run = runOf({ config: { ...config, rate: 10 }, seed }, [...lines, 25], timeline);
+    expect(lastWords(run)).toMatch(/back|new master|is a replica of|goes on/);
+    expect(run.simulation.service().blocker).toBe(null);
+  },
+);
+
+describe('the judge rejects', () => {
+  const node = 'n1';
+  test.each<[why: string, steps: Steps, said: SlotlessSituation]>([
+    [
+      'it does not answer these',
+      ['cut s1 | n1', 5],
+      { type: 'sdown', node, by: null, have: 1, need: 2, atRisk: 0 },
+    ],
+    [
+      'it counts as down',
+      ['node s1 SENTINEL FAILOVER mymaster', 0.25],
+      { type: 'odown', node, alone: null, soon: false },
+    ],
+    [
+      'clients are served',
+      ['node n1 CONFIG SET maxmemory 1', 1],
+      { type: 'watched', node, sentinels: 3, need: 2, ready: true },
+    ],
+    [
+      'a replica would take over',
+      ['kill n2', 1],
+      { type: 'watched', node, sentinels: 3, need: 2, ready: true },
+    ],
+  ])('a false claim that %s', (why, steps, said) => {
+    const screen = [...screensOf(runOf(worldOf(watched), steps))].at(-1) as Screen;
+    const statement = statementOf(said, screen);
+    expect(statement.check() ?? statement.checkInFork?.()).toContain(why);
+  });
+});
