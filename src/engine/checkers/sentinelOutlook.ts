@@ -110,7 +110,7 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
       missing.every((each) => current.includes(each)) &&
       ahead.certain,
   };
-  return leader ? { ...outlook, ...attemptOf(run, leader, running) } : outlook;
+  return leader ? { ...outlook, ...attemptOf(run, leader, running, ahead) } : outlook;
 }
 
 /** What would keep the sentinels from replacing a master if it died now. `need`: the fewest votes that elect a leader. */
@@ -141,7 +141,12 @@ const isPredictable = (run: RunState, running: readonly Watcher[]): boolean =>
   );
 
 /** An elected leader needs no other sentinel, and goes on even if the master is back. */
-function attemptOf(run: RunState, leader: Watcher, running: readonly Watcher[]): Partial<SentinelOutlook> {
+function attemptOf(
+  run: RunState,
+  leader: Watcher,
+  running: readonly Watcher[],
+  ahead: Forecast,
+): Partial<SentinelOutlook> {
   const { group, name } = leader;
   const step = stepOf(leader) ?? 'election';
   const [have, need] = [votesOf(leader), votesNeeded(group)];
@@ -152,6 +157,7 @@ function attemptOf(run: RunState, leader: Watcher, running: readonly Watcher[]):
   const chosen = promotedOf(group);
   if (chosen === null) {
     const why = unsuitability(run, leader, master);
+    if (why && ahead.obstacle === null) return { ...led, certain: false }; // another sentinel has a replica
     return { ...led, obstacle: why && { type: 'noReplica', why } };
   }
   const at = listenerAt(run, chosen.address);

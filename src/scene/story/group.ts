@@ -1,4 +1,5 @@
 // A world without slots as its situations see it: one acting master, and the servers around it. Pure.
+import type { OutageCause } from '../../engine/survey/view';
 import type { Away } from '../../i18n';
 import type { NodeView, Note, ServerView } from '../run';
 import { awayOf } from './facts';
@@ -11,6 +12,9 @@ export interface Group extends Known {
   /** Clients can write. */
   readonly served: boolean;
 }
+
+/** What a client meets at the old master, until it turns to the new one. */
+export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
 export const isUp = ({ process }: NodeView): boolean => process === 'up';
 export const namesOf = (nodes: readonly NodeView[]): readonly string[] => nodes.map(({ name }) => name);

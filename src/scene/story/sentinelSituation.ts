@@ -3,7 +3,7 @@ import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view
 import type { SlotlessSituation } from '../../i18n';
 import type { SentinelView } from '../run';
 import { awayOf } from './facts';
-import { alikeAway, isUp, namesOf } from './group';
+import { alikeAway, isUp, leftBehind, namesOf } from './group';
 import type { Group } from './group';
 import { outageOf } from './outage';
 
@@ -48,8 +48,9 @@ function ignored({ nodes, master, ring }: Group): SlotlessSituation | null {
 }
 
 function led(group: Group, { leader, step, replica, forced, obstacle }: SentinelOutlook): SlotlessSituation {
-  const outage =
-    step === 'reconfiguration' && outageOf(group, ({ node }) => node === replica || node === null);
+  // These steps can take minutes, and must not hide an outage that the failover does not explain.
+  const isLong = step === 'reconfiguration' || (forced && obstacle !== null);
+  const outage = isLong && outageOf(group, ({ node, cause }) => node === replica || !leftBehind.has(cause));
   if (outage) return outage;
   const shown = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
   return {

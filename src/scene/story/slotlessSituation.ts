@@ -1,12 +1,11 @@
 // Finds the present situation of a world without slots. The first that holds is shown: a failover, what keeps clients from their
 // data, what has changed, smaller trouble, calm. The state decides; notes only say how it came about. Pure; i18n has the words.
-import type { OutageCause } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
 import type { Note, ServerView } from '../run';
 import { repeatedCopyOf } from './copyLoop';
 import { awayOf, costOf, cutLine, isLoss, latest } from './facts';
 import type { Known } from './facts';
-import { alikeAway, detached, groupOf, isUp, namesOf } from './group';
+import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
 import type { Group } from './group';
 import { outageOf, strainOf } from './outage';
 import { doubts, failover, sentinelTrouble, unready, watched } from './sentinelSituation';
@@ -91,9 +90,6 @@ function rivals(group: Group): SlotlessSituation | null {
   const how = promotedAt(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
   return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
 }
-
-/** What a client meets at the old master, until it turns to the new one. */
-const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
 function failing(group: Group): SlotlessSituation | null {
   const { master, nodes, served } = group;

@@ -1,7 +1,7 @@
 // Headlines without a cluster in chosen runs: each says the right thing, and every claim on the way holds.
 import { describe, expect, test } from 'vitest';
 import { create } from '../../../../src/engine';
-import type { Action, Instant, Note, TimedAction } from '../../../../src/engine';
+import type { Action, Config, Instant, Note, TimedAction } from '../../../../src/engine';
 import { english } from '../../../../src/i18n';
 import type { SlotlessSituation } from '../../../../src/i18n';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
@@ -19,7 +19,11 @@ import { SECOND } from './truth';
 /** Actions or their lines, and seconds that pass. */
 type Steps = readonly (string | Action | number)[];
 
-function runOf({ config, seed }: SeededWorld, steps: Steps, before: readonly TimedAction[] = []): RandomRun {
+function runOf(
+  { config, seed }: { config: Partial<Config>; seed: number },
+  steps: Steps,
+  before: readonly TimedAction[] = [],
+): RandomRun {
   const [notes, timeline, due]: [Note[], TimedAction[], TimedAction[]] = [[], [], [...before]];
   let end = (before.at(-1)?.at ?? 0) + SECOND;
   for (const each of steps)
@@ -58,7 +62,7 @@ function lastWords(run: RandomRun): string {
 }
 
 const watched = 'sentinel replicas=1 down-after-milliseconds=2000 rate=10 reads=50% seed=1';
-const named = 'server cache-a 10.0.0.1:6379 master=cache-b\nserver cache-b 10.0.0.2:6379';
+const named = 'server cache-b 10.0.0.2:6379\nserver cache-a 10.0.0.1:6379 master=cache-b';
 const looping =
   'repl-backlog-size=16kb client-output-buffer-limit=replica,32kb,0,0 rdb-key-save-delay=10000 repl-diskless-sync-delay=0';
 const resets = ['s1', 's2', 's3'].map((name) => `node ${name} SENTINEL RESET mymaster`);
