@@ -202,17 +202,34 @@ export type Ahead =
   | 'elect'
   | 'takeOver'
   | 'clientsFollow'
+  | 'sentinelMisses'
   | 'sentinelsMiss'
   | 'sentinelsAgree'
   | 'sentinelLeads'
   | 'sentinelPromotes'
   | 'clientsTold'
   | 'promoteByHand'
+  | 'repoint'
   | 'restart';
 
-/** Why something will not come, with the figures of the rule. */
+/** Why something will not come, with the numbers of the rule. */
 export interface Never {
-  readonly why: 'noMajority' | 'noReplica' | 'dataTooOld' | 'forbidden' | 'tooFewSentinels';
+  readonly why:
+    | 'nobodyLeft'
+    | 'noMajority'
+    | 'noAgreement'
+    | 'newAddresses'
+    | 'noReplica'
+    | 'replicaCutOff'
+    | 'dataTooOld'
+    | 'forbidden'
+    | 'belowQuorum'
+    | 'tooFewSentinels'
+    | 'sentinelsApart'
+    | 'priorityZero'
+    | 'replicaStale'
+    | 'replicaUnknown'
+    | 'replicaUnreachable';
   readonly node: string;
   readonly have: number;
   readonly need: number;

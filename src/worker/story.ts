@@ -30,7 +30,11 @@ export function isShown(note: Note, before: Map<string, number>): boolean {
   const most = weightOf(note.type).maxShown ?? Infinity;
   if (most === 0 || most === Infinity) return most > 0;
   if (note.causes.length > 0 && isClientName(note.process)) return true; // a person's own command
-  if (note.type === 'redirected' && note.causes.some((cause) => before.has(`asked ${cause}`))) return true;
+  if (
+    (note.type === 'redirected' || note.type === 'gaveUp') &&
+    note.causes.some((cause) => before.has(`asked ${cause}`))
+  )
+    return true;
   const news = topicOf(note, before.get(COMMAND) ?? 0);
   const times = before.get(news) ?? 0;
   before.set(news, times + 1);

@@ -1,4 +1,5 @@
 // All judges of the page's words, in the order in which a screen is read.
+import { aheadJudge } from './ahead';
 import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 import { clusterJudge } from './cluster';
@@ -13,5 +14,6 @@ export const claimJudges: readonly ClaimJudge[] = [
   slotlessJudge,
   labels,
   chapterJudge,
+  aheadJudge,
   offers,
 ];

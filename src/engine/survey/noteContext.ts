@@ -137,6 +137,15 @@ const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
   };
 };
 
+/** SDOWN also ends without an answer, when down-after-milliseconds is raised. */
+const noLongerDown: Reader<'-sdown'> = (run, note) => {
+  const { sentinel } = watcher(run, note);
+  const instance = [...sentinel.masters.values()]
+    .flatMap(instancesOf)
+    .find(({ sdownNote }) => note.causes.includes(sdownNote));
+  return instance && linkOf(sentinel, instance).pongAt < instance.sdownSince ? { symptom: 'silence' } : {};
+};
+
 const unfitReplicas: Reader<'-failover-abort-no-good-slave'> = (run, note) => {
   const { sentinel, master, now } = watcher(run, note);
   if (!master) return {};
@@ -162,6 +171,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   }),
   slotsAssigned: assignment,
   '+sdown': subjectivelyDown,
+  '-sdown': noLongerDown,
   '+try-failover': (run, note) => {
     const { master } = watcher(run, note);
     return { isManual: master !== undefined && !note.causes.includes(master.odownNote) };

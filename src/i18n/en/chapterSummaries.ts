@@ -342,7 +342,7 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `The key belongs to slot ${slot}.`,
         reply !== null && `Answer: ${reply}`,
-        gaveUp && 'It got no result.',
+        gaveUp && 'No answer came.',
       ),
   },
   redirected: {

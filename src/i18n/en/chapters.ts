@@ -8,39 +8,75 @@ export const chapters: ChapterTexts = {
   ahead: {
     killMaster: 'You kill a master',
     killReplica: 'You kill a replica',
-    suspect: 'The others suspect it',
-    agree: 'They agree',
+    suspect: 'Others suspect it',
+    agree: 'A majority of masters agrees',
     elect: 'They elect its replica',
     takeOver: 'The replica becomes master',
     clientsFollow: 'Clients follow',
-    sentinelsMiss: 'Each sentinel notices',
-    sentinelsAgree: 'They agree',
-    sentinelLeads: 'One of them leads the failover',
+    sentinelMisses: 'A sentinel notices',
+    sentinelsMiss: 'Sentinels notice',
+    sentinelsAgree: 'A quorum agrees',
+    sentinelLeads: 'A sentinel leads the failover',
     sentinelPromotes: 'It promotes the best replica',
-    clientsTold: 'Clients are told',
+    clientsTold: 'It announces the new master',
     promoteByHand: 'You promote a replica',
-    restart: 'You bring it back',
+    repoint: 'You point the clients at the master',
+    restart: 'You bring the server back',
   },
   never: {
-    noMajority: ({ have, need }) => ({
+    nobodyLeft: () => ({ title: 'No failover: no node is running', line: '' }),
+    noMajority: ({ node, have, need }) => ({
       title: 'No majority: no replica can be elected',
-      line: `${have === 0 ? 'No master' : `Only ${count(have, 'master', 'masters')}`} can still vote; ${number(need)} must agree.`,
+      line: `Replacing ${node} takes ${count(need, 'vote', 'votes')}, and ${have === 0 ? 'no other master runs' : `only ${count(have, 'other master runs', 'other masters run')}`}.`,
     }),
-    noReplica: ({ node }) => ({
-      title: 'No replica can take over',
-      line: `Only ${node} itself can bring its data back.`,
+    noAgreement: ({ node }) => ({
+      title: `${node} will not be replaced`,
+      line: 'The network is cut so that no replica can win a majority.',
+    }),
+    newAddresses: ({ node }) => ({
+      title: `${node} will not be replaced`,
+      line: 'Nodes have new addresses and do not find each other.',
+    }),
+    noReplica: ({ node }) => ({ title: 'No replica can take over', line: `${node} has no running replica.` }),
+    replicaCutOff: ({ node, need }) => ({
+      title: 'No replica can be elected',
+      line: `No replica of ${node} reaches the ${count(need, 'master', 'masters')} whose votes it needs.`,
     }),
     dataTooOld: ({ node }) => ({
       title: 'No replica may take over',
-      line: `The replicas of ${node} were cut off from it for too long.`,
+      line: `A replica of ${node} runs, but its data is too old.`,
     }),
     forbidden: ({ node }) => ({
       title: 'No replica may take over',
-      line: `cluster-replica-no-failover keeps the replicas of ${node} from asking for votes.`,
+      line: `cluster-replica-no-failover keeps a replica of ${node} from asking for votes.`,
+    }),
+    belowQuorum: ({ node, need }) => ({
+      title: `${node} will not be replaced`,
+      line: `The quorum is ${number(need)}, and fewer sentinels can agree that it is down.`,
     }),
     tooFewSentinels: ({ have, need }) => ({
       title: 'Too few sentinels: none of them can lead',
-      line: `${count(have, 'sentinel runs', 'sentinels run')}; ${number(need)} must agree.`,
+      line: `${have === 0 ? 'No sentinel is' : count(have, 'sentinel is', 'sentinels are')} watching; a leader needs ${count(need, 'vote', 'votes')}.`,
+    }),
+    sentinelsApart: ({ node, need }) => ({
+      title: 'No sentinel can lead a failover',
+      line: `A leader needs ${count(need, 'vote', 'votes')}. No sentinel that misses ${node} can collect them.`,
+    }),
+    priorityZero: () => ({
+      title: 'No replica may take over',
+      line: 'A replica runs, but its replica-priority is 0.',
+    }),
+    replicaStale: () => ({
+      title: 'No replica may take over',
+      line: 'A replica runs, but it lost its master too long ago.',
+    }),
+    replicaUnknown: () => ({
+      title: 'No replica can take over',
+      line: 'A replica runs, but the sentinel that would promote it does not know its address.',
+    }),
+    replicaUnreachable: () => ({
+      title: 'No replica can take over',
+      line: 'A replica runs, but the sentinel that would promote it cannot talk to it.',
     }),
   },
   start: {
@@ -50,11 +86,11 @@ export const chapters: ChapterTexts = {
     },
     sentinel: {
       title: 'A master under watch',
-      line: 'The sentinels ask every server whether it is there. Kill the master: they have to agree before they replace it.',
+      line: 'The sentinels ask every server whether it is there. Kill the master: it takes a quorum of them to replace it.',
     },
     replication: {
       title: 'A master and its replicas',
-      line: 'The master answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one.',
+      line: 'The master answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one and point the clients at it.',
     },
     standalone: {
       title: 'One server, all keys',

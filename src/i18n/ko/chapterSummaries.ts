@@ -310,7 +310,7 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
         reply !== null && `응답: ${reply}`,
-        gaveUp && '결과를 받지 못했습니다.',
+        gaveUp && '응답을 받지 못했습니다.',
       ),
   },
   redirected: {

@@ -1,6 +1,5 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
-import { josa } from '../josa';
 import { number } from './format';
 import { at, summaries } from './chapterSummaries';
 
@@ -14,48 +13,87 @@ export const chapters: ChapterTexts = {
     elect: '승격 투표',
     takeOver: '레플리카 승격',
     clientsFollow: '클라이언트 이동',
+    sentinelMisses: '센티널의 장애 감지',
     sentinelsMiss: '센티널별 장애 감지',
     sentinelsAgree: '장애 합의',
     sentinelLeads: '페일오버 리더 선출',
     sentinelPromotes: '레플리카 승격',
-    clientsTold: '클라이언트에 새 마스터 안내',
+    clientsTold: '새 마스터 안내',
     promoteByHand: '레플리카 수동 승격',
+    repoint: '클라이언트 접속 주소 변경',
     restart: '서버 재시작',
   },
   never: {
-    noMajority: ({ have, need }) => ({
+    nobodyLeft: () => ({ title: '실행 중인 노드가 없어 페일오버 불가', line: '' }),
+    noMajority: ({ node, have, need }) => ({
       title: '과반수 부족으로 승격 불가',
-      line: `투표할 수 있는 마스터 ${have}대, 필요한 과반수 ${need}대`,
+      line: `${node} 페일오버에는 ${need}표가 필요한데, 실행 중인 다른 마스터가 ${have === 0 ? '없습니다' : `${have}대뿐입니다`}.`,
+    }),
+    noAgreement: ({ node }) => ({
+      title: `${node} 페일오버 불가`,
+      line: '네트워크 단절로 어느 레플리카도 과반수를 얻을 수 없습니다.',
+    }),
+    newAddresses: ({ node }) => ({
+      title: `${node} 페일오버 불가`,
+      line: '주소가 바뀌어 노드가 서로를 찾지 못합니다.',
     }),
     noReplica: ({ node }) => ({
       title: '승격할 레플리카 없음',
-      line: `${josa(node, '을/를')} 재시작해야 데이터가 복구됩니다.`,
+      line: `${node}에는 실행 중인 레플리카가 없습니다.`,
+    }),
+    replicaCutOff: ({ node, need }) => ({
+      title: '레플리카 단절로 승격 불가',
+      line: `${node}의 레플리카가 투표에 필요한 마스터 ${need}대와 통신하지 못합니다.`,
     }),
     dataTooOld: ({ node }) => ({
       title: '승격할 수 있는 레플리카 없음',
-      line: `${node}의 레플리카가 너무 오래 연결되지 않았습니다.`,
+      line: `${node}의 레플리카가 실행 중이지만 데이터가 너무 오래됐습니다.`,
     }),
     forbidden: ({ node }) => ({
       title: '승격할 수 있는 레플리카 없음',
       line: `cluster-replica-no-failover 설정 때문에 ${node}의 레플리카가 투표를 요청하지 않습니다.`,
     }),
+    belowQuorum: ({ node, need }) => ({
+      title: `쿼럼 미달로 ${node} 페일오버 없음`,
+      line: `다운에 동의할 수 있는 센티널이 쿼럼 ${need}대보다 적습니다.`,
+    }),
     tooFewSentinels: ({ have, need }) => ({
       title: '센티널 부족으로 리더 선출 불가',
-      line: `실행 중인 센티널 ${have}대, 필요한 과반수 ${need}대`,
+      line: `리더가 되려면 ${need}표가 필요한데, 감시 중인 센티널이 ${have === 0 ? '없습니다' : `${have}대뿐입니다`}.`,
+    }),
+    sentinelsApart: ({ node, need }) => ({
+      title: '센티널 간 단절로 리더 선출 불가',
+      line: `${node} 무응답을 감지하는 센티널이 리더에 필요한 ${need}표를 모을 수 없습니다.`,
+    }),
+    priorityZero: () => ({
+      title: '승격할 수 있는 레플리카 없음',
+      line: '레플리카가 실행 중이지만 replica-priority가 0입니다.',
+    }),
+    replicaStale: () => ({
+      title: '승격할 수 있는 레플리카 없음',
+      line: '레플리카가 실행 중이지만 마스터와 너무 오래 끊겨 있었습니다.',
+    }),
+    replicaUnknown: () => ({
+      title: '승격할 수 있는 레플리카 없음',
+      line: '레플리카가 실행 중이지만 승격을 맡을 센티널에 그 주소가 없습니다.',
+    }),
+    replicaUnreachable: () => ({
+      title: '승격할 수 있는 레플리카 없음',
+      line: '레플리카가 실행 중이지만 승격을 맡을 센티널과 통신하지 못합니다.',
     }),
   },
   start: {
     cluster: {
       title: '클러스터 정상 동작 중',
-      line: '노드는 직접 받은 메시지만으로 판단합니다. 마스터를 종료하면 나머지가 감지하고, 합의하고, 투표합니다.',
+      line: '노드는 직접 받은 메시지만으로 판단합니다. 마스터를 종료하면 나머지가 감지하고, 합의하고, 투표해야 합니다.',
     },
     sentinel: {
       title: '센티널이 감시하는 마스터',
-      line: '센티널은 모든 서버의 응답을 확인합니다. 마스터를 종료하면 합의한 뒤 레플리카를 승격합니다.',
+      line: '센티널은 모든 서버의 응답을 확인합니다. 마스터를 종료하면 쿼럼을 채워야 레플리카를 승격합니다.',
     },
     replication: {
       title: '마스터와 레플리카',
-      line: '마스터는 쓰기에 먼저 응답하고 나중에 복제합니다. 마스터가 종료되면 레플리카를 직접 승격해야 합니다.',
+      line: '마스터는 쓰기에 먼저 응답하고 나중에 복제합니다. 마스터가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.',
     },
     standalone: {
       title: '단일 서버(Standalone)',

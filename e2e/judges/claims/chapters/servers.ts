@@ -40,6 +40,9 @@ const copied: Claim<'copied'> = ({ node, master, bytes, done, attempts, drops },
   return {
     'so many copies of that master have begun':
       begun.length === attempts && begun.every((note) => note.master === master),
+    'the headline counts alike':
+      attempts === 1 ||
+      (at.look.nodes.find(({ name }) => name === node)?.copyLoop?.attempts ?? attempts) === attempts,
     'it has that size': begun.at(-1)?.bytes === bytes,
     'it is complete, or not': done === finished.length > 0,
     'the limit was reached so often':

@@ -55,13 +55,13 @@ describe('a failover by vote', () => {
   test('says at each moment what is still to come', () => {
     expect(coming(play('three-masters', [], 1))).toEqual([
       'You kill a master',
-      'The others suspect it',
-      'They agree',
+      'Others suspect it',
+      'A majority of masters agrees',
       'They elect its replica',
       'Clients follow',
     ]);
     expect(coming(play('three-masters', [killed], 8))).toEqual([
-      'They agree',
+      'A majority of masters agrees',
       'They elect its replica',
       'The replica becomes master',
       'Clients follow',
@@ -122,19 +122,19 @@ test('a failover by sentinels', () => {
 
 test('a split brain: replicas on the other side of the cut can take over', () => {
   expect(coming(play('split-brain', [], 5))).toEqual([
-    'Each sentinel notices',
-    'They agree',
-    'One of them leads the failover',
+    'Sentinels notice',
+    'A quorum agrees',
+    'A sentinel leads the failover',
     'It promotes the best replica',
-    'Clients are told',
+    'It announces the new master',
   ]);
 });
 
 test('a world without replicas promises no election; one about its replica asks to kill that', () => {
   expect(coming(play('smallest', [], 2))).toEqual([
     'You kill a master',
-    'The others suspect it',
-    'They agree',
+    'Others suspect it',
+    'A majority of masters agrees',
   ]);
   expect(coming(play('min-replicas', [], 2))).toEqual(['You kill a replica']);
 });
@@ -142,7 +142,7 @@ test('a world without replicas promises no election; one about its replica asks 
 test('too few sentinels: the story says so before the wait is over', () => {
   const played = play('too-few-sentinels', [[4, kill('n1')]], 6);
   expect(titles(played)).toEqual(['s2 is killed', 'You killed n1']);
-  expect(coming(played)).toEqual(['Each sentinel notices', 'Too few sentinels: none of them can lead']);
+  expect(coming(played)).toEqual(['A sentinel notices', 'Too few sentinels: none of them can lead']);
 });
 
 test('a replica that is promoted by hand', () => {

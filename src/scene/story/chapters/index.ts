@@ -22,13 +22,18 @@ export function chaptersOf(notes: readonly Note[], { preset }: Pick<RunInfo, 'pr
 }
 
 export function withConditions(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
+  // A process that is ending is busy, too, but its end has been told.
+  const isEnding = (name: string, from: number): boolean =>
+    chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);
   const conditions = nodes.flatMap((node) =>
-    (node.role === 'sentinel' ? [] : (node.history ?? [])).map(({ from: at, ...past }): Chapter => ({
-      key: `${past.condition} ${node.name} ${at}`,
-      at,
-      notes: [],
-      summary: { type: 'condition', node: node.name, ...past },
-    })),
+    (node.role === 'sentinel' ? [] : (node.history ?? []))
+      .filter(({ from }) => !isEnding(node.name, from))
+      .map(({ from: at, ...past }): Chapter => ({
+        key: `${past.condition} ${node.name} ${at}`,
+        at,
+        notes: [],
+        summary: { type: 'condition', node: node.name, ...past },
+      })),
   );
   return conditions.length === 0 ? chapters : [...chapters, ...conditions].toSorted(byTime);
 }

@@ -168,7 +168,7 @@ const places: Places = {
   '+sdown': sdownPlace,
   downReported: (note) => joins('missed', note.about),
   '+odown': (note) => opens('down', note.about),
-  '-sdown': heardPlace,
+  '-sdown': (note, known) => (note.context?.symptom ? null : heardPlace(note, known)),
   '+try-failover': (note) => begins(note.context?.isManual ? 'forced' : 'lead', note.process),
   '+vote-for-leader': (note) => joins('lead', note.for),
   leaderVoteReceived: (note) => joins('lead', note.process),

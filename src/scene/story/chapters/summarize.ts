@@ -80,7 +80,7 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
     slot: isClientName(note.process) ? (note.context?.slot ?? null) : null,
     reply: reply ? replyText(reply.reply) : null,
     by: byWhom(note, scripted),
-    gaveUp: !reply && has(chapter, 'gaveUp'),
+    gaveUp: !reply && all(chapter, 'gaveUp').some(({ why }) => why !== 'hops'),
   };
 };
 

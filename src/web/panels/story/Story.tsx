@@ -6,7 +6,7 @@ import { useWords } from '../../ui/words';
 import { presetNamed } from '../../../runs/share/presets';
 import { standAt } from '../time/moves';
 import type { Chapter } from '../../../scene/story/chapters';
-import { hasBegun } from '../../../scene/story/chapters/ahead';
+import { hasBegun, isOpening } from '../../../scene/story/chapters/ahead';
 import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
 import { rowsOf } from '../../../scene/story/rows';
@@ -96,18 +96,18 @@ export function Story() {
   const coming = useComing(chapters);
   const deployment = useRunState(({ run }) => run?.config.deployment ?? 'cluster');
   const preset = useRunState(({ run }) => run?.preset ?? null);
+  const ring = useRunState((state) => state.ring);
   const story = useFollowing();
   if (!coming) return <div ref={story} />;
   const { ahead, never } = coming;
   const named = presetNamed(preset ?? '')?.name;
   const start = (named && texts.openings[named]) ?? texts.start[deployment];
-  const isOpening = !hasBegun(chapters);
   const text = never && texts.never[never.why](never);
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
       <ol className="chapters" id="story">
-        {isOpening && (
+        {isOpening(chapters, { ring }) && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
             <strong className="chapter-title">{start.title}</strong>
             <p>{start.line}</p>
@@ -129,7 +129,7 @@ export function Story() {
         {text && (
           <li className="chapter hs-tone-failed" data-never={never.why}>
             <strong className="chapter-title">{text.title}</strong>
-            <p>{text.line}</p>
+            {text.line !== '' && <p>{text.line}</p>}
           </li>
         )}
       </ol>

@@ -18,8 +18,11 @@ export function useComing(chapters: readonly Chapter[]): Coming | null {
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
   const outlook = useRunState((state) => state.outlook);
+  const ring = useRunState((state) => state.ring);
+  const cuts = useRunState((state) => state.cuts);
+  const notes = useRunState((state) => state.notes);
   return useMemo(
-    () => (run && nodes.length > 0 ? comingOf(chapters, { run, nodes, outlook }) : null),
-    [chapters, run, nodes, outlook],
+    () => (run && nodes.length > 0 ? comingOf(chapters, { run, nodes, outlook, ring, cuts, notes }) : null),
+    [chapters, run, nodes, outlook, ring, cuts, notes],
   );
 }

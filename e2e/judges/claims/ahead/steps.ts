@@ -1,0 +1,108 @@
+// The claims of the steps to come: each happens in a fork of the run. The reader's steps are taken there, and must work.
+import type { Action, Instant, Note } from '../../../../src/engine';
+import type { ClientState } from '../../../../src/engine/client/state';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
+import type { Ahead } from '../../../../src/i18n/chapters';
+import type { Screen } from '../../screens';
+import { clusterOf, nameOfId, namesOfKind } from '../chapters/evidence';
+import { processOf, serverOf } from '../headlines/truth';
+import type { Future } from './future';
+
+export interface Case {
+  readonly screen: Screen;
+  readonly future: Future;
+  readonly about: string;
+  /** How long a step may take, µs. */
+  readonly within: number;
+}
+
+export const byReader: ReadonlySet<Ahead> = new Set<Ahead>([
+  'killMaster',
+  'killReplica',
+  'promoteByHand',
+  'repoint',
+  'restart',
+]);
+
+/** A replica takes slots that some node sees at that master. */
+export const replaces = (screen: Screen, master: string, note: Note): boolean =>
+  note.type === 'promoted' &&
+  namesOfKind(screen, 'node').some(
+    (name) =>
+      nameOfId(screen, ownerOf(clusterOf(screen, name).ownership, Number.parseInt(note.slots, 10))) ===
+      master,
+  );
+
+const comes =
+  (fits: (note: Note, of: Case) => boolean) =>
+  (of: Case): boolean =>
+    of.future.find((note) => fits(note, of), of.within) !== null;
+/** A sentinel knows a server that has moved only by its old address. */
+const isAbout = (note: Note, { about }: Case): boolean =>
+  'about' in note && (note.about === about || note.about.includes(':'));
+const does = ({ future }: Case, action: Action): boolean => future.fork.simulation.act(action) === null;
+const inFork = ({ screen, future }: Case): Screen => ({
+  ...screen,
+  run: { ...screen.run, simulation: future.fork.simulation },
+});
+
+/** The server itself, or after the reader has killed it, one of its replicas. */
+function survivor(of: Case): string {
+  const isUp = (name: string): boolean => processOf(inFork(of), name).status === 'up';
+  return [of.about, ...namesOfKind(of.screen, 'server')].find(isUp) ?? '';
+}
+
+function clientsFollow(of: Case): boolean {
+  const { screen, future, about, within } = of;
+  const isPromoted =
+    screen.run.notes.findLast(({ type }) => type === 'promoted')?.process === about &&
+    screen.look.outlook.length === 0;
+  const successor = isPromoted
+    ? about
+    : future.find((note) => replaces(screen, about, note), within)?.process;
+  const isUsed = (): boolean =>
+    namesOfKind(screen, 'workload').some((name) => {
+      const { nodes, table } = processOf(inFork(of), name).state as ClientState;
+      return nodes.some((link, index) => link.name === successor && table.includes(index));
+    });
+  return comes(
+    (note) =>
+      (note.type === 'redirectFollowed' && note.to === successor) ||
+      (note.type === 'slotTableUpdated' && isUsed()),
+  )(of);
+}
+
+export const stepClaims: Readonly<Record<Ahead, (of: Case) => boolean>> = {
+  killMaster: (of) =>
+    serverOf(of.screen, of.about).master === null && does(of, { type: 'kill', id: of.about }),
+  killReplica: (of) =>
+    serverOf(of.screen, of.about).master !== null && does(of, { type: 'kill', id: of.about }),
+  suspect: comes((note, of) => note.type === 'pfail' && isAbout(note, of)),
+  agree: comes((note, of) => note.type === 'fail' && isAbout(note, of)),
+  elect: comes(
+    (note, { screen, about, future }) =>
+      replaces(screen, about, note) &&
+      future.fork.notes.some(({ type, n }) => type === 'voteCounted' && note.causes.includes(n)),
+  ),
+  takeOver: comes((note, { screen, about }) => replaces(screen, about, note)),
+  clientsFollow,
+  sentinelMisses: comes((note, of) => note.type === '+sdown' && isAbout(note, of)),
+  sentinelsMiss: comes((note, of) => note.type === '+sdown' && isAbout(note, of)),
+  sentinelsAgree: comes((note, of) => note.type === '+odown' && note.count > 1 && isAbout(note, of)),
+  sentinelLeads: comes(({ type }) => type === '+elected-leader'),
+  sentinelPromotes: comes(({ type }) => type === '+promoted-slave'),
+  // Q9. From then on the leader answers with the new address, and its hellos carry it.
+  clientsTold: comes(({ type }) => type === '+promoted-slave' || type === '+switch-master'),
+  restart: (of) => does(of, { type: 'restart', id: of.about }),
+  promoteByHand: (of) =>
+    does(of, { type: 'command', id: survivor(of), argv: ['REPLICAOF', 'NO', 'ONE'] }) &&
+    comes(({ type }) => type === 'becameMaster')(of),
+  repoint(of) {
+    const { simulation } = of.future.fork;
+    if (simulation.survey().ring[0]?.served || !does(of, { type: 'repoint', id: survivor(of) })) return false;
+    simulation.runUntil((simulation.now + 1) as Instant);
+    return !['dead', 'frozen', 'unreachable', 'oldAddress', 'readOnly'].includes(
+      simulation.service().blocker?.cause ?? '',
+    );
+  },
+};

@@ -1,0 +1,280 @@
+// Runs whose story was once told wrongly. Both judges check every screen on the way; the last screen is read here.
+import { describe, expect, test } from 'vitest';
+import { create } from '../../../src/engine';
+import type { Instant, Note, TimedAction } from '../../../src/engine';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
+import { isAtRest, isOpening } from '../../../src/scene/story/chapters/ahead';
+import { nothing } from '../../../src/scene/story/chapters/coming';
+import { checkClaims } from '../checkClaims';
+import type { RandomRun } from '../randomRun';
+import type { Screen } from '../screens';
+import { aheadJudge, comingOn, statementsOf } from './ahead';
+import { chapterJudge, chaptersOn, whyFalse } from './chapters';
+import type { ClaimJudge } from './claim';
+
+function runOf(transcript: string): RandomRun {
+  const script = parseTranscript(transcript);
+  const finished = isMistake(script) ? script : runTranscript(script);
+  if (isMistake(finished)) throw new Error(finished.message);
+  const { config, seed, timeline: planned, end } = finished.triple;
+  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
+  const simulation = create(config, seed, {
+    listener: { note: (note) => notes.push(note), withContext: true },
+  });
+  function step(until: number): boolean {
+    const next = planned[timeline.length];
+    const stop = Math.min(until, next?.at ?? end) as Instant;
+    if (simulation.step(stop)) return true;
+    simulation.runUntil(stop);
+    if (next?.at !== stop) return stop === until;
+    simulation.act(next.action);
+    return timeline.push(next) > 0;
+  }
+  return { simulation, notes, timeline, step };
+}
+
+function judged(...lines: string[]) {
+  let last: Screen | undefined;
+  const reader: ClaimJudge = {
+    ...chapterJudge,
+    statements: (screen) => chapterJudge.statements((last = screen)),
+  };
+  expect(checkClaims(runOf(lines.join('\n')), [reader, aheadJudge])).toEqual([]);
+  const screen = last as Screen;
+  const read = (judge: ClaimJudge, words = en): string =>
+    judge
+      .statements(screen)
+      .map((each) => each.text(words))
+      .join('\n');
+  expect(read(chapterJudge, ko) + read(aheadJudge, ko)).not.toMatch(/undefined|null|NaN|false/);
+  return { screen, story: read(chapterJudge), coming: read(aheadJudge), rests: isAtRest(comingOn(screen)) };
+}
+
+const cluster =
+  'cluster masters=3 replicas=1 cluster-node-timeout=2000 rate=10 reads=50% seed=7\nrun until=2s';
+const sentinel = 'sentinel replicas=2 down-after-milliseconds=2000 rate=10 seed=7\nrun until=2s';
+const six = [1, 2, 3, 4, 5, 6];
+
+describe('in a cluster', () => {
+  test('one cut link costs no majority', () => {
+    const { story, coming } = judged(cluster, 'cut n1 | n2', 'run for=8s');
+    expect(story).toContain('The link between n1 and n2 is cut');
+    expect(story).toContain('n1 suspects n2');
+    expect(story + coming).not.toMatch(/majority|agree/);
+  });
+
+  test('a shard is cut off: the other masters could vote, but its replica does not reach them', () => {
+    expect(judged(cluster, 'cut n1 n4 | *', 'run for=6s').coming).toContain(
+      'No replica of n1 reaches the 2 masters',
+    );
+  });
+
+  test('the workload is called the clients', () => {
+    expect(judged(cluster, 'cut w1 | *', 'run for=1s').story).toContain(
+      'The clients are cut off from 6 nodes',
+    );
+  });
+
+  test('when all nodes are dead, nothing is awaited', () => {
+    const { coming, rests } = judged(cluster, ...six.map((n) => `kill n${n}`), 'run for=1s');
+    expect(coming).toMatch(/^No failover: no node is running/);
+    expect(rests).toBe(true);
+  });
+
+  test('all nodes return at new addresses', () => {
+    const { story, coming } = judged(
+      cluster,
+      ...six.map((n) => `kill n${n}`),
+      ...six.map((n) => `restart n${n} port=710${n}`),
+      'run for=6s',
+    );
+    expect(story).toContain('still use an old address');
+    expect(coming).toMatch(/^n1 will not be replaced.*new addresses/);
+  });
+
+  test('a master is drained into two others', () => {
+    const { story } = judged(
+      'cluster seed=1',
+      'server n1 10.0.1.1:6379 slots=0-8171',
+      'server n2 10.0.1.2:6379 slots=8172-16343',
+      'server n3 10.0.1.3:6379 slots=16344-16383',
+      'operator rebalance n1 --cluster-weight n3=0',
+      'run for=3s',
+    );
+    expect(story).toContain('Slots have moved from n3 to n1 and n2');
+    expect(story).toContain('n3 has given away its last slot');
+    expect(story).not.toContain('replaced');
+  });
+
+  test('named masters suspect, agree and vote', () => {
+    const { story } = judged(
+      'cluster cluster-node-timeout=2000 seed=1',
+      'server a 10.0.1.1:6379 slots=0-5000',
+      'server n1 10.0.1.4:6379 master=a',
+      'server b 10.0.1.2:6379 slots=5001-10000',
+      'server c 10.0.1.3:6379 slots=10001-16383',
+      'run for=1s',
+      'kill a',
+      'run for=7s',
+    );
+    expect(story).toMatch(/b and c suspect a.*\n.*2 of 3 masters.*\nn1 asks for votes/);
+  });
+
+  test('a planned failover, a shutdown, a node that joins', () => {
+    expect(judged(cluster, 'node n4 CLUSTER FAILOVER', 'run for=1s').story).toContain(
+      'n1 hands over as planned',
+    );
+    expect(judged(cluster, 'node n1 SHUTDOWN', 'run for=1.5s').coming).toContain('They elect its replica');
+    expect(judged(cluster, 'add', 'operator add-node n7 n1', 'run for=2s').story).toContain(
+      'n7 joins the cluster',
+    );
+  });
+
+  test('a server that has crashed is not called busy', () => {
+    const { story } = judged(
+      'cluster enable-debug-command=yes seed=1',
+      'node n1 DEBUG SEGFAULT',
+      'run for=1s',
+    );
+    expect(story).toMatch(/n1 crashed$/);
+  });
+
+  test.each([
+    ['cluster-replica-no-failover keeps', 'node n4 CONFIG SET cluster-replica-no-failover yes\nkill n1'],
+    ['its data is too old', 'kill n4\nkill n1\nrestart n4'],
+  ])('a replica may not stand: %s', (reason, actions) => {
+    const { story, coming } = judged(cluster, actions, 'run for=6s');
+    expect(story).toContain('n4 may not take over');
+    expect(coming).toContain(reason);
+  });
+
+  test('WAIT has no slot, and a plain connection remembers no redirect', () => {
+    const { story } = judged('cluster seed=1', 'client c1 WAIT 1 500', 'node n1 GET foo', 'run for=1s');
+    expect(story).toContain('n3 owns slot 12182');
+    expect(story).not.toMatch(/belongs to slot|remembers/);
+  });
+
+  test('servers that have not met are no cluster at work', () => {
+    const { screen, coming } = judged('cluster formed=no seed=1', 'run for=1s');
+    expect([isOpening([], screen.look), coming]).toEqual([false, '']);
+  });
+});
+
+describe('causes other than death', () => {
+  const members = Array.from({ length: 2500 }, (_, i) => `m${i}`).join(' ');
+  const bigKey = `cluster cluster-node-timeout=300 seed=1\nnode n1 SADD b ${members}\nrun for=2s\ncpu n1 elements-per-ms=1`;
+
+  test('DEL of a big key causes a failover, and the key is back', () => {
+    expect(judged(bigKey, 'node n1 DEL b', 'run for=3s').story).toMatch(
+      /n1 is busy with DEL.*n4 becomes master \/ The deleted key b is back/s,
+    );
+  });
+
+  test('MIGRATE of a big key', () => {
+    const opened = 'node n2 CLUSTER SETSLOT 3300 IMPORTING <n1>\nnode n1 CLUSTER SETSLOT 3300 MIGRATING <n2>';
+    const { story } = judged(bigKey, opened, 'node n1 MIGRATE 127.0.0.1 7001 b 0 60000', 'run for=3s');
+    expect(story).toMatch(/n1 is busy with MIGRATE.*n4 becomes master/s);
+  });
+
+  test.each([
+    ['n1 is out of memory', 'replication maxmemory=1200kb rate=1000 reads=0% keys=100000 seed=1\nrun for=4s'],
+    ['n1 is overloaded', 'standalone rate=200 seed=1\ncpu n1 command-time=10ms\nrun for=2s'],
+    [
+      'n1 is held up by its stalled disk',
+      'standalone appendonly=yes appendfsync=always rate=10 seed=1\ndisk n1 stall=5s\nrun for=3s',
+    ],
+    [
+      'n2 refuses writes',
+      'sentinel replicas=1 min-replicas-to-write=1 down-after-milliseconds=2000 rate=10 seed=1\nrun for=3s\nkill n1\nrun for=6s',
+    ],
+  ])('%s, told once and not as over', (title, transcript) => {
+    const { story } = judged(transcript);
+    expect(story.split(title)).toHaveLength(2);
+    expect(story).not.toContain('This ended');
+  });
+
+  test('a full copy that is broken off again and again', () => {
+    const { story } = judged(
+      'replication replicas=1 repl-backlog-size=16kb client-output-buffer-limit=replica,64kb,0,0 rdb-key-save-delay=10000 rate=500 reads=0% seed=1',
+      'run for=5s\nkill n2\nrun for=3s\nrestart n2\nrun until=40s',
+    );
+    expect(story).toMatch(
+      /full copy of n1 again \/ This is attempt 4\..*client-output-buffer-limit\. This will not end/,
+    );
+  });
+});
+
+describe('with sentinels', () => {
+  test('a forced failover needs no agreement, and a sentinel redirects no client', () => {
+    const { story } = judged(sentinel, 'node s1 SENTINEL FAILOVER mymaster', 'run for=15s');
+    expect(story).toMatch(/s1 is told to replace n1.*A client learned from s\d/s);
+    expect(story).not.toMatch(/agree:|voted|redirected/);
+  });
+
+  test('one sentinel misses the master', () => {
+    const { story, coming } = judged(sentinel, 'cut s1 | n1', 'run for=4s');
+    expect(story).toContain('s1 gets no answer from n1 / One sentinel alone cannot decide.');
+    expect(coming).toMatch(/^n1 will not be replaced/);
+  });
+
+  test('with a quorum of 1, one sentinel does decide', () => {
+    const { story } = judged(sentinel.replace('seed', 'quorum=1 seed'), 'cut s1 | n1', 'run for=4s');
+    expect(story).toContain('n1 counts as down');
+    expect(story).not.toMatch(/agree|cannot decide/);
+  });
+
+  test.each([
+    ['It knows no replica', 'kill n1\nnode s1 SENTINEL RESET mymaster'],
+    ['replica-priority is 0 on n2', 'node n2 CONFIG SET replica-priority 0\nkill n1'],
+    ['It has no working contact with n2', 'kill n2\nkill n1'],
+  ])('why no replica is promoted: %s', (reason, actions) => {
+    const world = 'sentinel replicas=1 sentinels=1 quorum=1 down-after-milliseconds=2000 seed=7';
+    expect(judged(world, 'run for=1s', actions, 'run for=5s').story).toContain(reason);
+  });
+
+  test('a replica has been without its master for too long', () => {
+    const world = 'sentinel replicas=1 down-after-milliseconds=1500 seed=7';
+    const parted = 'run for=1s\ncut n1 | n2\nnode n2 CLIENT KILL TYPE master\nrun for=20s';
+    const { story, coming } = judged(world, parted, 'kill n1', 'run for=4s');
+    expect(story).toContain('n2 lost the master too long ago');
+    expect(coming).toContain('too long ago');
+  });
+
+  test('a sentinel that was frozen distrusts its clock', () => {
+    expect(judged(sentinel, 'freeze s1', 'run for=3s', 'thaw s1', 'run for=1s').story).toContain('TILT');
+  });
+});
+
+test('in plain replication, the repair ends with the clients', () => {
+  const killed = 'replication replicas=2 rate=10 seed=1\nrun for=1s\nkill n1\nrun for=1s';
+  const promoted = `${killed}\nnode n2 REPLICAOF NO ONE\nrun for=1s`;
+  expect(judged(killed).coming).toMatch(/^You promote a replica.*\nYou point the clients/);
+  expect(judged(promoted).coming).toMatch(/^You point the clients/);
+  expect(judged(promoted, 'repoint n2', 'run for=1s').coming).toBe('');
+});
+
+describe('the judges reject', () => {
+  test('a chapter that names the wrong nodes', () => {
+    const { screen } = judged(cluster, 'cut n1 | n2', 'run for=5s');
+    const [chapter] = chaptersOn(screen);
+    const suspectedBy = (by: string) =>
+      chapter &&
+      whyFalse(screen, {
+        ...chapter,
+        summary: { type: 'suspected', node: 'n1', by: [by], silence: 2_000_000 },
+      });
+    expect(suspectedBy('n2')).toBeNull();
+    expect(suspectedBy('n3')).toContain('not true');
+  });
+
+  test('a step that does not come, and a failover that is ruled out but comes', () => {
+    const { screen } = judged(cluster, 'kill n1', 'run for=1s');
+    const never = { why: 'noReplica', node: 'n1', have: 0, need: 1 } as const;
+    const [step, ruledOut] = statementsOf(screen, { ...nothing, about: 'n2', ahead: ['takeOver'], never });
+    expect(step?.checkInFork?.()).toBe('it does not come');
+    expect(ruledOut?.check()).toContain('no replica runs');
+    expect(ruledOut?.checkInFork?.()).toContain('n4 notes promoted');
+  });
+});

@@ -1,0 +1,85 @@
+// What is still to come in a cluster, and what is not. Pure. Source: the engine's outlook on each master that the others miss.
+import type { Never } from '../../../i18n/chapters';
+import type { Outlook } from '../../run';
+import type { Chapter } from './chapter';
+import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
+import type { Coming, Now } from './coming';
+
+/** The states that lead to a new master, the furthest first. */
+const hopeful: readonly Outlook['state'][] = [
+  'waitingVotes',
+  'waitingElection',
+  'suspected',
+  'unnoticed',
+  'retry',
+];
+
+const nevers: Partial<Record<Outlook['state'], Never['why']>> = {
+  nobodyLeft: 'nobodyLeft',
+  noQuorum: 'noMajority',
+  minority: 'noAgreement',
+  newAddresses: 'newAddresses',
+  noReplica: 'noReplica',
+  replicaCutOff: 'replicaCutOff',
+  dataTooOld: 'dataTooOld',
+  forbidden: 'forbidden',
+};
+
+/** An obstacle that ends when it is `due` rules nothing out. */
+function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
+  const why = nevers[state];
+  return why && due === null ? [{ why, node, have, need }] : [];
+}
+
+/** With fewer keys for each master, the workload may have none in a shard. */
+const KEYS_PER_MASTER = 10;
+
+/** A workload asks for keys of every shard, and reaches all nodes but perhaps the old master. */
+export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
+  const { rate, keys } = now.notes
+    .filter((note) => note.type === 'workloadChanged')
+    .reduce<{ rate: number; keys: number }>(
+      (before, note) => ({ rate: note.rate ?? before.rate, keys: note.keys ?? before.keys }),
+      now.run.config,
+    );
+  return (
+    rate > 0 &&
+    keys >= KEYS_PER_MASTER * now.run.config.masters &&
+    cutFromClients(now).every((name) => name === oldMaster)
+  );
+}
+
+function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): Coming {
+  const view = serversOf(now.nodes).find(({ name }) => name === master);
+  const isOpen = view?.failed === false;
+  const succeeds = hopeful.includes(state);
+  const steps = stepsFor(
+    master,
+    willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',
+    willFail && isOpen && 'agree',
+    succeeds && (isOpen || state === 'retry') && 'elect',
+    succeeds && 'takeOver',
+    succeeds && willClientsFollow(now, master) && 'clientsFollow',
+  );
+  return { ...steps, isDelayed: state === 'retry' };
+}
+
+/** A replica has just taken over, and no client has heard of it. */
+function afterPromotion(chapters: readonly Chapter[], now: Now): Coming {
+  const last = chapters.at(-1)?.summary;
+  return last?.type === 'promoted' && willClientsFollow(now, null)
+    ? stepsFor(last.node, 'clientsFollow')
+    : nothing;
+}
+
+export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
+  const { outlook } = now;
+  const [first] = [...hopeful.flatMap((state) => outlook.filter((each) => each.state === state)), ...outlook];
+  if (!first) return afterPromotion(chapters, now);
+  // A master that does not know that it was replaced still votes, so the votes cannot be counted.
+  const isDisputed = serversOf(now.nodes).some(
+    ({ process, claims, slots }) => process === 'up' && slots.length === 0 && claims?.length,
+  );
+  const never = outlook.flatMap(neverOf).find(({ why }) => !isDisputed || why === 'noReplica');
+  return { ...stepsOf(first, now), never: never ?? null };
+}

@@ -1,0 +1,87 @@
+// What is still to come without a cluster: by the sentinels' outlook, or by the reader's hand. Pure.
+import { isClientName, isWorkloadName } from '../../../engine/names';
+import type { SentinelOutlook } from '../../../engine/survey/view';
+import type { Never } from '../../../i18n/chapters';
+import type { OutageCause, ServerView } from '../../run';
+import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
+import type { Coming, Now } from './coming';
+
+function neverOf(node: string, { obstacle, missedBy }: SentinelOutlook): Never | null {
+  switch (obstacle?.type) {
+    case 'answers':
+      return missedBy.length > 0
+        ? { why: 'belowQuorum', node, have: obstacle.have, need: obstacle.need }
+        : null;
+    case 'tooFew':
+      return {
+        why: obstacle.why === 'stopped' ? 'tooFewSentinels' : 'sentinelsApart',
+        node,
+        have: obstacle.have,
+        need: obstacle.need,
+      };
+    case 'noReplica':
+      return { why: unsuitable[obstacle.why], node, have: 0, need: 1 };
+    default:
+      return null;
+  }
+}
+
+const unsuitable = {
+  priority: 'priorityZero',
+  stale: 'replicaStale',
+  unknown: 'replicaUnknown',
+  unreachable: 'replicaUnreachable',
+  stopped: 'noReplica',
+  none: 'noReplica',
+} as const;
+
+export function bySentinels({ nodes }: Now): Coming {
+  const acting = serversOf(nodes).find(({ sentinelOutlook }) => sentinelOutlook !== null);
+  const outlook = acting?.sentinelOutlook;
+  if (!acting || !outlook?.certain || outlook.step === 'reconfiguration') return nothing;
+  const { step, obstacle, missedBy, delay, replica } = outlook;
+  const master = outlook.master ?? acting.name;
+  const isEarly = step === 'unnoticed' || step === 'sdown';
+  const succeeds = obstacle === null;
+  const agrees = succeeds || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
+  const decidesAlone = nodes.some((node) => node.role === 'sentinel' && node.quorum === 1);
+  const steps = stepsFor(
+    master,
+    step === 'unnoticed' &&
+      missedBy.length > 0 &&
+      (missedBy.length === 1 ? 'sentinelMisses' : 'sentinelsMiss'),
+    isEarly && agrees && !decidesAlone && 'sentinelsAgree',
+    succeeds && (isEarly || step === 'odown') && 'sentinelLeads',
+    succeeds && replica === null && 'sentinelPromotes',
+    succeeds && 'clientsTold',
+  );
+  // A master that has become a replica still answers, so the sentinels take much longer to hold it down.
+  const isSlow = nodes.some((node) =>
+    node.role === 'sentinel' ? node.tilt : node.name === master && node.role === 'replica',
+  );
+  return { ...steps, never: neverOf(master, outlook), isDelayed: delay !== null || isSlow };
+}
+
+/** The causes that another master would end. */
+const gone: ReadonlySet<OutageCause> = new Set([
+  'dead',
+  'frozen',
+  'unreachable',
+  'oldAddress',
+  'readOnly',
+] as const);
+
+export function byHand(now: Now): Coming {
+  const blocker = now.ring[0]?.blocker;
+  if (!blocker || !gone.has(blocker.cause)) return nothing;
+  const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
+  const hidden = cutFromClients(now, (name) => isWorkloadName(name) || isClientName(name));
+  const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
+    process === 'up' && !(blocker.client === null ? cutOff : hidden.includes(name));
+  const usable = servers.filter(isUsable).toSorted((a, b) => b.slots.length - a.slots.length);
+  const master = usable.find(({ role, isEndpoint }) => role === 'master' && !isEndpoint);
+  if (master) return stepsFor(master.name, 'repoint');
+  const replica = usable.find(({ role }) => role === 'replica');
+  if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
+  return blocker.cause === 'dead' && blocker.node !== null ? stepsFor(blocker.node, 'restart') : nothing;
+}
