@@ -75,6 +75,8 @@ export interface NoteContext {
   readonly isDrained?: boolean;
   /** A key that the old master has deleted with a long command, and that the new one still has. */
   readonly undeleted?: string;
+  /** The number of a full copy among those that have begun in a row. */
+  readonly attempt?: number;
   /** The owner of a slot until now. */
   readonly previousOwner?: string;
   /** redis-cli --cluster is at work. */

@@ -53,7 +53,7 @@ export function nextHistory(history: History | null, change: Change): History {
     last.recovered &&
     now - (last.to ?? now) < RELAPSE
   )
-    return { immutable: true, periods: periods.with(-1, { ...last, to: null, recovered: false }) };
+    return { immutable: true, periods: [...periods.slice(0, -1), { ...last, to: null, recovered: false }] };
   const deletes =
     (command === 'DEL' && input?.type === 'message' && (input.message as Request).argv[1]) || null;
   const countsAt = condition === 'busy' ? episode.from : now + LONG_WAIT;

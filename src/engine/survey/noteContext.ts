@@ -22,7 +22,7 @@ import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import type { TerminalState } from '../terminal/state';
 import { isOperating } from '../actions/operator';
-import { monitorOf } from './observers';
+import { copyLoopsOf, monitorOf } from './observers';
 
 /** `previous` is the note before this one. */
 type Reader<K extends NoteType> = (
@@ -181,6 +181,10 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   clusterDown(run, { process }) {
     const { server, cluster } = stateOf(run, process) as NodeState;
     return { masters: cluster.size, allowsReads: server.parameters['cluster-allow-reads-when-down'] };
+  },
+  fullResync(run, { process, master }) {
+    const before = copyLoopsOf(run).get(process);
+    return { attempt: before?.master === master ? before.attempts + 1 : 1 };
   },
   met(run, note) {
     const { table, id } = clusterOf(run, note);

@@ -24,14 +24,15 @@ const efforts: readonly NotedType[] = [
 const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'heardAgain', 'noneChosen', 'standsNot'];
 const beliefs: readonly NotedType[] = [...doubts, 'oldAddress', 'minority', 'uncovered'];
 
+const those =
+  (name: string, ...types: readonly NotedType[]) =>
+  (chapter: Gathered) =>
+    chapter.about === name && types.includes(chapter.type);
+const isWait = (chapter: Gathered): boolean =>
+  chapter.type === 'election' && !has(chapter, 'electionStarted');
+
 /** Which chapters end with this note. */
 function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
-  const those =
-    (name: string, ...types: readonly NotedType[]) =>
-    (chapter: Gathered) =>
-      chapter.about === name && types.includes(chapter.type);
-  const isWait = (chapter: Gathered): boolean =>
-    chapter.type === 'election' && !has(chapter, 'electionStarted');
   const isOwnWait = (chapter: Gathered): boolean =>
     isWait(chapter) && chapter.notes.some(({ process }) => process === note.process);
   switch (note.type) {

@@ -3,7 +3,6 @@
 import type { NoteOf } from '../../../i18n/catalogue';
 import type { ActionNote } from '../../../engine/record';
 import type { Note, NoteType } from '../../run';
-import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
@@ -80,17 +79,6 @@ function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, kno
 
 /** The replicas of a master wait together. The chapter goes to the first that asks for votes. */
 const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
-
-/** A copy belongs to the one before it if that was broken off, or ended at the buffer's limit. */
-function copyPlace({ process, master }: NoteOf<'fullResync'>, { open }: Known): Place {
-  const before = open.get(keyOf(joins('copied', process)));
-  if (!before) return begins('copied', process);
-  const last = all(before, 'fullResync').at(-1);
-  const isSince = ({ n }: Note): boolean => n > (last?.n ?? 0);
-  const isAgain =
-    all(before, 'outputLimitReached').some(isSince) || !all(before, 'replicaLinkUp').some(isSince);
-  return (isAgain && last?.master === master ? joins : begins)('copied', process);
-}
 
 /** The chapter of the sentinel whose command has caused the note. */
 const orderedIn = (type: NotedType, { causes }: Note, known: Known): Place | null =>
@@ -200,7 +188,7 @@ const places: Places = {
     note.why === 'followed' ? joins('promoted', note.master) : null,
     begins('follows', note.process),
   ],
-  fullResync: copyPlace,
+  fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
   replicaLinkUp: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
   writeLost: (note) => opens('lost', note.why),

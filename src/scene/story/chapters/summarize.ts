@@ -62,12 +62,18 @@ const moved: Summarize<'moved'> = (chapter) => {
 };
 
 const copied: Summarize<'copied'> = (chapter) => {
-  const copies = all(chapter, 'fullResync');
-  const last = copies.at(-1);
+  const last = all(chapter, 'fullResync').at(-1);
   if (!last) return null;
   const done = all(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
   const drops = all(chapter, 'outputLimitReached').filter(({ process }) => process === last.master).length;
-  return { node: last.process, master: last.master, bytes: last.bytes, done, attempts: copies.length, drops };
+  return {
+    node: last.process,
+    master: last.master,
+    bytes: last.bytes,
+    done,
+    attempts: last.context?.attempt ?? 1,
+    drops,
+  };
 };
 
 const asked: Summarize<'asked'> = (chapter, scripted) => {
