@@ -130,7 +130,16 @@ function misses(run: RunState, watcher: Watcher, at: number, isDown: boolean): b
   return answer === 'none' || (answer === 'late' && isDown) || serverAt(run, at)?.server.master != null;
 }
 
+/** A replica's priority has changed to or from 0, and the next INFO may come before or after the choice. */
+const hasOldPriority = (run: RunState, { group }: Watcher): boolean =>
+  group.odown &&
+  [...group.replicas.values()].some(({ address, priority }) => {
+    const server = serverAt(run, listenerAt(run, address))?.server;
+    return server?.master && (server.parameters['replica-priority'] === 0) !== (priority === 0);
+  });
+
 const isPredictable = (run: RunState, running: readonly Watcher[]): boolean =>
+  !running.some((watcher) => hasOldPriority(run, watcher)) &&
   running.every((watcher) =>
     [watcher.group, ...watcher.group.replicas.values(), ...watcher.group.sentinels.values()].every(
       ({ address, sdown, role }) => {
