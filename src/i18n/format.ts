@@ -34,3 +34,7 @@ export function rangesText(ranges: readonly Range[], more: (count: number) => st
 
 /** Longer than any run, µs. A replica that was never connected counts as away since 1970. */
 export const wasNever = (age: number): boolean => age > 31 * 24 * 3600 * 1_000_000;
+
+/** An instant within a sentence, rounded down: 6:05. */
+export const minutesAndSeconds = (us: number): string =>
+  `${Math.floor(us / 60_000_000)}:${pad(Math.floor(us / 1_000_000) % 60, 2)}`;

@@ -1,7 +1,7 @@
 // What sentinels do or cannot do, in English: a short sentence, and a quieter line below it.
 import type { Unsuitable } from '../../../engine/survey/view';
+import { minutesAndSeconds } from '../../format';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
-import { number } from '../format';
 import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
 
 const unsuitability: Readonly<Record<Unsuitable, string>> = {
@@ -101,7 +101,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   }),
   delayed: ({ node, wanted, tilt, until }) => ({
     headline: wanted ? `The failover of ${node} has to wait` : `A failover of ${node} would have to wait`,
-    line: `${tilt ? 'A sentinel in TILT only watches.' : 'After an attempt, sentinels wait twice failover-timeout.'} It cannot start before the clock shows ${number(Math.floor(until / 1_000_000))} s.`,
+    line: `${tilt ? 'A sentinel in TILT only watches.' : 'After an attempt, sentinels wait twice failover-timeout.'} It cannot start before the clock shows ${minutesAndSeconds(until)}.`,
   }),
   misdirected: ({ node, served }) => ({
     headline:

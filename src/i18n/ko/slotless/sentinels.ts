@@ -1,5 +1,6 @@
 // What sentinels do or cannot do, in Korean: a short sentence, and a quieter line below it.
 import type { Unsuitable } from '../../../engine/survey/view';
+import { minutesAndSeconds } from '../../format';
 import { josa } from '../../josa';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { number } from '../format';
@@ -104,7 +105,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: wanted
       ? `${node} 페일오버가 지연되고 있습니다`
       : `지금은 ${node} 페일오버를 시작할 수 없습니다`,
-    line: `${tilt ? 'TILT 모드의 센티널은 감시만 합니다.' : '한 번 시도하면 failover-timeout의 2배를 기다립니다.'} ${number(Math.floor(until / 1_000_000))}초 시점까지는 시작할 수 없습니다.`,
+    line: `${tilt ? 'TILT 모드의 센티널은 감시만 합니다.' : '한 번 시도하면 failover-timeout의 2배를 기다립니다.'} ${minutesAndSeconds(until)} 시점까지는 시작할 수 없습니다.`,
   }),
   misdirected: ({ node, served }) => ({
     headline:
