@@ -50,7 +50,7 @@ test('all nodes stand in a table; one that is chosen has a sentence, its parts, 
   expect(await seriousViolations(page)).toEqual([]);
   await unfold(page, 'Connections');
   await part(page, 'links').getByRole('button', { name: /^n5/ }).click();
-  await expect(heading(page)).toHaveText('n2 and n5 can reach each other');
+  await expect(heading(page)).toHaveText('The link between n2 and n5 is not cut');
   await page.keyboard.press('Escape');
   await expect(heading(page)).toHaveText('n2 serves slots 5461–10922');
   await expect(part(page, 'nodes')).toContainText('myself,master'); // which parts are open is remembered
@@ -145,4 +145,15 @@ test('a client and a stretch of the ring are looked into as well', async ({ page
   await expect(page.locator('.eyes')).toContainText('As w1 sees it');
   await page.locator('.eyes button').click();
   await expect(page.locator('.eyes')).toHaveCount(0);
+});
+
+test('long commands of offers stay inside the panel, and can be read to their end', async ({ page }) => {
+  await openPage(page, '?autoplay=no');
+  await page.getByRole('tab', { name: 'Details' }).click();
+  await node(page, 'n4').click();
+  const line = page.locator('[data-offer="follow"] code span');
+  await expect(line).toContainText('CLUSTER REPLICATE');
+  const right = await line.evaluate((span) => span.getBoundingClientRect().left + span.scrollWidth);
+  const panel = await page.locator('.panels').evaluate((panels) => panels.getBoundingClientRect().right);
+  expect(right).toBeLessThanOrEqual(panel);
 });

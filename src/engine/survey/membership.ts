@@ -6,7 +6,7 @@ import { clock, myMaster } from '../cluster/cluster';
 import { deadlines } from '../cluster/election';
 import { NOBODY, eachRun } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
-import { addressOf, knows } from '../cluster/table';
+import { addressOf, knows, masterOf } from '../cluster/table';
 import type { Members } from '../cluster/table';
 import type { Address } from '../kernel/process';
 import type { RunState } from '../kernel/state';
@@ -46,6 +46,18 @@ function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   return ids;
 }
 
+/** It has not copied its master yet, and some node does not know that it is its replica. */
+const isNewReplica = (
+  { server: { master }, cluster }: SeenNode['node'],
+  members: readonly SeenNode[],
+): boolean =>
+  master !== null &&
+  master.state !== 'connected' &&
+  members.some(
+    ({ status, cluster: { table } }) =>
+      status === 'up' && knows(table, cluster.id) && masterOf(table, cluster.id) !== myMaster(cluster),
+  );
+
 export function membershipIn(
   run: RunState,
   views: readonly ServerView[],
@@ -79,7 +91,10 @@ export function membershipIn(
         members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id)),
       migrating: [...cluster.migrating.keys()],
       importing: [...cluster.importing.keys()],
-      mustWait: voted.has(myMaster(cluster)) || now - election.startsAt <= deadlines(node).retry,
+      mustWait:
+        isNewReplica(node, members) ||
+        voted.has(myMaster(cluster)) ||
+        now - election.startsAt <= deadlines(node).retry,
       ...once(covered, ownership, () => coverageOf(ownership, (owner) => slots.get(owner) ?? [], owned)),
     };
   };

@@ -157,7 +157,7 @@ export interface Relations {
   readonly importing: readonly number[];
   /** Its table gives every slot to the owner that the ring shows. */
   readonly agrees: boolean;
-  /** E5, E6. Of a replica: its last election, or the last vote about its master, is too recent for a new one. */
+  /** E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election. */
   readonly mustWait: boolean;
 }
 

@@ -73,7 +73,8 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} is the master`,
   noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
   blocked: ({ name }, { blocker }) => `${name} is a master, but ${failing(blocker)}`,
-  serves: (node) => `${node.name} owns ${namedSlots(slotsOf(node))}`,
+  serves: (node) =>
+    `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,
   stranger: ({ name }) => `${name} knows no other node`,
   waitingVotes: ({ name, election }) =>

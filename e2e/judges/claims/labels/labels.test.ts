@@ -13,7 +13,7 @@ const promoted = `${replicas}; kill n1; node n2 REPLICAOF NO ONE`;
 const bigKey = `${cluster}; node n1 SADD b ${Array.from({ length: 2500 }, (_, n) => n).join(' ')}; cpu n1 elements-per-ms=1`;
 
 test.each<[what: string, lines: string, said: string[]]>([
-  ['all is well', cluster, ['n1: slots 0–5460', 'n1 owns slots 0–5460', 'n4 follows n1']],
+  ['all is well', cluster, ['n1: slots 0–5460', 'n1 serves slots 0–5460', 'n4 follows n1']],
   [
     'a master has just died',
     `${cluster}; kill n1; run for=1s`,
@@ -43,7 +43,7 @@ test.each<[what: string, lines: string, said: string[]]>([
   [
     'only the isolated node is cut off',
     `${cluster}; cut n1 | *`,
-    ['n1 is cut off from others', 'n2 owns slots 5461–10922'],
+    ['n1 is cut off from others', 'n2 serves slots 5461–10922'],
   ],
   [
     'a replica that was reset is no former master',

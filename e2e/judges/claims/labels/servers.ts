@@ -16,7 +16,10 @@ export function accusers(name: string, truth: Truth, agreed: boolean): string[] 
   return truth.named('node', 'sentinel').filter((by) => {
     if (!truth.isUp(by)) return false;
     if (truth.slotted)
-      return hasFlag(truth.cluster(by).table, truth.cluster(name).id, agreed ? FAIL : FAILING);
+      return (
+        knows(truth.cluster(by).table, truth.cluster(name).id) &&
+        hasFlag(truth.cluster(by).table, truth.cluster(name).id, agreed ? FAIL : FAILING)
+      );
     const group = truth.group(by);
     if (!group) return false;
     if (agreed) return group.odown && truth.at(group.address) === name;
@@ -181,6 +184,7 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   }),
   serves: (said, truth) => ({
     'those are its slots': owns(said, truth),
+    'its own state is as said': said.node.clusterState === truth.cluster(said.name).state,
     'they are served': segmentsOf(said.name, said.screen).every(({ blocker }) => !blocker),
     'it is well': isWell(said.name, truth),
   }),

@@ -27,9 +27,12 @@ function sample(screen: Screen, context: OfferContext, next: readonly Offer[]): 
   const {
     simulation: { seed, now, config },
     timeline,
+    notes,
   } = screen.run;
   const chance = chanceFrom(seed + Math.imul(now, 2_654_435_761));
-  if (chance(PRESS_EVERY) > 0 || now - (timeline.at(-1)?.at ?? 0) < 10 * config.latency) return [];
+  if (chance(PRESS_EVERY) > 0) return [];
+  const acted = Math.max(timeline.at(-1)?.at ?? 0, notes.findLast(({ type }) => type === 'command')?.at ?? 0);
+  if (now - acted < 10 * config.latency) return [];
   const all = allOffers(context);
   const some = oneOf(chance, [
     next,

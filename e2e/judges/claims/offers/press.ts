@@ -26,14 +26,29 @@ const wait = (simulation: Simulation, us: number): void =>
 export function press(screen: Screen, offer: Offer, toTheEnd = false): string | null {
   const { simulation, notes } = fork(screen);
   const before = truthOf(screen.run.simulation);
+  function holds(within: number): boolean {
+    for (
+      let [step, end] = [500, simulation.now + within];
+      simulation.now < end;
+      step = Math.min(2 * step, SECOND / 10)
+    ) {
+      if (outcomes[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
+        return true;
+      wait(simulation, step);
+    }
+    return false;
+  }
   const [refusal] = offer.actions.flatMap((action) => simulation.act(action) ?? []);
   if (refusal) return `the engine refuses it: ${refusalText(refusal)}`;
-  const end = simulation.now + (toTheEnd ? 120 : 12) * SECOND;
-  for (let step = 500; simulation.now < end; step = Math.min(2 * step, SECOND / 10)) {
-    if (outcomes[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
-      return null;
-    wait(simulation, step);
+  if (simulation.config.deployment === 'sentinel' && offer.actions[0]?.type === 'command') {
+    // A sentinel that gives a server a new role closes its connections. A command that is lost with one is sent again.
+    if (holds(20 * simulation.config.latency + SECOND / 100)) return null;
+    const isLost = notes.some(
+      ({ type, process }) => process === offer.who && (type === 'becameMaster' || type === 'becameReplica'),
+    );
+    if (isLost) for (const action of offer.actions) simulation.act(action);
   }
+  if (holds((toTheEnd ? 120 : 12) * SECOND)) return null;
   const errors = notes.flatMap((note) =>
     note.type === 'reply' && note.reply.type === 'error' ? note.reply.text : [],
   );
