@@ -84,7 +84,7 @@ export const shared: Readonly<
   linkCut: (_, { others }) =>
     others.length === 1
       ? [`link to ${others[0]} is cut`, 'a link is cut']
-      : [`${others.length} links are cut`],
+      : ['several links are cut', 'links are cut'],
 };
 
 /** Causes of failing writes that no other label tells, if they are at this server. */
@@ -107,7 +107,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   loading: () => ['loads its data', 'loading'],
   diskStalled: () => ['its disk is stalled', 'disk stalled'],
   busy: ({ busyWith }) => [...(busyWith === null ? [] : [`busy with ${busyWith}`]), 'busy'],
-  paused: () => ['writes are paused', 'paused'],
+  paused: () => ['paused by CLIENT PAUSE', 'paused'],
   overloaded: ({ hotKey }) => [...(hotKey === null ? [] : ['overloaded by a hot key']), 'overloaded'],
   outOfMemory: () => ['refuses writes: out of memory', 'out of memory'],
   noReplicas: () => ['refuses writes: too few replicas', 'too few replicas'],

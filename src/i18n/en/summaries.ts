@@ -40,7 +40,7 @@ const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 
   linkCut: ({ name }, { others }) =>
     others.length === 1
       ? `The link between ${name} and ${others[0]} is cut`
-      : `${others.length} links of ${name} are cut`,
+      : `Several links of ${name} are cut`,
 };
 
 function role({ name, role: own, master, linkUp }: ServerView): string {
@@ -58,7 +58,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   diskStalled: ({ name }) => `The disk of ${name} is stalled`,
   busy: ({ name, busyWith }) =>
     `${name} is busy${busyWith === null ? '' : ` with ${busyWith}`}: other commands wait`,
-  paused: ({ name }) => `${name} holds writes back: CLIENT PAUSE`,
+  paused: ({ name }) => `${name} is paused by CLIENT PAUSE`,
   overloaded: ({ name, hotKey }) =>
     `${name} is overloaded${hotKey === null ? '' : ' by a hot key'}: requests queue up`,
   outOfMemory: ({ name }) => `${name} refuses writes: it is out of memory`,

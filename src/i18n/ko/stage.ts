@@ -95,7 +95,7 @@ export const shared: Readonly<
   frozen: () => [state.frozen],
   cutOff: () => ['네트워크 단절', '단절'],
   linkCut: (_, { others }) => [
-    others.length === 1 ? `${others[0]} 쪽 링크 단절` : `링크 ${others.length}개 단절`,
+    others.length === 1 ? `${others[0]} 쪽 링크 단절` : '여러 링크 단절',
     '링크 단절',
   ],
 };
@@ -117,7 +117,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   loading: () => ['데이터 로딩 중', '로딩 중'],
   diskStalled: () => ['디스크 정지'],
   busy: ({ busyWith }) => [...(busyWith === null ? [] : [`${busyWith} 처리 중`]), '긴 작업 중'],
-  paused: () => ['쓰기 보류 중'],
+  paused: () => ['CLIENT PAUSE로 요청 보류', '요청 보류 중'],
   overloaded: ({ hotKey }) => [...(hotKey === null ? [] : ['핫 키로 과부하']), '과부하'],
   outOfMemory: () => ['메모리 부족으로 쓰기 거부', '메모리 부족'],
   noReplicas: () => ['레플리카 부족으로 쓰기 거부', '레플리카 부족'],

@@ -37,7 +37,7 @@ const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 
   frozen: ({ name }) => `${name} 정지됨 · 응답 없음`,
   cutOff: ({ name }) => `${name} 네트워크 단절`,
   linkCut: ({ name }, { others }) =>
-    others.length === 1 ? `${name} ↔ ${others[0]} 링크 단절` : `${name} · 링크 ${others.length}개 단절`,
+    others.length === 1 ? `${name} ↔ ${others[0]} 링크 단절` : `${name} · 여러 링크 단절`,
 };
 
 function role({ name, role: own, master, linkUp }: ServerView): string {
@@ -53,7 +53,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   loading: ({ name }) => causes.loading(name),
   diskStalled: ({ name }) => causes.diskStalled(name),
   busy: ({ name, busyWith }) => `${name} · ${busyWith ?? '긴 작업'} 처리 중, 다른 명령은 대기`,
-  paused: ({ name }) => `${name} 쓰기 보류 중 · CLIENT PAUSE`,
+  paused: ({ name }) => `${name} 요청 보류 중 · CLIENT PAUSE`,
   overloaded: ({ name, hotKey }) => `${name} ${hotKey === null ? '' : '핫 키로 '}과부하 · 요청이 밀려 있음`,
   outOfMemory: ({ name }) => `${name} 쓰기 거부 · 메모리 부족`,
   noReplicas: ({ name }) => `${name} 쓰기 거부 · 복제 중인 레플리카 부족`,

@@ -94,3 +94,9 @@ describe.each([
     }
   });
 });
+
+test('only a client that asks a sentinel for the master is said to', () => {
+  const centre = (text: string) => told(asked && { ...asked, text, slot: null }).at(-1);
+  expect(centre('SENTINEL get-master-addr-by-name mymaster')).toContain('who is master?');
+  expect(centre('SENTINEL FAILOVER mymaster')).not.toContain('who is master?');
+});

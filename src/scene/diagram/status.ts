@@ -131,10 +131,10 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   const isCut = world.cutFrom(node).length > 0;
   if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
   if (node.copying !== null && !isCut) return 'copying';
+  if (master.process === 'up' && !node.linkUp && !isCut) return 'parted';
   if (isStale(behind)) return 'behind';
   if (isCut) return 'linkCut';
-  if (master.process !== 'up') return 'up';
-  return node.linkUp ? (lag === null ? 'up' : 'keepsUp') : 'parted';
+  return lag === null ? 'up' : 'keepsUp';
 }
 
 function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {

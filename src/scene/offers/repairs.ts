@@ -5,7 +5,7 @@ import type { NodeView, OutageCause, ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
 import { assignings, closings, introductions } from './clusterRepairs';
 import { healLink, restorings } from './networkOffers';
-import { actingMaster, isMaster, isReplica, isUp, offer, replicasOf, serverNamed } from './offer';
+import { actingMaster, canTalk, isMaster, isReplica, isUp, offer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
 import { movingsBack, unlockings, unpausings } from './serverRepairs';
@@ -70,10 +70,13 @@ function newMasters(context: OfferContext): readonly Offer[] {
   const { servers, sentinels, deployment } = context;
   const master = actingMaster(context);
   if (deployment === 'cluster' || !master) return [];
+  const heirs = servers
+    .filter(({ name }) => !context.isolated.has(name))
+    .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff));
   const isThere = isUp(master) && isMaster(master) && deployment !== 'sentinel';
   return [
     ...repointings(master),
-    ...(isThere ? [] : servers.flatMap((node) => promotions(node, context))),
+    ...(isThere ? [] : heirs.flatMap((node) => promotions(node, context))),
     ...sentinels.flatMap((sentinel) => monitorings(sentinel, context)),
   ];
 }
@@ -134,6 +137,12 @@ const lost: Cure = (_, context) => {
   ];
 };
 
+/** A replica is about to catch up, so the rule that protects writes can stay. */
+const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
+  replicasOf(node, context).some(
+    (replica) => !replica.linkUp && !replica.copyLoop && canTalk(node, replica, context),
+  );
+
 const endsByItself: Cure = () => [];
 
 const cures: Readonly<Record<OutageCause, Cure>> = {
@@ -150,7 +159,7 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   redirectLoop: (_, { servers }) => servers.flatMap(closings),
   noReplicas: atServer((node, context) => [
     ...anywhere(context),
-    ...setting(node, context, 'guard', 0),
+    ...(expectsReplica(node, context) ? [] : setting(node, context, 'guard', 0)),
     ...unlockings(node, context),
   ]),
   outOfMemory: atServer((node, context) => [

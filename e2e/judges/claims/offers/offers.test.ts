@@ -37,6 +37,7 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
   ],
   ['too few sentinels', `${watched}; kill s2; kill s3; kill n1; run for=5s`, ['Bring s2 back']],
   ['too few replicas', noReplicas, ['Bring n1 back']],
+  ['a dead master with an isolated replica', `${replicas}; kill n1; cut n2 | *`, ['Make n3 the master']],
   ['no memory', full, ['Take the memory limit off n1']],
   ['a cut link', `${cluster}; cut w1 | n1; run for=1s`, ['Heal the link between n1 and the client']],
   ['a slow link', `${replicas}; link w1 n1 latency=3s`, ['Restore the link between n1 and the client']],
@@ -75,6 +76,13 @@ describe('the next acts', () => {
     expect(pressed.slice(0, first.length)).toEqual(first);
     expect(pressed.join()).not.toContain('Kill');
     expect(blocker).toBeNull();
+  });
+
+  test('keep min-replicas-to-write while a replica catches up', () => {
+    const screen = screenAfter(
+      'replication replicas=1 min-replicas-to-write=1 rate=10; run for=2s; kill n2; run for=1s',
+    );
+    expect(followNextActs(screen)).toEqual({ pressed: ['Bring n2 back'], blocker: null });
   });
 
   test('keep to the guide, whatever else was done', () => {
