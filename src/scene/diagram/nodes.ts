@@ -172,7 +172,8 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Node
     highlighted: input.highlight.includes(name),
     disputed: input.disputed.includes(name),
     caption: isNamed(seat, input.nodes.length) ? markOf(name) : '',
-    label: place ? labelOf(name, seat, place, say(), request) : null,
+    // Behind a border, a label stays as far away as that of a master.
+    label: place ? labelOf(name, seat, cutOff ? { ...place, beside: false } : place, say(), request) : null,
   };
 }
 

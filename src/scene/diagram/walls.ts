@@ -131,11 +131,11 @@ function placeWords(
   const angles =
     crossings.length > 0 ? crossings : signs.map(({ x, y }) => Math.atan2(x - geometry.x, geometry.y - y));
   const places = [
-    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
     ...angles.map((angle, index) => {
       const aside = crossings.length > 0 ? (reach(angle + TURN / 4) + 4) / geometry.nodes : 0;
       return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
     }),
+    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
     ...angles.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
   ];
   for (const { x, y } of places) {
