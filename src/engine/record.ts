@@ -83,7 +83,7 @@ export interface NoteContext {
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */
   readonly slot?: number;
-  /** The target of a redirect claims the slot itself. */
+  /** The target of a redirect claims the slot itself, and is at that address. */
   readonly isOwner?: boolean;
   /** The replicas that a sentinel knows, and why it may not promote them. */
   readonly unfit?: readonly UnfitReplica[];

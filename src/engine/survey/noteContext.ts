@@ -50,15 +50,19 @@ function census({ processes }: RunState): NoteContext {
   return { nodes: count(isServer) + sentinels, sentinels, clients };
 }
 
-const suspicion: Reader<'pfail'> = (run, note) => {
-  const cluster = clusterOf(run, note);
-  const id = cluster.table.suspects.at(-1) ?? 0;
-  const { cport, ip } = peerAddress(cluster.table, id, { textOf: (text) => run.texts[text] ?? '' });
+/** A peer has restarted at another address than the one in this node's table. */
+function hasMoved(run: RunState, { table }: ClusterState, id: number): boolean {
   const index = run.claims.get(id) ?? -1;
   const peer = run.processes[index];
-  const hasRestarted = peer?.kind === 'node' && peer.status === 'up' && peer.life > 0;
-  const hasMoved = hasRestarted && cport > 0 && listenerAt(run, { ip, port: cport }) !== index;
-  return { isMaster: iAmMaster(cluster), symptom: hasMoved ? 'oldAddress' : 'silence' };
+  if (peer?.kind !== 'node' || peer.status !== 'up' || peer.life === 0) return false;
+  const { cport, ip } = peerAddress(table, id, { textOf: (text) => run.texts[text] ?? '' });
+  return cport > 0 && listenerAt(run, { ip, port: cport }) !== index;
+}
+
+const suspicion: Reader<'pfail'> = (run, note) => {
+  const cluster = clusterOf(run, note);
+  const symptom = hasMoved(run, cluster, cluster.table.suspects.at(-1) ?? 0) ? 'oldAddress' : 'silence';
+  return { isMaster: iAmMaster(cluster), symptom };
 };
 
 /** F4. The report of a master without slots counts, too. */
@@ -194,14 +198,24 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const key = monitorOf(run).isCluster ? firstKey(argv) : null;
     return key === null ? {} : { slot: keySlot(key) };
   },
-  redirected(run, { to, slot }) {
+  redirected(run, note) {
+    const { to, slot } = note;
     const cluster = (stateOf(run, to) as Partial<NodeState> | undefined)?.cluster;
-    return { isOwner: cluster !== undefined && ownerOf(cluster.ownership, slot) === cluster.id };
+    return {
+      isOwner:
+        cluster !== undefined &&
+        ownerOf(cluster.ownership, slot) === cluster.id &&
+        !hasMoved(run, clusterOf(run, note), cluster.id),
+    };
   },
   slotTableUpdated(run, { process }) {
     const { table, nodes } = stateOf(run, process) as ClientState;
     const owners = new Set(table.filter((owner, slot) => owner !== table[slot - 1]));
-    return { owners: [...owners].flatMap((index) => nodes[index]?.name ?? []) };
+    return {
+      owners: nodes
+        .filter((_, index) => owners.has(index))
+        .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []),
+    };
   },
 };
 

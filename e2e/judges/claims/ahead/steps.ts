@@ -4,7 +4,7 @@ import type { ClientState } from '../../../../src/engine/client/state';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import type { Ahead } from '../../../../src/i18n/chapters';
 import type { Screen } from '../../screens';
-import { clusterOf, nameOfId, namesOfKind } from '../chapters/evidence';
+import { clusterOf, nameAt, nameOfId, namesOfKind } from '../chapters/evidence';
 import { processOf, serverOf } from '../headlines/truth';
 import type { Future } from './future';
 
@@ -63,7 +63,7 @@ function clientsFollow(of: Case): boolean {
   const isUsed = (): boolean =>
     namesOfKind(screen, 'workload').some((name) => {
       const { nodes, table } = processOf(inFork(of), name).state as ClientState;
-      return nodes.some((link, index) => link.name === successor && table.includes(index));
+      return nodes.some((link, index) => nameAt(screen, link) === successor && table.includes(index));
     });
   return comes(
     (note) =>

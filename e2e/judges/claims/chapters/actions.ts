@@ -89,7 +89,7 @@ const redirected: Claim<'redirected'> = ({ by, to, how, slot, isOwner, remembers
     nameOfId(at, ownerOf(clusterOf(at, name).ownership, slot));
   const hasLearned = (name: string): boolean => {
     const { nodes, table } = processOf(at, name).state as ClientState;
-    return nodes[table[slot] ?? -1]?.name === to;
+    return nameAt(at, nodes[table[slot] ?? -1]) === to;
   };
   if (before) return { 'a client remembers': how === 'ASK' || !isOwner || clientsIn(at).some(hasLearned) };
   if (how === 'ASK')
@@ -135,7 +135,9 @@ export const actionClaims = {
     const uses = (name: string): boolean => {
       const { nodes, table, group } = processOf(at, name).state as ClientState;
       return nodes.some(
-        (link, index) => link.name === to && (group ? group.master === index : table.includes(index)),
+        (link, index) =>
+          (link.name === to || nameAt(at, link) === to) &&
+          (group ? group.master === index : table.includes(index)),
       );
     };
     return {

@@ -50,10 +50,18 @@ export const sentinelClaims = {
           ? isOverdue(link.availableAt) && link.pongAt > link.availableAt
           : isOverdue(link.pongAt);
       });
+    // A switch of the master in the same tick has made the sentinel forget what it saw.
+    const hasSwitched = (name: string): boolean =>
+      justNow(at, '+switch-master').some(({ process }) => process === name) &&
+      justNow(at, '+sdown').some(({ about }) => about === node);
     const group = groupOf(at, by[0] ?? '');
     return {
-      'they hold it down for that reason': added(by, before?.by).every(sees),
-      'one is not enough': !needsOthers || (nameAt(at, group?.address) === node && (group?.quorum ?? 0) > 1),
+      'they hold it down for that reason': added(by, before?.by).every(
+        (name) => sees(name) || hasSwitched(name),
+      ),
+      'one is not enough':
+        !needsOthers ||
+        ((nameAt(at, group?.address) === node || by.some(hasSwitched)) && (group?.quorum ?? 0) > 1),
     };
   },
   down: ({ node, have, quorum }, at) => ({

@@ -83,19 +83,14 @@ export const isOpening = (chapters: readonly Chapter[], { ring }: Pick<Now, 'rin
 const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 
 const administers = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
-const settling: ReadonlySet<NoteType> = new Set([
-  'gaveUp',
-  'exited',
-  'killed',
-  'unplugged',
-  'restarted',
-] as const);
+const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged', 'restarted'] as const);
 
-/** A command that can change the outlook is on its way to a running process. */
+/** A command that can change the outlook is on its way to a running process, or a process is in the middle of its exit. */
 function isCommandPending({ notes, nodes }: Now): boolean {
   const pending = new Map<number, string>();
   for (const note of notes) {
-    if (note.type === 'command' && administers.test(note.argv[0] ?? '')) pending.set(note.n, note.process);
+    if (note.type === 'exited' || (note.type === 'command' && administers.test(note.argv[0] ?? '')))
+      pending.set(note.n, note.process);
     else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
     else if (settling.has(note.type))
       for (const [n, to] of pending) if (to === note.process) pending.delete(n);

@@ -52,7 +52,8 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
 function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): Coming {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
   const isOpen = view?.failed === false;
-  const succeeds = hopeful.includes(state);
+  // An election can be under way although too few masters still miss the old master.
+  const succeeds = willFail && hopeful.includes(state);
   const steps = stepsFor(
     master,
     willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',
@@ -80,6 +81,5 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const isDisputed = serversOf(now.nodes).some(
     ({ process, claims, slots }) => process === 'up' && slots.length === 0 && claims?.length,
   );
-  const never = outlook.flatMap(neverOf).find(({ why }) => !isDisputed || why === 'noReplica');
-  return { ...stepsOf(first, now), never: never ?? null };
+  return isDisputed ? nothing : { ...stepsOf(first, now), never: outlook.flatMap(neverOf)[0] ?? null };
 }

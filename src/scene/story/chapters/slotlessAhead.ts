@@ -6,10 +6,11 @@ import type { OutageCause, ServerView } from '../../run';
 import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
 
-function neverOf(node: string, { obstacle, missedBy }: SentinelOutlook): Never | null {
+function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): Never | null {
   switch (obstacle?.type) {
     case 'answers':
-      return missedBy.length > 0
+      // Before SDOWN it is open whether reports about the previous master will count.
+      return step === 'sdown' && missedBy.length > 0
         ? { why: 'belowQuorum', node, have: obstacle.have, need: obstacle.need }
         : null;
     case 'tooFew':
@@ -42,8 +43,11 @@ export function bySentinels({ nodes }: Now): Coming {
   const { step, obstacle, missedBy, delay, replica } = outlook;
   const master = outlook.master ?? acting.name;
   const isEarly = step === 'unnoticed' || step === 'sdown';
-  const succeeds = obstacle === null;
-  const agrees = succeeds || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
+  // A master that has become a replica still answers. Until the sentinels hold it down, its replicas may go stale.
+  const isDemoted = isEarly && nodes.some(({ name, role }) => name === master && role === 'replica');
+  const succeeds = obstacle === null && !isDemoted;
+  const agrees =
+    obstacle === null || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
   const decidesAlone = nodes.some((node) => node.role === 'sentinel' && node.quorum === 1);
   const steps = stepsFor(
     master,
@@ -55,11 +59,11 @@ export function bySentinels({ nodes }: Now): Coming {
     succeeds && replica === null && 'sentinelPromotes',
     succeeds && 'clientsTold',
   );
-  // A master that has become a replica still answers, so the sentinels take much longer to hold it down.
-  const isSlow = nodes.some((node) =>
-    node.role === 'sentinel' ? node.tilt : node.name === master && node.role === 'replica',
-  );
-  return { ...steps, never: neverOf(master, outlook), isDelayed: delay !== null || isSlow };
+  const running = nodes.filter((node) => node.role === 'sentinel').filter(({ process }) => process === 'up');
+  // A sentinel with an old configuration may still learn of this master, and miss it.
+  const never =
+    new Set(running.flatMap(({ follows }) => follows ?? [])).size > 1 ? null : neverOf(master, outlook);
+  return { ...steps, never, isDelayed: delay !== null || isDemoted || running.some(({ tilt }) => tilt) };
 }
 
 /** The causes that another master would end. */
