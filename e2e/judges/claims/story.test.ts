@@ -150,6 +150,12 @@ describe('in a cluster', () => {
     expect(coming).toContain(reason);
   });
 
+  test('no election is promised if a rival may split the votes, or a voter is shutting down', () => {
+    const rivals = cluster.replace('replicas=1', 'replicas=2');
+    expect(judged(rivals, 'cut n3 | n5', 'kill n1', 'run for=1s').coming).not.toContain('elect');
+    expect(judged(cluster, 'kill n1', 'node n2 SHUTDOWN', 'run for=2s').coming).toContain('No majority');
+  });
+
   test('WAIT has no slot, and a plain connection remembers no redirect', () => {
     const { story } = judged('cluster seed=1', 'client c1 WAIT 1 500', 'node n1 GET foo', 'run for=1s');
     expect(story).toContain('n3 owns slot 12182');

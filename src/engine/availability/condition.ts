@@ -94,7 +94,9 @@ export function nextEpisode(
   const end =
     condition === 'busy' ? process.busyUntil : (serverOf(process).pauses.get('command')?.until ?? now);
   const mayBeShort = (condition === 'busy' || condition === 'paused') && end - now < LONG_WAIT;
-  const command = (request as Request | null)?.argv[0]?.toUpperCase() ?? null;
+  // At the end of a pause, any of the postponed commands may be the long one.
+  const command =
+    before?.condition === 'paused' ? null : ((request as Request | null)?.argv[0]?.toUpperCase() ?? null);
   return { immutable: true, condition, from: mayBeShort ? now + LONG_WAIT : now, command };
 }
 

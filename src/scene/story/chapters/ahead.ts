@@ -1,7 +1,7 @@
 // The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
 import type { Ahead } from '../../../i18n/chapters';
 import { guideOf } from '../../offers/guide';
-import type { NoteType } from '../../run';
+import type { Note, NoteType } from '../../run';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
 import { nothing, serversOf, stepsFor } from './coming';
@@ -87,15 +87,16 @@ const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged'
 
 /** A command that can change the outlook is on its way to a running process, or a process is in the middle of its exit. */
 function isCommandPending({ notes, nodes }: Now): boolean {
-  const pending = new Map<number, string>();
+  const pending = new Map<number, Note>();
   for (const note of notes) {
     if (note.type === 'exited' || (note.type === 'command' && administers.test(note.argv[0] ?? '')))
-      pending.set(note.n, note.process);
+      pending.set(note.n, note);
     else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
     else if (settling.has(note.type))
-      for (const [n, to] of pending) if (to === note.process) pending.delete(n);
+      for (const [n, { process, type }] of pending)
+        if (process === note.process && !(type === 'exited' && note.type === 'gaveUp')) pending.delete(n);
   }
-  return [...pending.values()].some((to) =>
+  return [...pending.values()].some(({ process: to }) =>
     nodes.some(({ name, process }) => name === to && process === 'up'),
   );
 }

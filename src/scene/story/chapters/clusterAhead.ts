@@ -49,11 +49,21 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
   );
 }
 
+/** A replica that reaches only some masters cannot win, but can take their votes from another replica again and again. */
+function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
+  const running = serversOf(nodes).filter(({ name, process }) => process === 'up' && name !== master);
+  const replicas = new Set(running.flatMap((node) => (node.master === master ? node.name : [])));
+  const voters = new Set(running.flatMap(({ name, slots }) => (slots.length > 0 ? name : [])));
+  const parts = (a: readonly string[], b: readonly string[]): boolean =>
+    a.some((name) => replicas.has(name)) && b.some((name) => voters.has(name));
+  return replicas.size > 1 && cuts.some(({ from, to }) => parts(from, to) || parts(to, from));
+}
+
 function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): Coming {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
   const isOpen = view?.failed === false;
   // An election can be under way although too few masters still miss the old master.
-  const succeeds = willFail && hopeful.includes(state);
+  const succeeds = willFail && hopeful.includes(state) && !maySplitVotes(master, now);
   const steps = stepsFor(
     master,
     willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',

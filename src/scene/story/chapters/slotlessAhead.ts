@@ -36,7 +36,7 @@ const unsuitable = {
   none: 'noReplica',
 } as const;
 
-export function bySentinels({ nodes }: Now): Coming {
+export function bySentinels({ nodes, notes }: Now): Coming {
   const acting = serversOf(nodes).find(({ sentinelOutlook }) => sentinelOutlook !== null);
   const outlook = acting?.sentinelOutlook;
   if (!acting || !outlook?.certain || outlook.step === 'reconfiguration') return nothing;
@@ -61,8 +61,13 @@ export function bySentinels({ nodes }: Now): Coming {
   );
   const running = nodes.filter((node) => node.role === 'sentinel').filter(({ process }) => process === 'up');
   // A sentinel with an old configuration may still learn of this master, and miss it.
-  const never =
-    new Set(running.flatMap(({ follows }) => follows ?? [])).size > 1 ? null : neverOf(master, outlook);
+  const isBehind = new Set(running.flatMap(({ follows }) => follows ?? [])).size > 1;
+  // A delayed hello may still introduce sentinels to each other.
+  const mayMeet =
+    obstacle?.type === 'tooFew' &&
+    obstacle.why === 'unknown' &&
+    notes.some(({ type }) => type === 'tampered');
+  const never = isBehind || mayMeet ? null : neverOf(master, outlook);
   return { ...steps, never, isDelayed: delay !== null || isDemoted || running.some(({ tilt }) => tilt) };
 }
 
