@@ -10,6 +10,8 @@ export interface Outage {
   readonly cause: OutageCause;
   /** Where requests fail. Empty if that is no process. */
   readonly node: string;
+  /** The number of other servers that the same client cannot reach. */
+  readonly alsoUnreachable?: number;
   /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
   /** It is the same for every key. */

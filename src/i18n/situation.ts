@@ -12,8 +12,11 @@ export interface Said {
 
 export type { Away };
 
-/** What fails meanwhile: the cluster refuses everything, or all writes; the keys of the masters in question; something else. */
-export type Refused = 'all' | 'writes' | 'own' | 'some' | 'none';
+/**
+ * What fails meanwhile. The cluster refuses `all` or its `writes`; only the `own` keys of the masters in question fail; or for
+ * other causes, writes fail for `everyKey` or for `some`.
+ */
+export type Refused = 'all' | 'writes' | 'own' | 'everyKey' | 'some' | 'none';
 
 /** A master was busy when the others marked it FAIL. */
 export interface LongCommand {
@@ -220,7 +223,7 @@ export type Situation =
   /** These masters answer CLUSTERDOWN; `everywhere`: for all slots; `reads`: also to reads. */
   | {
       readonly type: 'clusterDown';
-      readonly why: 'uncovered' | 'minority' | 'waiting';
+      readonly why: 'uncovered' | 'openImport' | 'minority' | 'waiting';
       readonly nodes: readonly string[];
       readonly everywhere: boolean;
       readonly reads: boolean;

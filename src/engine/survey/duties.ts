@@ -19,9 +19,9 @@ export function downBecause({ status, cluster, server }: SeenNode): ServerView['
     if (2 * reachable <= voters) return 'minority';
   }
   const isLacking = (owner: number): boolean => owner === NOBODY || hasFlag(table, owner, FAIL);
-  return server.parameters['cluster-require-full-coverage'] && ownership.owners.some(isLacking)
-    ? 'uncovered'
-    : 'waiting';
+  const run = server.parameters['cluster-require-full-coverage'] ? ownership.owners.findIndex(isLacking) : -1;
+  if (run < 0) return 'waiting';
+  return cluster.importing.has(ownership.firsts[run] ?? -1) ? 'openImport' : 'uncovered';
 }
 
 function operatorsIn({ processes }: RunState): OperatorState[] {

@@ -3,6 +3,7 @@
 import type { SeenNode } from '../checkers/world';
 import { iAmMaster, myMaster, myShard } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
+import { countVoters } from '../cluster/state';
 import type { RunState } from '../kernel/state';
 import { busOf } from './bus';
 import { candidacyOf } from './candidacy';
@@ -19,13 +20,16 @@ export function outlook(
   views: readonly ServerView[],
 ): Outlook[] {
   const running = nodes.filter(({ status }) => status === 'up');
-  const masters = running.filter(({ cluster }) => iAmMaster(cluster));
+  // Without a cut, a replaced master hears of it at once.
+  const stepsDown = ({ cluster: { id, table } }: SeenNode): boolean =>
+    run.paths.cuts.size === 0 && table.slots[id] !== 0 && !claims.slots.has(id);
+  const masters = running.filter((node) => iAmMaster(node.cluster) && !stepsDown(node));
   const voters = masters.filter(
     ({ cluster }) => claims.slots.has(cluster.id) && cluster.table.slots[cluster.id] !== 0,
   );
   const need = Math.floor(claims.owners / 2) + 1;
   const cluster: Cluster = { run, bus: busOf(run, nodes), running, masters, voters, need };
-  return nodes.flatMap((owner, i) => {
+  const each = nodes.flatMap((owner, i): Outlook[] => {
     const view = views[i];
     if (!view || view.slots.length === 0) return [];
     const isBusy =
@@ -38,6 +42,21 @@ export function outlook(
     const { silence, willSuspect, willFail } = failure;
     const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };
     return verdict ? [{ ...usual, silence, willSuspect, willFail, ...verdict }] : [];
+  });
+  return withNewVoters(each, cluster);
+}
+
+/** A replica that wins can vote for the next one. */
+function withNewVoters(all: Outlook[], { running, bus }: Cluster): Outlook[] {
+  const isShort = ({ state }: Outlook): boolean => state === 'replicaCutOff' || state === 'noQuorum';
+  if (!all.some(isShort)) return all;
+  const byName = new Map(running.map((node) => [node.name, node]));
+  const winners = all.filter(mayWin).flatMap(({ replica }) => byName.get(replica ?? '') ?? []);
+  return all.map((one) => {
+    const replica = isShort(one) ? byName.get(one.replica ?? '') : undefined;
+    const isEnough =
+      replica && one.have + winners.filter((winner) => bus(replica, winner) === null).length >= one.need;
+    return isEnough ? { ...one, state: 'uncertain' } : one;
   });
 }
 
@@ -55,6 +74,9 @@ const furthest: readonly Outlook['state'][] = [
   'replicaCutOff',
   'noQuorum',
 ];
+
+const mayWin = ({ state }: Verdict): boolean =>
+  furthest.slice(0, furthest.indexOf('uncertain') + 1).includes(state);
 
 function bestCandidacy(failure: Failure): Verdict | undefined {
   const { running, owner, view } = failure;
@@ -90,10 +112,11 @@ function verdictOf(failure: Failure): Verdict | null {
 function whileRunning(failure: Failure): Verdict | null {
   const { bus, voters, owner, view, need, accusers, silence } = failure;
   const best = view.failed ? bestCandidacy(failure) : undefined;
-  if (best && furthest.indexOf(best.state) <= furthest.indexOf('uncertain')) return best;
+  if (best && mayWin(best)) return best;
   if (accusers === 0) return null;
   const have = voters.filter((voter) => bus(owner, voter) === null).length;
   if (have >= need) return null;
   if (silence === 'newAddress') return { state: 'newAddresses', have };
-  return silence === 'cut' ? { state: 'minority', have } : { state: 'uncertain' };
+  const isShort = 2 * have <= countVoters(owner.cluster).voters;
+  return silence === 'cut' && isShort ? { state: 'minority', have } : { state: 'uncertain' };
 }

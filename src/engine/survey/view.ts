@@ -74,8 +74,8 @@ export interface ServerView extends ProcessView {
   /** From its second full copy in a row on, also between the attempts. */
   readonly copyLoop: CopyLoop | null;
   readonly clusterState: 'ok' | 'fail';
-  /** S7 to S10. Why a running master that claims slots has the state `fail`. */
-  readonly downBecause: 'minority' | 'uncovered' | 'waiting' | null;
+  /** S7 to S10. Why a running master that claims slots has the state `fail`. M3: a slot that it imports misses a failover. */
+  readonly downBecause: 'minority' | 'uncovered' | 'openImport' | 'waiting' | null;
   /** The node to which one of its slots is being moved. */
   readonly movesSlotsTo: string | null;
   /** Its present cluster-node-timeout, µs; 0 without a cluster. */

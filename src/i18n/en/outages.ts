@@ -2,7 +2,7 @@
 import { isWait } from '../outage';
 import type { Outage, OutageTexts } from '../outage';
 import type { Said } from '../situation';
-import { isAway } from './said';
+import { few, isAway } from './said';
 
 const pauses = {
   command: 'CLIENT PAUSE is in force.',
@@ -30,7 +30,10 @@ const causes: OutageTexts = {
   noOwner: () => ['Some slots have no master', ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
-  unreachable: ({ node }) => [`A client cannot reach ${node}`, 'The network between them is cut.'],
+  unreachable: ({ node, alsoUnreachable: more }) => [
+    `A client cannot reach ${more ? `${few(more + 1)} servers` : node}`,
+    'The network between them is cut.',
+  ],
   retransmission: ({ node }) => [
     `A client still waits for ${node}`,
     'TCP has not resent the lost packets yet.',

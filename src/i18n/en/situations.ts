@@ -36,6 +36,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
     all: 'the cluster refuses all reads and writes.',
     writes: 'the cluster refuses all writes.',
     own: `the keys of ${names(gone, 'masters')} cannot be read or written.`,
+    everyKey: 'writes fail for all keys.',
     some: 'some requests fail.',
   }[refused];
   return capital(sentences(when, what));
@@ -142,7 +143,7 @@ export const situations: SituationTexts = {
     line: voting(election).trim(),
   }),
   nobodyLeft: () => ({
-    headline: 'No node is running',
+    headline: 'No node of the cluster is running',
     line: 'All requests fail, and no node is left to take over.',
   }),
   newAddresses: ({ nodes, refused }) => ({
@@ -306,11 +307,11 @@ export const situations: SituationTexts = {
   }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes`,
-    line:
-      why === 'uncovered'
-        ? `${everywhere ? 'Its masters know' : nodes.length === 1 ? 'It knows' : 'They know'} no working master for some slots.`
-        : why === 'minority'
-          ? 'A master stops when it has lost contact with the majority of masters.'
-          : 'After a start or a loss of contact, a master waits a moment before it serves.',
+    line: {
+      uncovered: `${everywhere ? 'Its masters know' : nodes.length === 1 ? 'It knows' : 'They know'} no working master for some slots.`,
+      openImport: 'A slot move was left open. The importing node knows no working master for that slot.',
+      minority: 'A master stops when it has lost contact with the majority of masters.',
+      waiting: 'After a start or a loss of contact, a master waits a moment before it serves.',
+    }[why],
   }),
 };

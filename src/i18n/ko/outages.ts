@@ -44,9 +44,9 @@ const causes: OutageTexts = {
   noOwner: () => ['마스터가 없는 슬롯이 있습니다', ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
-  unreachable: ({ node }) => [
-    `클라이언트가 ${josa(node, '과/와')} 통신할 수 없습니다`,
-    '둘 사이의 네트워크가 끊겼습니다.',
+  unreachable: ({ node, alsoUnreachable: more }) => [
+    `클라이언트가 ${josa(more ? `서버 ${more + 1}대` : node, '과/와')} 통신할 수 없습니다`,
+    '그 사이의 네트워크가 끊겼습니다.',
   ],
   retransmission: ({ node }) => [
     `클라이언트가 아직 ${node}의 응답을 기다립니다`,

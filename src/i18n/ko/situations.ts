@@ -31,6 +31,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
     all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
     writes: '클러스터는 모든 쓰기를 거부합니다.',
     own: `${names(gone, '마스터')}의 키는 읽고 쓸 수 없습니다.`,
+    everyKey: '모든 키의 쓰기가 실패합니다.',
     some: '일부 요청이 실패합니다.',
   }[refused];
   return sentences(when, what);
@@ -131,7 +132,7 @@ export const situations: SituationTexts = {
     line: voting(election).trim(),
   }),
   nobodyLeft: () => ({
-    headline: '실행 중인 노드가 없습니다',
+    headline: '클러스터에 실행 중인 노드가 없습니다',
     line: '모든 요청이 실패하고, 승격할 노드도 없습니다.',
   }),
   newAddresses: ({ nodes, refused }) => ({
@@ -296,11 +297,11 @@ export const situations: SituationTexts = {
         },
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,
-    line:
-      why === 'uncovered'
-        ? '정상 마스터가 없는 슬롯이 있다고 판단합니다.'
-        : why === 'minority'
-          ? '마스터는 과반수와 통신이 끊기면 서비스를 멈춥니다.'
-          : '시작하거나 다시 연결된 마스터는 잠시 기다린 뒤 요청을 처리합니다.',
+    line: {
+      uncovered: '정상 마스터가 없는 슬롯이 있다고 판단합니다.',
+      openImport: '슬롯 이동이 끝나지 않았습니다. 받는 노드는 그 슬롯에 정상 마스터가 없다고 판단합니다.',
+      minority: '마스터는 과반수와 통신이 끊기면 서비스를 멈춥니다.',
+      waiting: '시작하거나 다시 연결된 마스터는 잠시 기다린 뒤 요청을 처리합니다.',
+    }[why],
   }),
 };

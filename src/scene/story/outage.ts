@@ -16,7 +16,14 @@ export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () 
     const allKeys = ring.every(
       ({ blocker, readBlocker }) => !blocker === (fails === 'reads') && !readBlocker === (fails === 'writes'),
     );
-    return { ...detailsOf(first, known), fails, allKeys };
+    const lost = new Set(
+      ring.flatMap(({ blocker: one }) =>
+        one?.cause === 'unreachable' && one.client === first.client && one.node !== first.node
+          ? [one.node]
+          : [],
+      ),
+    );
+    return { ...detailsOf(first, known), fails, allKeys, alsoUnreachable: lost.size };
   }
   return null;
 }

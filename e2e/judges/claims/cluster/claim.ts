@@ -28,9 +28,10 @@ export function refusedClauses(refused: Refused, masters: readonly string[], scr
     writes: isDown,
     own:
       masters.length > 0 &&
-      ring.every(
-        ({ owner, blocker, readBlocker }) => !masters.includes(owner ?? '') || (blocker && readBlocker),
+      ring.every(({ owner, blocker, readBlocker }) =>
+        masters.includes(owner ?? '') ? blocker && readBlocker : !blocker,
       ),
+    everyKey: ring.every(({ blocker }) => blocker),
     some: !isAllServed(screen),
     none: isAllServed(screen),
   };

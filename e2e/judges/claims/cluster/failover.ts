@@ -152,7 +152,9 @@ export const failoverClaims = {
   nobodyLeft: {
     alarms: true,
     now: (_, screen) => ({
-      'no node runs': running(screen).length === 0,
+      'no member runs': running(screen).every(
+        (node) => node.cluster.table.members.ids.length === 1 && !hasSlots(node),
+      ),
       'all requests fail': serviceOf(screen).every(({ blocker, readBlocker }) => blocker && readBlocker),
     }),
   },

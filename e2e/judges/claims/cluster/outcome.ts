@@ -54,12 +54,15 @@ export const outcomeClaims = {
       'a master with an outdated table refuses':
         old !== null ||
         running(screen).some(
-          ({ cluster }) =>
-            cluster.state === 'fail' &&
-            serviceOf(screen).some(
-              ({ first, owner }) =>
-                owner && ownerOf(cluster.ownership, first) !== nodeOf(screen, owner).cluster.id,
-            ),
+          ({ cluster: { state, ownership } }) =>
+            state === 'fail' &&
+            nodes
+              .map((name) => nodeOf(screen, name))
+              .some((master) =>
+                ownership.firsts.some(
+                  (slot) => claims(master, slot) && ownerOf(ownership, slot) !== master.cluster.id,
+                ),
+              ),
         ),
     }),
   },

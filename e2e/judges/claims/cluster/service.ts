@@ -1,4 +1,6 @@
 // The claims of sentences about a calm cluster, its smaller problems, and refused requests.
+import { myMaster } from '../../../../src/engine/cluster/cluster';
+import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, hasFlag } from '../../../../src/engine/cluster/table';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Screen } from '../../screens';
@@ -23,7 +25,6 @@ import {
   replicasOf,
   running,
 } from './nodes';
-import { myMaster } from '../../../../src/engine/cluster/cluster';
 
 function nothingToTell(screen: Screen): Clauses {
   const nodes = allNodes(screen);
@@ -148,7 +149,17 @@ export const serviceClaims = {
   clusterDown: {
     alarms: true,
     now: ({ why, nodes, everywhere, reads }, screen) => ({
-      'they are down for that reason': nodes.every((name) => whyDown(screen, name) === why),
+      'they are down for that reason': nodes.every(
+        (name) => whyDown(screen, name) === (why === 'openImport' ? 'uncovered' : why),
+      ),
+      'a slot that they import has no working master':
+        why !== 'openImport' ||
+        nodes.every((name) => {
+          const { importing, ownership, table } = nodeOf(screen, name).cluster;
+          return [...importing.keys()]
+            .map((slot) => ownerOf(ownership, slot))
+            .some((id) => id === 0 || hasFlag(table, id, FAIL));
+        }),
       'no key can be written': !everywhere || serviceOf(screen).every(({ served }) => !served),
       'they refuse reads':
         !reads ||

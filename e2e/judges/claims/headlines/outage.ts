@@ -51,10 +51,19 @@ const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen) => boo
     ),
   dead: ({ node, away }, screen) => endedAs(screen, node, away),
   frozen: ({ node }, screen) => endedAs(screen, node, 'frozen'),
-  unreachable: ({ node }, screen) =>
-    stateOf(screen).processes.some(
-      ({ name }) => isBlocked(screen, name, node) || isBlocked(screen, node, name),
-    ),
+  unreachable({ node, alsoUnreachable = 0 }, screen) {
+    const { processes } = stateOf(screen);
+    const clients = processes.filter(({ kind }) => kind === 'client' || kind === 'workload');
+    // The assumed client of a world without clients is no process.
+    if (clients.length === 0)
+      return processes.some(({ name }) => isBlocked(screen, name, node) || isBlocked(screen, node, name));
+    return clients.some((client) => {
+      const lost = processes
+        .map(({ name }) => name)
+        .filter((name) => isBlocked(screen, client.name, name) || isBlocked(screen, name, client.name));
+      return lost.includes(node) && lost.length > alsoUnreachable;
+    });
+  },
   retransmission: (_, screen) => stateOf(screen).connections.held.size > 0,
   slowLink(_, screen) {
     const { special, usual } = stateOf(screen).paths;

@@ -7,10 +7,12 @@ import type { Known } from '../facts';
 import { claimsSlots, isIsolated, isOwner, isUp, named, namesOf } from './nodes';
 import { isAllServed, refusedBy } from './service';
 
-export function withoutCluster({ nodes }: Known): Situation | null {
-  if (!nodes.some(isUp)) return { type: 'nobodyLeft' };
-  const isUnformed = nodes.every((node) => node.knows === 1 && !claimsSlots(node));
-  return isUnformed && nodes.length > 1 ? { type: 'unformed', nodes: nodes.length } : null;
+export function withoutCluster({ nodes, run }: Known): Situation | null {
+  const isMember = (node: ServerView): boolean => node.knows > 1 || claimsSlots(node);
+  if (nodes.some((node) => isUp(node) && isMember(node))) return null;
+  const hasStopped = nodes.some((node) => !isUp(node) && (run.config.formed || isMember(node)));
+  if (hasStopped || !nodes.some(isUp)) return { type: 'nobodyLeft' };
+  return nodes.length > 1 ? { type: 'unformed', nodes: nodes.length } : null;
 }
 
 /** The order in which failovers are shown: the furthest first, then those that will never come, then those that may. */
@@ -106,7 +108,7 @@ function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situ
     case 'replicaCutOff':
       return { type: state, node, replica, have, need, refused };
     case 'dataTooOld':
-      return { type: state, node, replica, never: wasNever(have) };
+      return { type: state, node, replica, never: wasNever(have * 1000) };
     case 'forbidden':
       return { type: state, node, replica };
     default:

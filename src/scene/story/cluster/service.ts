@@ -16,13 +16,20 @@ export function refusedBy(masters: readonly string[], known: Known): Refused {
   if (down.length > 0 && isDown && ring.every(({ served }) => !served))
     return ring.every(({ readBlocker }) => readBlocker) ? 'all' : 'writes';
   const own = ring.filter(({ owner }) => masters.includes(owner ?? ''));
-  if (own.length > 0 && own.every(({ blocker, readBlocker }) => blocker && readBlocker)) return 'own';
+  const failing = ring.filter(({ served }) => !served);
+  if (
+    own.length > 0 &&
+    own.length === failing.length &&
+    own.every(({ blocker, readBlocker }) => blocker && readBlocker)
+  )
+    return 'own';
+  if (failing.length === ring.length) return 'everyKey';
   return isAllServed(known) ? 'none' : 'some';
 }
 
 export function clusterDown(known: Known): Situation | null {
   const { nodes, ring } = known;
-  const why = (['minority', 'uncovered', 'waiting'] as const).find((one) =>
+  const why = (['minority', 'uncovered', 'openImport', 'waiting'] as const).find((one) =>
     nodes.some(({ downBecause }) => downBecause === one),
   );
   if (!why) return null;
