@@ -18,6 +18,8 @@ export interface Cluster {
   readonly masters: readonly SeenNode[];
   readonly voters: readonly SeenNode[];
   readonly need: number;
+  /** The number of masters that a node can talk to. */
+  reachOf(node: SeenNode): number;
 }
 
 export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
@@ -50,17 +52,20 @@ export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean):
   const { id } = owner.cluster;
   const isSilent = owner.status !== 'up' || (isBusy && isBusyTooLong(run, owner));
   const misses = (node: SeenNode): boolean => {
-    const { table } = node.cluster;
-    if (node === owner || !knows(table, id)) return false;
-    if (hasFlag(table, id, NOADDR) && !hasFlag(table, id, FAILING)) return false;
     const barrier = isSilent ? 'stopped' : bus(node, owner);
-    return barrier === 'slowLink' ? hasFlag(table, id, FAILING) : barrier !== null;
+    if (barrier === null || node === owner) return false;
+    const { table } = node.cluster;
+    return (
+      knows(table, id) &&
+      (hasFlag(table, id, FAILING) || (barrier !== 'slowLink' && !hasFlag(table, id, NOADDR)))
+    );
   };
   const accusers = masters.filter(misses);
   const step = Math.ceil(running.length / SAMPLE);
   const agrees = (node: SeenNode, i: number): boolean =>
     (i % step === 0 || myMaster(node.cluster) === id) &&
     misses(node) &&
+    cluster.reachOf(node) >= need &&
     accusers.filter((other) => bus(node, other) === null).length >= need;
   const barrier = accusers[0] ? bus(accusers[0], owner) : null;
   const network = barrier === 'stopped' || barrier === 'unknown' ? null : barrier;

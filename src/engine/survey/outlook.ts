@@ -4,6 +4,7 @@ import type { SeenNode } from '../checkers/world';
 import { iAmMaster, myMaster, myShard } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import { countVoters } from '../cluster/state';
+import { isVoter } from '../cluster/table';
 import type { RunState } from '../kernel/state';
 import { busOf } from './bus';
 import { candidacyOf } from './candidacy';
@@ -20,23 +21,37 @@ export function outlook(
   views: readonly ServerView[],
 ): Outlook[] {
   const running = nodes.filter(({ status }) => status === 'up');
-  // Without a cut, a replaced master hears of it at once.
-  const stepsDown = ({ cluster: { id, table } }: SeenNode): boolean =>
-    run.paths.cuts.size === 0 && table.slots[id] !== 0 && !claims.slots.has(id);
+  const bus = busOf(run, nodes);
+  // A replaced master soon hears of it from any node that knows.
+  const stepsDown = (node: SeenNode): boolean => {
+    const { id, table } = node.cluster;
+    const isReplaced = table.slots[id] !== 0 && !claims.slots.has(id);
+    return (
+      isReplaced && running.some((other) => other.cluster.table.slots[id] === 0 && bus(other, node) === null)
+    );
+  };
   const masters = running.filter((node) => iAmMaster(node.cluster) && !stepsDown(node));
   const voters = masters.filter(
     ({ cluster }) => claims.slots.has(cluster.id) && cluster.table.slots[cluster.id] !== 0,
   );
   const need = Math.floor(claims.owners / 2) + 1;
-  const cluster: Cluster = { run, bus: busOf(run, nodes), running, masters, voters, need };
+  const reach = new Map<SeenNode, number>();
+  function reachOf(node: SeenNode): number {
+    const count = reach.get(node) ?? masters.filter((master) => bus(node, master) === null).length;
+    reach.set(node, count);
+    return count;
+  }
+  const cluster: Cluster = { run, bus, running, masters, voters, need, reachOf };
   const each = nodes.flatMap((owner, i): Outlook[] => {
     const view = views[i];
     if (!view || view.slots.length === 0) return [];
     const isBusy =
       view.condition === 'busy' ||
       (view.condition === 'diskStalled' && (run.processes[owner.index]?.busyUntil ?? 0) > run.now);
-    const hasMoved = voters.slice(0, 2).some((other) => cluster.bus(other, owner) === 'newAddress');
+    const hasMoved = voters.slice(0, 2).some((other) => bus(other, owner) === 'newAddress');
     if (view.state === 'up' && !view.cutOff && !isBusy && !hasMoved) return [];
+    const isSafe = view.process === 'up' && !view.failed && !isBusy && masters.length === voters.length;
+    if (isSafe && reachOf(owner) >= need) return [];
     const failure = { ...cluster, ...detectionOf(cluster, owner, isBusy), owner, view };
     const verdict = verdictOf(failure);
     const { silence, willSuspect, willFail } = failure;
@@ -117,6 +132,10 @@ function whileRunning(failure: Failure): Verdict | null {
   const have = voters.filter((voter) => bus(owner, voter) === null).length;
   if (have >= need) return null;
   if (silence === 'newAddress') return { state: 'newAddresses', have };
-  const isShort = 2 * have <= countVoters(owner.cluster).voters;
+  // S8. It counts by its own table.
+  const mayReach = (other: SeenNode): boolean =>
+    isVoter(owner.cluster.table, other.cluster.id) && (bus(owner, other) ?? 'slowLink') === 'slowLink';
+  const isShort =
+    mayReach(owner) && 2 * failure.masters.filter(mayReach).length <= countVoters(owner.cluster).voters;
   return silence === 'cut' && isShort ? { state: 'minority', have } : { state: 'uncertain' };
 }

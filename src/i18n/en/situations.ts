@@ -147,7 +147,7 @@ export const situations: SituationTexts = {
     line: 'All requests fail, and no node is left to take over.',
   }),
   newAddresses: ({ nodes, refused }) => ({
-    headline: `${does(nodes, 'has a new address', 'have new addresses')}`,
+    headline: does(nodes, 'has a new address', 'have new addresses'),
     line: sentences('They look for each other at the old ones.', refusal(refused)),
   }),
   noQuorum: ({ nodes, have, need, refused }) => ({

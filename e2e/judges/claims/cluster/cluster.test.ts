@@ -152,8 +152,9 @@ describe('with named servers', () => {
   });
 
   test('a master that gives its slots away was not replaced', () => {
+    const [from, to] = screenAfter(named).look.nodes.map(({ id }) => id);
     const said = told(
-      `${named}; operator reshard 10.0.2.1:6379 --cluster-from <cache-0> --cluster-to <cache-1> --cluster-slots 10 --cluster-yes; run for=2s`,
+      `${named}; operator reshard 10.0.2.1:6379 --cluster-from ${from} --cluster-to ${to} --cluster-slots 10 --cluster-yes; run for=2s`,
     );
     expect(said.join('\n')).not.toMatch(/replaced|lost/);
     expect(said.join('\n')).toContain('Slots move from cache-0 to cache-1');
@@ -165,7 +166,7 @@ const small = presets.filter(
   (preset) => deploymentOf(preset) === 'cluster' && (preset.config.masters ?? 3) < 10,
 );
 
-test.each(small)('the preset $name, pressed as offered', ({ name, config, seed, timeline: given = [] }) => {
+test.each(small)('the preset $name, pressed as offered', ({ name, config, seed, timeline: given }) => {
   const simulation = create({ ...config, rate: 10 }, seed);
   const timeline = [...given];
   for (const { at, action } of given) {

@@ -25,7 +25,7 @@ export function switchover(known: Known): Situation | null {
   );
   const old = places.find((node) => node && node.relations.replaced && !isOwner(node));
   const isUnaware = (node: ServerView | undefined): boolean =>
-    node?.downBecause === 'uncovered' && !node.relations.agrees;
+    node?.downBecause === 'uncovered' && !node.relations.agrees && node.relations.freeSlots.length === 0;
   if (!places.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
   const isFresh = (latest(known.notes, 'promoted')?.n ?? 0) >= known.justFrom;
   if (places.some((node) => node !== old)) return isFresh ? { type: 'switchover', nodes, old: null } : null;
