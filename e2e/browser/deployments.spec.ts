@@ -223,3 +223,10 @@ test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await page.locator('header > .world-door').click();
   await expect(page.getByRole('dialog')).toContainText('구성을 바꿔도 시드와 부하는 그대로입니다');
 });
+
+test('a long offer stays inside the menu of its node', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&autoplay=no');
+  await node(page, 'n1').click();
+  await expect(button(page, 'Let the sentinels replace n1')).toBeVisible();
+  expect(await page.locator('.node-menu').evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(0);
+});

@@ -46,17 +46,21 @@ function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   return ids;
 }
 
-/** It has not copied its master yet, and some node does not know that it is its replica. */
-const isNewReplica = (
-  { server: { master }, cluster }: SeenNode['node'],
+/** Its link to its master is down or new, and some node does not know yet whose replica it is. */
+function isNewReplica(
+  run: RunState,
+  { server, cluster }: SeenNode['node'],
   members: readonly SeenNode[],
-): boolean =>
-  master !== null &&
-  master.state !== 'connected' &&
-  members.some(
+): boolean {
+  const { master, parameters } = server;
+  if (master === null) return false;
+  const isOld = master.connectedAt <= Math.max(0, run.now - parameters['cluster-node-timeout'] * 1000);
+  if (master.state === 'connected' && isOld) return false;
+  return members.some(
     ({ status, cluster: { table } }) =>
       status === 'up' && knows(table, cluster.id) && masterOf(table, cluster.id) !== myMaster(cluster),
   );
+}
 
 export function membershipIn(
   run: RunState,
@@ -92,7 +96,7 @@ export function membershipIn(
       migrating: [...cluster.migrating.keys()],
       importing: [...cluster.importing.keys()],
       mustWait:
-        isNewReplica(node, members) ||
+        isNewReplica(run, node, members) ||
         voted.has(myMaster(cluster)) ||
         now - election.startsAt <= deadlines(node).retry,
       ...once(covered, ownership, () => coverageOf(ownership, (owner) => slots.get(owner) ?? [], owned)),

@@ -122,7 +122,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noWrites: () => ['no client writes to it', 'gets no writes'],
   blocked(node, { blocker }) {
     if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
-    if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'clients miss it'];
+    if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'writes fail'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['some writes fail'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), 'writes fail'];
   },

@@ -81,7 +81,7 @@ function takeSeats(placing: Placing, { deployment, nodes, ring, playing }: Stage
 
 /** The room for the widest label of a node while all is well. It does not depend on who is master. */
 function spacesFor(
-  { nodes, texts }: StageInput,
+  { nodes, texts, deployment }: StageInput,
   { title, facts, line }: TypeScale,
   measure: Measure,
 ): Space[] {
@@ -92,7 +92,7 @@ function spacesFor(
     lag: 0,
     behind: 0,
     doubt: null,
-    kind: 'serves',
+    kind: deployment === 'cluster' ? 'serves' : 'allWrites',
     blocker: null,
     others: [],
   } as const;

@@ -37,7 +37,7 @@ const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
 function isOperable(node: ServerView): boolean {
   const { process, condition, cutOff, state, relations } = node;
   const { operated, locked, lacks, slowTo, resendsTo, addressUnknown, agrees, manualFailover } = relations;
-  if (process === 'dead') return !hasSlots(node) && !relations.dark;
+  if (process === 'dead') return !hasSlots(node);
   const isHindered = operated || locked || addressUnknown || manualFailover || cutOff || condition !== null;
   return (
     isPrompt(node) &&
@@ -50,7 +50,10 @@ function isOperable(node: ServerView): boolean {
 
 /** The node to which redis-cli --cluster connects first. */
 const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefined =>
-  membersOf(context).every(isOperable) ? mastersOf(context).find((node) => node !== but) : undefined;
+  membersOf(context).every(isOperable) &&
+  context.servers.every((node) => isPrompt(node) || (node.process === 'dead' && !node.relations.dark))
+    ? mastersOf(context).find((node) => node !== but)
+    : undefined;
 
 /** What `redis-cli --cluster check` asks for: all slots have an owner, and none is open. */
 const isHealthy = (context: OfferContext): boolean =>
@@ -78,7 +81,8 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
   const isAlone = replicasOf(master, context).every(
     ({ election, relations }) => !election && !relations.manualFailover,
   );
-  const canWin = isAlone && !node.relations.mustWait && voters.length >= node.needed;
+  const canWin =
+    isAlone && !node.relations.mustWait && !node.relations.operated && voters.length >= node.needed;
   return [
     ...(canWin ? [offer('promote', who, isHeard ? say(node, 'CLUSTER', 'FAILOVER') : forced)] : []),
     ...(canWin && isHeard ? [offer('promoteUnasked', { who: node, whom: master }, forced)] : []),

@@ -50,7 +50,7 @@ const complement = (ranges: readonly Range[]): Range[] =>
   [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, (next as number) - 1]);
 
 export function closings(node: ServerView): readonly Offer[] {
-  const actions = node.relations.migrating.map((slot) =>
+  const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>
     say(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
   );
   return actions.length > 0 && isMaster(node) && obeys(node)

@@ -58,6 +58,8 @@ function inCluster(context: OfferContext): readonly Offer[] {
   const masters = servers.filter(isMaster).toSorted((a, b) => rank(b) - rank(a));
   return [
     ...introductions(context),
+    // A node takes no owner from gossip for a slot that it imports.
+    ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closings),
     ...masters
       .slice(0, few)
       .flatMap((node) => assignings(node, context))
@@ -156,7 +158,8 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   masterDown: (_, context) => anywhere(context),
   clusterDown: (_, context) => anywhere(context),
   noOwner: (_, context) => anywhere(context),
-  redirectLoop: (_, { servers }) => servers.flatMap(closings),
+  redirectLoop: (_, { servers }) =>
+    servers.filter(({ relations }) => relations.migrating.length > 0).flatMap(closings),
   noReplicas: atServer((node, context) => [
     ...anywhere(context),
     ...(expectsReplica(node, context) ? [] : setting(node, context, 'guard', 0)),

@@ -60,7 +60,10 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
       : [];
   const isOnlyWay = context.blockers.some(
     ({ cause, client }) =>
-      cause === 'unreachable' && (client === null ? !node.cutOff : !context.isApart(client, node.name)),
+      cause === 'unreachable' &&
+      (client === null
+        ? !node.cutOff
+        : !context.isApart(client, node.name) && !node.relations.slowTo.includes(client)),
   );
   return !isUp(master) || !isMaster(master) || isOnlyWay ? freed : handedOver(node, master, context);
 }

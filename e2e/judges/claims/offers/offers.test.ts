@@ -38,6 +38,11 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
   ['too few sentinels', `${watched}; kill s2; kill s3; kill n1; run for=5s`, ['Bring s2 back']],
   ['too few replicas', noReplicas, ['Bring n1 back']],
   ['a dead master with an isolated replica', `${replicas}; kill n1; cut n2 | *`, ['Make n3 the master']],
+  [
+    'a failover during an import',
+    `${cluster}; node n2 CLUSTER SETSLOT 0 IMPORTING <n1>; node n4 CLUSTER FAILOVER; run for=5s`,
+    ['Cancel the slot migration on n2'],
+  ],
   ['no memory', full, ['Take the memory limit off n1']],
   ['a cut link', `${cluster}; cut w1 | n1; run for=1s`, ['Heal the link between n1 and the client']],
   ['a slow link', `${replicas}; link w1 n1 latency=3s`, ['Restore the link between n1 and the client']],

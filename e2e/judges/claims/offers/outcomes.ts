@@ -126,7 +126,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   assign: ({ who }, after) =>
     slotCount(who, after) > slotCount(who, after.before) &&
     after.simulation.survey().ring.every(({ blocker }) => blocker?.cause !== 'noOwner'),
-  closeSlots: ({ who }, { cluster }) => cluster(who).migrating.size === 0,
+  closeSlots: ({ who }, { cluster }) => cluster(who).migrating.size + cluster(who).importing.size === 0,
   empty: ({ who }, after) => slotCount(who, after) < (after.toTheEnd ? 1 : slotCount(who, after.before)),
   rebalance: (_, after) =>
     spread(after) < (after.toTheEnd ? running(after).length : spread(after.before) - 1),
