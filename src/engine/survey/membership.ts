@@ -13,7 +13,7 @@ import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import type { NodeView, Relations, Range, ServerView } from './view';
 
-const MOST_LACKED = 16;
+const MOST_NAMED = 16;
 type Coverage = Pick<Relations, 'freeSlots' | 'agrees'>;
 
 function once<Key, Value>(known: Map<Key, Value>, key: Key, read: () => Value): Value {
@@ -84,10 +84,12 @@ export function membershipIn(
     const lacks = (): string[] =>
       members
         .filter((other) => !knows(table, other.cluster.id))
-        .slice(0, MOST_LACKED)
+        .slice(0, MOST_NAMED)
         .map(({ name }) => name);
+    const unaware = movedFrom === null ? [] : members.filter(hasOldAddress).slice(0, MOST_NAMED);
     return {
-      addressUnknown: movedFrom !== null && members.some(hasOldAddress),
+      addressUnknown: unaware.length > 0,
+      unawarePeers: unaware.map(({ name }) => name),
       manualFailover: cluster.attempt !== null,
       lacks: table.members.ids.length > 1 ? once(lacked, table.members, lacks) : [],
       stillListed:

@@ -5,6 +5,7 @@ export const noRelations: Relations = {
   replaced: false,
   movedFrom: null,
   addressUnknown: false,
+  unawarePeers: [],
   slowTo: [],
   resendsTo: [],
   operated: false,

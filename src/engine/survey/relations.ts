@@ -62,7 +62,7 @@ function takesCommands({ now }: RunState, process: ProcessRecord, own: ClientSta
     return false;
   const connection = own?.nodes[0]?.connection ?? null;
   const known = connection === null ? undefined : server.clients.get(connection);
-  if (!known) return !isLocked(process);
+  if (!known) return !isLocked(process) && !own?.exchanges.some(({ askedAt }) => askedAt < now - LONG_WAIT);
   return (
     known.blocked === null &&
     known.transaction === null &&

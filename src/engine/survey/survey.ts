@@ -4,6 +4,7 @@ import { headOf } from '../checkers/staleness';
 import { mastersIn, nodesOf, serversOf } from '../checkers/world';
 import type { SeenNode, SeenServer } from '../checkers/world';
 import { iAmMaster, myMaster, quorum } from '../cluster/cluster';
+import { deadlines } from '../cluster/election';
 import type { Ownership } from '../cluster/slots';
 import { FAIL, eachNode, hasFlag } from '../cluster/table';
 import type { Config } from '../config';
@@ -315,9 +316,11 @@ function behindOf(
   return lag === 0 ? 0 : staleness(run, seen, master);
 }
 
-function electionOf(run: RunState, { status, node: { cluster } }: SeenNode): ElectionView | null {
+function electionOf(run: RunState, { status, node, cluster }: SeenNode): ElectionView | null {
   const { election } = cluster;
   const standing = status === 'up' && !iAmMaster(cluster) && election.startsAt > 0 && !election.expired;
+  // Until its next cron, a replica may still hold an election of an earlier failure.
+  if (standing && run.now > toInstant(election.startsAt + deadlines(node).timeout)) return null;
   if (!standing || election.refusal !== null || !hasFlag(cluster.table, myMaster(cluster), FAIL)) return null;
   return {
     phase: election.asked ? 'waitingVotes' : 'waitingDelay',

@@ -129,6 +129,8 @@ export interface Relations {
   /** N19. Its first address, if it has another one now; and whether a running peer still looks for it at an old one. */
   readonly movedFrom: { readonly ip: string; readonly port: number } | null;
   readonly addressUnknown: boolean;
+  /** In a cluster, the first few of those peers. */
+  readonly unawarePeers: readonly string[];
   /** The processes to which its link is much slower, or loses much more, than the usual one. */
   readonly slowTo: readonly string[];
   /** The first few processes that it can reach again, but to which TCP has not sent what it holds yet. */

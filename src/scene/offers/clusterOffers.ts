@@ -82,7 +82,11 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
     ({ election, relations }) => !election && !relations.manualFailover,
   );
   const canWin =
-    isAlone && !node.relations.mustWait && !node.relations.operated && voters.length >= node.needed;
+    isAlone &&
+    node.relations.agrees &&
+    !node.relations.mustWait &&
+    !node.relations.operated &&
+    voters.length >= node.needed;
   return [
     ...(canWin ? [offer('promote', who, isHeard ? say(node, 'CLUSTER', 'FAILOVER') : forced)] : []),
     ...(canWin && isHeard ? [offer('promoteUnasked', { who: node, whom: master }, forced)] : []),
@@ -91,7 +95,14 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
 }
 
 function followings(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!obeys(node) || node.claims !== null || !node.relations.agrees) return [];
+  if (
+    !obeys(node) ||
+    node.election ||
+    node.relations.manualFailover ||
+    node.claims !== null ||
+    !node.relations.agrees
+  )
+    return [];
   return mastersOf(context)
     .filter((whom) => whom !== node && whom.name !== node.master && hears(node, whom, context))
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'CLUSTER', 'REPLICATE', whom.id)));

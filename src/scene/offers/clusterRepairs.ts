@@ -11,9 +11,12 @@ export function introductions(context: OfferContext): readonly Offer[] {
   );
   const entry = members.find((node) => !isStranger(node)) ?? members[0];
   const actions = members.flatMap((node) => {
-    const { lacks, addressUnknown } = node.relations;
+    const { lacks, unawarePeers } = node.relations;
     const lacked = lacks.length > 0 ? members.filter(({ name }) => lacks.includes(name)) : [];
-    return [...lacked, ...(entry && (addressUnknown || isStranger(node)) ? [entry] : [])]
+    const unaware =
+      unawarePeers.length > 0 &&
+      members.find((peer) => unawarePeers.includes(peer.name) && canTalk(node, peer, context));
+    return [...lacked, ...(unaware ? [unaware] : []), ...(entry && isStranger(node) ? [entry] : [])]
       .filter((whom) => whom !== node && canTalk(node, whom, context))
       .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
   });
@@ -47,7 +50,7 @@ export function assignings(node: ServerView, { ring }: OfferContext): readonly O
 }
 
 const complement = (ranges: readonly Range[]): Range[] =>
-  [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, (next as number) - 1]);
+  [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, next - 1]);
 
 export function closings(node: ServerView): readonly Offer[] {
   const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>

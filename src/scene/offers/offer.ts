@@ -115,7 +115,7 @@ const waits: ReadonlySet<ServerView['condition']> = new Set([
   'overloaded',
   'diskStalled',
 ] as const);
-const slowestPrompt = 10_000; // µs for each command
+export const slowestPrompt = 10_000; // µs for each command
 /** It would run a person's command now. */
 export const obeys = (node: NodeView): boolean =>
   isUp(node) && node.relations.takesCommands && (node.role === 'sentinel' || !waits.has(node.condition));

@@ -45,6 +45,7 @@ const guards = [0, 1, 2];
 
 const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
   node.condition === null &&
+  (deployment !== 'sentinel' || hasSlots(node) || node.cutOff) &&
   (deployment !== 'cluster' || (hasSlots(node) && node.claims === null && node.clusterState === 'ok'));
 
 export function promises(node: ServerView, context: OfferContext): readonly Offer[] {

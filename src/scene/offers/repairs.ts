@@ -5,7 +5,17 @@ import type { NodeView, OutageCause, ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
 import { assignings, closings, introductions } from './clusterRepairs';
 import { healLink, restorings } from './networkOffers';
-import { actingMaster, canTalk, isMaster, isReplica, isUp, offer, replicasOf, serverNamed } from './offer';
+import {
+  actingMaster,
+  canTalk,
+  isMaster,
+  isReplica,
+  isUp,
+  offer,
+  replicasOf,
+  serverNamed,
+  slowestPrompt,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
 import { movingsBack, unlockings, unpausings } from './serverRepairs';
@@ -85,7 +95,7 @@ function newMasters(context: OfferContext): readonly Offer[] {
 
 const slowServers = (context: OfferContext): readonly Offer[] =>
   context.servers
-    .filter(({ condition }) => condition === 'overloaded')
+    .filter(({ condition, commandTime }) => condition === 'overloaded' || commandTime > slowestPrompt)
     .slice(0, few)
     .flatMap((node) => faster(node, context));
 
@@ -141,6 +151,7 @@ const lost: Cure = (_, context) => {
 
 /** A replica is about to catch up, so the rule that protects writes can stay. */
 const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
+  node.relations.movedFrom === null &&
   replicasOf(node, context).some(
     (replica) => !replica.linkUp && !replica.copyLoop && canTalk(node, replica, context),
   );

@@ -26,7 +26,12 @@ const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
 
 /** The old master becomes a replica of the new one, and no write is lost. */
 function handedOver(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
-  const isReady = to.linkUp && to.condition === null && !to.relations.locked && canTalk(to, from, context);
+  const isReady =
+    to.linkUp &&
+    to.condition === null &&
+    !to.relations.locked &&
+    !from.relations.locked &&
+    canTalk(to, from, context);
   if (to.master !== from.name || !isReady || !mayChange(from, context)) return [];
   const [host, port] = placeOf(to);
   const parameters = context.config?.parameters;

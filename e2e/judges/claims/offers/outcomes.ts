@@ -112,8 +112,14 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   promote: isTheMaster,
   promoteUnasked: isTheMaster,
   promoteUnvoted: isTheMaster,
-  detach: isDetached,
-  follow: follows,
+  // A sentinel may undo these two at once, so the note counts too.
+  detach: ({ who }, { notes }) =>
+    notes.some(({ type, process }) => type === 'becameMaster' && process === who),
+  follow: (offer, after) =>
+    follows(offer, after) ||
+    after.notes.some(
+      (note) => note.type === 'becameReplica' && note.process === offer.who && note.master === offer.whom,
+    ),
   replace: noted('+promoted-slave'),
   repoint: all(isDetached, ({ who }, { state: { endpoint }, at }) => !!endpoint && at(endpoint) === who),
   monitor: ({ who, whom }, { group, at }) => at(group(who)?.address ?? { ip: '', port: 0 }) === whom,

@@ -27,11 +27,8 @@ export function press(screen: Screen, offer: Offer, toTheEnd = false): string | 
   const { simulation, notes } = fork(screen);
   const before = truthOf(screen.run.simulation);
   function holds(within: number): boolean {
-    for (
-      let [step, end] = [500, simulation.now + within];
-      simulation.now < end;
-      step = Math.min(2 * step, SECOND / 10)
-    ) {
+    const end = simulation.now + within;
+    for (let step = 500; simulation.now < end; step = Math.min(2 * step, SECOND / 10)) {
       if (outcomes[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
         return true;
       wait(simulation, step);
@@ -43,9 +40,7 @@ export function press(screen: Screen, offer: Offer, toTheEnd = false): string | 
   if (simulation.config.deployment === 'sentinel' && offer.actions[0]?.type === 'command') {
     // A sentinel that gives a server a new role closes its connections. A command that is lost with one is sent again.
     if (holds(20 * simulation.config.latency + SECOND / 100)) return null;
-    const isLost = notes.some(
-      ({ type, process }) => process === offer.who && (type === 'becameMaster' || type === 'becameReplica'),
-    );
+    const isLost = notes.filter(({ type }) => type === 'reply').length < offer.actions.length;
     if (isLost) for (const action of offer.actions) simulation.act(action);
   }
   if (holds((toTheEnd ? 120 : 12) * SECOND)) return null;
