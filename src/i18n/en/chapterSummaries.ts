@@ -336,8 +336,8 @@ export const summaries: ChapterTexts['summaries'] = {
   asked: {
     title: ({ who, command, by }) =>
       isClientName(who)
-        ? `A client sends ${command}`
-        : `${by === 'chaos' ? 'Chaos sends' : 'You send'} ${command} to ${who}`,
+        ? `A client sent ${command}`
+        : `${by === 'chaos' ? 'Chaos' : 'You'} sent ${command} to ${who}`,
     line: ({ slot, reply, gaveUp }) =>
       sentences(
         slot !== null && `The key belongs to slot ${slot}.`,

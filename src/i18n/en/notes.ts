@@ -60,7 +60,7 @@ export const notes: NoteTexts = {
       ? say`healed the network`
       : say`healed the network between ${list(from)} and ${list(to)}`,
   cpuChanged: ({ process, commandTime, elementsPerMs }) =>
-    say`set the processor of ${process} to ${length(commandTime)} a command and ${number(elementsPerMs)} elements a millisecond`,
+    say`set the processor of ${process} to ${length(commandTime)} a command and ${count(elementsPerMs, 'element', 'elements')} a millisecond`,
   linkChanged: ({ from, to, latency, jitter, loss, duplicate = 0 }) =>
     say`set the link ${from} – ${to} to ${length(latency)} latency, ${length(jitter)} jitter, ${number(loss * 100)} % loss${duplicate > 0 ? `, ${number(duplicate * 100)} % sent twice` : ''}`,
   tampered: ({ how, kind, from, to, delay = 0 }) =>

@@ -156,7 +156,7 @@ test('a replica that is promoted by hand', () => {
       8,
     ),
   );
-  expect(told).toEqual(['You killed n1', 'You send REPLICAOF NO ONE to n2', 'n2 becomes master']);
+  expect(told).toEqual(['You killed n1', 'You sent REPLICAOF NO ONE to n2', 'n2 becomes master']);
 });
 
 test('a server alone comes back with what its disk has kept', () => {

@@ -42,7 +42,12 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
       (before, note) => ({ rate: note.rate ?? before.rate, keys: note.keys ?? before.keys }),
       now.run.config,
     );
+  // After such an error a client looks for no other node.
+  const isTurnedAway = now.notes.some(
+    (note) => note.type === 'clientError' && /^(?:ERR|NOAUTH)/.test(note.error),
+  );
   return (
+    !isTurnedAway &&
     rate > 0 &&
     keys >= KEYS_PER_MASTER * now.run.config.masters &&
     cutFromClients(now).every((name) => name === oldMaster)
@@ -62,8 +67,12 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
 function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): Coming {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
   const isOpen = view?.failed === false;
+  // A master ignores a node that it has forgotten, and so may never hear of the FAIL.
+  const knowAlike = serversOf(now.nodes).every(
+    ({ slots, process, knows }) => slots.length === 0 || process !== 'up' || knows >= (view?.knows ?? 0),
+  );
   // An election can be under way although too few masters still miss the old master.
-  const succeeds = willFail && hopeful.includes(state) && !maySplitVotes(master, now);
+  const succeeds = willFail && knowAlike && hopeful.includes(state) && !maySplitVotes(master, now);
   const steps = stepsFor(
     master,
     willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',

@@ -45,7 +45,9 @@ export function bySentinels({ nodes, notes }: Now): Coming {
   const isEarly = step === 'unnoticed' || step === 'sdown';
   // A master that has become a replica still answers. Until the sentinels hold it down, its replicas may go stale.
   const isDemoted = isEarly && nodes.some(({ name, role }) => name === master && role === 'replica');
-  const succeeds = obstacle === null && !isDemoted;
+  // With a master that has just come back, timing decides whether the leader finds a replica.
+  const isBack = missedBy.length === 0 && !outlook.forced && replica === null;
+  const succeeds = obstacle === null && !isDemoted && !isBack;
   const agrees =
     obstacle === null || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
   const decidesAlone = nodes.some((node) => node.role === 'sentinel' && node.quorum === 1);
@@ -80,10 +82,21 @@ const gone: ReadonlySet<OutageCause> = new Set([
   'readOnly',
 ] as const);
 
+/** R18. During FAILOVER there is no master for a moment, and the old one refuses REPLICAOF. */
+function isHandingOver({ notes }: Now): boolean {
+  const begun = notes.findLast(({ type }) => type === 'failoverStarted');
+  const ends = ['failoverAborted', 'partialResync', 'fullResync', 'killed', 'unplugged', 'exited'];
+  return (
+    begun !== undefined &&
+    !notes.some(({ n, process, type }) => n > begun.n && process === begun.process && ends.includes(type))
+  );
+}
+
 export function byHand(now: Now): Coming {
   const blocker = now.ring[0]?.blocker;
   if (!blocker || !gone.has(blocker.cause)) return nothing;
   const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
+  if (isHandingOver(now)) return nothing;
   const hidden = cutFromClients(now, (name) => isWorkloadName(name) || isClientName(name));
   const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
     process === 'up' && !(blocker.client === null ? cutOff : hidden.includes(name));
