@@ -27,7 +27,7 @@ export function candidacyOf(failure: Failure, replica: SeenNode): Verdict {
 }
 
 const isAsking = ({ run }: Failure, { cluster: { election }, node }: SeenNode): boolean =>
-  election.asked && !election.expired && run.now <= toInstant(election.startsAt + deadlines(node).retry);
+  election.asked && !election.expired && run.now <= toInstant(election.startsAt + deadlines(node).timeout);
 
 function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
   const { bus, voters, owner, need } = failure;

@@ -42,6 +42,16 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
   return capital(sentences(when, what));
 }
 
+/** The same after a long sentence: a phone shows two lines. */
+const briefly: Readonly<Record<Refused, string>> = {
+  all: 'All requests fail.',
+  writes: 'All writes fail.',
+  everyKey: 'All writes fail.',
+  own: 'Requests for some keys fail.',
+  some: 'Requests for some keys fail.',
+  none: '',
+};
+
 function sharing({ masters: owners, replicas, each }: SituationOf<'quiet'>): string {
   if (replicas === 0)
     return 'There are no replicas. If a master fails, its keys cannot be used until it is back.';
@@ -154,7 +164,7 @@ export const situations: SituationTexts = {
     headline: `${names(nodes, 'masters')} cannot be replaced`,
     line: sentences(
       `That takes the ${need === 1 ? 'vote' : 'votes'} of ${masters(need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
-      refusal(refused, nodes),
+      briefly[refused],
     ),
   }),
   minority: ({ nodes, refused }) => ({
@@ -171,8 +181,8 @@ export const situations: SituationTexts = {
   replicaCutOff: ({ node, replica, have, need, refused }) => ({
     headline: `${replica} cannot replace ${node}`,
     line: sentences(
-      `It needs the votes of ${some(need, 'other master', 'other masters')}, and reaches ${have === 0 ? 'none' : `only ${few(have)}`}.`,
-      refusal(refused, [node]),
+      `It needs the votes of ${masters(need)}, and reaches ${have === 0 ? 'no voter' : `only ${few(have)}`}.`,
+      briefly[refused],
     ),
   }),
   dataTooOld: ({ node, replica, never }) => ({
@@ -205,7 +215,7 @@ export const situations: SituationTexts = {
   }),
   returning: ({ node, how, refused }) => ({
     headline: `${node} is back`,
-    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : refusal(refused)),
+    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
   twoMasters: ({ node, master, atRisk: open }) => ({
     headline: `${node} and ${master} claim the same slots`,
@@ -229,7 +239,7 @@ export const situations: SituationTexts = {
             step === 'forced'
               ? `It needs votes, but does not wait for ${master}.`
               : `It has asked ${master} to pause its writes.`,
-            refusal(refused, [master]),
+            briefly[refused],
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({

@@ -37,6 +37,16 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
   return sentences(when, what);
 }
 
+/** The same after a long sentence: a phone shows two lines. */
+const briefly: Readonly<Record<Refused, string>> = {
+  all: '모든 요청이 실패합니다.',
+  writes: '모든 쓰기가 실패합니다.',
+  everyKey: '모든 쓰기가 실패합니다.',
+  own: '일부 키의 요청이 실패합니다.',
+  some: '일부 키의 요청이 실패합니다.',
+  none: '',
+};
+
 function sharing({ masters, replicas, each }: SituationOf<'quiet'>): string {
   if (replicas === 0) return '레플리카가 없어, 마스터가 멈추면 그 키는 읽고 쓸 수 없습니다.';
   return each === null || masters === 1
@@ -142,8 +152,8 @@ export const situations: SituationTexts = {
   noQuorum: ({ nodes, have, need, refused }) => ({
     headline: `${names(nodes, '마스터')} 페일오버가 불가능합니다`,
     line: sentences(
-      `과반수인 마스터 ${need}대의 표가 필요한데, 투표할 수 있는 마스터${have === 0 ? '가 없습니다' : `는 ${have}대뿐입니다`}.`,
-      refusal(refused, nodes),
+      `마스터 ${need}대의 표가 필요한데, 투표할 수 있는 마스터${have === 0 ? '가 없습니다' : `는 ${have}대뿐입니다`}.`,
+      briefly[refused],
     ),
   }),
   minority: ({ nodes, refused }) => ({
@@ -158,7 +168,7 @@ export const situations: SituationTexts = {
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: sentences(
       `다른 마스터 ${need}대의 표가 필요한데, ${have === 0 ? '한 대와도 통신할 수 없습니다' : `${have}대와만 통신됩니다`}.`,
-      refusal(refused, [node]),
+      briefly[refused],
     ),
   }),
   dataTooOld: ({ node, replica, never }) => ({
@@ -191,7 +201,7 @@ export const situations: SituationTexts = {
   }),
   returning: ({ node, how, refused }) => ({
     headline: `${josa(node, '이/가')} 복귀했습니다`,
-    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : refusal(refused)),
+    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
   twoMasters: ({ node, master, atRisk: open }) => ({
     headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
@@ -215,7 +225,7 @@ export const situations: SituationTexts = {
             step === 'forced'
               ? `투표는 필요하지만 ${josa(master, '을/를')} 기다리지는 않습니다.`
               : `${master}에 쓰기 보류를 요청했습니다.`,
-            refusal(refused, [master]),
+            briefly[refused],
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({

@@ -18,6 +18,8 @@ import { clusterJudge, statementOf } from '.';
 import { outlookJudge } from './outlook';
 
 const korean = await loadCatalogue('ko');
+/** About so many letters fit the two lines of a phone. */
+const PHONE_LINE = 94;
 
 function replay({ config, seed, timeline: planned, end }: Triple): RandomRun {
   const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
@@ -43,6 +45,7 @@ function judged(triple: Triple): string[] {
     const found = clusterJudge.statements(screen);
     for (const one of found.filter((each) => each.text(english) !== said.at(-1))) {
       said.push(one.text(english));
+      expect(one.text(english).split(' / ')[1]?.length, one.text(english)).toBeLessThanOrEqual(PHONE_LINE);
       expect([...wrongIn(one.text(english), 'en'), ...wrongIn(one.text(korean), 'ko')]).toEqual([]);
     }
     return found;
@@ -74,7 +77,7 @@ test.each([
   ['a one-way cut', 'cut n1 -> n2', /^Nothing gets from n1 to n2/],
   ['a client cut off from all', 'cut w1 | *', /^A client cannot reach three servers/],
   ['a cut client', 'cut w1 | n1', /^A client cannot reach n1 .* for some keys/],
-  ['a replica cut off with its master', 'cut n1 n4 | *', /^n4 cannot replace n1 .* reaches none/],
+  ['a replica cut off with its master', 'cut n1 n4 | *', /^n4 cannot replace n1 .* reaches no voter/],
   ['three sides', 'cut n1 n4 | n2 n3 n5 n6; cut n2 n5 | n3 n6', /^n1, n2 and n3 cannot reach a majority/],
   ['an old master behind a cut', 'cut n1 | *; run for=5s; kill n6', /^n1 and n4 claim the same slots/],
   ['nobody left', each((n) => `kill n${n}`), /^No node of the cluster is running/],

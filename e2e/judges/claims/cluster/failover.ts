@@ -1,4 +1,5 @@
 // The claims of sentences about a missing master: how far its replacement has come, or why none comes.
+import { clock } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING } from '../../../../src/engine/cluster/table';
 import { replicaLink } from '../../../../src/engine/server';
 import type { Screen } from '../../screens';
@@ -139,10 +140,16 @@ export const failoverClaims = {
   retry: {
     alarms: true,
     now({ replica, have, need }, screen) {
-      const end = lastNote(screen, replica, 'electionStarted', 'electionExpired');
+      const {
+        cluster: { election },
+        server,
+      } = nodeOf(screen, replica);
+      const age = clock(screen.run.simulation.now) - election.startsAt;
       return {
-        'its election expired with these votes':
-          end?.type === 'electionExpired' && end.votes === have && end.needed === need && have < need,
+        'the time of its election is up':
+          election.expired || age >= Math.max(2000, 2 * server.parameters['cluster-node-timeout']),
+        'it got so many votes, too few':
+          election.votes.length === have && have < need && isMajority(screen, need),
       };
     },
     later: ({ node }, screen) => ({

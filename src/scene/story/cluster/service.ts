@@ -19,6 +19,7 @@ export function refusedBy(masters: readonly string[], known: Known): Refused {
   const failing = ring.filter(({ served }) => !served);
   if (
     own.length > 0 &&
+    own.length < ring.length &&
     own.length === failing.length &&
     own.every(({ blocker, readBlocker }) => blocker && readBlocker)
   )
