@@ -43,6 +43,16 @@ const condition: Claim<'condition'> = (said, at, before) => {
     );
   };
   const sent = notesOf(at, 'command').map(({ argv }) => argv[0]?.toUpperCase());
+  // A sentinel sends its orders as a transaction.
+  const orders = notesOf(
+    at,
+    '+selected-slave',
+    '+slave-reconf-sent',
+    '+slave-reconf-sent-be',
+    '+convert-to-slave',
+    '+fix-slave-config',
+  );
+  if (orders.some(({ about }) => about === node)) sent.push('EXEC');
   return {
     'it was in that condition': before !== undefined || hasCondition(replayed(at, at.chapter.at), said),
     'it got that command': command === null || sent.includes(command) || /^(?:MIGRATE|RESTORE)/.test(command),

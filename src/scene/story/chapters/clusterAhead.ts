@@ -100,5 +100,12 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const isDisputed = serversOf(now.nodes).some(
     ({ process, claims, slots }) => process === 'up' && slots.length === 0 && claims?.length,
   );
-  return isDisputed ? nothing : { ...stepsOf(first, now), never: outlook.flatMap(neverOf)[0] ?? null };
+  // A replica that is finishing a full copy is about to have young data.
+  const copying = serversOf(now.nodes).filter(
+    (node) => node.copying !== null || node.condition === 'loading',
+  );
+  const lasting = outlook.filter(
+    ({ state, master }) => state !== 'dataTooOld' || !copying.some((node) => node.master === master),
+  );
+  return isDisputed ? nothing : { ...stepsOf(first, now), never: lasting.flatMap(neverOf)[0] ?? null };
 }
