@@ -122,6 +122,22 @@ describe('[V3] [C78] plain replication', () => {
   });
 });
 
+test('a busy master that is replaced causes one outage', () => {
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const world = `cluster rate=10 cluster-node-timeout=1000 enable-debug-command=yes seed=${seed}`;
+    expect(run(`${world}; run for=2s; node n1 DEBUG SLEEP 6; run for=9s`).service().outages).toHaveLength(1);
+  }
+});
+
+test.each([
+  ['replication', ''],
+  ['sentinel quorum=1', '; server s1 10.0.0.3:26379'],
+])('%s: clients find a master that is listed after its replica', (world, sentinel) => {
+  const servers = `server a 10.0.0.1:6379 master=b; server b 10.0.0.2:6379${sentinel}`;
+  const { totals, clients } = run(`${world} rate=20; ${servers}; run for=3s`).survey();
+  expect([totals.unserved, totals.errors, clients[0]?.master]).toEqual([0, 0, 'b']);
+});
+
 describe('probing clients', () => {
   test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
     'agree with the engine in the run of seed %i',

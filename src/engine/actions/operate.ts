@@ -50,14 +50,15 @@ const idOptions: ReadonlySet<string> = new Set([
   '--cluster-weight',
 ]);
 
-/** O1. Replaces n1 by its address, or by its id after an option that takes one and for the node that del-node removes. */
+/** O1. Replaces a node's name by its address, or by its id after an option that takes one and for the node that del-node removes. */
 export function spelledOut(run: RunState, argv: readonly string[]): string[] {
   let option = '';
   return argv.map((word, i) => {
     if (word.startsWith('--')) option = word;
     const wantsId = idOptions.has(option) || (argv[0] === 'del-node' && i === 2);
     if (argv[0] === 'call' && i > 1) return word;
-    return word.replace(/(?<=^|,)n[1-9]\d*(?=$|,|=)/g, (name) => spelledName(run, name, wantsId));
+    if (i === 0 || argv[i - 1] === '-a') return word;
+    return word.replace(/(?<=^|,)[^,=]+/g, (name) => spelledName(run, name, wantsId));
   });
 }
 

@@ -125,13 +125,23 @@ export function commandCause(
 }
 
 /** Errors that a client passes on to its application. It tries no other server. */
-const final: ReadonlySet<OutageCause> = new Set(['outOfMemory', 'noReplicas', 'noAuth', 'masterDown']);
+const final: ReadonlySet<OutageCause> = new Set([
+  'outOfMemory',
+  'noReplicas',
+  'noAuth',
+  'maxClients',
+  'masterDown',
+]);
 /** Answers that come at once and make a client look elsewhere. */
 const prompt: ReadonlySet<OutageCause> = new Set(['clusterDown', 'readOnly', 'oldAddress', 'redirectLoop']);
 
-/** V3. The client stays at this server for now: it gets a final error, or its requests wait there for an answer. */
-export function staysAt({ run, index }: Caller, cause: OutageCause, at: number, link: Link): boolean {
+/**
+ * V3. The client stays at this server for now: it gets a final error, or its requests wait there for an answer. A
+ * workload that has waited there in vain and has learned of no other server will wait there again.
+ */
+export function staysAt({ run, index, client }: Caller, cause: OutageCause, at: number, link: Link): boolean {
   if (final.has(cause)) return true;
   if (cause === 'dead' && !isCut(run.paths, index, at) && !isCut(run.paths, at, index)) return false;
-  return link.waiting.length > 0 && !prompt.has(cause);
+  const comesAgain = link.trouble !== '' && (client?.workload?.rate ?? 0) > 0;
+  return (link.waiting.length > 0 || comesAgain) && !prompt.has(cause);
 }

@@ -8,6 +8,7 @@ import type { Request } from '../server/messages';
 import { isOutOfMemory } from '../server/reports/memory';
 import type { ServerProcess, ServerState } from '../server/state';
 import type { ServerCondition } from '../survey/view';
+import type { NodeState } from '../cluster/cluster';
 
 /** A shorter wait is latency, not an outage, µs. */
 export const LONG_WAIT = 100_000;
@@ -20,6 +21,8 @@ export interface Episode {
   readonly condition: ServerCondition;
   /** It counts from then on. A wait of unknown length counts once it is long. */
   readonly from: number;
+  /** The end of a disk's stall, else Infinity. */
+  readonly until: number;
   /** The command that keeps the server busy, in capitals, or null. */
   readonly command: string | null;
 }
@@ -62,6 +65,13 @@ function waitsForDisk({ busyUntil }: ProcessRecord, { persistence, parameters }:
   return isWaiting || (aof.state === 'on' && parameters.appendfsync === 'always');
 }
 
+/** A node without slots redirects a write before it could refuse it. */
+function takesNoKeys({ kind, state }: ProcessRecord): boolean {
+  if (kind !== 'node') return false;
+  const { table, id, importing } = (state as NodeState).cluster;
+  return table.slots[id] === 0 && importing.size === 0;
+}
+
 function conditionOf(
   process: ProcessRecord,
   now: number,
@@ -74,7 +84,9 @@ function conditionOf(
   if (process.attending !== EVERYBODY) return 'busy';
   if (process.busyUntil - now >= LONG_WAIT + server.serviceTime.command) return 'busy';
   if (server.pauses.size > 0) return 'paused';
-  return isOverloaded(process, server, before) ? 'overloaded' : refusalOf(server);
+  if (isOverloaded(process, server, before)) return 'overloaded';
+  const refusal = refusalOf(server);
+  return refusal === null || takesNoKeys(process) ? null : refusal;
 }
 
 /** The episode after an input, or after an action if `input` is null. Returns `before` itself if it goes on. */
@@ -90,16 +102,17 @@ export function nextEpisode(
   if (condition === null) return null;
   const request =
     condition === 'busy' && input?.type === 'message' && isRequest(input) ? input.message : null;
-  if (condition === before?.condition && request === null) return before;
+  const until = condition === 'diskStalled' ? serverOf(process).persistence.stalledUntil : Infinity;
+  if (condition === before?.condition && request === null && until === before.until) return before;
   const end =
     condition === 'busy' ? process.busyUntil : (serverOf(process).pauses.get('command')?.until ?? now);
   const mayBeShort = (condition === 'busy' || condition === 'paused') && end - now < LONG_WAIT;
   // At the end of a pause, any of the postponed commands may be the long one.
   const command =
     before?.condition === 'paused' ? null : ((request as Request | null)?.argv[0]?.toUpperCase() ?? null);
-  return { immutable: true, condition, from: mayBeShort ? now + LONG_WAIT : now, command };
+  return { immutable: true, condition, from: mayBeShort ? now + LONG_WAIT : now, until, command };
 }
 
 /** The episode, if it counts at that instant. */
 export const inEffect = (episode: Episode | null | undefined, now: number): Episode | null =>
-  episode && episode.from <= now ? episode : null;
+  episode && episode.from <= now && now < episode.until ? episode : null;

@@ -107,8 +107,20 @@ function anyBlocker(monitor: Monitor, callers: readonly Caller[]): Blocker | nul
   return null;
 }
 
+/** A stall ends without an input. Returns when the next one does. */
+function endStalls(monitor: Monitor, run: RunState): number {
+  let next = Infinity;
+  monitor.episodes.forEach((episode, index) => {
+    if (episode === null) return;
+    if (episode.until <= run.now) followCondition(monitor, run, index, null);
+    else next = Math.min(next, episode.until);
+  });
+  return next;
+}
+
 function check(monitor: Monitor, run: RunState): void {
   const { now } = run;
+  const stallEnd = endStalls(monitor, run);
   const callers = callersIn(monitor, run, true);
   monitor.blocker = anyBlocker(monitor, callers);
   const isDown = monitor.blocker !== null;
@@ -123,7 +135,10 @@ function check(monitor: Monitor, run: RunState): void {
   const found = assumed && attemptInGroup(assumed, monitor.master);
   if (found?.blocker === null) monitor.master = endpointAt(run, found.at);
   const isSettled = now - monitor.changedAt > SETTLES_AFTER;
-  monitor.checkAt = now + (isSettled ? EVERY.settled : isDown ? EVERY.outage : EVERY.unsettled);
+  monitor.checkAt = Math.min(
+    stallEnd,
+    now + (isSettled ? EVERY.settled : isDown ? EVERY.outage : EVERY.unsettled),
+  );
 }
 
 /** Makes a check due when the present handler has returned and all states are complete. */

@@ -21,6 +21,7 @@ import {
   closePong,
   eachNode,
   hasFlag,
+  knows,
   isVoter,
   openPong,
   setFlag,
@@ -186,7 +187,7 @@ function markFailIfQuorum(node: NodeState, about: number, out: Outbox): void {
 export function onFailPacket(node: NodeState, packet: FailPacket, out: Outbox): void {
   const { cluster } = node;
   const { about } = packet;
-  if (about === cluster.id || hasFlag(cluster.table, about, FAIL)) return;
+  if (about === cluster.id || !knows(cluster.table, about) || hasFlag(cluster.table, about, FAIL)) return;
   markFail(node, about, out, { by: 'message', causes: [packet.aside.fail] });
 }
 

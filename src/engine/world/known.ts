@@ -13,12 +13,24 @@ import type { ProcessRecord, RunState } from '../kernel/state';
 export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kind'> {
   if (config.deployment === 'cluster') return knownInCluster(run, config);
   const members = config.masters * (1 + config.replicas);
-  const servers = Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index)));
+  const servers = masterFirst(
+    Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index))),
+    config,
+  );
   const { endpoint } = run;
   const seeds = endpoint ? [endpoint, ...servers.filter(({ name }) => name !== endpoint.name)] : servers;
   const sentinels = run.processes.filter(({ kind }) => kind === 'sentinel').map(placeOf);
   const group = { readFrom: config['read-from'], members, sentinels };
   return { seeds, group, slotTable: new Int16Array(0), timeout: config['client-timeout'] };
+}
+
+/** A list of servers may begin with a replica. */
+export function masterFirst<T extends { readonly name: string }>(
+  servers: readonly T[],
+  config: Config,
+): readonly T[] {
+  const master = config.servers.find((server) => server.master === null)?.name;
+  return servers.toSorted((a, b) => Number(b.name === master) - Number(a.name === master));
 }
 
 const placeOf = ({ addresses, name }: ProcessRecord): Required<KnownNode> => ({ ...addresses.client, name });

@@ -11,6 +11,7 @@ import { formSentinels, reportOf } from '../sentinel';
 import type { SentinelProcess } from '../sentinel';
 import type { Doubts, SentinelView } from '../survey/view';
 import { zoneOf } from './zones';
+import { masterFirst } from './known';
 
 const UNUSED = 10_000; // sentinels have no bus, and no other process has the address
 
@@ -24,7 +25,7 @@ const nameOf = (index: number): string => `s${index + 1}`;
 
 /** Q15. Adds s1 … after the servers, which already exist. */
 export function addSentinels(run: RunState, config: Config, random: (below: number) => number): void {
-  const servers = serversOf(run);
+  const servers = masterFirst(serversOf(run), config);
   const first = run.processes.length;
   const states = formSentinels({
     addresses: Array.from({ length: config.sentinels }, (_, index) => addressesOf(config, index).client),
