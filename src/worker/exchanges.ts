@@ -2,7 +2,7 @@
 // sample every two seconds of wall time. Pure; wall time is handed in. Boundary: pausedRequest.ts picks for a paused run.
 import { firstKey, keySlot } from '../engine';
 import type { Followed, FollowedHop } from './protocol';
-import { isNotable, isRedirect } from './requests';
+import { isNotable, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request } from './requests';
 
 export interface Exchanges {
@@ -45,7 +45,7 @@ function rankOf({ cause, number, hops }: Request): 0 | 1 | 2 | 3 {
 function replaces(request: Request, shown: Request, age: number): boolean {
   const [rank, before, how] = [rankOf(request), rankOf(shown), request.hops.at(-1)?.how];
   if (rank === 3) return request.cause >= shown.cause;
-  if (before === 3 && shown.hops.at(-1)?.how === 'waiting') return false;
+  if (before === 3 && withoutEarlyAnswer(shown, request.at).hops.at(-1)?.how === 'waiting') return false;
   if (rank === 1 && how === 'waiting') return false; // a retry after an error is no news
   return how === 'stale' || rank > before || age >= stays[before];
 }
@@ -70,7 +70,8 @@ export function favourRedirect(all: Exchanges): void {
  * A workload that was refused tries one node after the other. The page shows that it was refused, and then the answer with the
  * redirect that led to it.
  */
-export function playingRequest({ shown, held }: Exchanges): Request | null {
+export function playingRequest({ shown: whole, held }: Exchanges, now: number): Request | null {
+  const shown = whole && withoutEarlyAnswer(whole, now);
   if (!shown || shown.cause > 0) return shown;
   const { hops } = shown;
   if (held !== null) return { ...shown, hops: hops.slice(held) };

@@ -3,7 +3,7 @@
 import { firstKey, isWrite, keySlot, stuckRequest } from '../engine';
 import type { Simulation, Survey } from '../engine';
 import type { FollowedHop } from './protocol';
-import { isRedirect } from './requests';
+import { ARRIVING_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request, Requests } from './requests';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
@@ -11,10 +11,6 @@ type Run = Pick<Simulation, 'now' | 'read'>;
 /** How long after its last hop each is shown, µs. */
 const OWN_US = 5_000_000;
 const OTHER_US = 1_000_000;
-/** An answer that arrives later than this may not have left its server yet. */
-const ARRIVING_US = 10_000;
-
-const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
 
 function stuckIn(simulation: Run, { ring }: Survey): Request | null {
   const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
@@ -37,12 +33,11 @@ function asOfNow(request: Request, { stoppedAt }: Requests, survey: Survey, now:
     );
     return node?.process === 'up' && !isCut && (stoppedAt.get(server) ?? -1) < askedAt;
   };
-  const [before, known] = [request.hops.at(-2), request.hops.at(-1)];
-  if (!known) return request;
-  const isEarly = endOf(request) > now + ARRIVING_US;
-  const last: FollowedHop = isEarly ? { ...known, how: 'waiting', answeredAt: null, reply: null } : known;
+  const { hops: all, done } = withoutEarlyAnswer(request, now);
+  const [before, last] = [all.at(-2), all.at(-1)];
+  if (!last) return request;
   const hops = before && isRedirect(before) && holds(before) ? [before, last] : [last];
-  return { ...request, hops: holds(last) ? hops : [], done: request.done && !isEarly };
+  return { ...request, hops: holds(last) ? hops : [], done };
 }
 
 /** Whether a request that is over would end the same way now. */

@@ -74,6 +74,22 @@ const find = ({ own, open }: Requests, id: number): Request | undefined =>
 
 const withLast = ({ hops }: Request, hop: FollowedHop): FollowedHop[] => [...hops.slice(0, -1), hop];
 
+/** An answer that arrives later than this may not have left its server yet, µs. */
+export const ARRIVING_US = 10_000;
+
+export const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
+
+/** The engine knows the answer to a long command when the command begins. The picture waits for it. */
+export function withoutEarlyAnswer(request: Request, now: number): Request {
+  const last = request.hops.at(-1);
+  if (!last || endOf(request) <= now + ARRIVING_US) return request;
+  return {
+    ...request,
+    hops: withLast(request, { ...last, how: 'waiting', answeredAt: null, reply: null }),
+    done: false,
+  };
+}
+
 function keep(all: Requests, request: Request): Request {
   all.open.set(request.id, request);
   if (request.cause === 0) {

@@ -61,12 +61,12 @@ function groupWait({ nodes, sentinels = [] }: Seen): Situation {
   const running = sentinels.filter(({ process }) => process === 'up');
   const steps = running.flatMap(({ failover }) => failover ?? []);
   if (steps.some(({ state }) => state !== 'wait_start')) return { waiting: 'copy' };
-  const majority = Math.floor(sentinels.length / 2) + 1;
-  const lost = [...nodes, ...sentinels].filter(({ process, cutOff }) => process !== 'up' || cutOff);
-  const isMaster = (name: string): boolean => running.some(({ follows }) => follows === name);
-  const isComing = ({ name, suspicions }: NodeView): boolean =>
-    suspicions < running.length || (isMaster(name) && running.length >= majority);
-  if (running.length > 0 && (steps.length > 0 || lost.some(isComing))) return { waiting: 'detection' };
+  const isUnnoticed = ({ process, suspicions }: NodeView): boolean =>
+    process !== 'up' && suspicions < running.length;
+  const isComing = ({ sentinelOutlook: outlook, suspicions }: Node): boolean =>
+    outlook !== null && (outlook.obstacle === null || suspicions < outlook.missedBy.length);
+  if (steps.length > 0 || [...nodes, ...sentinels].some(isUnnoticed) || nodes.some(isComing))
+    return { waiting: 'detection' };
   const up = new Set(nodes.flatMap(({ name, process }) => (process === 'up' ? name : [])));
   return { waiting: nodes.some((node) => isCopying(node) && up.has(node.master ?? '')) ? 'copy' : 'nothing' };
 }

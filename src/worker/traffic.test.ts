@@ -94,13 +94,21 @@ describe('flights', () => {
 
 describe('the middle of the stage', () => {
   const playing = (): Traffic => ({ ...createTraffic(() => names), jumping: false });
-  const shown = ({ exchanges }: Traffic) => {
-    const found = playingRequest(exchanges);
+  const shown = ({ exchanges }: Traffic, now = Infinity) => {
+    const found = playingRequest(exchanges, now);
     return found && inWords(reportRequest(found, true));
   };
   const follow = (all: Traffic, ...flights: Flight[]): void => {
     for (const each of flights) onFlight(all, each);
   };
+
+  test('shows the answer to a long command only when it comes', () => {
+    const all = playing();
+    const late = { ...flight('n1', 'c1', reply(1, 'OK'), 1300), arrivesAt: 2_500_000 } as Flight;
+    follow(all, flight('c1', 'n1', request(1, ['DEL', 'big'], 9), 1000), late);
+    expect(shown(all, 1_000_000)?.hops).toMatchObject([{ how: 'waiting' }]);
+    expect(shown(all, 2_500_000)?.hops).toMatchObject([{ how: 'ok' }]);
+  });
 
   test('follows a redirect to the right node', () => {
     const all = playing();

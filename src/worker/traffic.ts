@@ -78,7 +78,7 @@ export function printTraffic(
     showExactly(traffic.flights, simulation.flights(), now);
     traffic.exchanges = createExchanges(pausedRequest(traffic.requests, simulation, survey));
   } else if (traffic.jumping) return { flights: new Float64Array(), exchanges: [] };
-  const request = exact ? traffic.exchanges.shown : playingRequest(traffic.exchanges);
+  const request = exact ? traffic.exchanges.shown : playingRequest(traffic.exchanges, now);
   return {
     flights: printFlights(traffic.flights, now),
     exchanges: request ? [reportRequest(request, config.deployment === 'cluster')] : [],

@@ -128,6 +128,7 @@ const blank: ServerView = {
   condition: null,
   busyWith: null,
   hotKey: null,
+  history: [],
   pausedBy: null,
   diskStalled: false,
   copying: null,
