@@ -28,6 +28,7 @@ function lastSound(word: string): Sound {
     return final === 8 ? 'ㄹ' : 'closed';
   }
   if (/[lL]/.test(spoken)) return 'ㄹ';
+  if (/[aeiou]ng[^\p{L}\p{N}]*$/iu.test(word)) return 'closed'; // PING and PONG are read as words: 핑, 퐁
   return digits[spoken] ?? (/[mnMN]/.test(spoken) ? 'closed' : 'open');
 }
 

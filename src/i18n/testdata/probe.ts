@@ -34,12 +34,12 @@ export function textOf(value: unknown): string | null {
   if (Array.isArray(value)) return value.map((part) => textOf(part) ?? '\0').join('');
   if (!isObject(value)) return null;
   if ('word' in value) return textOf(value['word']);
-  const parts = Object.values(value).flatMap((part) => textOf(part) ?? []);
+  const parts = Object.values(value).flatMap((part) => textOf(part) || []);
   return parts.length > 0 ? parts.join(' ') : null;
 }
 
 const one =
-  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client)$/;
+  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client|command|undeleted)$/;
 const oneOrMany = /^(?:who|from|to|by)$/;
 /** Where only words of ours will do. */
 const ours: Readonly<Record<string, string>> = {
@@ -50,16 +50,23 @@ const ours: Readonly<Record<string, string>> = {
   unsuitable: 'priority',
   refused: 'all',
   why: 'unreplicated',
+  condition: 'busy',
+  symptom: 'silence',
 };
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
-const anything = ({ name, figure }: Filling, lists: boolean): object =>
+const anything = (
+  { name, figure }: Filling,
+  lists: boolean,
+  given: Readonly<Record<string, unknown>> = {},
+): object =>
   new Proxy(
     {},
     {
       get: (_, key) => {
         if (typeof key === 'symbol') return undefined;
+        if (key in given) return given[key];
         if (one.test(key)) return name;
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
@@ -70,6 +77,15 @@ const anything = ({ name, figure }: Filling, lists: boolean): object =>
     },
   );
 
+/** Chapters use the same keys for other words and shapes. */
+function chapters(filling: Filling): readonly object[] {
+  const side = { nodes: [filling.name], isRest: false, clients: 0 };
+  return [
+    { step: 'done', how: 'failed', unfit: [{ node: filling.name, why: 'silent' }] },
+    { step: 'won', from: side, to: side, oneWay: false },
+  ].map((given) => anything(filling, true, given));
+}
+
 const candidates = (filling: Filling): readonly unknown[] => [
   filling.name,
   filling.figure,
@@ -79,6 +95,7 @@ const candidates = (filling: Filling): readonly unknown[] => [
   anything(filling, false),
   true,
   'killed',
+  ...chapters(filling),
 ];
 
 function* combinations(values: readonly unknown[], length: number): Generator<readonly unknown[]> {
