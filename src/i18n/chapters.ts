@@ -79,7 +79,8 @@ export type ChapterSummary =
   | {
       readonly type: 'election';
       readonly node: string;
-      readonly step: 'waits' | 'asks' | 'won' | 'expired';
+      /** `asked`: something else has ended the election before it was won or had expired. */
+      readonly step: 'waits' | 'asks' | 'asked' | 'won' | 'expired';
       readonly delay: number;
       readonly yes: readonly string[];
       readonly need: number;

@@ -15,6 +15,9 @@ export function stamp(us: number): string {
   return text.startsWith('00:') ? text.slice(3) : text.replace(/^0/, '');
 }
 
+/** An instant, rounded down as on the clock: 3.9 at 3.96 s. */
+export const secondsAndTenths = (us: number): string => (Math.floor(us / 100_000) / 10).toFixed(1);
+
 /** Virtual seconds per wall second: 1/100k×, 1/50×, 1×, 100×. */
 export const speedText = (speed: number): string =>
   speed >= 1 ? `${Number(speed.toPrecision(2))}×` : `1/${part(Number((1 / speed).toPrecision(2)))}×`;

@@ -14,9 +14,9 @@ export type { Away };
 
 /**
  * What fails meanwhile. The cluster refuses `all` or its `writes`; only the `own` keys of the masters in question fail; or for
- * other causes, writes fail for `everyKey` or for `some`.
+ * other causes, `everyRequest` fails, all writes and `someReads`, only the writes of `everyKey`, or `some` requests.
  */
-export type Refused = 'all' | 'writes' | 'own' | 'everyKey' | 'some' | 'none';
+export type Refused = 'all' | 'writes' | 'own' | 'everyRequest' | 'someReads' | 'everyKey' | 'some' | 'none';
 
 /** A master was busy when the others marked it FAIL. */
 export interface LongCommand {

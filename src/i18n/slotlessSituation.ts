@@ -89,8 +89,8 @@ interface OfSentinels {
 interface OfServers {
   readonly alone: About & { readonly keeps: Keeps | null };
   readonly copied: About & { readonly replicas: number; readonly chained: number };
-  /** The master does not run, and nothing replaces it. It is the only server, a replica runs, or none does. */
-  readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'none' };
+  /** The master does not run, and nothing replaces it. It is the only server, a replica awaits a person or a sentinel, or none runs. */
+  readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'sentinel' | 'none' };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
   readonly oldAddress: About & { readonly master: string };
   readonly noMaster: About & { readonly served: boolean };

@@ -57,7 +57,34 @@ const cluster =
 const sentinel = 'sentinel replicas=2 down-after-milliseconds=2000 rate=10 seed=7\nrun until=2s';
 const six = [1, 2, 3, 4, 5, 6];
 
+test('an instant is rounded down, as on the clock', () => {
+  expect([en, ko].map(({ chapters }) => chapters.at(3_960_000))).toEqual(['3.9 s', '3.9초']);
+});
+
 describe('in a cluster', () => {
+  test('a suspicion stands after the cut that caused it', () => {
+    const { story } = judged(cluster, 'cut n2 | n6', 'run for=5s', 'cut n2 | *', 'run for=4s');
+    expect(story).toMatch(/n2 is cut off[^]*n1 and n3 suspect n2/);
+  });
+
+  test('an election ends with the manual failover that began it', () => {
+    const small = 'cluster masters=2 replicas=1 cluster-node-timeout=1000 seed=7\nrun until=2s';
+    const { story } = judged(small, 'kill n2', 'node n3 CLUSTER FAILOVER', 'run for=8s');
+    expect(story).toContain('n3 asked for votes without success');
+    expect(story).not.toContain('asks for votes');
+  });
+
+  test('a slot that is opened by hand is not the work of redis-cli', () => {
+    const id = judged(cluster).screen.look.nodes[0]?.id;
+    const { story } = judged(
+      cluster,
+      'operator add-node n4 n2',
+      `node n2 CLUSTER SETSLOT 0 IMPORTING ${id}`,
+      'run for=2s',
+    );
+    expect(story).toMatch(/A slot is opened to move from n1 to n2$/m);
+  });
+
   test('one cut link costs no majority', () => {
     const { story, coming } = judged(cluster, 'cut n1 | n2', 'run for=8s');
     expect(story).toContain('The link between n1 and n2 is cut');

@@ -15,13 +15,21 @@ import type { ServerView } from './view';
 export interface Roles extends Choices {
   /** The master that each server was last told to copy since its start, or null for none. */
   readonly told: Map<string, string | null>;
+  /** The server that a sentinel promoted last. */
+  promoted: string | null;
 }
 
-export const createRoles = (): Roles => ({ told: new Map(), preferred: [], spares: new Set() });
+export const createRoles = (): Roles => ({
+  told: new Map(),
+  promoted: null,
+  preferred: [],
+  spares: new Set(),
+});
 
 export function followRoles(roles: Roles, process: string, body: NoteBody): void {
   const { told, spares } = roles;
   const note = body as ServerNote;
+  if (body.type === '+promoted-slave' && 'about' in body) roles.promoted = String(body.about);
   if (body.type === 'added') spares.add(process);
   if (body.type === 'repointed') spares.delete(process);
   if (body.type === 'restarted') told.delete(process);
@@ -54,7 +62,9 @@ export function actingMaster(run: RunState, roles: Roles, monitor: Monitor): See
   const servers = serversOf(run);
   const newest = newestOf(watchersIn(run));
   const at = newest ? listenerAt(run, currentAddress(newest.group)) : -1;
-  const watched = servers.find(({ index }) => index === at);
+  // If nobody is at that address, its server has moved. A configuration with an epoch comes from a promotion.
+  const moved = newest && newest.group.configEpoch > 0 ? roles.promoted : null;
+  const watched = servers.find(({ index, name }) => (at === -1 ? name === moved : index === at));
   if (watched) {
     const source = isMasterIn(roles, watched) ? null : mastersIn(servers)(watched);
     return source && isMasterIn(roles, source) ? source : watched;

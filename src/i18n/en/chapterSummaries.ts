@@ -1,8 +1,7 @@
 // What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
 import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
-import { clock } from '../format';
-import { tenths } from '../stage';
+import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { count, length, list, number } from './format';
 import { isClientName } from '../../engine/names';
@@ -59,7 +58,7 @@ const losses = {
 } as const;
 
 export const at = (us: number): string =>
-  us < 60_000_000 ? `${tenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');
+  us < 60_000_000 ? `${secondsAndTenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');
 
 const some = (names: readonly string[]): string =>
   list(names.length > MOST_NAMES ? [...names.slice(0, 3), 'others'] : names);
@@ -94,6 +93,14 @@ const conditions = {
   overloaded: ['is overloaded', 'Requests queue up.'],
   outOfMemory: ['is out of memory', 'It has reached maxmemory, and refuses writes that need more.'],
   noReplicas: ['refuses writes', 'Fewer replicas keep up than min-replicas-to-write asks for.'],
+} as const;
+
+const electionSteps = {
+  waits: 'prepares to ask for votes',
+  asks: 'asks for votes',
+  won: 'asks for votes',
+  asked: 'asked for votes without success',
+  expired: 'was not elected in time',
 } as const;
 
 const orders = {
@@ -184,13 +191,12 @@ export const summaries: ChapterTexts['summaries'] = {
       `${number(have)} of ${count(masters, 'master', 'masters')} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
   },
   election: {
-    title: ({ node, step }) =>
-      `${node} ${step === 'waits' ? 'prepares to ask for votes' : step === 'expired' ? 'was not elected in time' : 'asks for votes'}`,
+    title: ({ node, step }) => `${node} ${electionSteps[step]}`,
     line({ step, delay, yes, need }) {
       if (step === 'waits')
         return delay === 0 ? '' : `It waits ${length(delay)}, so that news of the failure can spread.`;
       if (step === 'won') return `It got the ${need === 1 ? 'vote' : `${number(need)} votes`} that it needs.`;
-      return step === 'expired' && yes.length < need
+      return step !== 'asks' && yes.length < need
         ? `It got ${count(yes.length, 'vote', 'votes')} and needed ${number(need)}.`
         : '';
     },

@@ -36,6 +36,8 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
     all: 'the cluster refuses all reads and writes.',
     writes: 'the cluster refuses all writes.',
     own: `the keys of ${names(gone, 'masters')} cannot be read or written.`,
+    everyRequest: 'all reads and writes fail.',
+    someReads: 'all writes and some reads fail.',
     everyKey: 'writes fail for all keys.',
     some: 'some requests fail.',
   }[refused];
@@ -46,6 +48,8 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
 const briefly: Readonly<Record<Refused, string>> = {
   all: 'All requests fail.',
   writes: 'All writes fail.',
+  everyRequest: 'All requests fail.',
+  someReads: 'Writes and some reads fail.',
   everyKey: 'All writes fail.',
   own: 'Requests for some keys fail.',
   some: 'Requests for some keys fail.',
@@ -115,7 +119,7 @@ export const situations: SituationTexts = {
         ? `Slot ${range[0]} has no master`
         : `${range ? `Slots ${rangeText(range)}` : `${number(count)} slots`} have no master`,
     line:
-      refused === 'all' || refused === 'writes'
+      refused !== 'some' && refused !== 'own' && refused !== 'none'
         ? refusal(refused)
         : 'Keys that belong there cannot be read or written.',
   }),

@@ -2,8 +2,7 @@
 import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { josa } from '../josa';
-import { clock } from '../format';
-import { tenths } from '../stage';
+import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { length, list, number } from './format';
 import { isClientName } from '../../engine/names';
@@ -51,7 +50,7 @@ const losses = {
 } as const;
 
 export const at = (us: number): string =>
-  us < 60_000_000 ? `${tenths(us)}초` : clock(us).replace(/^0|\.\d+$/g, '');
+  us < 60_000_000 ? `${secondsAndTenths(us)}초` : clock(us).replace(/^0|\.\d+$/g, '');
 
 const some = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
@@ -75,6 +74,14 @@ const conditions = {
   overloaded: ['과부하 상태입니다', '요청이 대기열에 쌓입니다.'],
   outOfMemory: ['메모리 한도에 도달했습니다', 'maxmemory 설정에 따라 메모리가 더 필요한 쓰기를 거부합니다.'],
   noReplicas: ['쓰기를 거부합니다', '복제를 따라오는 레플리카가 min-replicas-to-write 설정보다 적습니다.'],
+} as const;
+
+const electionSteps = {
+  waits: '투표 요청을 준비합니다',
+  asks: '투표를 요청합니다',
+  won: '투표를 요청합니다',
+  asked: '투표를 요청했지만 선출되지 못했습니다',
+  expired: '시한 안에 선출되지 못했습니다',
 } as const;
 
 const orders = {
@@ -159,12 +166,11 @@ export const summaries: ChapterTexts['summaries'] = {
       `마스터 ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
   },
   election: {
-    title: ({ node, step }) =>
-      `${josa(node, '이/가')} ${step === 'waits' ? '투표 요청을 준비합니다' : step === 'expired' ? '시한 안에 선출되지 못했습니다' : '투표를 요청합니다'}`,
+    title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,
     line({ step, delay, yes, need }) {
       if (step === 'waits') return delay === 0 ? '' : `장애 정보가 전파되도록 ${length(delay)} 기다립니다.`;
       if (step === 'won') return `필요한 ${need}표를 모두 얻었습니다.`;
-      return step === 'expired' && yes.length < need
+      return step !== 'asks' && yes.length < need
         ? `필요한 ${need}표 중 ${yes.length === 0 ? '한 표도 얻지 못했습니다' : `${yes.length}표만 얻었습니다`}.`
         : '';
     },

@@ -31,6 +31,8 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
     all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
     writes: '클러스터는 모든 쓰기를 거부합니다.',
     own: `${names(gone, '마스터')}의 키는 읽고 쓸 수 없습니다.`,
+    everyRequest: '모든 읽기와 쓰기가 실패합니다.',
+    someReads: '모든 쓰기와 일부 읽기가 실패합니다.',
     everyKey: '모든 키의 쓰기가 실패합니다.',
     some: '일부 요청이 실패합니다.',
   }[refused];
@@ -41,6 +43,8 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
 const briefly: Readonly<Record<Refused, string>> = {
   all: '모든 요청이 실패합니다.',
   writes: '모든 쓰기가 실패합니다.',
+  everyRequest: '모든 요청이 실패합니다.',
+  someReads: '쓰기와 일부 읽기가 실패합니다.',
   everyKey: '모든 쓰기가 실패합니다.',
   own: '일부 키의 요청이 실패합니다.',
   some: '일부 키의 요청이 실패합니다.',
@@ -104,7 +108,9 @@ export const situations: SituationTexts = {
   unowned: ({ count, range, refused }) => ({
     headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 마스터가 없습니다`,
     line:
-      refused === 'all' || refused === 'writes' ? refusal(refused) : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
+      refused !== 'some' && refused !== 'own' && refused !== 'none'
+        ? refusal(refused)
+        : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
   lagging: ({ replicas, masters }) => ({
     headline: `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, '마스터')} 사이의 연결 상태가 나쁩니다`,

@@ -133,6 +133,7 @@ function joinings(node: ServerView, context: OfferContext): readonly Offer[] {
     !isEmpty ||
     !canTalk(node, entry, context) ||
     node.relations.locked ||
+    node.refusesWrites || // redis-cli writes the cluster's functions to it
     node.condition !== null
   )
     return [];

@@ -61,10 +61,11 @@ function returnedAt(group: Group, node: ServerView): number {
 
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
 
-function masterless({ master, nodes, replicas, notes, served }: Group): SlotlessSituation | null {
+function masterless({ master, nodes, replicas, sentinels, notes, served }: Group): SlotlessSituation | null {
   const node = master.name;
   if (isUp(master)) return master.role === 'replica' ? { type: 'noMaster', node, served } : null;
-  const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? 'hand' : 'none';
+  const promoter = sentinels.length > 0 ? 'sentinel' : 'hand';
+  const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
   return { type: 'silent', node, away: awayOf(master, notes), hope };
 }
 

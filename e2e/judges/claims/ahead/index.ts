@@ -62,13 +62,22 @@ function hidesTooLong(screen: Screen, coming: Coming): boolean {
   return now - since > Math.max(12_500_000, 4000 * timeout);
 }
 
+/** The election is neither a step to come nor a chapter. */
+const skipsElection = (screen: Screen, { ahead }: Coming): boolean =>
+  !ahead.includes('elect') &&
+  !chaptersOn(screen).some(({ summary }) => summary.type === 'election' && summary.step !== 'expired');
+
 export function statementsOf(screen: Screen, coming: Coming): Statement[] {
   let missing: number | undefined;
   const isStuck = hidesTooLong(screen, coming);
   const steps = coming.ahead.map((step, index): Statement => ({
     kind: step,
     text: ({ chapters }) => `${chapters.ahead[step]} (${coming.about})`,
-    check: () => (index === 0 && isStuck ? 'it has hidden the next actions for too long' : null),
+    check: () =>
+      firstFalse({
+        'it has not hidden the next actions for too long': index > 0 || !isStuck,
+        'the election is shown before it': step !== 'takeOver' || !skipsElection(screen, coming),
+      }),
     checkInFork: () => ((missing ??= firstMissing(screen, coming)) === index ? 'it does not come' : null),
   }));
   return coming.never ? [...steps, ruledOut(screen, coming.never)] : steps;

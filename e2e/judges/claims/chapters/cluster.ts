@@ -3,7 +3,7 @@ import { clock } from '../../../../src/engine/cluster/cluster';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import { MOST_NAMES } from '../../../../src/i18n/chapters';
-import { serverOf } from '../headlines/truth';
+import { processOf, serverOf } from '../headlines/truth';
 import {
   added,
   clusterOf,
@@ -34,7 +34,29 @@ const refuses = (at: Evidence, name: string, reads: boolean): boolean =>
   clusterOf(at, name).state === 'fail' &&
   !(reads && serverOf(at, name).parameters['cluster-allow-reads-when-down']);
 
+/** The chapter's election is the node's present one, and votes would still make it the master. */
+export function isCandidate(at: Evidence, node: string): boolean {
+  if (processOf(at, node).status === 'dead') return false;
+  const { election: present, attempt } = clusterOf(at, node);
+  return (
+    at.chapter.notes.some(({ n }) => n === present.started) &&
+    !present.expired &&
+    present.refusal === null &&
+    (attempt !== null || holds(at, node, masterOf(at, node) ?? '', FAIL))
+  );
+}
+
 const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered }, at, before) => {
+  if (step === 'asked')
+    return {
+      'it had asked': since(at, 'electionStarted').some(({ process }) => process === node),
+      'it no longer asks': !isCandidate(at, node),
+      'these are the votes that it had':
+        before?.step !== 'asks' || (isSameSet(yes, before.yes) && need === before.need),
+      'it had too few votes': since(at, 'voteCounted').every(
+        ({ process, votes, needed }) => process !== node || votes < needed,
+      ),
+    };
   const { election: attempt, size } = clusterOf(at, node);
   if (step === 'waits') {
     const scheduled = since(at, 'electionScheduled').findLast(({ process }) => process === node);
@@ -70,7 +92,15 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
   const targetOf = (note: (typeof opened)[number]): string =>
     note.how === 'migrating' ? note.with : note.process;
   const ends = since(at, 'operatorDone');
-  const failure = { 'redis-cli has failed': hasFailed === ends.some(({ ok }) => !ok) };
+  const byHand = notesOf(at, 'command', 'typed').filter((note) =>
+    /\b(?:SETSLOT|ADDSLOTS|MIGRATE)/i.test(note.type === 'typed' ? note.line : note.argv.join(' ')),
+  );
+  const isItsWork = since(at, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
+    ({ causes }) => !byHand.some(({ n }) => causes.includes(n)),
+  );
+  const failure = {
+    'redis-cli has failed at this move': hasFailed === (isItsWork && ends.some(({ ok }) => !ok)),
+  };
   if (step === 'opened')
     return {
       ...failure,

@@ -11,8 +11,8 @@ import type { ClaimJudge } from '../claim';
 import { firstFalse, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { actionClaims } from './actions';
-import { clusterClaims } from './cluster';
-import { notesOf } from './evidence';
+import { clusterClaims, isCandidate } from './cluster';
+import { notesOf, since } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { sentinelClaims } from './sentinel';
 import { hasCondition, serverClaims } from './servers';
@@ -62,10 +62,24 @@ const condition: Claim<'condition'> = (said, at, before) => {
 
 const claims: Claims = { ...actionClaims, ...serverClaims, ...clusterClaims, ...sentinelClaims, condition };
 
+/** A chapter of doubts has grown after a later fault, which may be their real cause. */
+function precedesFault(at: Evidence): boolean {
+  const { summary } = at.chapter;
+  const hit = since(at, 'cut', 'killed', 'unplugged', 'frozen', 'exited').flatMap((note) =>
+    note.type === 'cut' ? [...note.from, ...note.to] : note.process,
+  );
+  if (summary.type === 'minority' || summary.type === 'uncovered') return hit.length > 0;
+  return (summary.type === 'suspected' || summary.type === 'missed') && hit.includes(summary.node);
+}
+
 /** The compiler cannot follow that each kind meets its own claim. */
 export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSummary): string | null {
   const claim = claims[chapter.summary.type] as Claim<SummaryType>;
-  return firstFalse(claim(chapter.summary, { ...screen, chapter }, before) as Clauses);
+  const at = { ...screen, chapter };
+  return firstFalse({
+    ...(claim(chapter.summary, at, before) as Clauses),
+    'it stands after its cause': before === undefined || !precedesFault(at),
+  });
 }
 
 /** As on the page, chapters are made again only when a note has come. */
@@ -92,6 +106,13 @@ export const chapterJudge: ClaimJudge = {
       kind: chapter.summary.type,
       text: (words) => Object.values(chapterText(chapter, words)).filter(Boolean).join(' / '),
       check() {
+        const { summary } = chapter;
+        if (
+          summary.type === 'election' &&
+          summary.step === 'asks' &&
+          !isCandidate({ ...screen, chapter }, summary.node)
+        )
+          return 'it no longer asks';
         const before = said.get(chapter.key);
         said.set(chapter.key, chapter.summary);
         return before === chapter.summary || JSON.stringify(before) === JSON.stringify(chapter.summary)

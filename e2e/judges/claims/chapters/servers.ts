@@ -21,6 +21,9 @@ export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condi
     stateOf(at),
   ];
   const { parameters, persistence, master } = server;
+  const getsWrites =
+    processOf(at, node).kind !== 'node' ||
+    clusterOf(at, node).ownership.owners.includes(clusterOf(at, node).id);
   return {
     busy: busyUntil > now || attending >= 0,
     loading: persistence.loading !== null,
@@ -28,7 +31,7 @@ export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condi
     overloaded: backlog.length * server.serviceTime.command >= 10_000 && backlog.length > 1,
     outOfMemory:
       master === null && parameters.maxmemory > 0 && memoryUse(server).total > parameters.maxmemory,
-    noReplicas: master === null && server.goodReplicas < parameters['min-replicas-to-write'],
+    noReplicas: master === null && getsWrites && server.goodReplicas < parameters['min-replicas-to-write'],
   }[condition];
 }
 

@@ -23,15 +23,19 @@ export function refusedClauses(refused: Refused, masters: readonly string[], scr
     running(screen).every(
       (node) => !hasSlots(node) || node.cluster.state === 'fail' || masters.includes(node.name),
     );
+  const noWrites = ring.every(({ blocker }) => blocker);
+  const unreadable = ring.filter(({ readBlocker }) => readBlocker).length;
   const holds = {
     all: isDown && ring.every(({ readBlocker }) => readBlocker),
-    writes: isDown,
+    writes: isDown && unreadable === 0,
     own:
       masters.length > 0 &&
       ring.every(({ owner, blocker, readBlocker }) =>
         masters.includes(owner ?? '') ? blocker && readBlocker : !blocker,
       ),
-    everyKey: ring.every(({ blocker }) => blocker),
+    everyRequest: noWrites && unreadable === ring.length,
+    someReads: noWrites && unreadable > 0 && unreadable < ring.length,
+    everyKey: noWrites && unreadable === 0,
     some: !isAllServed(screen),
     none: isAllServed(screen),
   };

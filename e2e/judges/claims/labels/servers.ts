@@ -29,12 +29,15 @@ export function accusers(name: string, truth: Truth, agreed: boolean): string[] 
   });
 }
 
-const isFull = (name: string, { server }: Truth): boolean =>
-  server(name).master === null &&
-  memoryUse(server(name)).total > (server(name).parameters.maxmemory || Infinity);
-const lacksReplicas = (name: string, { server }: Truth): boolean =>
-  server(name).master === null &&
-  server(name).goodReplicas < server(name).parameters['min-replicas-to-write'];
+/** A node without slots gets no writes that it could refuse. */
+const getsWrites = (name: string, { server, cluster, slotted, slots }: Truth): boolean =>
+  server(name).master === null && (!slotted || slots(name).length > 0 || cluster(name).importing.size > 0);
+const isFull = (name: string, truth: Truth): boolean =>
+  memoryUse(truth.server(name)).total > (truth.server(name).parameters.maxmemory || Infinity) &&
+  getsWrites(name, truth);
+const lacksReplicas = (name: string, truth: Truth): boolean =>
+  truth.server(name).goodReplicas < truth.server(name).parameters['min-replicas-to-write'] &&
+  getsWrites(name, truth);
 
 /** A calm label must not hide any of this. */
 export function isWell(name: string, truth: Truth): boolean {

@@ -21,6 +21,7 @@ import {
   serversIn,
   stateOf,
   wasReplica,
+  showsMovedMaster,
 } from './truth';
 import type { Claims, Sentinel } from './truth';
 
@@ -279,6 +280,8 @@ export const sentinelClaims: Claims<SentinelSituation> = {
             ({ promoted, address }) => promoted && nameAt(screen, address) === node,
           ),
       ),
+      'the server that has left the address is shown as the master':
+        node !== null || showsMovedMaster(screen),
       'it is a replica': node === null || wasReplica(screen, node),
       'it says whether writes fail': served === canWrite(screen),
     }),

@@ -83,7 +83,10 @@ export const serverClaims: Claims<ServerSituation> = {
       'it went away like that': endedAs(screen, node, away),
       'no master runs': mastersIn(screen).length === 0,
       'it is the only server': hope !== 'restart' || (serversIn(screen).length === 1 && !canWrite(screen)),
-      'it says whether a replica runs': (hope === 'hand') === replicasIn(screen).length > 0,
+      'it says whether a replica runs':
+        (hope === 'hand' || hope === 'sentinel') === replicasIn(screen).length > 0,
+      'the repair fits the deployment':
+        hope !== (screen.run.simulation.config.deployment === 'sentinel' ? 'hand' : 'sentinel'),
       'no sentinel will promote one': sentinelsIn(screen).length === 0,
     }),
   },

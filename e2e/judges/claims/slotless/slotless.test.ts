@@ -75,6 +75,12 @@ test.each<[words: string, world: string, steps: Steps]>([
     `replication replicas=1 ${looping} rate=500 reads=0% keys=300`,
     ['kill n2', 1, 'restart n2', 8],
   ],
+  ['No running sentinel watches it', `${watched} sentinels=1 quorum=1`, ['kill s1', 'kill n1', 3]],
+  [
+    'The sentinels watch an old address',
+    watched,
+    ['kill n1', 6, 'restart n1 port=7200', 'kill n2', 'restart n2 port=7201', 4],
+  ],
   ['It still answers two sentinels', watched, ['cut s1 | n1', 5]],
   ['s1 leads a forced failover', watched, ['node s1 SENTINEL FAILOVER mymaster', 0.25]],
   ['SENTINEL RESET made them forget each other', watched, [...resets, 'kill n1', 4]],

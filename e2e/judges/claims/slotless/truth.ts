@@ -1,4 +1,5 @@
 // What claims about worlds without a cluster read from the engine's state, and try out in forks.
+import { create } from '../../../../src/engine';
 import type { Action, Note } from '../../../../src/engine';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Address } from '../../../../src/engine/kernel/process';
@@ -95,6 +96,19 @@ export const sentinelsIn = (screen: Screen): Sentinel[] =>
     const [group] = masters.values();
     return group ? [{ ...group, by, myId, tilt, watches: nameAt(screen, group.address) }] : [];
   });
+
+/** If all sentinels watch the first address of a server that is still a master, the picture gives that one the keys. */
+export function showsMovedMaster(screen: Screen): boolean {
+  const { state } = create(screen.run.simulation.config, screen.run.simulation.seed);
+  const [name, ...others] = new Set(
+    sentinelsIn(screen).map(({ address }) => state.processes[listenerAt(state, address)]?.name),
+  );
+  if (name === undefined || others.length > 0 || !isMaster(screen, name)) return true;
+  const isReplaced = sentinelsIn(screen).some(({ replicas }) =>
+    [...replicas.values()].some(({ promoted }) => promoted),
+  );
+  return isReplaced || screen.look.ring[0]?.owner === name;
+}
 
 export function forkWith(screen: Screen, ...actions: readonly Action[]): Fork {
   const copy = fork(screen);

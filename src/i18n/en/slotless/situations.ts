@@ -50,6 +50,7 @@ export const situations: SlotlessSituationTexts = {
     line: {
       restart: 'No other server has its keys: requests fail until it is back.',
       hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
+      sentinel: 'No running sentinel watches it, so no replica is promoted.',
       none: 'No replica is running that could take its place.',
     }[hope],
   }),

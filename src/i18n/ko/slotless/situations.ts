@@ -39,6 +39,7 @@ export const situations: SlotlessSituationTexts = {
     line: {
       restart: '대신할 서버가 없어, 복구될 때까지 요청이 실패합니다.',
       hand: '레플리카는 스스로 승격하지 않습니다. REPLICAOF NO ONE 명령으로 승격합니다.',
+      sentinel: '감시 중인 센티널이 없어 레플리카가 승격되지 않습니다.',
       none: '실행 중인 레플리카가 없어 승격할 수 없습니다.',
     }[hope],
   }),

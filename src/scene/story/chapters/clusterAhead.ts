@@ -64,7 +64,11 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
   return replicas.size > 1 && cuts.some(({ from, to }) => parts(from, to) || parts(to, from));
 }
 
-function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): Coming {
+function stepsOf(
+  { state, master, willSuspect, willFail }: Outlook,
+  chapters: readonly Chapter[],
+  now: Now,
+): Coming {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
   const isOpen = view?.failed === false;
   // A master ignores a node that it has forgotten, and so may never hear of the FAIL.
@@ -73,11 +77,17 @@ function stepsOf({ state, master, willSuspect, willFail }: Outlook, now: Now): C
   );
   // An election can be under way although too few masters still miss the old master.
   const succeeds = willFail && knowAlike && hopeful.includes(state) && !maySplitVotes(master, now);
+  const isElectionTold =
+    state === 'waitingVotes' ||
+    chapters.some(
+      ({ summary, notes }) =>
+        summary.type === 'election' && summary.step === 'waits' && notes[0]?.context?.master === master,
+    );
   const steps = stepsFor(
     master,
     willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',
     willFail && isOpen && 'agree',
-    succeeds && (isOpen || state === 'retry') && 'elect',
+    succeeds && (isOpen || state === 'retry' || !isElectionTold) && 'elect',
     succeeds && 'takeOver',
     succeeds && willClientsFollow(now, master) && 'clientsFollow',
   );
@@ -107,5 +117,7 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const lasting = outlook.filter(
     ({ state, master }) => state !== 'dataTooOld' || !copying.some((node) => node.master === master),
   );
-  return isDisputed ? nothing : { ...stepsOf(first, now), never: lasting.flatMap(neverOf)[0] ?? null };
+  return isDisputed
+    ? nothing
+    : { ...stepsOf(first, chapters, now), never: lasting.flatMap(neverOf)[0] ?? null };
 }

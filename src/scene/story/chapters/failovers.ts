@@ -28,9 +28,9 @@ const election: Summarize<'election'> = (chapter, scripted) => {
   const { needed: need } = all(chapter, 'voteCounted', 'electionExpired').at(-1) ?? started;
   const refused = all(chapter, 'voteRefused').filter(({ epoch }) => epoch === started.epoch);
   const settled = new Set([...yes, ...processesOf(refused), isManual ? '' : master]);
-  const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : 'asks';
-  const unanswered =
-    chapter.isOpen && step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
+  const undecided = chapter.isOpen ? 'asks' : 'asked';
+  const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
+  const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
   return { node: started.process, step, delay: 0, yes, need, unanswered };
 };
 

@@ -20,6 +20,15 @@ const efforts: readonly NotedType[] = [
   'converted',
   'tilt',
 ];
+const untilPromotion: readonly NotedType[] = [
+  'election',
+  'ordered',
+  'followed',
+  'told',
+  'replaced',
+  'converted',
+  'copied',
+];
 /** After a fault these are news again, and after a repair the beliefs, too. */
 const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'heardAgain', 'noneChosen', 'standsNot'];
 const beliefs: readonly NotedType[] = [...doubts, 'oldAddress', 'minority', 'uncovered'];
@@ -31,6 +40,13 @@ const those =
 const isWait = (chapter: Gathered): boolean =>
   chapter.type === 'election' && !has(chapter, 'electionStarted');
 
+/** What a fault leads to must not join a chapter that stands before the fault. */
+const mayFollowFault = ({ type, about }: Gathered, hit: readonly string[]): boolean =>
+  effects.includes(type) ||
+  type === 'minority' ||
+  type === 'uncovered' ||
+  ((type === 'suspected' || type === 'missed') && hit.includes(about));
+
 /** Which chapters end with this note. */
 function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   const isOwnWait = (chapter: Gathered): boolean =>
@@ -40,10 +56,13 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
     case 'unplugged':
     case 'exited':
       return (chapter) =>
-        effects.includes(chapter.type) || those(note.process, ...efforts)(chapter) || isOwnWait(chapter);
+        mayFollowFault(chapter, [note.process]) ||
+        those(note.process, ...efforts)(chapter) ||
+        isOwnWait(chapter);
     case 'frozen':
+      return (chapter) => mayFollowFault(chapter, [note.process]);
     case 'cut':
-      return ({ type }) => effects.includes(type);
+      return (chapter) => mayFollowFault(chapter, [...note.from, ...note.to]);
     case 'restarted':
     case 'thawed':
     case 'healed':
@@ -59,27 +78,24 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
     case 'failCleared':
       return (chapter) =>
         those(note.about, ...doubts)(chapter) ||
-        (isWait(chapter) && chapter.notes[0].context?.master === note.about);
+        ((isWait(chapter) || those(note.process, 'election')(chapter)) &&
+          chapter.notes[0].context?.master === note.about);
     case 'clusterUp':
       return ({ type }) => type === 'minority' || type === 'uncovered';
+    case 'electionRefused':
+    case 'electionScheduled':
+      return those(note.process, 'election');
+    case 'manualFailoverStarted':
+      return isOwnWait;
     case 'electionExpired':
     case 'replicates':
     case 'nodeReset':
-    case 'manualFailoverStarted':
+    case 'replicaMigrated':
     case 'manualFailoverTimedOut':
       return (chapter) => those(note.process, 'election')(chapter) || isOwnWait(chapter);
     case 'promoted':
     case 'becameMaster':
-      return those(
-        note.process,
-        'election',
-        'ordered',
-        'followed',
-        'told',
-        'replaced',
-        'converted',
-        'copied',
-      );
+      return those(note.process, ...untilPromotion);
     case 'becameReplica':
       return those(note.process, 'replaced', 'converted');
     case '+try-failover':

@@ -17,6 +17,8 @@ export interface Known {
   readonly replaced: Set<string>;
   /** Numbers of the notes of a person's commands. */
   readonly asked: Set<number>;
+  /** Those among them that do not start redis-cli --cluster. */
+  readonly byHand: Set<number>;
   /** Numbers of the notes that set up the preset, and of those that followed from them. */
   readonly setUp: Set<number>;
   readonly scripted: ReadonlySet<number>;
@@ -30,6 +32,7 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   successors: new Set(),
   replaced: new Set(),
   asked: new Set(),
+  byHand: new Set(),
   setUp: new Set(),
   scripted,
 });
@@ -57,7 +60,10 @@ function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readon
   return (isMost(to) ? from : isMost(from) ? to : []).filter(hasSeat);
 }
 
-export function learn({ stopped, isolated, doubted, successors, replaced, asked }: Known, note: Note): void {
+export function learn(
+  { stopped, isolated, doubted, successors, replaced, asked, byHand }: Known,
+  note: Note,
+): void {
   switch (note.type) {
     case 'killed':
     case 'unplugged':
@@ -89,6 +95,8 @@ export function learn({ stopped, isolated, doubted, successors, replaced, asked 
     case 'command':
     case 'typed':
       asked.add(note.n);
+      if (note.type === 'typed' ? !note.line.includes('--cluster') : note.process !== 'op')
+        byHand.add(note.n);
       break;
     case 'promoted':
     case 'becameMaster':

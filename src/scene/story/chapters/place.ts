@@ -3,6 +3,7 @@
 import type { NoteOf } from '../../../i18n/catalogue';
 import type { ActionNote } from '../../../engine/record';
 import type { Note, NoteType } from '../../run';
+import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
@@ -95,6 +96,13 @@ function assignedPlace({ owner, process, context }: NoteOf<'slotsAssigned'>): Pl
   return opens('moved', context?.previousOwner ? '' : 'unowned');
 }
 
+/** The end of redis-cli --cluster says nothing about a slot that is moved by hand. */
+function operatorEndPlace(_: Note, { open, byHand }: Known): Place | null {
+  const chapter = open.get(keyOf(joins('moved')));
+  const steps = chapter ? all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
+  return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
+}
+
 /** While nodes are missing, these errors only repeat what the story has told. */
 const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
@@ -124,7 +132,7 @@ const places: Places = {
   simulatedFailure: did,
   slotsReleased: did,
   command: (note) => (note.process === 'op' ? did() : begins('asked', `${note.n}`)),
-  operatorDone: () => joins('moved'),
+  operatorDone: operatorEndPlace,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),
   pfail: pfailPlace,

@@ -13,18 +13,20 @@ export function refusedBy(masters: readonly string[], known: Known): Refused {
     (node) =>
       !isUp(node) || !claimsSlots(node) || node.clusterState === 'fail' || masters.includes(node.name),
   );
-  if (down.length > 0 && isDown && ring.every(({ served }) => !served))
-    return ring.every(({ readBlocker }) => readBlocker) ? 'all' : 'writes';
+  if (ring.every(({ served }) => !served)) {
+    const refuses = down.length > 0 && isDown;
+    if (ring.every(({ readBlocker }) => readBlocker)) return refuses ? 'all' : 'everyRequest';
+    if (ring.some(({ readBlocker }) => readBlocker)) return 'someReads';
+    return refuses ? 'writes' : 'everyKey';
+  }
   const own = ring.filter(({ owner }) => masters.includes(owner ?? ''));
   const failing = ring.filter(({ served }) => !served);
   if (
     own.length > 0 &&
-    own.length < ring.length &&
     own.length === failing.length &&
     own.every(({ blocker, readBlocker }) => blocker && readBlocker)
   )
     return 'own';
-  if (failing.length === ring.length) return 'everyKey';
   return isAllServed(known) ? 'none' : 'some';
 }
 

@@ -74,7 +74,7 @@ function labelSlider(slider: HTMLElement, speech: Speech, { at, end, playing }: 
   if (playing && document.activeElement === slider) return;
   const { words, texts } = speech;
   const names = namesAt(speech, viewNow(), at, width);
-  slider.setAttribute('aria-valuetext', texts.value(words.length(at), words.length(end), names));
+  slider.setAttribute('aria-valuetext', texts.value(words.chapters.at(at), words.chapters.at(end), names));
 }
 
 interface Pointed {
