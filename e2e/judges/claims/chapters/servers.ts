@@ -23,6 +23,7 @@ export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condi
   const { parameters, persistence, master } = server;
   const getsWrites =
     processOf(at, node).kind !== 'node' ||
+    clusterOf(at, node).importing.size > 0 ||
     clusterOf(at, node).ownership.owners.includes(clusterOf(at, node).id);
   return {
     busy: busyUntil > now || attending >= 0,

@@ -1,6 +1,6 @@
 // What claims about worlds without a cluster read from the engine's state, and try out in forks.
 import { create } from '../../../../src/engine';
-import type { Action, Note } from '../../../../src/engine';
+import type { Action, Note, Simulation } from '../../../../src/engine';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Address } from '../../../../src/engine/kernel/process';
 import { listenerAt } from '../../../../src/engine/kernel/state';
@@ -97,9 +97,13 @@ export const sentinelsIn = (screen: Screen): Sentinel[] =>
     return group ? [{ ...group, by, myId, tilt, watches: nameAt(screen, group.address) }] : [];
   });
 
+const firstStates = new WeakMap<Simulation, Simulation['state']>();
+
 /** If all sentinels watch the first address of a server that is still a master, the picture gives that one the keys. */
 export function showsMovedMaster(screen: Screen): boolean {
-  const { state } = create(screen.run.simulation.config, screen.run.simulation.seed);
+  const { simulation } = screen.run;
+  const state = firstStates.get(simulation) ?? create(simulation.config, simulation.seed).state;
+  firstStates.set(simulation, state);
   const [name, ...others] = new Set(
     sentinelsIn(screen).map(({ address }) => state.processes[listenerAt(state, address)]?.name),
   );
