@@ -40,6 +40,7 @@ import { zoneOf } from '../world/zones';
 import type { ClientView, ElectionView, Range, Segment, ServerView, Survey } from './view';
 import { withoutSlots } from './withoutSlots';
 import type { ServerAlone } from './withoutSlots';
+import { isOutOfMemory } from '../server/reports/memory';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
 import { noRelations } from './noRelations';
@@ -175,6 +176,7 @@ type OwnView = Pick<
   | 'behind'
   | 'linkUp'
   | 'refusesWrites'
+  | 'outOfMemory'
   | 'condition'
   | 'busyWith'
   | 'hotKey'
@@ -211,6 +213,7 @@ function ownView(
     behind: behindOf(run, seen, head, head === master ? lag : null),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
+    outOfMemory: status === 'up' && isOutOfMemory(server),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(processAtIndex(run, index)) : null,

@@ -59,6 +59,8 @@ export interface ServerView extends ProcessView {
   readonly linkUp: boolean;
   /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
   readonly refusesWrites: boolean;
+  /** It is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
+  readonly outOfMemory?: boolean;
   /** Null unless its process is up. With `busy`, the command in capitals, if a client has sent it. */
   readonly condition: ServerCondition | null;
   readonly busyWith: string | null;

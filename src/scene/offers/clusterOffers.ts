@@ -134,6 +134,7 @@ function joinings(node: ServerView, context: OfferContext): readonly Offer[] {
     !canTalk(node, entry, context) ||
     node.relations.locked ||
     node.refusesWrites || // redis-cli writes the cluster's functions to it
+    node.outOfMemory ||
     node.condition !== null
   )
     return [];
