@@ -85,6 +85,8 @@ export interface NoteContext {
   readonly slot?: number;
   /** The target of a redirect claims the slot itself, and is at that address. */
   readonly isOwner?: boolean;
+  /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
+  readonly isRetry?: boolean;
   /** The replicas that a sentinel knows, and why it may not promote them. */
   readonly unfit?: readonly UnfitReplica[];
 }

@@ -22,6 +22,8 @@ export interface Outage {
   readonly command: string | null;
   readonly key: string | null;
   readonly pausedBy: ServerView['pausedBy'];
+  /** The pause is for writes: a read waits only behind a write of its connection. */
+  readonly onlyWrites?: boolean;
 }
 
 export type OutageTexts = Readonly<

@@ -44,6 +44,13 @@ export interface RepeatedCopy extends CopyLoop {
   readonly master: string;
 }
 
+/** The masterauth of a replica is not the password of its master. */
+export interface WrongPassword {
+  readonly type: 'wrongPassword';
+  readonly node: string;
+  readonly master: string;
+}
+
 /** What the last incident has cost. */
 export interface Cost {
   /** µs without service, rounded as the counter rounds. */
@@ -78,6 +85,9 @@ export type Situation =
       readonly count: number;
       /** Their range, if they are one. */
       readonly range: Range | null;
+      /** These masters refuse their other keys too; `reads`: also reads. */
+      readonly down: readonly string[];
+      readonly reads: boolean;
       readonly refused: Refused;
     }
   /** Lossy or slow links lead to these replicas. */
@@ -87,6 +97,7 @@ export type Situation =
   | CutLine
   | Outage
   | RepeatedCopy
+  | WrongPassword
 
   // A master is away, and the others have to agree on it.
   /** `partly`: it still reaches some nodes. `timeout` is how long the others wait, µs, if it is the same for all. */
@@ -168,7 +179,13 @@ export type Situation =
   /** It runs and can be reached again, but something is not settled yet. */
   | { readonly type: 'returning'; readonly node: string; readonly how: Returning; readonly refused: Refused }
   /** `node` claims slots that belong to `master` now. */
-  | { readonly type: 'twoMasters'; readonly node: string; readonly master: string; readonly atRisk: number }
+  | {
+      readonly type: 'twoMasters';
+      readonly node: string;
+      readonly master: string;
+      readonly takesWrites: boolean;
+      readonly atRisk: number;
+    }
   | (Cost & { readonly type: 'rejoined'; readonly node: string; readonly master: string })
   | (Cost & { readonly type: 'recovered' })
 

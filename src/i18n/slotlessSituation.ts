@@ -2,7 +2,7 @@
 // Boundary: types only; scene/story finds out which one holds.
 import type { Prospects, SentinelObstacle, Unsuitable } from '../engine/survey/view';
 import type { Outage } from './outage';
-import type { Away, Cost, CutLine, RepeatedCopy, Said } from './situation';
+import type { Away, Cost, CutLine, RepeatedCopy, Said, WrongPassword } from './situation';
 
 export type Keeps = NonNullable<Prospects['keeps']>;
 export type Shortage = Extract<SentinelObstacle, { type: 'tooFew' }>['why'];
@@ -31,6 +31,7 @@ interface Down extends About {
 interface Irreplaceable extends About {
   readonly wanted: boolean;
   readonly served: boolean;
+  readonly readable: boolean;
   /** What they do not know, SENTINEL RESET has made them forget. */
   readonly reset: boolean;
 }
@@ -68,7 +69,11 @@ interface OfSentinels {
   /** No attempt begins before `until`, µs. */
   readonly delayed: About & { readonly wanted: boolean; readonly tilt: boolean; readonly until: number };
   /** The sentinels watch `node`, which is a replica now, or (null) an address without a server. */
-  readonly misdirected: { readonly node: string | null; readonly served: boolean };
+  readonly misdirected: {
+    readonly node: string | null;
+    readonly served: boolean;
+    readonly readable: boolean;
+  };
   /** `have` still watch. `enough` is null if more than their number may stand in the way of a failover. */
   readonly sentinelAway: Count & {
     readonly nodes: readonly string[];
@@ -76,7 +81,7 @@ interface OfSentinels {
     readonly enough: boolean | null;
   };
   /** `node` is a running master, but sentinels give clients `master`, which does not run and which they cannot replace. */
-  readonly ignored: About & { readonly master: string };
+  readonly ignored: About & { readonly readable: boolean; readonly master: string };
   readonly tilt: { readonly sentinel: string };
   /** The sentinels will make it follow `master`. It has come back, was promoted without them, or was replaced while it ran. */
   readonly returning: About & {
@@ -93,7 +98,7 @@ interface OfServers {
   readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'sentinel' | 'none' };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
   readonly oldAddress: About & { readonly master: string };
-  readonly noMaster: About & { readonly served: boolean };
+  readonly noMaster: About & { readonly served: boolean; readonly readable: boolean };
   /** `refusing` are those among them that refuse writes. */
   readonly twoMasters: {
     readonly nodes: readonly string[];
@@ -127,7 +132,7 @@ interface OfServers {
 type Tagged<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[keyof Kinds];
 
 export type SentinelSituation = Tagged<OfSentinels>;
-export type ServerSituation = Tagged<OfServers> | CutLine | Outage | RepeatedCopy;
+export type ServerSituation = Tagged<OfServers> | CutLine | Outage | RepeatedCopy | WrongPassword;
 export type SlotlessSituation = SentinelSituation | ServerSituation;
 
 export type TextsOf<S extends SlotlessSituation> = {

@@ -62,6 +62,38 @@ test('an instant is rounded down, as on the clock', () => {
 });
 
 describe('in a cluster', () => {
+  const busy = cluster.replace('rate=10 reads=50%', 'rate=50 enable-debug-command=yes');
+
+  test.each(['CLIENT PAUSE 60000 WRITE', 'DEBUG SLEEP 20 wait=no', 'CLUSTER FORGET <n2>'])(
+    'a retry after %s is not told as a move',
+    (command) => {
+      const { story } = judged(busy, `node n1 ${command}`, 'run for=8s');
+      expect(story.split(command.slice(0, 11))[1]).not.toContain('moved to n1');
+    },
+  );
+
+  test('an election that expired is named after its beginning, whose time it shows', () => {
+    const { story } = judged(
+      cluster,
+      'kill n1',
+      'kill n2',
+      'run for=6s',
+      'node n4 CLUSTER FAILOVER FORCE',
+      'run for=10s',
+    );
+    expect(story).toContain('n4 asked for votes without success');
+  });
+
+  test.each([
+    ['n1 | n4', busy],
+    ['n1 | n2', busy],
+    ['s1 | n1', sentinel],
+  ])('after the cut %s, a kill comes before the suspicions that it causes', (cut, world) => {
+    const before = judged(world, `cut ${cut}`, 'run for=8s').story;
+    const { story } = judged(world, `cut ${cut}`, 'run for=8s', 'kill n1', 'run for=8s');
+    expect(story.slice(0, before.length)).toBe(before);
+  });
+
   test('a suspicion stands after the cut that caused it', () => {
     const { story } = judged(cluster, 'cut n2 | n6', 'run for=5s', 'cut n2 | *', 'run for=4s');
     expect(story).toMatch(/n2 is cut off[^]*n1 and n3 suspect n2/);

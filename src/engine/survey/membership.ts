@@ -37,6 +37,14 @@ function coverageOf(
   return { freeSlots, agrees: wrong === 0 && right === owned };
 }
 
+function rangesOf(ownership: Ownership, owner: number): Range[] {
+  const ranges: Range[] = [];
+  eachRun(ownership, (first, last, id) => {
+    if (id === owner) ranges.push([first, last]);
+  });
+  return ranges;
+}
+
 /** The masters about which some node has voted within two node timeouts. */
 function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   const ids = new Set<number>();
@@ -87,7 +95,9 @@ export function membershipIn(
         .slice(0, MOST_NAMED)
         .map(({ name }) => name);
     const unaware = movedFrom === null ? [] : members.filter(hasOldAddress).slice(0, MOST_NAMED);
+    const master = myMaster(cluster);
     return {
+      orphanedSlots: master === NOBODY || slots.has(master) ? [] : rangesOf(ownership, master),
       addressUnknown: unaware.length > 0,
       unawarePeers: unaware.map(({ name }) => name),
       manualFailover: cluster.attempt !== null,
@@ -99,7 +109,7 @@ export function membershipIn(
       importing: [...cluster.importing.keys()],
       mustWait:
         isNewReplica(run, node, members) ||
-        voted.has(myMaster(cluster)) ||
+        voted.has(master) ||
         now - election.startsAt <= deadlines(node).retry,
       ...once(covered, ownership, () => coverageOf(ownership, (owner) => slots.get(owner) ?? [], owned)),
     };

@@ -201,7 +201,12 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   redirected(run, note) {
     const { to, slot } = note;
     const cluster = (stateOf(run, to) as Partial<NodeState> | undefined)?.cluster;
+    const retries = ({ exchanges, nodes, table }: ClientState): boolean =>
+      nodes[table[slot] ?? -1]?.name === to && exchanges.some((one) => one.slot === slot && one.attempts > 1);
     return {
+      isRetry:
+        note.how === 'MOVED' &&
+        run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),
       isOwner:
         cluster !== undefined &&
         ownerOf(cluster.ownership, slot) === cluster.id &&

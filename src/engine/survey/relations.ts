@@ -53,6 +53,16 @@ function isLocked(process: ProcessRecord): boolean {
   return server.parameters.requirepass !== '' || countClients(server) + bus >= server.parameters.maxclients;
 }
 
+function hasWrongPassword(run: RunState, process: ProcessRecord): boolean {
+  const { master, parameters } = serverOf(process);
+  if (process.status !== 'up' || !master || master.state === 'connected' || master.state === 'transfer')
+    return false;
+  const source = run.processes[listenerAt(run, master.at)];
+  if (source?.status !== 'up') return false;
+  const { requirepass } = serverOf(source).parameters;
+  return requirepass !== parameters.masterauth && (requirepass !== '' || parameters.masteruser === '');
+}
+
 /** `own` is the client that carries a person's commands to it, if there is one yet. */
 function takesCommands({ now }: RunState, process: ProcessRecord, own: ClientState | undefined): boolean {
   const server = serverOf(process);
@@ -124,6 +134,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       operated: survey.operating,
       dark: run.paths.dark.has(view.index),
       locked: isLocked(process),
+      wrongPassword: hasWrongPassword(run, process),
+      pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',
       takesCommands: takesCommands(run, process, own.get(view.name)),
       ...inDeployment(view, movedFrom),
     };

@@ -143,6 +143,12 @@ export interface Relations {
   readonly dark: boolean;
   /** It turns new connections away: by requirepass or maxclients. */
   readonly locked: boolean;
+  /** Of a replica without a link: its masterauth differs from its master's requirepass. */
+  readonly wrongPassword: boolean;
+  /** A pause holds back writes, and lets reads through. */
+  readonly pausesOnlyWrites: boolean;
+  /** Of a replica whose master's node ID no longer exists: the slots that its table gives that master. */
+  readonly orphanedSlots: readonly Range[];
   /** It would run a person's command now. */
   readonly takesCommands: boolean;
   /** It takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */

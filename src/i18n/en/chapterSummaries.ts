@@ -100,7 +100,7 @@ const electionSteps = {
   asks: 'asks for votes',
   won: 'asks for votes',
   asked: 'asked for votes without success',
-  expired: 'was not elected in time',
+  expired: 'asked for votes without success',
 } as const;
 
 const orders = {
@@ -257,7 +257,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   lead: {
     title: ({ node, step }) =>
-      step === 'expired' ? `${node} may not lead the failover` : `${node} asks to lead the failover`,
+      step === 'expired' ? `${node} asked to lead, without success` : `${node} asks to lead the failover`,
     line: ({ step, yes }) =>
       step === 'won'
         ? `${count(yes.length, 'sentinel', 'sentinels')} voted for it.`

@@ -7,7 +7,7 @@ import { few, isAway } from './said';
 const pauses = {
   command: 'CLIENT PAUSE is in force.',
   failover: 'It was told to hand over to a replica.',
-  shutdown: 'It waits for its replicas before it shuts down.',
+  shutdown: 'It waits for replicas, then shuts down.',
 } as const;
 
 const causes: OutageTexts = {
@@ -20,7 +20,10 @@ const causes: OutageTexts = {
     `${node} is busy${command ? ` with ${command}` : ''}`,
     'Redis runs one command at a time.',
   ],
-  paused: ({ node, pausedBy }) => [`${node} has paused its clients`, pauses[pausedBy ?? 'command']],
+  paused: ({ node, pausedBy, onlyWrites }) => [
+    `${node} has paused ${onlyWrites ? 'writes' : 'its clients'}`,
+    pauses[pausedBy ?? 'command'],
+  ],
   overloaded: ({ node, key }) =>
     key
       ? [`A hot key overloads ${node}`, `Requests for ${key} queue up there.`]
@@ -52,8 +55,9 @@ const causes: OutageTexts = {
   maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],
 };
 
-function effect({ cause, fails, allKeys }: Outage): string {
+function effect({ cause, fails, allKeys, onlyWrites }: Outage): string {
   if (fails === 'none') return '';
+  if (onlyWrites) return 'Reads wait only behind a write on their connection.';
   const requests = { both: 'Reads and writes', writes: 'Writes', reads: 'Reads' }[fails];
   const fate = isWait(cause) ? 'are held up' : 'fail';
   if (!allKeys) return `${requests} ${fate} for some keys.`;

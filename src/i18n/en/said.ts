@@ -1,5 +1,5 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
-import type { Away, Cost, CutLine, RepeatedCopy, Said } from '../situation';
+import type { Away, Cost, CutLine, RepeatedCopy, WrongPassword, Said } from '../situation';
 import { count, length, list, number } from './format';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
@@ -78,4 +78,9 @@ export function lineIsCut(cut: CutLine): Said {
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
   headline: `The full copy to ${node} keeps starting over`,
   line: `${cause === 'outputLimit' ? `New writes overflow client-output-buffer-limit on ${master}` : `The link to ${master} broke`} before it ${cause === 'outputLimit' ? 'is' : 'was'} done. This is attempt ${number(attempts)}.`,
+});
+
+export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
+  headline: `${node} has the wrong password for ${master}`,
+  line: `The masterauth of ${node} does not match the requirepass of ${master}. It gets no new writes.`,
 });

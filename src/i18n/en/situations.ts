@@ -15,6 +15,7 @@ import {
   lossOf,
   names,
   repeatedCopy,
+  wrongPassword,
   replicaIsAway,
   some,
   waiting,
@@ -113,7 +114,7 @@ export const situations: SituationTexts = {
     headline: `${capital(some(nodes, 'server', 'servers'))}, and no cluster yet`,
     line: 'They do not know each other. redis-cli --cluster create joins them and shares out the slots.',
   }),
-  unowned: ({ count, range, refused }) => ({
+  unowned: ({ count, range, down, reads, refused }) => ({
     headline:
       range && count === 1
         ? `Slot ${range[0]} has no master`
@@ -121,7 +122,9 @@ export const situations: SituationTexts = {
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
         ? refusal(refused)
-        : 'Keys that belong there cannot be read or written.',
+        : down.length > 0
+          ? `Keys that belong there cannot be used, and ${does(down, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes.`
+          : 'Keys that belong there cannot be read or written.',
   }),
   lagging: ({ replicas, masters: ahead }) => ({
     headline: `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(ahead, 'masters')}`,
@@ -135,6 +138,7 @@ export const situations: SituationTexts = {
   cutLine: lineIsCut,
   outage,
   repeatedCopy,
+  wrongPassword,
 
   unnoticed: (gone) => ({
     headline: `${isAway(gone.nodes, gone.away, 'masters')}${gone.partly ? ' from other masters' : ''}`,
@@ -221,9 +225,12 @@ export const situations: SituationTexts = {
     headline: `${node} is back`,
     line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, atRisk: open }) => ({
+  twoMasters: ({ node, master, takesWrites, atRisk: open }) => ({
     headline: `${node} and ${master} claim the same slots`,
-    line: sentences(`${node} has not heard that it was replaced.`, open > 0 ? atRisk(open) : ''),
+    line: sentences(
+      takesWrites ? `${node} still takes writes.` : `${node} has not heard that it was replaced.`,
+      open > 0 ? atRisk(open) : '',
+    ),
   }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${node} is a replica of ${master} now`,

@@ -122,8 +122,10 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noWrites: () => ['no client writes to it', 'gets no writes'],
   blocked(node, { blocker }) {
     if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
-    if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'writes fail'];
+    if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'awaits clients'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['some writes fail'];
+    if (blocker?.node !== node.name && node.movesSlotsTo === null)
+      return ['a client has not found it', 'awaits clients'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), 'writes fail'];
   },
   serves: (node) => [slotsLine(node)],

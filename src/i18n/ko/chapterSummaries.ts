@@ -81,7 +81,7 @@ const electionSteps = {
   asks: '투표를 요청합니다',
   won: '투표를 요청합니다',
   asked: '투표를 요청했지만 선출되지 못했습니다',
-  expired: '시한 안에 선출되지 못했습니다',
+  expired: '투표를 요청했지만 선출되지 못했습니다',
 } as const;
 
 const orders = {
@@ -223,7 +223,7 @@ export const summaries: ChapterTexts['summaries'] = {
   lead: {
     title: ({ node, step }) =>
       step === 'expired'
-        ? `${josa(node, '은/는')} 페일오버를 주도할 수 없습니다`
+        ? `${josa(node, '이/가')} 리더 투표를 요청했지만 실패했습니다`
         : `${josa(node, '이/가')} 페일오버 리더 투표를 요청합니다`,
     line: ({ step, yes }) =>
       step === 'won'

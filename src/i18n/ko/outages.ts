@@ -28,8 +28,8 @@ const causes: OutageTexts = {
     `${subject(node)} ${command ? `${command} 명령` : '긴 작업'}을 처리하고 있습니다`,
     'Redis는 명령을 한 번에 하나만 실행합니다.',
   ],
-  paused: ({ node, pausedBy }) => [
-    `${subject(node)} 클라이언트 요청을 보류합니다`,
+  paused: ({ node, pausedBy, onlyWrites }) => [
+    `${subject(node)} ${onlyWrites ? '쓰기를' : '클라이언트 요청을'} 보류합니다`,
     pauses[pausedBy ?? 'command'],
   ],
   overloaded: ({ node, key }) =>
@@ -78,8 +78,9 @@ const causes: OutageTexts = {
   ],
 };
 
-function effect({ cause, fails, allKeys }: Outage): string {
+function effect({ cause, fails, allKeys, onlyWrites }: Outage): string {
   if (fails === 'none') return '';
+  if (onlyWrites) return '읽기는 같은 연결에 앞선 쓰기가 있을 때만 기다립니다.';
   const requests = { both: '읽기와 쓰기가', writes: '쓰기가', reads: '읽기가' }[fails];
   const before = allKeys
     ? { both: '', writes: '읽기는 되지만 ', reads: '쓰기는 되지만 ' }[fails]

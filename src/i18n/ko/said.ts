@@ -1,6 +1,6 @@
 // What situations of all worlds say in the same Korean words: who is away, and what it has cost.
 import { josa } from '../josa';
-import type { Away, Cost, CutLine, RepeatedCopy, Said } from '../situation';
+import type { Away, Cost, CutLine, RepeatedCopy, WrongPassword, Said } from '../situation';
 import { length, list, number } from './format';
 
 /** A length that somebody has set: 5초, not 5.0초. */
@@ -66,4 +66,9 @@ export function lineIsCut(cut: CutLine): Said {
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
   headline: `${node}의 전체 복사가 반복되고 있습니다`,
   line: `복사가 끝나기 전에 ${cause === 'outputLimit' ? `새 쓰기가 ${master}의 client-output-buffer-limit 한도를 넘습니다` : `${master} 연결이 끊겼습니다`}. 지금까지 ${number(attempts)}번 시도했습니다.`,
+});
+
+export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
+  headline: `${node}의 복제 비밀번호가 맞지 않습니다`,
+  line: `masterauth 설정이 ${master}의 requirepass 설정과 다릅니다. 새 쓰기를 받지 못합니다.`,
 });

@@ -13,6 +13,7 @@ import {
   lossOf,
   names,
   repeatedCopy,
+  wrongPassword,
   replicaIsAway,
   waiting,
 } from './said';
@@ -105,12 +106,14 @@ export const situations: SituationTexts = {
     headline: `서버 ${number(nodes)}대가 아직 클러스터로 묶이지 않았습니다`,
     line: 'redis-cli --cluster create 명령으로 클러스터를 만들고 슬롯을 나눕니다.',
   }),
-  unowned: ({ count, range, refused }) => ({
+  unowned: ({ count, range, down, reads, refused }) => ({
     headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 마스터가 없습니다`,
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
         ? refusal(refused)
-        : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
+        : down.length > 0
+          ? `이 슬롯의 키는 사용할 수 없고, ${josa(names(down, '마스터'), '은/는')} ${reads ? '읽기와 ' : ''}쓰기를 모두 거부합니다.`
+          : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
   lagging: ({ replicas, masters }) => ({
     headline: `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, '마스터')} 사이의 연결 상태가 나쁩니다`,
@@ -124,6 +127,7 @@ export const situations: SituationTexts = {
   cutLine: lineIsCut,
   outage,
   repeatedCopy,
+  wrongPassword,
 
   unnoticed: (gone) => ({
     headline: gone.partly
@@ -209,10 +213,12 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} 복귀했습니다`,
     line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, atRisk: open }) => ({
+  twoMasters: ({ node, master, takesWrites, atRisk: open }) => ({
     headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
     line: sentences(
-      `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`,
+      takesWrites
+        ? `${josa(node, '은/는')} 아직 쓰기를 받습니다.`
+        : `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`,
       open > 0 ? atRisk(open) : '',
     ),
   }),

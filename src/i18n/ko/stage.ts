@@ -132,8 +132,10 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
   blocked(node, { blocker }) {
     if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
-    if (blocker?.cause === 'oldAddress') return ['클라이언트는 이전 주소 사용', '쓰기 실패'];
+    if (blocker?.cause === 'oldAddress') return ['클라이언트는 이전 주소 사용', '클라이언트 대기'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['일부 쓰기 실패'];
+    if (blocker?.node !== node.name && node.movesSlotsTo === null)
+      return ['클라이언트가 아직 찾지 못함', '클라이언트 대기'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), '쓰기 실패'];
   },
   serves: (node) => [slotsLine(node)],

@@ -16,7 +16,7 @@ import {
   say,
   serverNamed,
 } from './offer';
-import { introductions } from './clusterRepairs';
+import { introductions, isOrphan } from './clusterRepairs';
 import type { Offer, OfferContext } from './offer';
 
 const mastersOf = ({ servers }: OfferContext): readonly ServerView[] =>
@@ -64,8 +64,31 @@ const isHealthy = (context: OfferContext): boolean =>
         clusterState === 'ok' && freeSlots.length + migrating.length + importing.length === 0,
     );
 
+/** Its master cannot be asked any more, so it takes FORCE or TAKEOVER. */
+function orphanPromotions(node: ServerView, context: OfferContext): readonly Offer[] {
+  const isUnderWay = context.servers.some(
+    (one) => isUp(one) && one.relations.manualFailover && isOrphan(one, context),
+  );
+  if (!obeys(node) || isUnderWay) return [];
+  const masters = mastersOf(context);
+  const voters = masters.filter(
+    (voter) =>
+      hears(node, voter, context) &&
+      voter.relations.freeSlots.length === 0 &&
+      voter.currentEpoch <= node.currentEpoch,
+  );
+  // Masters that are gone still count for the majority.
+  const size = masters.length + context.ring.filter(({ owner }) => owner === null).length;
+  const canWin = !node.election && !node.relations.mustWait && 2 * voters.length > size;
+  return [
+    ...(canWin ? [offer('promote', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'FORCE'))] : []),
+    offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER')),
+  ];
+}
+
 /** A replica takes over with its master's help, without it (FORCE), or without any votes (TAKEOVER). */
 export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (isOrphan(node, context)) return orphanPromotions(node, context);
   const master = serverNamed(context, node.master);
   if (!master || !hasSlots(master) || !obeys(node)) return [];
   const isHeard =
@@ -113,6 +136,12 @@ function meetings(node: ServerView, context: OfferContext): readonly Offer[] {
   return context.servers
     .filter((whom) => whom !== node && obeys(node) && !knows(node, whom) && canTalk(node, whom, context))
     .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
+}
+
+/** CLUSTER MEET for a running node that is no part of the cluster. */
+export function newcomerMeetings(context: OfferContext): readonly Offer[] {
+  const node = context.servers.find((one) => one.knows === 1 && !hasSlots(one) && obeys(one));
+  return node ? meetings(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
 }
 
 /** All nodes that know it are told to forget it. A replica would refuse to forget its master. */

@@ -28,6 +28,13 @@ const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
     .flatMap(([a, b]) => others.map(([c, d]): Range => [Math.max(a, c), Math.min(b, d)]))
     .filter(([first, last]) => first <= last);
 
+/** A replica whose master is gone for good, and whose slots no node has taken. It may have the only copy of their keys. */
+export const isOrphan = ({ relations: { orphanedSlots } }: ServerView, { ring }: OfferContext): boolean =>
+  orphanedSlots.length > 0 &&
+  ring.every(
+    ({ first, last, owner }) => owner === null || common([[first, last]], orphanedSlots).length === 0,
+  );
+
 export function assignings(node: ServerView, { ring }: OfferContext): readonly Offer[] {
   if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
   const unclaimed = ring

@@ -2,6 +2,7 @@
 // Boundary: pure. A world's guide only chooses among the offers that the state asks for.
 import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
+import { newcomerMeetings } from './clusterOffers';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
 import { isMaster, isReached, replicasOf } from './offer';
@@ -43,10 +44,13 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   ];
   const broken = guided(mendings(context));
   const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
-  const victim = isServed ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
+  const mayKill = isServed && !context.servers.some(({ relations }) => relations.wrongPassword);
+  const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
   const wanted = [
-    ...(isServed ? guidedKill(steps, broken, context) : guided(curesIn(context))),
+    ...(mayKill ? guidedKill(steps, broken, context) : []),
+    ...(isServed ? [] : guided(curesIn(context))),
     ...broken,
+    ...(isServed ? newcomerMeetings(context) : []),
     ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),
   ];
   const chosen: Offer[] = [];

@@ -3,7 +3,7 @@
 import { hasSlots } from '../diagram/servers';
 import type { NodeView, OutageCause, ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
-import { assignings, closings, introductions } from './clusterRepairs';
+import { assignings, closings, introductions, isOrphan } from './clusterRepairs';
 import { healLink, restorings } from './networkOffers';
 import {
   actingMaster,
@@ -61,13 +61,26 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   ...context.nodes.toSorted((a, b) => Number(hasSlots(b)) - Number(hasSlots(a))).flatMap(revivals),
 ];
 
+/** The gentlest promotion of the replica that has most of a lost master's keys. */
+const rescues = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter((node) => isOrphan(node, context))
+    .toSorted((a, b) => b.keys - a.keys)
+    .slice(0, few)
+    .flatMap((node) => [...takeovers(node, context), ...unlockings(node, context)])
+    .slice(0, 1);
+
 function inCluster(context: OfferContext): readonly Offer[] {
   const { servers, ring } = context;
   const believed = new Set(ring.flatMap(({ owner, blocker }) => (blocker?.cause === 'noOwner' ? owner : [])));
   const rank = (node: ServerView): number => 2 * Number(believed.has(node.name)) + Number(hasSlots(node));
-  const masters = servers.filter(isMaster).toSorted((a, b) => rank(b) - rank(a));
+  // Another master would get the slots without their keys.
+  const masters = servers.some((node) => isOrphan(node, context))
+    ? []
+    : servers.filter(isMaster).toSorted((a, b) => rank(b) - rank(a));
   return [
     ...introductions(context),
+    ...rescues(context),
     // A node takes no owner from gossip for a slot that it imports.
     ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closings),
     ...masters
@@ -168,7 +181,11 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
   masterDown: (_, context) => anywhere(context),
   clusterDown: (_, context) => anywhere(context),
-  noOwner: (_, context) => anywhere(context),
+  // The replica is about to copy an empty server at its master's address, so its promotion cannot wait.
+  noOwner: (_, context) => [
+    ...rescues(context).filter(({ kind }) => kind === 'promote'),
+    ...anywhere(context),
+  ],
   redirectLoop: (_, { servers }) =>
     servers.filter(({ relations }) => relations.migrating.length > 0).flatMap(closings),
   noReplicas: atServer((node, context) => [

@@ -11,6 +11,7 @@ export interface Group extends Known {
   readonly replicas: readonly ServerView[];
   /** Clients can write. */
   readonly served: boolean;
+  readonly readable: boolean;
 }
 
 /** What a client meets at the old master, until it turns to the new one. */
@@ -23,7 +24,15 @@ export function groupOf(known: Known): Group | null {
   const { nodes, ring } = known;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
   const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
-  return master ? { ...known, master, replicas, served: ring.every(({ served }) => served) } : null;
+  return master
+    ? {
+        ...known,
+        master,
+        replicas,
+        served: ring.every(({ served }) => served),
+        readable: ring.every(({ readBlocker }) => !readBlocker),
+      }
+    : null;
 }
 
 /** The running replicas from which no chain of fitting replicas leads to the master. */

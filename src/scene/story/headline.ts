@@ -83,6 +83,7 @@ const situationTone: Readonly<Record<Situation['type'], Tone>> = {
   undecided: 'failed',
   twoMasters: 'failed',
   repeatedCopy: 'suspected',
+  wrongPassword: 'suspected',
   doubted: 'suspected',
   notHandedOver: 'suspected',
   switchover: 'agreed',

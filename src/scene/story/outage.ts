@@ -52,5 +52,6 @@ function detailsOf(
     command: server?.busyWith ?? null,
     key: server?.hotKey ?? null,
     pausedBy: server?.pausedBy ?? null,
+    onlyWrites: cause === 'paused' && server?.relations.pausesOnlyWrites === true,
   };
 }

@@ -12,14 +12,15 @@ const watching = ({ sentinels }: Group): readonly SentinelView[] =>
 
 /** Null unless enough sentinels miss the master, or one of them replaces it. */
 export function failover(group: Group): SlotlessSituation | null {
-  const { master, served } = group;
+  const { master, served, readable } = group;
   const outlook = master.sentinelOutlook;
   if (!outlook) return null;
   const { step, obstacle, delay } = outlook;
   if (outlook.leader !== null && step !== 'election' && obstacle?.type !== 'noReplica')
     return led(group, outlook);
   const node = outlook.master;
-  if (node !== master.name || master.role === 'replica') return { type: 'misdirected', node, served };
+  if (node !== master.name || master.role === 'replica')
+    return { type: 'misdirected', node, served, readable };
   const isEarly = step === 'unnoticed' || step === 'sdown';
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
   // What keeps a running master from answering its clients says more than the sentinels' doubts.
@@ -40,10 +41,10 @@ export function failover(group: Group): SlotlessSituation | null {
     : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
 }
 
-function ignored({ nodes, master, ring }: Group): SlotlessSituation | null {
+function ignored({ nodes, master, ring, readable }: Group): SlotlessSituation | null {
   const rival = nodes.find((node) => isUp(node) && node.claims !== null);
   return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
-    ? { type: 'ignored', node: rival.name, master: master.name }
+    ? { type: 'ignored', node: rival.name, master: master.name, readable }
     : null;
 }
 
@@ -78,13 +79,13 @@ function irreplaceable(
   obstacle: SentinelObstacle | null,
   wanted: boolean,
 ): SlotlessSituation | null {
-  const { master, served, notes } = group;
+  const { master, served, readable, notes } = group;
   const reset = watching(group).some(
     ({ name, knownReplicas, knownSentinels }) =>
       (obstacle?.type === 'noReplica' ? knownReplicas : knownSentinels) === 0 &&
       notes.some(({ type, process }) => type === '+reset-master' && process === name),
   );
-  const about = { node: master.name, wanted, served, reset };
+  const about = { node: master.name, wanted, served, readable, reset };
   if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
   if (obstacle?.type !== 'tooFew') return null;
   return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };

@@ -10,6 +10,7 @@ import { repeatedCopyOf } from './copyLoop';
 import { latest } from './facts';
 import type { Known } from './facts';
 import { outageOf, strainOf } from './outage';
+import { wrongPasswordOf } from './wrongPassword';
 
 export const situationOf = (known: Known): Situation =>
   withoutCluster(known) ?? manualFailover(known) ?? failover(known) ?? failing(known) ?? serving(known);
@@ -38,6 +39,7 @@ function serving(known: Known): Situation {
     strainOf({ ...known, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
     (isMoveNews ? moving(known) : null) ??
     repeatedCopyOf(known) ??
+    wrongPasswordOf(known) ??
     newcomer(known) ??
     outcome(known) ??
     strainOf(known) ??

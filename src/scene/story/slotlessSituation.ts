@@ -10,6 +10,7 @@ import type { Group } from './group';
 import { outageOf, strainOf } from './outage';
 import { doubts, failover, sentinelTrouble, unready, watched } from './sentinelSituation';
 import type { Tone } from './tone';
+import { wrongPasswordOf } from './wrongPassword';
 
 const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   failover,
@@ -20,6 +21,7 @@ const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   repeatedCopyOf,
   strainOf,
   doubts,
+  wrongPasswordOf,
   aftermath,
   sentinelTrouble,
   serverAway,
@@ -61,9 +63,17 @@ function returnedAt(group: Group, node: ServerView): number {
 
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
 
-function masterless({ master, nodes, replicas, sentinels, notes, served }: Group): SlotlessSituation | null {
+function masterless({
+  master,
+  nodes,
+  replicas,
+  sentinels,
+  notes,
+  served,
+  readable,
+}: Group): SlotlessSituation | null {
   const node = master.name;
-  if (isUp(master)) return master.role === 'replica' ? { type: 'noMaster', node, served } : null;
+  if (isUp(master)) return master.role === 'replica' ? { type: 'noMaster', node, served, readable } : null;
   const promoter = sentinels.length > 0 ? 'sentinel' : 'hand';
   const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
   return { type: 'silent', node, away: awayOf(master, notes), hope };
@@ -216,4 +226,5 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   cutLine: 'ink',
   outage: 'failed',
   repeatedCopy: 'suspected',
+  wrongPassword: 'suspected',
 };

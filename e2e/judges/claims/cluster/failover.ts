@@ -14,6 +14,7 @@ import {
   follows,
   hasOldAddress,
   hasSlots,
+  successorsOf,
   isApart,
   isBusy,
   isIsolated,
@@ -112,6 +113,10 @@ export const failoverClaims = {
     now: ({ node, refused }, screen) => ({
       'it is marked FAIL': isFailed(screen, node),
       'it still owns slots': isOwner(screen, node),
+      'no second master serves them':
+        nodeOf(screen, node).status !== 'up' ||
+        !isAllServed(screen) ||
+        running(screen).every((other) => successorsOf(screen, other).every(({ name }) => name !== node)),
       ...refusedClauses(refused, [node], screen),
     }),
   },

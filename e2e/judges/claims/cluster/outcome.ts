@@ -110,7 +110,10 @@ export const outcomeClaims = {
     },
   },
   twoMasters: {
-    now: ({ node, master, atRisk }, screen) => ({
+    now: ({ node, master, takesWrites, atRisk }, screen) => ({
+      'it takes writes':
+        !takesWrites ||
+        (nodeOf(screen, node).cluster.state === 'ok' && nodeOf(screen, node).server.master === null),
       'the other has the newer claim': successorsOf(screen, nodeOf(screen, node)).some(
         ({ name }) => name === master,
       ),

@@ -10,6 +10,7 @@ import { cutClauses } from '../headlines/cut';
 import { outageClauses } from '../headlines/outage';
 import { endedAs, indexOf, isBlocked, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
+import { wrongPasswordClauses } from '../headlines/wrongPassword';
 import { refusedClauses } from './claim';
 import type { Claims } from './claim';
 import {
@@ -71,11 +72,18 @@ export const serviceClaims = {
   },
   unowned: {
     alarms: true,
-    now({ count, range, refused }, screen) {
+    now({ count, range, down, reads, refused }, screen) {
       const free = serviceOf(screen).filter(({ blocker }) => blocker?.cause === 'noOwner');
       return {
         'no running node claims them': free.every(({ first, last }) =>
           running(screen).every((node) => !claims(node, first) && !claims(node, last)),
+        ),
+        'these refuse all keys': down.every((name) => nodeOf(screen, name).cluster.state === 'fail'),
+        'they refuse reads':
+          !reads ||
+          down.every((name) => !nodeOf(screen, name).server.parameters['cluster-allow-reads-when-down']),
+        'no master that refuses is left out': serviceOf(screen).every(
+          ({ blocker }) => blocker?.cause !== 'clusterDown' || down.includes(blocker.node ?? ''),
         ),
         'they are so many': free.reduce((sum, { first, last }) => sum + 1 + last - first, 0) === count,
         'that is their range':
@@ -105,6 +113,7 @@ export const serviceClaims = {
   },
   cutLine: { now: cutClauses },
   outage: { alarms: true, now: outageClauses },
+  wrongPassword: { now: wrongPasswordClauses },
   repeatedCopy: { now: repeatedCopyClauses },
   doubted: {
     now: ({ nodes }, screen) => ({

@@ -4,6 +4,7 @@ import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { EVERYBODY } from '../../../../src/engine/kernel/turns';
 import { nodesOf } from '../../../../src/engine/checkers/world';
 import { memoryUse } from '../../../../src/engine/server';
+import { pausedNow } from '../../../../src/engine/server/clients/pause';
 import type { Request } from '../../../../src/engine/server/messages';
 import type { OutageCause, Segment } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
@@ -25,7 +26,10 @@ const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen) => boo
     const isBusy = busyUntil >= stateOf(screen).now || attending !== EVERYBODY;
     return isBusy && (command === null || isByTool || asked.includes(command));
   },
-  paused: ({ node, pausedBy }, screen) => pausedBy !== null && serverOf(screen, node).pauses.has(pausedBy),
+  paused: ({ node, pausedBy, onlyWrites = false }, screen) =>
+    pausedBy !== null &&
+    serverOf(screen, node).pauses.has(pausedBy) &&
+    onlyWrites === (pausedNow(serverOf(screen, node)) !== 'all'),
   overloaded({ node, key }, screen) {
     const keys = processOf(screen, node).backlog.flatMap((input) =>
       input.type === 'message' && input.message.kind === 'request'

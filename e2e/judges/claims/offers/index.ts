@@ -1,4 +1,7 @@
 // The judge of next acts, the prompt and the menus. A screen has a hundred offers, so some screens have one of them pressed.
+import { nodesOf } from '../../../../src/engine/checkers/world';
+import { myMaster } from '../../../../src/engine/cluster/cluster';
+import { NOBODY, ownerOf } from '../../../../src/engine/cluster/slots';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import { nextOffers } from '../../../../src/scene/offers/next';
@@ -65,6 +68,18 @@ function wayBack(screen: Screen): readonly Statement[] {
   ];
 }
 
+/** A running replica has keys, and its master's slots all lack an owner. */
+function hasHeir({ run, look }: Screen): boolean {
+  return nodesOf(run.simulation.state).some(({ name, status, cluster }) => {
+    const master = myMaster(cluster);
+    const own = look.ring.filter(
+      ({ first }) => master !== NOBODY && ownerOf(cluster.ownership, first) === master,
+    );
+    const hasKeys = look.nodes.some((node) => node.name === name && node.keys > 0);
+    return status === 'up' && hasKeys && own.length > 0 && own.every(({ owner }) => owner === null);
+  });
+}
+
 export const offers: ClaimJudge = {
   name: 'offers',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
@@ -79,7 +94,11 @@ export const offers: ClaimJudge = {
       {
         kind: 'next',
         text: (words) => next.map((offer) => words.offers.names[offer.kind](offer)).join(', '),
-        check: () => (harms && look.ring.some(({ served }) => !served) ? 'writes fail already' : null),
+        check() {
+          if (next.some(({ kind }) => kind === 'assign') && hasHeir(screen))
+            return 'a replica still has the keys';
+          return harms && look.ring.some(({ served }) => !served) ? 'writes fail already' : null;
+        },
       },
       ...wayBack(screen),
       ...sample(screen, context, next).map((offer): Statement => ({

@@ -3,7 +3,7 @@ import type { Said, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/scene/story/slotlessSituation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
-import { firstFalse, isAllServed } from '../headlines/truth';
+import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { sentinelClaims } from './sentinels';
 import { serverClaims } from './servers';
 import type { Claim, Claims } from './truth';
@@ -45,7 +45,13 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
       return `${headline} / ${line}`;
     },
     check: () =>
-      firstFalse({ ...claim.now(said, screen), 'clients are served': isAlarm || isAllServed(screen) }),
+      firstFalse({
+        ...claim.now(said, screen),
+        'clients are served': isAlarm || isAllServed(screen),
+        'it says whether reads fail':
+          !('readable' in said) ||
+          said.readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),
+      }),
     ...(claim.later &&
       !isCommandUnderWay(screen) && { checkInFork: () => firstFalse(claim.later?.(said, screen) ?? {}) }),
   };

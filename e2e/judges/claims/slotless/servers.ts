@@ -8,6 +8,7 @@ import { cutClauses } from '../headlines/cut';
 import { outageClauses } from '../headlines/outage';
 import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
+import { wrongPasswordClauses } from '../headlines/wrongPassword';
 import {
   SECOND,
   areSame,
@@ -218,5 +219,6 @@ export const serverClaims: Claims<ServerSituation> = {
   },
   cutLine: { now: cutClauses },
   outage: { now: outageClauses },
+  wrongPassword: { now: wrongPasswordClauses },
   repeatedCopy: { now: repeatedCopyClauses },
 };

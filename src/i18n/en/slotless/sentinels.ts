@@ -27,7 +27,8 @@ const silence = (node: string, by: readonly string[] | null): string =>
   `${node} does not answer ${by ? names(by, 'sentinels') : 'the sentinels'}`;
 const verdict = (node: string, alone: string | null): string =>
   alone ? `${alone} declares ${node} down (quorum 1)` : `The sentinels agree: ${node} is down`;
-const writes = (served: boolean): string => (served ? 'Clients can still write.' : 'Writes fail.');
+const writes = (served: boolean, readable: boolean): string =>
+  served ? 'Clients can still write.' : readable ? 'Writes fail.' : 'Reads and writes fail.';
 
 export const sentinelSituations: TextsOf<SentinelSituation> = {
   watched: ({ node, sentinels, need, ready }) => ({
@@ -91,22 +92,22 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       .join(' ')
       .trim(),
   }),
-  tooFew: ({ node, wanted, served, shortage, have, need, reset }) => ({
+  tooFew: ({ node, wanted, served, readable, shortage, have, need, reset }) => ({
     headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
-    line: `${wanted ? 'That' : 'A failover'} takes ${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served)}`,
+    line: `${wanted ? 'That' : 'A failover'} takes ${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
-  noReplica: ({ node, wanted, served, unsuitable, reset }) => ({
+  noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
     headline: wanted ? `No replica can replace ${node}` : `No replica could replace ${node} right now`,
-    line: `${reset && unsuitable === 'unknown' ? 'SENTINEL RESET made the sentinels forget its replicas.' : unsuitability[unsuitable]} ${writes(served)}`,
+    line: `${reset && unsuitable === 'unknown' ? 'SENTINEL RESET made the sentinels forget its replicas.' : unsuitability[unsuitable]} ${writes(served, readable)}`,
   }),
   delayed: ({ node, wanted, tilt, until }) => ({
     headline: wanted ? `The failover of ${node} has to wait` : `A failover of ${node} would have to wait`,
     line: `${tilt ? 'A sentinel in TILT only watches.' : 'After an attempt, sentinels wait twice failover-timeout.'} It cannot start before the clock shows ${minutesAndSeconds(until)}.`,
   }),
-  misdirected: ({ node, served }) => ({
+  misdirected: ({ node, served, readable }) => ({
     headline:
       node === null ? 'The sentinels watch an old address' : `The sentinels take ${node} for the master`,
-    line: `${node === null ? 'No server is there any more.' : 'It is a replica now.'} ${writes(served)}`,
+    line: `${node === null ? 'No server is there any more.' : 'It is a replica now.'} ${writes(served, readable)}`,
   }),
   sentinelAway: ({ nodes, away, have, need, enough }) => ({
     headline: `${nodes.length === 1 ? 'Sentinel ' : nodes.length === 2 ? 'Sentinels ' : ''}${isAway(nodes, away, 'sentinels')}`,
@@ -117,9 +118,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
           ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a master.`
           : `${capital(few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${few(need)}.`,
   }),
-  ignored: ({ node, master }) => ({
+  ignored: ({ node, master, readable }) => ({
     headline: `${node} is a master, but clients go to ${master}`,
-    line: `Writes fail. Clients ask the sentinels, and those cannot replace ${master}.`,
+    line: `${writes(false, readable)} Clients ask the sentinels, and those cannot replace ${master}.`,
   }),
   tilt: ({ sentinel }) => ({
     headline: `${sentinel} does not trust its clock`,

@@ -12,6 +12,7 @@ import {
   lineIsCut,
   lossOf,
   repeatedCopy,
+  wrongPassword,
   names,
   replicaIsAway,
   some,
@@ -58,9 +59,9 @@ export const situations: SlotlessSituationTexts = {
     headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
     line: `Their writes fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
   }),
-  noMaster: ({ node, served }) => ({
+  noMaster: ({ node, served, readable }) => ({
     headline: `${node} is a replica, and no master is left`,
-    line: `${served ? '' : 'Writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
+    line: `${served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
   }),
   twoMasters: ({ nodes, refusing, atRisk: open }) => ({
     headline: `${names(nodes, 'servers')} are masters at once`,
@@ -100,7 +101,7 @@ export const situations: SlotlessSituationTexts = {
   }),
   unfed: ({ nodes, master }) => ({
     headline: `${does(nodes, 'is', 'are', 'replicas')} not in sync with ${master}`,
-    line: 'New writes do not arrive there for now.',
+    line: 'New writes do not arrive there.',
   }),
   copying: ({ node, master }) => ({
     headline: `${node} copies all data from ${master}`,
@@ -124,4 +125,5 @@ export const situations: SlotlessSituationTexts = {
   cutLine: lineIsCut,
   outage,
   repeatedCopy,
+  wrongPassword,
 };

@@ -60,10 +60,17 @@ const sentinel: SentinelTexts = {
 
 const states: Readonly<Record<StateKind, StateText>> = {
   ...inCluster,
-  suspected: (_, { doubt }) => [
-    `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'sentinel' : 'sentinels'}`,
-    'suspected',
-  ],
+  suspected: ({ process }, { doubt }) =>
+    process !== 'up'
+      ? [
+          `${process} · ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'sentinel' : 'sentinels'} must agree`,
+          `${process} · suspected`,
+          process,
+        ]
+      : [
+          `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'sentinel' : 'sentinels'}`,
+          'suspected',
+        ],
   keepsUp: () => ['keeps up'],
 };
 

@@ -28,7 +28,8 @@ const verdict = (node: string, alone: string | null): string =>
   alone
     ? `${josa(alone, '이/가')} ${node} 다운을 확정했습니다(쿼럼 1)`
     : `센티널이 ${node} 다운에 합의했습니다`;
-const writes = (served: boolean): string => (served ? '쓰기는 아직 가능합니다.' : '쓰기가 실패합니다.');
+const writes = (served: boolean, readable: boolean): string =>
+  served ? '쓰기는 아직 가능합니다.' : `${readable ? '' : '읽기와 '}쓰기가 실패합니다.`;
 
 export const sentinelSituations: TextsOf<SentinelSituation> = {
   watched: ({ node, sentinels, need, ready }) => ({
@@ -93,13 +94,13 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       .join(' ')
       .trim(),
   }),
-  tooFew: ({ node, wanted, served, shortage, have, need, reset }) => ({
+  tooFew: ({ node, wanted, served, readable, shortage, have, need, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${node} 페일오버가 불가능합니다`,
-    line: `센티널 ${number(need)}대가 필요한데, ${shortageOf(shortage, have, reset)}. ${writes(served)}`,
+    line: `센티널 ${number(need)}대가 필요한데, ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
-  noReplica: ({ node, wanted, served, unsuitable, reset }) => ({
+  noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${josa(node, '을/를')} 대신할 레플리카가 없습니다`,
-    line: `${reset && unsuitable === 'unknown' ? 'SENTINEL RESET 명령으로 레플리카 목록이 지워졌습니다.' : unsuitability[unsuitable]} ${writes(served)}`,
+    line: `${reset && unsuitable === 'unknown' ? 'SENTINEL RESET 명령으로 레플리카 목록이 지워졌습니다.' : unsuitability[unsuitable]} ${writes(served, readable)}`,
   }),
   delayed: ({ node, wanted, tilt, until }) => ({
     headline: wanted
@@ -107,12 +108,12 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       : `지금은 ${node} 페일오버를 시작할 수 없습니다`,
     line: `${tilt ? 'TILT 모드의 센티널은 감시만 합니다.' : '한 번 시도하면 failover-timeout의 2배를 기다립니다.'} ${minutesAndSeconds(until)} 시점까지는 시작할 수 없습니다.`,
   }),
-  misdirected: ({ node, served }) => ({
+  misdirected: ({ node, served, readable }) => ({
     headline:
       node === null
         ? '센티널이 이전 주소를 감시합니다'
         : `센티널이 아직 ${josa(node, '을/를')} 마스터로 인식합니다`,
-    line: `${node === null ? '그 주소에는 이제 서버가 없습니다.' : '이 서버는 이제 레플리카입니다.'} ${writes(served)}`,
+    line: `${node === null ? '그 주소에는 이제 서버가 없습니다.' : '이 서버는 이제 레플리카입니다.'} ${writes(served, readable)}`,
   }),
   sentinelAway: ({ nodes, away, have, need, enough }) => ({
     headline: `센티널 ${isAway(nodes, away)}`,
@@ -123,9 +124,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
           ? `남은 ${number(have)}대로 페일오버가 가능합니다.`
           : `페일오버에 ${number(need)}대가 필요한데, ${have === 0 ? '남은 센티널이 없습니다' : `${number(have)}대만 남았습니다`}.`,
   }),
-  ignored: ({ node, master }) => ({
+  ignored: ({ node, master, readable }) => ({
     headline: `클라이언트가 마스터 ${node} 대신 ${master}에 접속합니다`,
-    line: `쓰기가 실패합니다. 주소는 센티널이 알려 주는데, ${master} 페일오버가 불가능합니다.`,
+    line: `${writes(false, readable)} 주소는 센티널이 알려 주는데, ${master} 페일오버가 불가능합니다.`,
   }),
   tilt: ({ sentinel }) => ({
     headline: `${josa(sentinel, '이/가')} TILT 모드로 들어갔습니다`,

@@ -3,7 +3,17 @@ import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { josa } from '../../josa';
 import { number } from '../format';
 import { outage } from '../outages';
-import { atRisk, costOf, isAway, lineIsCut, lossOf, repeatedCopy, names, replicaIsAway } from '../said';
+import {
+  atRisk,
+  costOf,
+  isAway,
+  lineIsCut,
+  lossOf,
+  repeatedCopy,
+  wrongPassword,
+  names,
+  replicaIsAway,
+} from '../said';
 import { sentinelSituations } from './sentinels';
 
 const keeping: Readonly<Record<Keeps, string>> = {
@@ -47,9 +57,9 @@ export const situations: SlotlessSituationTexts = {
     headline: `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
     line: `쓰기가 실패합니다. 접속 주소를 ${node === master ? '새 주소로' : `현재 마스터 ${josa(master, '으로/로')}`} 직접 바꿔야 합니다.`,
   }),
-  noMaster: ({ node, served }) => ({
+  noMaster: ({ node, served, readable }) => ({
     headline: `${node}도 레플리카여서 마스터가 없습니다`,
-    line: `${served ? '' : '쓰기가 실패합니다. '}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
+    line: `${served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. '}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
   }),
   twoMasters: ({ nodes, refusing, atRisk: open }) => ({
     headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 마스터로 동작합니다`,
@@ -89,7 +99,7 @@ export const situations: SlotlessSituationTexts = {
   }),
   unfed: ({ nodes, master }) => ({
     headline: `${josa(names(nodes, '레플리카'), '이/가')} ${josa(master, '과/와')} 동기화되지 않았습니다`,
-    line: '지금은 새 쓰기를 받지 못합니다.',
+    line: '새 쓰기를 받지 못합니다.',
   }),
   copying: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
@@ -113,4 +123,5 @@ export const situations: SlotlessSituationTexts = {
   cutLine: lineIsCut,
   outage,
   repeatedCopy,
+  wrongPassword,
 };

@@ -66,7 +66,10 @@ const sentinel: SentinelTexts = {
 
 const states: Readonly<Record<StateKind, StateText>> = {
   ...inCluster,
-  suspected: (_, { doubt }) => [`장애 의심 · 센티널 ${doubt?.need ?? 0}대 필요`, '장애 의심'],
+  suspected: (node, { doubt }) => {
+    const how = node.process === 'up' ? '장애 의심' : state[node.process];
+    return [`${how} · 센티널 ${doubt?.need ?? 0}대 필요`, how];
+  },
   keepsUp: () => ['지연 없음'],
 };
 

@@ -35,7 +35,7 @@ function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: K
   const command = commandOf(note, known);
   if (command !== '') return place('redirected', command);
   if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
-  return isCalm(known) ? place('redirected') : null;
+  return isCalm(known) && !note.context?.isRetry ? place('redirected') : null;
 }
 
 /** The answer is told with its command, unless a redirect came between them. */

@@ -18,14 +18,21 @@ export function trouble(known: Known): Situation | null {
   );
 }
 
-function twoMasters({ nodes, atRisk }: Known): Situation | null {
+/** `among` are the owners in question. */
+export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation | null {
   for (const old of nodes.filter((node) => isUp(node) && !isOwner(node) && claimsSlots(node))) {
     const slot = old.claims?.[0]?.[0] ?? -1;
-    const owner = nodes.find(
+    const owner = among.find(
       (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
     );
     if (owner && old.movesSlotsTo === null)
-      return { type: 'twoMasters', node: old.name, master: owner.name, atRisk };
+      return {
+        type: 'twoMasters',
+        node: old.name,
+        master: owner.name,
+        takesWrites: owner.clusterState === 'fail' && old.clusterState === 'ok' && old.condition === null,
+        atRisk,
+      };
   }
   return null;
 }
@@ -75,7 +82,7 @@ function unsettled(known: Known): Situation | null {
 export function passing(known: Known): Situation | null {
   const { notes, justFrom } = known;
   const note = latest(notes, 'redirected');
-  if (!note || note.n < justFrom) return null;
+  if (!note || note.n < justFrom || note.context?.isRetry) return null;
   const isByPerson = notes.some(
     ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
   );

@@ -4,6 +4,7 @@ import type { Situation } from '../../../i18n';
 import type { Outlook, ServerView } from '../../run';
 import { awayOf } from '../facts';
 import type { Known } from '../facts';
+import { twoMasters } from './calm';
 import { claimsSlots, isIsolated, isOwner, isUp, named, namesOf } from './nodes';
 import { isAllServed, refusedBy } from './service';
 
@@ -41,6 +42,10 @@ export function failover(known: Known): Situation | null {
   const told = known.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
   for (const first of told) {
     const master = named(known, first.master);
+    // It has taken over behind a cut. The others miss a replica, and still have their master.
+    const split = master && isUp(master) && first.state === 'uncertain' && twoMasters(known, [master]);
+    if (split && isAllServed(known)) return split;
+    if (split) continue;
     const alike = told.filter(({ state }) => state === first.state);
     const found = master && (underWay(first, master, alike, known) ?? ruledOut(first, alike, known));
     if (found) return found;

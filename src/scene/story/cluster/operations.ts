@@ -78,7 +78,8 @@ export function reset(known: Known): Situation | null {
     return null;
   const renewed = notes.filter(
     (note) =>
-      (note.type === 'nodeReset' && note.how === 'hard') || (note.type === 'restarted' && note.disk === 'empty'),
+      (note.type === 'nodeReset' && note.how === 'hard') ||
+      (note.type === 'restarted' && note.disk === 'empty'),
   );
   const [hard, another] = nodes.filter(({ name }) => renewed.some(({ process }) => process === name));
   return hard && !another && isStranger(hard)
@@ -122,5 +123,8 @@ export function unowned(known: Known): Situation | null {
   const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const [only] = free.length === 1 ? free : [];
   const range = only ? ([only.first, only.last] as const) : null;
-  return { type: 'unowned', count, range, refused: refusedBy([], known) };
+  const refusing = known.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
+  const down = [...new Set(refusing.flatMap(({ blocker }) => blocker?.node ?? []))];
+  const reads = refusing.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
+  return { type: 'unowned', count, range, down, reads, refused: refusedBy([], known) };
 }

@@ -1,0 +1,13 @@
+// The claim that a password keeps a replica from its master.
+import type { WrongPassword } from '../../../../src/i18n/situation';
+import type { Screen } from '../../screens';
+import { serverOf } from './truth';
+import type { Clauses } from './truth';
+
+export function wrongPasswordClauses({ node, master }: WrongPassword, screen: Screen): Clauses {
+  const [replica, source] = [serverOf(screen, node), serverOf(screen, master)];
+  return {
+    'it is a replica without a link': replica.master !== null && replica.master.state !== 'connected',
+    'the passwords differ': replica.parameters.masterauth !== source.parameters.requirepass,
+  };
+}

@@ -1,0 +1,104 @@
+// Screens that were true word by word, but pointed to the wrong cause or the wrong repair.
+import { describe, expect, test } from 'vitest';
+import type { Instant } from '../../../src/engine';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { nextOffers } from '../../../src/scene/offers/next';
+import { clusterJudge } from './cluster';
+import { labels } from './labels';
+import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
+import { contextOf, textOf } from './offers/press';
+import { slotlessJudge } from './slotless';
+
+const password = (replica: string): string =>
+  `node n1 CONFIG SET requirepass x; kill ${replica}; run for=1s; restart ${replica}; run for=5s`;
+const suggested = (lines: string): string[] =>
+  nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
+
+test.each<[english: string, korean: string, lines: string]>([
+  [
+    'n1 and n4 claim the same slots / n1 still takes writes.',
+    '아직 쓰기를 받습니다',
+    `${cluster}; cut n4 | *; run for=1s; node n4 CLUSTER FAILOVER TAKEOVER; run for=8s`,
+  ],
+  [
+    'n1 refuses all reads and writes',
+    '읽기와 쓰기를 모두 거부',
+    `${cluster}; node n1 CLUSTER DELSLOTS 5; run for=6s`,
+  ],
+  [
+    'n1 refuses all writes',
+    '은 쓰기를 모두 거부',
+    `${cluster}; node n1 CONFIG SET cluster-allow-reads-when-down yes; node n1 CLUSTER DELSLOTS 5; run for=6s`,
+  ],
+  [
+    'Reads wait only behind a write',
+    '같은 연결',
+    `${replicas}; node n1 CLIENT PAUSE 60000 WRITE; run for=0.9s`,
+  ],
+  ['n1 has paused writes', '쓰기를 보류', `${cluster}; node n1 CLIENT PAUSE 60000 WRITE; run for=8s`],
+  [
+    'Reads and writes are held up',
+    '읽기와 쓰기가 지연',
+    `${replicas}; node n1 CLIENT PAUSE 60000 ALL; run for=1s`,
+  ],
+  [
+    'n1: dead · 2 sentinels must agree',
+    '센티널 2대 필요',
+    `${watched}; kill s2; kill s3; kill n1; run for=5s`,
+  ],
+  ['Reads and writes fail.', '읽기와 쓰기가 실패', `${watched}; kill s2; kill s3; kill n1; run for=5s`],
+  ['masterauth of n2 does not match', 'masterauth', `${replicas}; ${password('n2')}`],
+  ['masterauth of n4 does not match', 'masterauth', `${cluster}; ${password('n4')}`],
+])('%s', (english, korean, lines) => {
+  const screen = screenAfter(lines);
+  const said = [lines.startsWith('cluster') ? clusterJudge : slotlessJudge, labels].flatMap((judge) =>
+    judge.statements(screen),
+  );
+  expect(said.map((each) => each.text(en)).join('\n')).toContain(english);
+  expect(said.map((each) => each.text(ko)).join('\n')).toContain(korean);
+  expect(said.flatMap((each) => each.check() ?? each.checkInFork?.() ?? [])).toEqual([]);
+});
+
+test('no label blames a new master for clients that write elsewhere', () => {
+  const { nodes, ring } = screenAfter(`${replicas}; node n1 FAILOVER; run for=2s`).look;
+  const status = {
+    kind: 'blocked',
+    blocker: ring[0]?.blocker ?? null,
+    offset: 0,
+    lag: null,
+    behind: null,
+    doubt: null,
+    others: [],
+  } as const;
+  const shortest = nodes
+    .filter(({ role }) => role === 'master')
+    .flatMap((node) => [en, ko].map(({ slotless }) => slotless.stage.state(node, status).at(-1)));
+  expect(shortest).toEqual(['awaits clients', '클라이언트 대기']);
+});
+
+test('no kill is suggested while a replica has the wrong password', () => {
+  expect(suggested(`${replicas}; ${password('n2')}`)).toEqual([]);
+});
+
+describe('after a master has returned without its disk', () => {
+  const emptied = `${cluster}; run for=10s; kill n1; run for=0.3s; restart n1 disk=no; run for=0.3s`;
+
+  test('the next acts keep all writes, and bring it into the cluster', () => {
+    const { simulation } = screenAfter(emptied).run;
+    expect(simulation.survey().totals.writesAtRisk).toBeGreaterThan(0);
+    for (const wanted of ['Make n4 the master', 'Introduce n1 to n2']) {
+      const next = nextOffers(contextOf(simulation), null);
+      expect(next.map(textOf)[0]).toBe(wanted);
+      expect(next.map(({ kind }) => kind)).not.toContain('assign');
+      for (const action of next[0]?.actions ?? []) simulation.act(action);
+      simulation.runUntil((simulation.now + 3_000_000) as Instant);
+    }
+    expect(simulation.survey().totals).toMatchObject({ writesLost: 0, writesAtRisk: 0 });
+    expect(simulation.survey().nodes[0]?.knows).toBeGreaterThan(1);
+  });
+
+  test('its slots are kept for a frozen replica', () => {
+    expect(suggested(`${emptied}; freeze n4`)).toEqual(['Thaw n4']);
+  });
+});

@@ -1,0 +1,8 @@
+// A replica that cannot log in at its master, in any deployment. Pure.
+import type { WrongPassword } from '../../i18n/situation';
+import type { Known } from './facts';
+
+export function wrongPasswordOf({ nodes }: Known): WrongPassword | null {
+  const node = nodes.find(({ relations, master }) => relations.wrongPassword && master !== null);
+  return node?.master ? { type: 'wrongPassword', node: node.name, master: node.master } : null;
+}
