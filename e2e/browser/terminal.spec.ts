@@ -83,7 +83,7 @@ test('time that stands still passes for an answer, and what has not happened yet
   await type(page, 'PING');
   await expect(output(page)).toContainText('PONG');
   await type(page, 'BLPOP {bar}none 0');
-  await expect(page.getByText('No answer yet, because time is paused.')).toBeVisible();
+  await expect(page.getByText('No answer yet. Press Play to keep waiting')).toBeVisible();
   await page
     .getByRole('button', { name: 'Pause' })
     .or(page.getByRole('button', { name: 'Play' }))

@@ -14,9 +14,9 @@ export const terminal: TerminalTexts = {
   try: 'Try',
   keys: 'Tab completes, ↑ brings back lines, Ctrl-C interrupts. Esc, then Tab leaves the field.',
   touch: { Tab: 'Complete the line', ArrowUp: 'Older line', ArrowDown: 'Newer line' },
-  still: 'Paused. Time runs for each line until its answer is here.',
+  still: 'Paused. Time runs briefly for each command.',
   waiting: 'Waiting for the answer. Ctrl-C interrupts.',
-  waitingStill: 'No answer yet, because time is paused. Press Play.',
+  waitingStill: 'No answer yet. Press Play to keep waiting, or Ctrl-C to interrupt.',
   odd: ({ why, what }) =>
     why === 'blank'
       ? `An invisible character (${what}) was sent with it.`

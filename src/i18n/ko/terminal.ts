@@ -14,9 +14,9 @@ export const terminal: TerminalTexts = {
   try: '예시:',
   keys: 'Tab 자동 완성, ↑ 이전 명령, Ctrl-C 중단. 입력 칸에서 나가려면 Esc를 누른 뒤 Tab을 누르세요.',
   touch: { Tab: '자동 완성', ArrowUp: '이전 명령', ArrowDown: '다음 명령' },
-  still: '일시 정지 상태입니다. 명령을 입력하면 응답을 받을 때까지만 재생합니다.',
+  still: '일시 정지 상태입니다. 명령을 입력하면 잠깐만 재생합니다.',
   waiting: '응답을 기다리고 있습니다. Ctrl-C로 중단할 수 있습니다.',
-  waitingStill: '일시 정지 상태라 아직 응답이 없습니다. 재생하면 응답을 받습니다.',
+  waitingStill: '아직 응답이 없습니다. 더 기다리려면 재생하고, 중단하려면 Ctrl-C를 누르세요.',
   odd: ({ why, what }) =>
     why === 'blank'
       ? `보이지 않는 문자(${what})도 함께 전송됐습니다.`
