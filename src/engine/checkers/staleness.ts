@@ -16,10 +16,13 @@ export function stalenessOf(
 ): number {
   const { rows, histories } = kept;
   const heads = headsFor(world, master);
+  // An overwritten write is never marked as lost (W5), so only a copy shows that it still exists.
+  const holders = master?.status === 'dead' ? [replica, ...serversOf(world)] : [];
+  const isOn = (servers: readonly SeenServer[], write: Write): boolean =>
+    servers.some(({ server }) => contains(histories, server, write));
   const matters = (write: Write): boolean =>
     !rows.losses.has(write.number) &&
-    (heads.some(({ server }) => contains(histories, server, write)) ||
-      (master?.status === 'dead' && write.by === master.name));
+    (isOn(heads, write) || (write.by === master?.name && isOn(holders, write)));
   let oldest: Write | null = null;
   let from = 0;
   let to = rowCount(rows);

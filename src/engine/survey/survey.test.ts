@@ -205,6 +205,21 @@ test('[W9] writes that a dead master has on its disk make a replica stale until 
   expect(node('n3')).toMatchObject({ master: 'n2', behind: 0 });
 });
 
+test.for([false, true])(
+  '[W9] an empty replica is behind a dead master only if the data still exists: saved %s',
+  (isSaved) => {
+    const { until, act, node } = world({ masters: 3, replicas: 1, rate: 100, reads: 0, keys: 10 });
+    if (isSaved) act({ type: 'command', id: 'n3', argv: ['SAVE'] });
+    until(4);
+    act(kill('n3'));
+    act(kill('n6'));
+    until(5);
+    act({ type: 'restart', id: 'n6' });
+    until(7);
+    expect(node('n6').behind).toBeCloseTo(isSaved ? 7_000_000 : 0, -6);
+  },
+);
+
 test('[R14] a single server answers, and no other process notices its death', () => {
   const { simulation, until, act, node } = world({ deployment: 'standalone', rate: 50 });
   expect(node('n1')).toMatchObject({ role: 'master', master: null, lag: null, offset: 0 });
