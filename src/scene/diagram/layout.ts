@@ -171,6 +171,9 @@ const bargains = [
   { everybody: true, lines: 1, loss: 8 },
   { everybody: false, lines: 2, loss: 8 },
 ] as const;
+/** A stage of this size, such as half a laptop, has a ring that can give up more. A phone does not. */
+const roomyFrom = 460;
+const lastBargain = { everybody: true, lines: 1, loss: 15 } as const;
 
 /** The largest ring that leaves room for labels: at all nodes, at one of each shard, or at none. */
 export function sizing(request: LayoutRequest): Sized {
@@ -183,7 +186,8 @@ export function sizing(request: LayoutRequest): Sized {
     return { geometry, space: isWide ? words : null, everybody: false };
   }
   const heads = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
-  for (const { everybody, lines, loss } of bargains) {
+  const tried = Math.min(width, height) >= roomyFrom ? [...bargains, lastBargain] : bargains;
+  for (const { everybody, lines, loss } of tried) {
     if (everybody && nodes.length > mostLabels) continue;
     const space = spaces.find((some) => some.lines === lines) ?? null;
     const named = nodes

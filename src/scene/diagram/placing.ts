@@ -141,7 +141,9 @@ export function place(
     placing.sized = sizing(request);
     placing.layout = null;
   }
-  const masters = nodes.map((node) => (hasSlots(node) ? 2 : node.role === 'master' ? 1 : 0));
+  const masters = nodes.map((node) =>
+    hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
+  );
   const seated = `${masters.join('')} ${request.notable.join()}`;
   if (seated !== placing.seated) placing.layout = null;
   placing.seated = seated;

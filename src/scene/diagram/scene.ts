@@ -84,14 +84,16 @@ export function scene(request: SceneRequest): Scene {
   const drawn = { layout, texts: input.texts, type, measure };
   const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout, head);
   const client = clientOf(input, exchange, layout);
+  const nodes = nodeShapes({ input, layout, type, measure });
+  const labels = nodes.flatMap(({ label }) => label ?? []);
   return {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),
-    nodes: nodeShapes({ input, layout, type, measure }),
-    walls: wallsOf(input, { client: client?.name ?? null, arrows: links }, drawn),
+    nodes,
+    walls: wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn),
     ...clientShapes(exchange, quiet, drawn, input.cuts),
     client,
   };

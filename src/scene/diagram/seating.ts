@@ -9,7 +9,7 @@ export interface Seat extends Circle {
   readonly name: string;
   readonly shard: number;
   readonly angle: number;
-  /** It is drawn large: it has slots, or is the master of a shard without any. */
+  /** It is drawn large: it has slots, is a living master, or is the master of a shard without any. */
   readonly front: boolean;
   /** Its neighbours on both sides. */
   readonly beside: readonly string[];
@@ -139,7 +139,7 @@ export function groupAngles(nodes: readonly NodeView[]): Angles {
 
 /** Whether a node is drawn large: it has slots, or is the master of a shard without any. */
 function isFront(node: NodeView, owned: ReadonlySet<number>): boolean {
-  return hasSlots(node) || (node.role === 'master' && !owned.has(node.shard));
+  return hasSlots(node) || (node.role === 'master' && (node.process !== 'dead' || !owned.has(node.shard)));
 }
 
 export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Geometry): Seat[] {

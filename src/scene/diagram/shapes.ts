@@ -126,7 +126,9 @@ export interface WallShape {
    */
   readonly kind: 'border' | 'partial' | 'link' | 'open' | 'fence';
   readonly names: readonly string[];
+  /** Its line, with gaps for labels, and the closed shape within a border. */
   readonly path: string;
+  readonly area?: string;
   /** It has so many turns that it needs a thin line. */
   readonly fine: boolean;
   /** The angles at which it crosses the track. */

@@ -47,12 +47,12 @@ test.for([
   expect(inward).toEqual([isInward, isInward]);
 });
 
+const pointsOf = (path: string): Point[] =>
+  [...path.matchAll(/([-\d.]+),([-\d.]+)/g)].map(([, a, b]) => ({ x: Number(a), y: Number(b) }));
+
 /** Counts how often a ray from the point crosses the line. */
 function encloses(path: string, { x, y }: Point): boolean {
-  const points = [...path.matchAll(/([-\d.]+),([-\d.]+)/g)].map(([, a, b]) => ({
-    x: Number(a),
-    y: Number(b),
-  }));
+  const points = pointsOf(path);
   const crossed = points.filter((a, i) => {
     const b = points.at(i - 1) as Point;
     return a.y > y !== b.y > y && x < a.x + ((y - a.y) / (b.y - a.y)) * (b.x - a.x);
@@ -66,11 +66,38 @@ test('the border of every partition is one line around exactly the smaller side'
     return sceneAfter(SIX, `cut ${side.join(' ')} | *`);
   });
   for (const scene of [...scenes, sceneAfter('cluster masters=60 replicas=1 zones=3', 'cut z2 | *')]) {
-    const path = scene.walls.flatMap((wall) => (wall.kind === 'fence' ? [] : wall.path)).join('');
+    const path = scene.walls.map(({ area }) => area).join('');
     const inside = scene.nodes.filter((node) => encloses(path, node)).map(({ name }) => name);
     expect(path, 'it stays on the stage').not.toContain('-');
     expect(path.match(/M/g)).toHaveLength(1);
     expect(inside.join(' ')).toBe(walled(scene));
     expect(inside.length * 2).toBeLessThanOrEqual(scene.nodes.length);
   }
+});
+
+const SENTINELS = 'sentinel down-after-milliseconds=1000 rate=10';
+
+test.for([SENTINELS, `${SIX} cluster-node-timeout=1000`])(
+  'a replaced master looks like one until it steps down: %s',
+  (world) => {
+    const lines = [world, 'run for=1s', 'cut n1 w1 | *', 'run for=6s'];
+    const [n1, ...others] = sceneAfter(...lines).nodes;
+    expect(n1).toMatchObject({ look: 'master', crowned: false, r: others.find(({ crowned }) => crowned)?.r });
+    expect(sceneAfter(...lines, 'heal', 'run for=20s').nodes[0]?.look).toBe('replica');
+  },
+);
+
+test('"one way" stands beside the sign of its link', () => {
+  const scene = sceneAfter(SIX, 'cut n1 -> n2 n3');
+  expect(scene.walls).toHaveLength(2);
+  for (const { words, signs } of scene.walls)
+    expect(distance(words as Point, signs[0] as Point)).toBeLessThan(60);
+});
+
+test('a border leaves a gap for a label in its way', () => {
+  const scene = sceneAfter(SENTINELS, 'cut n1 s1 | *');
+  const { x = 0, y = 0 } = scene.nodes[0]?.label ?? {};
+  const crosses = (path = '') =>
+    pointsOf(path).some((at) => at.x > x && at.x < x + 60 && Math.abs(at.y - y) < 20);
+  expect([crosses(scene.walls[0]?.area), crosses(scene.walls[0]?.path)]).toEqual([true, false]);
 });

@@ -2,6 +2,7 @@
 // cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
 import { cutTest, divisionOf } from './cuts';
 import type { Border } from './cuts';
+import { boxesOf, pathWithGaps } from './gaps';
 import { TURN, fenceRadius, overlaps, pathThrough, polar, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
 import { linkPath } from './links';
@@ -9,7 +10,7 @@ import { shownName } from './marks';
 import { marginOf, outlineOf, rowsOf } from './outline';
 import { pointAt } from './paths';
 import type { Drawn } from './pill';
-import type { LinkShape, WallShape, WallSign } from './shapes';
+import type { LinkShape, NodeLabel, WallShape, WallSign } from './shapes';
 import type { NodeView, StageInput } from './stage';
 
 type Shape = Omit<WallShape, 'words'> & { readonly text: string };
@@ -34,7 +35,12 @@ function wordsOf({ inside, against, letsIn, letsOut }: Border, { nodes, texts }:
   return [zoneOf(inside, nodes), others, texts.cut(letsIn || letsOut)].filter(Boolean).join(' ');
 }
 
-function borderShapes(borders: readonly Border[], input: StageInput, { layout }: Drawn): Shape[] {
+function borderShapes(
+  borders: readonly Border[],
+  input: StageInput,
+  { layout }: Drawn,
+  gaps: readonly Box[],
+): Shape[] {
   const { geometry } = layout;
   return borders.map((border, lane) => {
     const rows = rowsOf(border.inside, layout, marginOf(geometry) / geometry.nodes);
@@ -45,10 +51,12 @@ function borderShapes(borders: readonly Border[], input: StageInput, { layout }:
       turn: degrees(angle) + (isClockwise ? 0 : 180),
     });
     const { letsIn, letsOut } = border;
+    const outline = outlineOf(rows, layout, { lane, lanes: borders.length });
     return {
       kind: border.against ? 'partial' : 'border',
       names: border.inside,
-      path: `${pathThrough(outlineOf(rows, layout, { lane, lanes: borders.length }))}Z`,
+      path: pathWithGaps([...outline, ...outline.slice(0, 1)], gaps),
+      area: `${pathThrough(outline)}Z`,
       fine: rows.length > mostLobes,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
       signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],
@@ -119,7 +127,7 @@ function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Dr
   return [{ kind: 'fence', names, path, fine: rows.length > mostLobes, crossings: [], signs, text: '' }];
 }
 
-/** Beside the shape, clear of nodes, labels and other words; else inside the ring. Null where there is no room. */
+/** Beside a link's sign or a border's end, clear of nodes, labels and other words. Null where there is no room. */
 function placeWords(
   { text, crossings, signs }: Shape,
   taken: Box[],
@@ -128,15 +136,19 @@ function placeWords(
   const { geometry, width, height, seats } = layout;
   const [across, down] = [measure(text, 'plain', type.facts) / 2 + 4, type.facts * 0.75];
   const reach = (angle: number) => Math.abs(Math.sin(angle)) * across + Math.abs(Math.cos(angle)) * down;
-  const angles =
-    crossings.length > 0 ? crossings : signs.map(({ x, y }) => Math.atan2(x - geometry.x, geometry.y - y));
+  const around = (sign: Point): Point[] =>
+    [0, 0.4, -0.4, 0.8, -0.8, 1.1, -1.1].map((turn) => {
+      const angle = Math.atan2(sign.x - geometry.x, geometry.y - sign.y) + turn;
+      return polar(sign, angle, type.facts + 1 + reach(angle));
+    });
   const places = [
-    ...angles.map((angle, index) => {
-      const aside = crossings.length > 0 ? (reach(angle + TURN / 4) + 4) / geometry.nodes : 0;
+    ...(crossings.length > 0 ? [] : signs.flatMap(around)),
+    ...crossings.map((angle, index) => {
+      const aside = (reach(angle + TURN / 4) + 4) / geometry.nodes;
       return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
     }),
-    ...angles.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
-    ...angles.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
+    ...crossings.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
+    ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
   ];
   for (const { x, y } of places) {
     const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
@@ -161,9 +173,10 @@ interface Beside {
   readonly client: string | null;
   /** A parted replication arrow shows its cut by itself. */
   readonly arrows: readonly LinkShape[];
+  readonly labels: readonly NodeLabel[];
 }
 
-export function wallsOf(input: StageInput, { client, arrows }: Beside, drawn: Drawn): WallShape[] {
+export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, drawn: Drawn): WallShape[] {
   if (input.cuts.length === 0) return [];
   const { borders, links } = divisionOf(input.cuts, input.nodes);
   const isArrow = ({ names, signs }: Shape): boolean =>
@@ -172,9 +185,10 @@ export function wallsOf(input: StageInput, { client, arrows }: Beside, drawn: Dr
   const lines = [...links, ...borders.flatMap(({ open }) => open)].flatMap((pair) =>
     linkShape(pair, input, drawn),
   );
+  const gaps = labels.flatMap((label) => boxesOf(label, drawn));
   const taken = [...drawn.layout.labels.values()].map(({ box }) => box);
   return [
-    ...borderShapes(borders, input, drawn),
+    ...borderShapes(borders, input, drawn, gaps),
     ...lines.filter((line) => !isArrow(line)),
     ...(client === null ? [] : fenceShapes(client, input, drawn)),
   ].map((shape) => {

@@ -21,8 +21,9 @@ export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void
   mend(
     groups,
     (wall) => `${type.facts} ${JSON.stringify(wall)}`,
-    (group, { kind, names, path, fine, signs, words }) => {
+    (group, { kind, names, path, area, fine, signs, words }) => {
       group.text('').attr('data-wall', kind).attr('data-names', names.join(' ')).attr('data-fine', `${fine}`);
+      if (area) group.append('path').attr('class', 'hs-wall-area').attr('d', area);
       group.append('path').attr('class', 'hs-wall-line').attr('d', path);
       for (const { x, y, turn, kind: glyph } of signs) {
         const sign = group

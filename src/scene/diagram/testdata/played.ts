@@ -23,6 +23,6 @@ export function sceneAfter(...lines: readonly string[]): Scene {
     ...moment({ nodes: [...nodes, ...sentinels], ring, cuts }),
     deployment: simulation.config.deployment,
   };
-  const layout = place(createPlacing(), input, { width: 1092, height: 768 }, roughly);
+  const layout = place(createPlacing(), input, { width: 985, height: 538 }, roughly);
   return scene({ input, layout, type: typeScale(layout.width, 'light'), exchange: null });
 }

@@ -1,0 +1,28 @@
+// A line that leaves gaps for the labels in its way. Boundary: pure.
+import { pathThrough, touchesCircle } from './geometry';
+import type { Box, Point } from './geometry';
+import type { Drawn } from './pill';
+import type { NodeLabel } from './shapes';
+
+/** The room that each line of a label takes, as it is written. */
+export const boxesOf = ({ anchor, x, y, lines }: NodeLabel, { type, measure }: Drawn): Box[] =>
+  lines.map(({ text }, index) => {
+    const width = index === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts);
+    const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+    const top = y + (index - lines.length / 2) * type.line;
+    return { left, right: left + width, top, bottom: top + type.line };
+  });
+
+/** Px between a line and a label. */
+const clearance = 3;
+
+/** The points must be closer together than a box is high. */
+export function pathWithGaps(points: readonly Point[], boxes: readonly Box[]): string {
+  const pieces: Point[][] = [[]];
+  for (const point of points) {
+    const dot = { ...point, r: clearance };
+    if (boxes.some((box) => touchesCircle(box, dot))) pieces.push([]);
+    else pieces.at(-1)?.push(point);
+  }
+  return pieces.map(pathThrough).join('');
+}
