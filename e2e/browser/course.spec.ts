@@ -45,3 +45,11 @@ test('the task of the replica is solved only when the clients are pointed at it 
   await page.getByRole('button', { name: 'Point the clients at n2' }).click();
   await expect(page.getByText('You did it.')).toBeVisible();
 });
+
+test('the step about reading from a replica ends on the old value', async ({ page }) => {
+  await openPage(page, '?lesson=replica&step=read&speed=100');
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'Slow down the link' }).click();
+  await expect(page.getByText('n2 still returns')).toBeVisible();
+  await expect(page.locator('.hs-pill')).toHaveText('"old"');
+});
