@@ -24,14 +24,20 @@ export function TermButton({ id, children }: { readonly id: TermId; readonly chi
   );
 }
 
+/** What follows a term without a space: a plural s, a Korean particle, punctuation. */
+const endingIn = (next: Text[number] | undefined): string =>
+  typeof next === 'string' ? (/^\S*/.exec(next)?.[0] ?? '') : '';
+
+/** A browser may break the line after any button, so a term is tied to its ending. */
 export function Words({ text }: { readonly text: Text }) {
-  return text.map((part, index) =>
-    typeof part === 'string' ? (
-      part
-    ) : (
-      <TermButton key={index} id={part.term}>
-        {part.word}
-      </TermButton>
-    ),
-  );
+  return text.map((part, index) => {
+    if (typeof part === 'string')
+      return typeof text[index - 1] === 'object' ? part.slice(endingIn(part).length) : part;
+    return (
+      <span key={index} className="whole-word">
+        <TermButton id={part.term}>{part.word}</TermButton>
+        {endingIn(text[index + 1])}
+      </span>
+    );
+  });
 }

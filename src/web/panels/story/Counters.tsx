@@ -82,7 +82,7 @@ export function Counters() {
   const { counters } = labels;
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   return (
-    <dl className="counters" aria-label={counters.name}>
+    <dl className="counters" data-four={readsDiffer} aria-label={counters.name}>
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
       {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
       <Counter of="errors">{counters.errors}</Counter>

@@ -1,0 +1,56 @@
+// Where lines break: never within a word or between counters, and no result is cut off.
+import { expect, jumpTo, openPage, openTool, test } from './fixtures';
+
+for (const lang of ['en', 'ko'])
+  test(`a term stays with its ending at any width: ${lang}`, async ({ page }) => {
+    await openPage(page, `?lesson=sentinels&lang=${lang}`);
+    await expect(page.locator('.prose .term').first()).toBeVisible();
+    const drops = await page.locator('.prose .term').evaluateAll((terms) =>
+      terms.flatMap((term) => {
+        const [ending, paragraph] = [term.nextSibling, term.closest('p')];
+        if (!ending || !paragraph || !/^\S/.test(ending.textContent ?? '')) return [];
+        const letter = new Range();
+        letter.setStart(ending, 0);
+        letter.setEnd(ending, 1);
+        return Array.from({ length: 200 }, (_, more) => {
+          paragraph.style.width = `${140 + more}px`;
+          return letter.getBoundingClientRect().top - term.getBoundingClientRect().top;
+        });
+      }),
+    );
+    expect(drops).not.toEqual([]);
+    expect(Math.max(...drops)).toBeLessThan(10);
+  });
+
+test('four counters share one row', async ({ page }) => {
+  await openPage(page, '?scenario=alone&autoplay=no');
+  await openTool(page, 'Terminal');
+  await page.locator('.terminal-field input').fill('CONFIG SET min-replicas-to-write 1');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.terminal-log')).toContainText('OK');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  const values = page.locator('.counter dd');
+  await expect(values).toHaveCount(4);
+  const tops = await values.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  expect(new Set(tops).size).toBe(1);
+});
+
+test('two worlds on a phone show their whole sentences', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await openTool(page, 'Compare');
+  await page.getByRole('button', { name: 'No replicas' }).click();
+  await expect(page.locator('.other-pane [data-node]')).toHaveCount(3);
+  await jumpTo(page, 'n4 becomes master');
+  await page.setViewportSize({ width: 390, height: 720 });
+  const hidden = await page
+    .locator('.sentence, .sentence > p')
+    .evaluateAll((all) => all.map((each) => each.scrollHeight - each.clientHeight));
+  expect(Math.max(...hidden)).toBeLessThan(4);
+});
+
+test('two worlds on a laptop both have labels', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
+  await expect(page.locator('.hs-label')).toHaveCount(12);
+});
