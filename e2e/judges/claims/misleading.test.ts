@@ -102,3 +102,12 @@ describe('after a master has returned without its disk', () => {
     expect(suggested(`${emptied}; freeze n4`)).toEqual(['Thaw n4']);
   });
 });
+
+test.each([
+  ['Thaw n2', `${replicas}; freeze n2; kill n3; kill n1; run for=9s`],
+  ['Thaw n2', `${watched}; freeze n2; kill n3; kill n1; run for=9s`],
+  ['Thaw n4', `${cluster}; freeze n4; kill n1; run for=9s`],
+  ['Heal the network', `${cluster}; cut n4 | *; kill n1; run for=9s`],
+])('"%s" comes before the restart of a master that would wipe its last copy', (first, lines) => {
+  expect(suggested(lines)[0]).toBe(first);
+});

@@ -47,7 +47,7 @@ function actionTitle(did: Did, who: readonly string[], by: By): string {
 
 const losses = {
   unreplicated: 'The master had said OK, but no running replica had them yet.',
-  minority: 'They were written on a side of the split that had no majority.',
+  minority: 'Their master took them while it was cut off from others.',
   slotGone: 'Their slot went to another master without its keys.',
   unsynced: 'They were not on disk yet.',
   emptyMaster: 'The master came back empty, and its replica copied that.',

@@ -25,7 +25,7 @@ const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
 
 const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   unreplicated: 'no replica had received it',
-  minority: 'the master was on the smaller side of a split',
+  minority: 'the master was cut off from others',
   slotGone: 'its slot went to another master without its keys',
   unsynced: 'it was not on disk yet',
   emptyMaster: 'the master came back empty, and its replica copied that',

@@ -8,7 +8,7 @@ export const reading: Reading = {
   ledger: {
     why: {
       unreplicated: 'no replica had received it',
-      minority: 'its master was on the smaller side of a split',
+      minority: 'its master was cut off from others',
       slotGone: 'its slot went to another master without its keys',
       unsynced: 'it was not on disk yet',
       emptyMaster: 'the master came back empty, and its replica copied that',

@@ -24,7 +24,7 @@ const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
 
 const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   unreplicated: '레플리카에 복제하기 전',
-  minority: '네트워크가 단절된 동안 소수 쪽 마스터에 저장됨',
+  minority: '다른 노드와 단절된 마스터에 저장됨',
   slotGone: '키 없이 슬롯만 다른 마스터로 이동',
   unsynced: '디스크에 쓰기 전',
   emptyMaster: '마스터가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함',

@@ -134,7 +134,9 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   if (master.process === 'up' && !node.linkUp && !isCut) return 'parted';
   if (isStale(behind)) return 'behind';
   if (isCut) return 'linkCut';
-  return lag === null ? 'up' : 'keepsUp';
+  const hasMaster =
+    master.role === 'master' || [...world.nodes.values()].some(({ role }) => role === 'master');
+  return lag === null || !hasMaster ? 'up' : 'keepsUp';
 }
 
 function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {

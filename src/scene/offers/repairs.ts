@@ -136,10 +136,14 @@ const faster = (node: ServerView, context: OfferContext) =>
 /** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
 const gone: Cure = (node, context) => {
   const { deployment, sentinels } = context;
-  const heirs = node && deployment === 'cluster' ? replicasOf(node, context) : [];
+  const replicas = node ? replicasOf(node, context) : [];
+  const heirs = deployment === 'cluster' ? replicas : [];
+  const survivors = replicas.filter(({ process }) => process !== 'dead');
+  const isHindered = survivors.length > 0 && survivors.every((each) => !isUp(each) || each.cutOff);
   return [
     ...(node?.process === 'frozen' ? revivals(node) : []),
     ...newMasters(context),
+    ...(isHindered ? [...survivors.flatMap(revivals), ...healings(context)] : []),
     ...deadZones(context),
     ...sentinels.flatMap(revivals),
     ...(node ? revivals(node) : []),

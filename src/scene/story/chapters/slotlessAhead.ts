@@ -105,5 +105,7 @@ export function byHand(now: Now): Coming {
   if (master) return stepsFor(master.name, 'repoint');
   const replica = usable.find(({ role }) => role === 'replica');
   if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
+  // A master that returns empty would wipe a replica that is only frozen or cut off.
+  if (servers.some(({ role, process }) => role === 'replica' && process !== 'dead')) return nothing;
   return blocker.cause === 'dead' && blocker.node !== null ? stepsFor(blocker.node, 'restart') : nothing;
 }
