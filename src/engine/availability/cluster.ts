@@ -4,7 +4,7 @@ import type { Link } from '../client/state';
 import { endpointOf } from '../cluster/announce';
 import type { NodeState } from '../cluster/cluster';
 import { peerAddress } from '../cluster/links';
-import { SLOTS, lastOfRun, ownerOf } from '../cluster/slots';
+import { NOBODY, SLOTS, UNOWNED, lastOfRun, ownerOf } from '../cluster/slots';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Blocker, OutageCause } from '../survey/view';
@@ -102,11 +102,16 @@ function likelyOwner(run: RunState, slot: number): number {
 function search(caller: Caller, slot: number): Stretch {
   const { run } = caller;
   let [last, highest, worst] = [SLOTS - 1, -1, blocker(caller, 'noOwner', -1)];
+  // Most nodes share one slot map, which is read once.
+  let [map, owner] = [UNOWNED, NOBODY];
   for (let at = 0; at < run.processes.length; at++) {
     const node = nodeAt(run, at);
-    if (node === null || node.cluster.table.slots[node.cluster.id] === 0) continue;
+    if (node === null) continue;
+    const { ownership, id } = node.cluster;
+    if (ownership !== map)
+      [map, owner, last] = [ownership, ownerOf(ownership, slot), Math.min(last, lastOfRun(ownership, slot))];
+    if (owner !== id) continue;
     last = Math.min(last, lastAlike(node, slot));
-    if (!claims(node, slot)) continue;
     const found = atClaimant(caller, at, slot, linkTo(caller, at));
     if (found === null && canFind(caller, at, slot)) return { last: lastAlike(node, slot), blocker: null };
     const epoch = node.cluster.table.configEpoch[node.cluster.id] as number;

@@ -40,6 +40,8 @@ export interface Monitor {
 
 /** V4. Besides at each change, service is checked so often: during an outage, for a while after a change, and at rest. µs. */
 const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 } as const;
+/** A check during an outage looks at every node, so larger worlds do not check more often then. */
+const SMALL_WORLD = 100;
 const SETTLES_AFTER = 60_000_000;
 
 export function createMonitor(run: RunState, config: Config): Monitor {
@@ -137,7 +139,12 @@ function check(monitor: Monitor, run: RunState): void {
   const isSettled = now - monitor.changedAt > SETTLES_AFTER;
   monitor.checkAt = Math.min(
     stallEnd,
-    now + (isSettled ? EVERY.settled : isDown ? EVERY.outage : EVERY.unsettled),
+    now +
+      (isSettled
+        ? EVERY.settled
+        : isDown && run.processes.length <= SMALL_WORLD
+          ? EVERY.outage
+          : EVERY.unsettled),
   );
 }
 
