@@ -3,7 +3,7 @@ import { auditOf, RULES_OF, stops } from '../analysis/audit';
 import type { Answers, Audit } from '../analysis/audit';
 import { HIDDEN } from '../analysis/audit/hideNames';
 import { planFix } from '../analysis/audit/fix';
-import { endOf, endOfRestart } from '../analysis/study/result';
+import { endOf, endOfRestart, losesData } from '../analysis/study/result';
 import { findingsOf } from '../analysis/topology/findings';
 import type { Step } from '../analysis/topology/findings';
 import type { Catalogue } from '../i18n/catalogue';
@@ -72,7 +72,7 @@ function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonl
   });
   const restarts = rows.restarts
     .map((row) => restartResultOf(row, summaries))
-    .filter(({ summary }) => summary !== null);
+    .filter((result) => result.summary !== null || losesData(result));
   return [
     ...losses,
     ...restarts.map((result) => ({

@@ -101,7 +101,13 @@ export function reportOf(
 }
 
 const severe: Readonly<Record<Severity, Tone>> = { down: 'bad', risk: 'warning', hint: 'plain' };
-const ending: Readonly<Record<End, Tone>> = { down: 'bad', back: 'warning', fine: 'good', unknown: 'plain' };
+const ending: Readonly<Record<End, Tone>> = {
+  down: 'bad',
+  lost: 'bad',
+  back: 'warning',
+  fine: 'good',
+  unknown: 'plain',
+};
 
 const heading = (text: string): Block => ({ kind: 'heading', level: 2, text, mark: null });
 

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../analysis/audit';
 import type { Answers } from '../analysis/audit';
 import { rollingRestartOf } from '../analysis/audit/scenarios';
+import { endOfRestart } from '../analysis/study/result';
 import { id, read } from '../analysis/topology/testdata/reading';
+import { restartResultOf, rowsOf } from '../runs/rows';
 import { english, loadCatalogue } from '.';
 
 const slots = ['0-5460', '5461-10922', '10923-16383'];
@@ -12,8 +14,8 @@ const nodes = slots.flatMap((range, i) => [
 ]);
 const pods = nodes.map((_, i) => `cache-${i} 1/1 Running 0 12d 10.0.0.${i} worker-${i}`);
 
-function modelWith(answers: Answers) {
-  const model = modelOf(read(...nodes, ...pods), answers);
+function modelWith(answers: Answers, ...more: readonly string[]) {
+  const model = modelOf(read(...nodes, ...pods, ...more), answers);
   if ('why' in model) throw new Error(model.why);
   return model;
 }
@@ -31,4 +33,29 @@ test('a restart empties a master without persistence, unless a replica replaces 
   expect(empties({ persistence: 'no' }, true)).toBe(false);
   expect(empties({ persistence: 'no', 'restart-ms': '60000' })).toBe(false);
   expect(empties({})).toBe(false);
+});
+
+test('the row of such a restart is a data loss before any run, and the verdict says so', async () => {
+  const audit = auditOf(modelWith({ persistence: 'no' }));
+  const [plain, withFailover] = rowsOf(audit).restarts.map((row) => restartResultOf(row, new Map()));
+  expect([plain, withFailover].map((result) => result && endOfRestart(result))).toEqual(['lost', 'back']);
+  expect(plain && english.yours.restartResult(plain)).toContain('all its data is lost');
+  expect(english.yours.verdict(audit).line).toMatch(/A rolling restart can lose all data of cache-0, /);
+  expect(english.yours.verdict(audit, { type: 'survives' }).title).toMatch(/^A rolling restart can lose/);
+  expect((await loadCatalogue('ko')).yours.verdict(audit).line).toContain('모두 유실');
+  expect(english.yours.verdict(auditOf(modelWith({}))).line).not.toContain('restart');
+});
+
+const configOf = (ip: string, name: string, value: string): string =>
+  `${ip}:6379> config get ${name}\n1) "${name}"\n2) "${value}"`;
+
+test('a slow restart does not save a master whose replica may not fail over', () => {
+  const barred = configOf('10.0.0.3', 'cluster-replica-no-failover', 'yes');
+  const model = modelWith({ persistence: 'no', 'restart-ms': '60000' }, barred);
+  expect(auditOf(model).emptied).toEqual(['cache-0']);
+});
+
+test('where only some shards are restarted, one without persistence is among them', () => {
+  const saves = ['3600 1', '3600 1', ''].map((save, i) => configOf(`10.0.0.${i}`, 'save', save));
+  expect(rollingRestartOf(modelWith({}, ...saves), false, 1)?.emptiesMaster).toBe(true);
 });

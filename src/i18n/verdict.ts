@@ -88,6 +88,17 @@ export const areNumbers = (names: readonly string[]): boolean => names.every((na
 export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   deciding.some(({ isGuess }) => isGuess) && !(stops(now) && model.topology.clusterState === 'fail');
 
+/** A loss of data takes the headline from “survives”. Other verdicts keep theirs, and the line goes on with it. */
+export function withDataLoss(
+  { title, line }: VerdictSentences,
+  { type }: Verdict,
+  loss: VerdictSentences | false,
+): VerdictSentences {
+  if (!loss) return { title, line };
+  if (type === 'survives') return { title: loss.title, line: `${loss.line} ${title}.` };
+  return { title, line: `${line} ${loss.title}. ${loss.line}` };
+}
+
 /** µs as seconds: tenths below ten, and never 0 for a time that is not. */
 export function roundedSeconds(us: number): string {
   const value = us / 1_000_000;

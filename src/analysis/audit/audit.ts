@@ -9,6 +9,7 @@ import { domainsOf, lossesOf } from './losses';
 import type { Loss } from './losses';
 import { modelOf } from './model';
 import type { Model } from './model';
+import { emptiedByRestart } from './scenarios';
 import { promotionIn, symptomIn } from './symptoms';
 
 export type Verdict =
@@ -38,6 +39,8 @@ export interface Audit {
   readonly verdict: Verdict;
   /** Empty while it is down until a person acts: every loss would end the same way. */
   readonly losses: readonly Loss[];
+  /** Masters that lose all their data in a rolling restart. Empty unless it serves, and by the rules of Redis. */
+  readonly emptied: readonly string[];
   /** Whether every process has a known host, and a known zone. If not, no verdict is an all-clear. */
   readonly isPlaced: { readonly hosts: boolean; readonly zones: boolean };
   /** Unanswered assumptions with a likely other value that changes the verdict, and guesses that only a text can replace. Guesses come first. */
@@ -65,7 +68,8 @@ export function auditOf(model: Model): Audit {
   const { servers } = model.config;
   const isPlaced = { hosts: servers.every(({ host }) => host), zones: servers.every(({ zone }) => zone) };
   const verdict = verdictOf(model, now, losses);
-  return { model, layout, now, verdict, losses, isPlaced, deciding, asks: [...asks.values()] };
+  const emptied = now.rule === 'served' && !model.topology.managed ? emptiedByRestart(model, layout) : [];
+  return { model, layout, now, verdict, losses, emptied, isPlaced, deciding, asks: [...asks.values()] };
 }
 
 /** `isFatal` may know more than the rules: trials can show that a loss stays down. */

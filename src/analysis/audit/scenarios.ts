@@ -4,7 +4,7 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { canTakeOver, directiveOf, judge, layoutOf, stops } from './judge';
-import type { Layout } from './judge';
+import type { Layout, Ruling } from './judge';
 import type { Model } from './model';
 
 type Names = readonly string[];
@@ -160,6 +160,21 @@ const REJOIN_MS = 15_000;
 /** Others count a server's silence from its last answer, and may need a second to connect to it again. */
 const RECONNECT_MS = 3000;
 
+const forgets = (server: PlacedServer, config: Config): boolean =>
+  directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
+
+/** The masters without persistence that are back from a restart before a replica has replaced them. */
+export function emptiedByRestart(model: Model, layout: Layout): Names {
+  const { config, restartMs, dead } = model;
+  const isSlow = restartMs >= timeoutOf(config) + RECONNECT_MS;
+  return [...layout.serving.values()]
+    .filter((master) => !dead.includes(master.name) && forgets(master, config))
+    .map(({ name }) => name)
+    .filter((name) => !isSlow || !isReplaceable(judge(layout, [name])));
+}
+
+const isReplaceable = ({ rule }: Ruling): boolean => rule === 'open' || rule === 'minReplicas';
+
 /**
  * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands
  * over before; null if no failover is possible. `mostShards` limits the run's length.
@@ -171,8 +186,11 @@ export function rollingRestartOf(
 ): RollingRestart | null {
   const { config, rate, restartMs, dead } = model;
   const running = config.servers.filter(({ name }) => !dead.includes(name));
-  const all = [...layoutOf(model).serving.values()].filter((master) => running.includes(master));
-  const masters = all.slice(0, mostShards);
+  const layout = layoutOf(model);
+  const emptied = new Set(emptiedByRestart(model, layout));
+  const all = [...layout.serving.values()].filter((master) => running.includes(master));
+  const first = all.toSorted((a, b) => Number(emptied.has(b.name)) - Number(emptied.has(a.name)));
+  const masters = mostShards < all.length ? first.slice(0, mostShards) : all;
   const replicasOf = ({ name }: PlacedServer) => running.filter(({ master }) => master === name);
   const sentinel = running.find(({ name }) => isSentinelName(name));
   const handOver = (master: PlacedServer): readonly string[] => {
@@ -191,17 +209,14 @@ export function rollingRestartOf(
     `restart ${name}`,
     wait(rejoinMs),
   ];
-  const forgets = (server: PlacedServer): boolean =>
-    directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
   const maySuspect = config.deployment !== 'replication' && restartMs + RECONNECT_MS >= timeoutOf(config);
   // SHUTDOWN and CLUSTER FAILOVER wait for the replicas, and sentinels do not. A suspected master may be replaced after it is back.
   const mayLose = (master: PlacedServer): boolean =>
     failoverFirst && handOver(master).length > 0 ? config.deployment === 'sentinel' : maySuspect;
-  const canLoseWrites = masters.some((master) => forgets(master) || mayLose(master));
-  const isSlow = config.deployment !== 'replication' && restartMs >= timeoutOf(config) + RECONNECT_MS;
-  const isReplaced = (master: PlacedServer): boolean =>
-    (failoverFirst || isSlow) && handOver(master).length > 0;
-  const emptiesMaster = masters.some((master) => forgets(master) && !isReplaced(master));
+  const canLoseWrites = masters.some((master) => forgets(master, config) || mayLose(master));
+  const emptiesMaster = masters.some(
+    (master) => emptied.has(master.name) && !(failoverFirst && handOver(master).length > 0),
+  );
   const lines = [
     ...damageOf(model),
     `${untilLoss(config)} ${shown(config)}`,

@@ -23,8 +23,8 @@ export interface RestartResult extends Pick<
   readonly summary: Summary | null;
 }
 
-/** down: until a person acts, or until the partition heals. back: by itself. unknown: a provider's rules decide. */
-export type End = 'down' | 'back' | 'fine' | 'unknown';
+/** down: until a person acts, or until the partition heals. lost: a master's data is gone. back: by itself. unknown: a provider's rules decide. */
+export type End = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
 
 /** The trials that a loss needs. Sentinels that are cut off can promote a replica although the master runs. */
 export function trialsOf(
@@ -57,7 +57,13 @@ export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }
   return ruling.rule === 'served' && !summary?.outage.worst && !summary?.lost.worst ? 'fine' : 'back';
 }
 
-export function endOfRestart({ summary, canLoseWrites }: RestartResult): End {
+/** By rule, until runs show that a replica was faster. */
+export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
+  emptiesMaster && summary?.lost.worst !== 0;
+
+export function endOfRestart(result: RestartResult): End {
+  const { summary, canLoseWrites } = result;
+  if (losesData(result)) return 'lost';
   if (summary === null) return 'back';
   if (summary.stuck > 0) return 'down';
   return summary.outage.worst === 0 && !(canLoseWrites && summary.lost.worst) ? 'fine' : 'back';

@@ -1,7 +1,7 @@
 // English: the rows about a pasted deployment, one for each loss and each rolling restart.
 import { applies, partitionOf, RULES_OF, stops } from '../../analysis/audit';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../analysis/audit';
-import { extentOf, lastsUntilHealed } from '../../analysis/study/result';
+import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/result';
 import type { LossResult, RestartResult } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import { differsByRoles, namesakesOf, roundedSeconds as seconds } from '../verdict';
@@ -121,16 +121,17 @@ function result(audit: Audit, outcome: LossResult): string {
   );
 }
 
-function restartResult({ summary, canLoseWrites, emptiesMaster, shards, allShards }: RestartResult): string {
-  if (!summary) return 'Not measured yet.';
+function restartResult(restart: RestartResult): string {
+  const { summary, canLoseWrites, shards, allShards } = restart;
+  const emptied =
+    losesData(restart) && 'A master comes back empty: all its data is lost, on its replicas too.';
+  if (!summary) return emptied || 'Not measured yet.';
   const outage = summary.outage.worst === 0 ? 'No interruption.' : `Down for ${timeOf(summary)} in all.`;
   return sentences(
+    emptied,
     summary.outage.median !== null && outage,
     summary.stuck > 0 && stayedDown(summary),
-    canLoseWrites &&
-      (emptiesMaster && summary.lost.worst
-        ? 'A master comes back empty: all its data is lost, on its replicas too.'
-        : writesLost(summary.lost.worst ?? 0)),
+    canLoseWrites && !emptied && writesLost(summary.lost.worst ?? 0),
     shards < allShards &&
       `Only ${number(shards)} of ${number(allShards)} shards ${shards === 1 ? 'was' : 'were'} restarted.`,
   );
@@ -171,5 +172,11 @@ export const losses: LossTexts = {
   restartResult,
   basis,
   splitVotes: 'Busy servers split their votes more often than these, and then need another election.',
-  endings: { down: 'stays down', back: 'comes back', fine: 'goes on', unknown: 'cannot be judged' },
+  endings: {
+    down: 'stays down',
+    lost: 'loses data',
+    back: 'comes back',
+    fine: 'goes on',
+    unknown: 'cannot be judged',
+  },
 };

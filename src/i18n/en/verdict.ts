@@ -4,7 +4,7 @@ import type { Audit, Loss, Ruling, Verdict } from '../../analysis/audit';
 import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
-import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess } from '../verdict';
+import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, counted, few, sentences, they, toDo, whyOf } from './rulings';
@@ -94,6 +94,12 @@ function survives(audit: Audit): VerdictSentences {
       };
 }
 
+const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+  emptied.length > 0 && {
+    title: `A rolling restart can lose all data of ${few(emptied)}`,
+    line: `${emptied.length === 1 ? 'It has' : 'They have'} no persistence.`,
+  };
+
 const reports: Partial<Record<Symptom['kind'], string>> = {
   slotsFailing: 'some slots are failing',
   writeRefused: 'it refuses writes',
@@ -150,7 +156,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const { title, line } = sentencesOf(audit, given, summary);
+    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
     return { title, line: sentences(line, restsOnGuess(audit) && 'This rests on a guess.') };
   },
   ifLost(audit, loss) {

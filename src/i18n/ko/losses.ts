@@ -1,7 +1,7 @@
 // Korean: the rows about a pasted deployment, one for each loss and each rolling restart.
 import { applies, partitionOf, RULES_OF, stops } from '../../analysis/audit';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../analysis/audit';
-import { extentOf, lastsUntilHealed } from '../../analysis/study/result';
+import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/result';
 import type { LossResult, RestartResult } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import { josa } from '../josa';
@@ -106,17 +106,19 @@ function result(audit: Audit, outcome: LossResult): string {
   );
 }
 
-function restartResult({ summary, canLoseWrites, emptiesMaster, shards, allShards }: RestartResult): string {
-  if (!summary) return '아직 측정하지 않았습니다.';
+function restartResult(restart: RestartResult): string {
+  const { summary, canLoseWrites, shards, allShards } = restart;
+  const emptied =
+    losesData(restart) &&
+    '마스터가 빈 상태로 다시 시작해 그 마스터의 데이터가 레플리카에서도 모두 유실됩니다.';
+  if (!summary) return emptied || '아직 측정하지 않았습니다.';
   const outage =
     summary.outage.worst === 0 ? '서비스 영향이 없습니다.' : `서비스 중단 합계 ${timeOf(summary)}.`;
   return sentences(
+    emptied,
     summary.outage.median !== null && outage,
     summary.stuck > 0 && stayedDown(summary),
-    canLoseWrites &&
-      (emptiesMaster && summary.lost.worst
-        ? '마스터가 빈 상태로 다시 시작해 그 마스터의 데이터가 레플리카에서도 모두 유실됩니다.'
-        : writesLost(summary.lost.worst ?? 0)),
+    canLoseWrites && !emptied && writesLost(summary.lost.worst ?? 0),
     shards < allShards && `샤드 ${number(allShards)}개 중 ${number(shards)}개만 재시작했습니다.`,
   );
 }
@@ -155,5 +157,5 @@ export const losses: LossTexts = {
   restartResult,
   basis,
   splitVotes: '부하가 큰 실제 서버는 표가 갈려 선거를 다시 치르는 일이 이보다 잦습니다.',
-  endings: { down: '중단', back: '복구됨', fine: '영향 없음', unknown: '판단 불가' },
+  endings: { down: '중단', lost: '데이터 유실', back: '복구됨', fine: '영향 없음', unknown: '판단 불가' },
 };

@@ -5,7 +5,7 @@ import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
 import { josa } from '../josa';
-import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess } from '../verdict';
+import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, few, kinds, sentences, toDo, whyOf } from './rulings';
@@ -92,6 +92,12 @@ const reports: Partial<Record<Symptom['kind'], string>> = {
   writeRefused: '서버가 쓰기를 거부했습니다',
 };
 
+const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+  emptied.length > 0 && {
+    title: `롤링 재시작 중에 ${few(emptied)}의 데이터가 모두 유실될 수 있습니다`,
+    line: '데이터를 디스크에 저장하지 않도록 설정되어 있습니다.',
+  };
+
 function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
   switch (verdict.type) {
     case 'downNow':
@@ -143,7 +149,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const { title, line } = sentencesOf(audit, given, summary);
+    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
     return { title, line: sentences(line, restsOnGuess(audit) && '추정에 근거한 결과입니다.') };
   },
   ifLost(audit, loss) {

@@ -1,6 +1,6 @@
 // The row of a rolling restart.
 import type { Audit } from '../../../analysis/audit';
-import { endOfRestart } from '../../../analysis/study/result';
+import { endOfRestart, losesData } from '../../../analysis/study/result';
 import { restartResultOf } from '../../../runs/rows';
 import type { RestartRow } from '../../../runs/rows';
 import { useYours } from '../../store/yoursState';
@@ -18,7 +18,7 @@ export function RestartItem({ audit, row }: { readonly audit: Audit; readonly ro
   return (
     <RowItem
       id={row.key}
-      end={summary && endOfRestart(result)}
+      end={summary || losesData(result) ? endOfRestart(result) : null}
       name={texts.restartName(row)}
       result={
         <span>
