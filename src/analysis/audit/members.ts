@@ -1,5 +1,6 @@
 // Which servers and sentinels a model has: those of the texts without leftovers, and those that the texts only count.
 // Boundary: names, roles, addresses, slots and epochs. Their health, settings and placement have files of their own.
+import { emptyServer } from '../topology';
 import type { IgnoredFact, OpenSlot, Range, Sentinel, Server, Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
@@ -16,28 +17,6 @@ export interface Members {
 
 const LAST_SLOT = 16_383;
 const MOST_UNLISTED = 99;
-
-const unlisted: Omit<Server, 'name' | 'role' | 'master'> = {
-  id: null,
-  ip: '',
-  port: 0,
-  busPort: null,
-  hostname: null,
-  slots: [],
-  epoch: null,
-  state: 'ok',
-  migrating: [],
-  importing: [],
-  offset: null,
-  link: null,
-  settings: {},
-  version: null,
-  refusal: null,
-  linkDownSeconds: null,
-  isPodDown: false,
-  host: null,
-  zone: null,
-};
 
 export const membersOf = (topology: Topology, gaps: Assumptions): Members =>
   topology.deployment === 'cluster' ? ofCluster(topology, gaps) : ofGroup(topology, gaps);
@@ -141,7 +120,7 @@ function withLostTarget(servers: readonly Server[]): readonly Server[] {
   }));
   return dead
     ? retargeted
-    : [...retargeted, { ...unlisted, name, role: 'master', master: null, state: 'fail' }];
+    : [...retargeted, { ...emptyServer, name, role: 'master', master: null, state: 'fail' }];
 }
 
 function inOrder(servers: readonly Server[]): readonly Server[] {
@@ -182,7 +161,7 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
     known.get(watched?.master ?? '') ??
     roots.filter(({ role }) => role === 'master').toSorted((a, b) => size(b) - size(a))[0] ??
     looped[0] ??
-    ({ ...unlisted, name: freeName('master', known), role: 'master', master: null } satisfies Server);
+    ({ ...emptyServer, name: freeName('master', known), role: 'master', master: null } satisfies Server);
   const others = all
     .filter((server) => server !== master)
     .map((server) =>
@@ -210,7 +189,12 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
       )
     : listed;
   const more = Array.from({ length: replicas - listed }, (_, i): Server => {
-    return { ...unlisted, name: freeName(`replica-${i + 1}`, known), role: 'replica', master: master.name };
+    return {
+      ...emptyServer,
+      name: freeName(`replica-${i + 1}`, known),
+      role: 'replica',
+      master: master.name,
+    };
   });
   const sentinels = sentinelsOf(topology, gaps);
   return {

@@ -3,7 +3,7 @@
 export { isTopology } from './read/beginning';
 export { withoutSecrets } from './read/secrets';
 export { readTopology } from './read/topology';
-export { sources } from './topology';
+export { emptyServer, sources } from './topology';
 export type {
   IgnoredFact,
   ManagedService,

@@ -123,6 +123,29 @@ export interface Server extends Placement {
   readonly refusal: Refusal | null;
 }
 
+/** A server of which no text says anything. */
+export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
+  id: null,
+  ip: '',
+  port: 0,
+  busPort: null,
+  hostname: null,
+  slots: [],
+  epoch: null,
+  state: 'ok',
+  migrating: [],
+  importing: [],
+  offset: null,
+  link: null,
+  settings: {},
+  version: null,
+  refusal: null,
+  linkDownSeconds: null,
+  isPodDown: false,
+  host: null,
+  zone: null,
+};
+
 /**
  * outOfMemory: over `maxmemory` with a policy that evicts nothing · saveFailed, aofFailed: MISCONF · loading: it reads its data ·
  * noReplicas: fewer good replicas than min-replicas-to-write · loop: it copies its own replica ·

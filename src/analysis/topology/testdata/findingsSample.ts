@@ -1,32 +1,19 @@
 // Small deployments for tests: servers by name, with only what matters said.
 // Boundary: tests import this, nothing else does.
 import type { Finding, Step } from '../findingsData';
+import { emptyServer } from '../topology';
 import type { Range, Server, Topology } from '../topology';
 
 /** Any name gives an id: tests show it as #name. */
 const server = (name: string): Server => ({
+  ...emptyServer,
   name,
   id: `#${name}`,
   ip: '10.0.0.1',
   port: 6379,
-  busPort: null,
-  hostname: null,
   role: 'master',
   master: null,
-  slots: [],
   epoch: 1,
-  state: 'ok',
-  migrating: [],
-  importing: [],
-  offset: null,
-  link: null,
-  settings: {},
-  version: null,
-  refusal: null,
-  linkDownSeconds: null,
-  isPodDown: false,
-  host: null,
-  zone: null,
 });
 
 export const master = (name: string, slots: readonly Range[] = [], more: Partial<Server> = {}): Server => ({
