@@ -42,6 +42,8 @@ export type NoModel =
       readonly paste: string;
       /** The one node of the text has no slots and knows no others. */
       readonly isAlone?: true;
+      /** Its memory is full, and it may have no key to evict. */
+      readonly isFull?: true;
     }
   /** CLUSTER NODES lacks the line of this replica's master. */
   | { readonly why: 'missingMaster'; readonly replica: string }
@@ -129,7 +131,7 @@ function unfitIn(health: Health, settings: ModelSettings, deployment: string): R
 }
 
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
-function missingSource({ deployment, servers, read }: Topology): NoModel | null {
+function missingSource({ deployment, servers, read, symptoms }: Topology): NoModel | null {
   if (deployment === 'sentinel') return null;
   const isCluster = deployment === 'cluster';
   const [first, second] = servers.filter(({ state }) => state !== 'handshake');
@@ -137,7 +139,13 @@ function missingSource({ deployment, servers, read }: Topology): NoModel | null 
   if (isCluster && isPlaced && !second && first?.role === 'master' && first.slots.length === 0)
     return { why: 'incomplete', read, paste: 'CLUSTER NODES', isAlone: true };
   if (first && (!isCluster || isPlaced)) return null;
-  return { why: 'incomplete', read, paste: isCluster ? 'CLUSTER NODES' : 'INFO replication' };
+  const isFull = symptoms.some(({ kind }) => kind === 'fullMemory');
+  return {
+    why: 'incomplete',
+    read,
+    paste: isCluster ? 'CLUSTER NODES' : 'INFO replication',
+    ...(isFull && { isFull }),
+  };
 }
 
 function assumeLoad({ servers }: Topology, gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {

@@ -22,10 +22,13 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   clientCutOff: 'doubt',
   suspicion: 'doubt',
   pod: 'doubt',
+  container: 'doubt',
+  fullMemory: 'doubt',
   otherMaster: 'doubt',
   sameMaster: 'doubt',
   loneSentinels: 'doubt',
   count: 'gap',
+  sameReplica: 'gap',
   missingMaster: 'gap',
   missingSelf: 'gap',
 };

@@ -91,6 +91,8 @@ function assumption(one: Assumption): string {
         names.length > 0 && `The slots of ${few(names)} are inferred.`,
       );
     case 'complete':
+      if (value === 'sameReplica')
+        return 'Replicas that one text has by name and another by IP address are the same ones, in the order of the texts.';
       if (value === 'unowned')
         return 'The list of servers is complete, although the slots of a whole master are missing. Was it cut off?';
       return `${value === 'count' ? 'The counts of CLUSTER INFO do not match the listed servers' : value === 'damaged' ? 'Some lines are damaged' : 'CLUSTER NODES is incomplete'}. What is missing changes nothing.`;
@@ -128,6 +130,6 @@ export const assumptions: AssumptionTexts = {
       : refusal.why === 'missingMaster'
         ? `The text is incomplete: the line of the master of ${refusal.replica} is missing or damaged. Add all of the output of CLUSTER NODES.`
         : refusal.why === 'incomplete'
-          ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.`
+          ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`
           : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
 };

@@ -79,6 +79,11 @@ export const effects: Partial<
     ...noFailover,
     rule: 'Sentinels promote only a replica that answers, has recent data, and whose priority is not 0.',
   },
+  fullMemory: {
+    title: 'A server may refuse writes',
+    cost: 'When no key with a TTL is left, a master answers OOM to writes.',
+    rule: 'A volatile policy evicts only keys with a TTL.',
+  },
   loopback: {
     title: 'Clients on other machines may not reach every server',
     cost: 'A client on another machine connects to its own machine instead, now or after a failover.',
@@ -107,6 +112,22 @@ const clientCutOff = (name: string) =>
     `A connection to ${name} failed, although the cluster sees that node as connected`,
     'Behind Docker or NAT, clients are redirected to addresses that they cannot reach: set cluster-announce-ip and cluster-announce-port, or run the client in that network. If the node may have stopped since, paste a new CLUSTER NODES.',
   ] as const;
+
+const fullMemory = [
+  'Its memory is at maxmemory, and its volatile policy evicts only keys with a TTL',
+  'Paste its INFO keyspace. With expires=0, raise maxmemory or choose an allkeys policy.',
+] as const;
+
+const container = (name: string) =>
+  [
+    `A container of pod ${name} is down, and the text does not show whether it is the server, a sentinel or another one`,
+    'See kubectl describe pod. When all its containers run, paste new output.',
+  ] as const;
+
+const sameReplica = [
+  'The texts have replicas by name and by IP address, and do not show which are the same',
+  'Paste INFO server and INFO replication of each replica, with its IP address in the prompt: run_id tells them apart.',
+] as const;
 
 /** What the text shows, without a full stop, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
@@ -156,6 +177,12 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `The sentinels also watch ${name}, which is down`,
         `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
       ];
+    case 'container':
+      return container(name);
+    case 'fullMemory':
+      return fullMemory;
+    case 'sameReplica':
+      return sameReplica;
     case 'sameMaster':
       return sameMaster;
     case 'promoted':

@@ -79,6 +79,8 @@ function assumption(one: Assumption): string {
         names.length > 0 && `${few(names)}의 슬롯은 추정한 값입니다.`,
       );
     case 'complete':
+      if (value === 'sameReplica')
+        return '이름으로 나온 레플리카와 IP 주소로 나온 레플리카를 나온 순서대로 같은 서버로 봅니다.';
       if (value === 'unowned')
         return '마스터 1대 분량의 슬롯이 없지만 서버 목록은 온전하다고 봅니다. 목록이 잘리지 않았는지 확인하세요.';
       return `${value === 'count' ? 'CLUSTER INFO의 노드 수가 목록과 다릅니다' : value === 'damaged' ? '손상된 줄이 있습니다' : 'CLUSTER NODES 출력에 빠진 줄이 있습니다'}. 빠진 내용은 결과에 영향을 주지 않습니다.`;
@@ -116,6 +118,6 @@ export const assumptions: AssumptionTexts = {
       : refusal.why === 'missingMaster'
         ? `내용이 불완전합니다. ${refusal.replica}의 마스터 줄이 없거나 손상됐습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.`
         : refusal.why === 'incomplete'
-          ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.`
+          ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`
           : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
 };

@@ -83,6 +83,11 @@ export const effects: Partial<
     ...noFailover,
     rule: '센티널은 응답이 있고 데이터가 오래되지 않았으며 우선순위가 0이 아닌 레플리카만 승격합니다.',
   },
+  fullMemory: {
+    title: '서버가 쓰기를 거부할 수 있습니다',
+    cost: 'TTL이 있는 키가 남지 않으면 마스터가 쓰기에 OOM 오류로 응답합니다.',
+    rule: 'volatile 정책은 TTL이 있는 키만 축출합니다.',
+  },
   loopback: {
     title: '다른 호스트의 클라이언트가 일부 서버에 접속하지 못할 수 있습니다',
     cost: '다른 호스트의 클라이언트는 지금 또는 페일오버 후에 자기 호스트로 접속하게 됩니다.',
@@ -104,6 +109,22 @@ const sameMaster = [
 const loneSentinels = [
   '센티널이 서로를 인식하지 못하고 쿼럼이 1이어서 각자 다른 레플리카를 승격할 위험',
   '각 센티널이 마스터에 인증하고 __sentinel__:hello 채널을 쓸 수 있는지, myid가 겹치지 않는지 확인하세요.',
+] as const;
+
+const fullMemory = [
+  '메모리가 maxmemory에 도달했고 volatile 정책이라 TTL이 있는 키만 축출 가능',
+  '그 서버의 INFO keyspace 출력을 붙여 넣으세요. expires=0이면 maxmemory를 늘리거나 allkeys 정책을 설정하세요.',
+] as const;
+
+const container = (name: string) =>
+  [
+    `${name} 파드의 컨테이너 중단, 서버인지 센티널인지 다른 컨테이너인지 확인 불가`,
+    'kubectl describe pod로 확인하고, 모든 컨테이너가 실행되면 새 출력을 붙여 넣으세요.',
+  ] as const;
+
+const sameReplica = [
+  '레플리카가 이름과 IP 주소로 따로 나오지만 같은 서버인지 확인 불가',
+  '각 레플리카의 INFO server, INFO replication 출력을 IP 주소가 있는 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
 ] as const;
 
 /** What the text shows, as a noun phrase, and how to learn more. */
@@ -154,6 +175,12 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `센티널이 감시하는 다른 마스터(${name}) 장애`,
         `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
       ];
+    case 'container':
+      return container(name);
+    case 'fullMemory':
+      return fullMemory;
+    case 'sameReplica':
+      return sameReplica;
     case 'sameMaster':
       return sameMaster;
     case 'promoted':

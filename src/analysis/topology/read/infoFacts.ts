@@ -1,5 +1,6 @@
 // What an INFO says about its own server beside role and replicas, and which of its fields are not used.
 // Source: INFO of Redis 2.6 to 8 and Valkey. Boundary: one INFO; facts.ts finds its server.
+import { evictsNothing, fullness } from './memory';
 import { toCount } from './sighting';
 import type { Info } from './sighting';
 import type { Refusal, Server, Settings } from '../topology';
@@ -33,25 +34,13 @@ export function factsIn(info: Info): OwnFacts {
   };
 }
 
-/** A volatile policy evicts only keys with a TTL. Without a line of a database, the keyspace may be empty or not pasted. */
-function evictsNothing(fields: Info['fields']): boolean {
-  const policy = fields.get('maxmemory_policy') ?? '';
-  if (!policy.startsWith('volatile-')) return policy === 'noeviction';
-  const databases = [...fields].filter(([name]) => /^db\d+$/.test(name));
-  return databases.length > 0
-    ? databases.every(([, counts]) => /\bexpires=0\b/.test(counts))
-    : Number(fields.get('current_eviction_exceeded_time')) > 0;
-}
-
 /** A failed save comes last: where its settings are unknown, it is only a guess. */
-export function refusalIn({ fields }: Info, settings: Settings): Refusal | null {
-  const count = (name: string): number => toCount(fields.get(name)) ?? 0;
+export function refusalIn(info: Info, settings: Settings): Refusal | null {
+  const { fields } = info;
   const isReplica = /^(?:slave|replica)$/.test(fields.get('role') ?? '');
   if (!isReplica && fields.get('loading') === '1') return 'loading';
   if (fields.get('aof_last_write_status') === 'err' && fields.get('aof_enabled') !== '0') return 'aofFailed';
-  const used = count('used_memory') - count('mem_not_counted_for_evict');
-  const isLimited = count('maxmemory') > 0 && evictsNothing(fields);
-  if (isLimited && used > count('maxmemory')) return 'outOfMemory';
+  if (fullness(info) > 1 && evictsNothing(info)) return 'outOfMemory';
   // The field is there only while at least one replica is needed.
   const good = toCount(fields.get('min_slaves_good_slaves')) ?? Infinity;
   if (!isReplica && good < Math.max(1, Number(settings['min-replicas-to-write'] ?? 1))) return 'noReplicas';

@@ -2,8 +2,9 @@
 // Boundary: what a server's state already tells is no symptom. audit/symptoms.ts says what each kind does to the verdict.
 import type { Locate } from './directory';
 import { errorReplies, loggedTrouble } from './errors';
-import { refusalIn } from './infoFacts';
+import { isOfMaster, refusalIn } from './infoFacts';
 import type { Line } from './lines';
+import { keyspaceJoiner, mayEvictNothing } from './memory';
 import { setOf } from './placement';
 import { allOf, isLocal, toCount } from './sighting';
 import type { Finding, Info, Place, Pod } from './sighting';
@@ -29,7 +30,7 @@ export const symptomsOf = (known: Known, evidence: Evidence): readonly Symptom[]
     allOf(evidence.found, 'info').flatMap(({ info }) => inClusterInfo(info, known)),
     errorReplies(evidence.lines, known.watched),
     loopbacks(known, evidence.found),
-    evidence.unplaced.flatMap((info) => inUnplacedInfo(info, known)),
+    inMemoryAndDisk(known, evidence),
     unanswered(known, evidence),
     inPods(known, evidence),
     otherMasters(known, evidence.found),
@@ -88,9 +89,18 @@ const errorCodes = {
   watchedReplica: 'READONLY',
 } as const;
 
-function inUnplacedInfo(info: Info, { settings }: Known): readonly Symptom[] {
-  const refusal = refusalIn(info, settings);
-  return refusal ? [{ kind: 'unplacedInfo', line: info.line, sign: errorCodes[refusal], name: '' }] : [];
+/** Refusals of servers that no text names, and refusals that may come. A replica does not evict. */
+function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): readonly Symptom[] {
+  const infos = allOf(found, 'info').map(({ info }) => info);
+  const withKeyspace = keyspaceJoiner(infos);
+  const refusing = unplaced.flatMap((info): readonly Symptom[] => {
+    const refusal = refusalIn(withKeyspace(info), settings);
+    return refusal ? [{ kind: 'unplacedInfo', line: info.line, sign: errorCodes[refusal], name: '' }] : [];
+  });
+  const full = infos
+    .filter((info) => (isOfMaster(info) || !info.fields.has('role')) && mayEvictNothing(withKeyspace(info)))
+    .map(({ line }): Symptom => ({ kind: 'fullMemory', line, sign: '', name: '' }));
+  return [...refusing, ...full];
 }
 
 const noConnection =
@@ -115,7 +125,7 @@ function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evid
 }
 
 /** A pod that waits has no address, so only its name links it to the servers. A replica that is not ready counts as not in sync. */
-function inPods({ servers, sentinels }: Known, { found, pods }: Evidence): readonly Symptom[] {
+function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evidence): readonly Symptom[] {
   const isDown = [...servers.map(({ state }) => state !== 'ok'), ...sentinels.map((one) => one.isDown)];
   const unready = pods.filter(
     (pod, i) => pod?.state === 'notReady' && !isDown[i] && servers[i]?.link !== 'down',
@@ -130,9 +140,20 @@ function inPods({ servers, sentinels }: Known, { found, pods }: Evidence): reado
     .filter((pod) => pod.state !== 'ready' && !names.has(pod.name) && isOurs(pod));
   const isExplained = strays.length <= isDown.filter((down, i) => down && !pods[i]).length;
   const troubled = new Set([...unready, ...(isExplained ? [] : strays)].map((pod) => pod?.name));
+  // A server and its sentinel may share a pod. Only a flag of the sentinels tells that the server is the one that has crashed.
+  const flagged = new Set(
+    servers.flatMap(({ state }, i) => (state.startsWith('fail') ? (pods[i]?.name ?? []) : [])),
+  );
+  const isHalfDown = (pod: Pod): boolean =>
+    deployment === 'sentinel' && pod.isPartlyUp === true && isOurs(pod) && !flagged.has(pod.name);
   return all
-    .filter(({ pod }) => troubled.has(pod.name))
-    .map(({ pod, line }) => ({ kind: 'pod', line, sign: '', name: pod.name }));
+    .filter(({ pod }) => troubled.has(pod.name) || isHalfDown(pod))
+    .map(({ pod, line }) => ({
+      kind: isHalfDown(pod) ? 'container' : 'pod',
+      line,
+      sign: '',
+      name: pod.name,
+    }));
 }
 
 function otherMasters({ ignored }: Known, found: readonly Finding[]): readonly Symptom[] {

@@ -11,12 +11,14 @@ import { cleanLines, MOST_LINES } from './lines';
 import type { Line } from './lines';
 import { withMissingLinks } from './links';
 import { managedBy } from './managed';
+import { keyspaceJoiner } from './memory';
 import { merge } from './merge';
 import type { Merged } from './merge';
 import { withInfos } from './owners';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
 import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
 import type { FindPod } from './placement';
+import { withReplicasOnce } from './replicaAliases';
 import { findingsIn } from './scan';
 import { hideSecrets } from './secrets';
 import { areAllHeard, loneLeaders, sentinelsOf } from './sentinelList';
@@ -55,22 +57,21 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   );
   const findPod = podFinder(pods);
   const { sightings, strangers } = withInfos(found, findPod);
-  const group = withReportedRole(withOneAddress(found, chooseGroup(found, sightings)));
+  const once = withReplicasOnce(found, withOneAddress(found, chooseGroup(found, sightings)), findPod);
+  const group = withReportedRole(once.group);
   const merged = merge(group.sightings);
   const count = merged.servers.length;
   if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
   const locate = directoryOf(merged.servers, findPod);
   const facts = factsOf(found, merged, locate);
-  const serverPods = podsOfServers(merged, findPod);
+  const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
   const silent = new Set(failedConnections(lines).map(locate));
   for (const index of connectedIn(merged)) silent.delete(index);
-  const servers = withMissingLinks(
-    withRefusals(serversOf(merged, facts, serverPods, silent), facts),
-    facts.infos,
-  );
+  const infos = allOf(found, 'info').map(({ info }) => info);
+  const listed = serversOf(merged, facts, serverPods, silent);
+  const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
   const sentinels = sentinelsOf(found, group);
   const sentinelPods = podsOfSentinels(sentinels, pods, group);
-  const infos = allOf(found, 'info').map(({ info }) => info);
   const master = watchedMaster(group, merged, servers);
   const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
   const partition = partitionIn(witnesses);
@@ -105,8 +106,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   };
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
-  const doubts = [...unprovenMasters(found, merged), ...loneLeaders(group), ...suspicionsIn(witnesses)];
-  return { ...known, symptoms: [...promotedIn(known, merged), ...symptomsOf(known, evidence), ...doubts] };
+  const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
+  return { ...known, symptoms: [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat() };
 }
 
 function clusterStateIn(infos: readonly Info[]): Topology['clusterState'] {
@@ -120,19 +121,28 @@ const connectedIn = ({ sightings }: Merged): readonly number[] =>
     seen.heardAtMs !== undefined && !seen.isSaved && seen.state === 'ok' ? index : [],
   );
 
-function podsOfServers(merged: Merged, findPod: FindPod): readonly (Pod | undefined)[] {
+/** A master that its sentinels do not flag is not taken for dead either. */
+function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): readonly (Pod | undefined)[] {
   const connected = new Set(connectedIn(merged));
-  return merged.servers.map(({ host, hostname, state }, i) =>
-    withSidecar(findPod(host, hostname), state === 'ok' && connected.has(i)),
+  return merged.servers.map(({ host, hostname, state, role }, i) =>
+    withSidecar(
+      findPod(host, hostname),
+      state === 'ok' && (connected.has(i) || (isWatched && role === 'master')),
+    ),
   );
 }
 
-function withRefusals(servers: readonly Server[], { infos, shared }: Facts): readonly Server[] {
+function withRefusals(
+  servers: readonly Server[],
+  { infos, shared }: Facts,
+  allInfos: readonly Info[],
+): readonly Server[] {
+  const withKeyspace = keyspaceJoiner(allInfos);
   const all = [...servers];
   for (const [info, index] of infos) {
     const server = all[index];
     if (server?.refusal === null)
-      all[index] = { ...server, refusal: refusalIn(info, { ...shared, ...server.settings }) };
+      all[index] = { ...server, refusal: refusalIn(withKeyspace(info), { ...shared, ...server.settings }) };
   }
   return all;
 }
