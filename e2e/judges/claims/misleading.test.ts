@@ -55,6 +55,11 @@ test.each<[english: string, korean: string, lines: string]>([
   ['Reads and writes fail.', '읽기와 쓰기가 실패', `${watched}; kill s2; kill s3; kill n1; run for=5s`],
   ['masterauth of n2 does not match', 'masterauth', `${replicas}; ${password('n2')}`],
   ['masterauth of n4 does not match', 'masterauth', `${cluster}; ${password('n4')}`],
+  [
+    'No replica can replace n1',
+    '대신할 레플리카가 없습니다',
+    'cluster masters=2 replicas=0 cluster-node-timeout=2000 seed=7; run for=2s; kill n1; run for=3s',
+  ],
 ])('%s', (english, korean, lines) => {
   const screen = screenAfter(lines);
   const said = [lines.startsWith('cluster') ? clusterJudge : slotlessJudge, labels].flatMap((judge) =>

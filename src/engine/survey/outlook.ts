@@ -53,7 +53,7 @@ export function outlook(
     const isSafe = view.process === 'up' && !view.failed && !isBusy && masters.length === voters.length;
     if (isSafe && reachOf(owner) >= need) return [];
     const failure = { ...cluster, ...detectionOf(cluster, owner, isBusy), owner, view };
-    const verdict = verdictOf(failure);
+    const verdict = verdictOf(failure, views);
     const { silence, willSuspect, willFail } = failure;
     const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };
     return verdict ? [{ ...usual, silence, willSuspect, willFail, ...verdict }] : [];
@@ -112,14 +112,16 @@ function bestCandidacy(failure: Failure): Verdict | undefined {
     )[0];
 }
 
-function verdictOf(failure: Failure): Verdict | null {
+function verdictOf(failure: Failure, views: readonly ServerView[]): Verdict | null {
   const { running, voters, owner, need, willFail } = failure;
   if (running.length === 0) return { state: 'nobodyLeft', have: 0 };
   if (owner.status === 'up' && !willFail) return whileRunning(failure);
   const have = voters.filter((voter) => voter !== owner).length;
+  // Votes help only if there is a replica to vote for, at least a stopped one.
+  const lacksVotes = have < need && views.some(({ master }) => master === owner.name);
   return (
     bestCandidacy(failure) ??
-    (have < need ? { state: 'noQuorum', have } : { state: 'noReplica', have: 0, need: 1 })
+    (lacksVotes ? { state: 'noQuorum', have } : { state: 'noReplica', have: 0, need: 1 })
   );
 }
 

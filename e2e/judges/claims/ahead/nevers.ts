@@ -4,6 +4,7 @@ import type { Master } from '../../../../src/engine/sentinel/state';
 import type { Never } from '../../../../src/i18n/chapters';
 import type { Screen } from '../../screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, notesOf, sentinelOf, stateOf } from '../chapters/evidence';
+import { hasReplica } from '../cluster/nodes';
 import { indexOf, isBlocked, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 
@@ -54,6 +55,7 @@ export const neverClaims: Readonly<Record<Never['why'], (never: Never, at: Scree
   noMajority: ({ node, have, need }, at) => ({
     'so many other masters run': votersBesides(at, node).length === have,
     'it takes more': have < need && isMajority(at, need),
+    'it has a replica to vote for': hasReplica(at, node),
   }),
   noAgreement: ({ node }, at) => ({
     'it is cut from a master': running(at, 'node').some((other) => isParted(at, node, other)),

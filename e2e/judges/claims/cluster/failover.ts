@@ -13,6 +13,7 @@ import {
   flaggedBy,
   follows,
   hasOldAddress,
+  hasReplica,
   hasSlots,
   successorsOf,
   isApart,
@@ -221,6 +222,7 @@ export const failoverClaims = {
     now: ({ nodes, have, need, refused }, screen) => ({
       ...missed(nodes, screen),
       'so many can vote': nodes.every((name) => votersBesides(screen, name).length === have),
+      'each has a replica to vote for': nodes.every((name) => hasReplica(screen, name)),
       'that is less than the majority': have < need && isMajority(screen, need),
       ...refusedClauses(refused, nodes, screen),
     }),

@@ -1,7 +1,7 @@
 // What claims read from the nodes of a cluster: their own tables, and the network between them.
 import { nodeNamed, nodesOf } from '../../../../src/engine/checkers/world';
 import type { SeenNode } from '../../../../src/engine/checkers/world';
-import { myMaster } from '../../../../src/engine/cluster/cluster';
+import { myMaster, myShard } from '../../../../src/engine/cluster/cluster';
 import { peerAddress } from '../../../../src/engine/cluster/links';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { hasFlag, isVoter, knows } from '../../../../src/engine/cluster/table';
@@ -23,6 +23,16 @@ export const hasSlots = ({ cluster }: SeenNode): boolean => isVoter(cluster.tabl
 
 export const replicasOf = (screen: Screen, master: string): SeenNode[] =>
   running(screen).filter(({ cluster }) => myMaster(cluster) === nodeOf(screen, master).cluster.id);
+
+/** Another node, running or not, follows it or is in the shard of its slots. */
+export function hasReplica(screen: Screen, master: string): boolean {
+  const { id, ownership } = nodeOf(screen, master).cluster;
+  const slot = ownership.owners.indexOf(id);
+  return allNodes(screen).some(
+    ({ name, cluster }) =>
+      name !== master && (myMaster(cluster) === id || ownerOf(cluster.ownership, slot) === myShard(cluster)),
+  );
+}
 
 export const follows = (screen: Screen, replica: string | null, master: string): boolean =>
   replicasOf(screen, master).some(({ name }) => name === replica);
