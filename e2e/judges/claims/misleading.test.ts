@@ -60,6 +60,11 @@ test.each<[english: string, korean: string, lines: string]>([
     '대신할 레플리카가 없습니다',
     'cluster masters=2 replicas=0 cluster-node-timeout=2000 seed=7; run for=2s; kill n1; run for=3s',
   ],
+  [
+    'paused too long between two checks',
+    '점검 사이에 너무 오래 멈춰',
+    `${watched}; freeze s1; run for=3s; thaw s1; run for=1s`,
+  ],
 ])('%s', (english, korean, lines) => {
   const screen = screenAfter(lines);
   const said = [lines.startsWith('cluster') ? clusterJudge : slotlessJudge, labels].flatMap((judge) =>
@@ -120,4 +125,9 @@ test.each([
   ['Heal the network', `${cluster}; cut n4 | *; kill n1; run for=9s`],
 ])('"%s" comes before the restart of a master that would wipe its last copy', (first, lines) => {
   expect(suggested(lines)[0]).toBe(first);
+});
+
+test('sentinels that cannot collect votes are not called cut off: they may have new addresses', () => {
+  const { title } = ko.chapters.never.sentinelsApart({ why: 'sentinelsApart', node: 'n1', have: 1, need: 2 });
+  expect(title).not.toContain('단절');
 });

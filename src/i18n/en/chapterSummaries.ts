@@ -299,8 +299,8 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ node }) => `It does not accept ${node} as the master.`,
   },
   tilt: {
-    title: ({ node }) => `${node} does not trust its clock`,
-    line: () => 'For a while it only watches (TILT).',
+    title: ({ node }) => `${node} enters TILT mode`,
+    line: () => 'It paused too long between two checks. For a while it only watches.',
   },
   master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   follows: {

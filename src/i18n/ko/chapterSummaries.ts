@@ -271,7 +271,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   tilt: {
     title: ({ node }) => `${josa(node, '이/가')} TILT 모드로 들어갔습니다`,
-    line: () => '시스템 시간이 비정상이어서 한동안 감시만 합니다.',
+    line: () => '점검 사이에 너무 오래 멈춰 있어 한동안 감시만 합니다.',
   },
   master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
   follows: {

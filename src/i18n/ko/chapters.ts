@@ -62,7 +62,7 @@ export const chapters: ChapterTexts = {
       line: `리더가 되려면 ${need}표가 필요한데, 감시 중인 센티널이 ${have === 0 ? '없습니다' : `${have}대뿐입니다`}.`,
     }),
     sentinelsApart: ({ node, need }) => ({
-      title: '센티널 간 단절로 리더 선출 불가',
+      title: '표를 모을 수 없어 리더 선출 불가',
       line: `${node} 무응답을 감지하는 센티널이 리더에 필요한 ${need}표를 모을 수 없습니다.`,
     }),
     priorityZero: () => ({

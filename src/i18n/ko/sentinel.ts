@@ -70,7 +70,7 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+sentinel-invalid-addr': ({ about }) =>
     say`${josa(about, '을/를')} 목록에서 제거했습니다(같은 주소에 다른 센티널 있음)`,
   '+sentinel-address-update': ({ about }) => say`모든 그룹에서 ${about}의 주소를 갱신했습니다`,
-  '+tilt': () => say`${tilt} 모드로 들어갔습니다(시스템 시간 이상, 감시만 수행)`,
+  '+tilt': () => say`${tilt} 모드로 들어갔습니다(점검 간격 초과, 감시만 수행)`,
   '-tilt': () => say`${tilt} 모드를 해제했습니다`,
   '+set': ({ option, value }) => say`${readable(option)} 설정을 변경했습니다(${readable(value)})`,
   simulatedFailure: () => say`명령에 따라 비정상 종료했습니다`,

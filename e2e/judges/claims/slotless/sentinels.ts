@@ -320,6 +320,9 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     now: ({ sentinel }, screen) => ({
       'it is in TILT':
         runs(screen, sentinel) && lastNote(screen, sentinel, '+tilt', '-tilt', 'restarted')?.type === '+tilt',
+      'it was frozen, or a command held it up or changed its limit':
+        lastNote(screen, sentinel, 'frozen') !== undefined ||
+        screen.run.notes.some(({ type }) => type === 'command' || type === 'typed'),
     }),
   },
   returning: {

@@ -123,8 +123,8 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     line: `${writes(false, readable)} Clients ask the sentinels, and those cannot replace ${master}.`,
   }),
   tilt: ({ sentinel }) => ({
-    headline: `${sentinel} does not trust its clock`,
-    line: 'For now it watches, but starts no failover (TILT).',
+    headline: `${sentinel} is in TILT mode`,
+    line: 'It paused too long between two checks. For now it starts no failover.',
   }),
   returning: ({ node, master, how, atRisk: open }) => ({
     headline:

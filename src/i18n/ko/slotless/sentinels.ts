@@ -130,7 +130,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   }),
   tilt: ({ sentinel }) => ({
     headline: `${josa(sentinel, '이/가')} TILT 모드로 들어갔습니다`,
-    line: '시스템 시간이 비정상이어서 당분간 페일오버를 시작하지 않습니다.',
+    line: '점검 사이에 너무 오래 멈춰 있어 당분간 페일오버를 시작하지 않습니다.',
   }),
   returning: ({ node, master, how, atRisk: open }) => ({
     headline: `${josa(node, '이/가')} ${how === 'back' ? '복귀했습니다' : how === 'byHand' ? '센티널을 거치지 않고 승격됐습니다' : '아직 자신을 마스터로 인식합니다'}`,
