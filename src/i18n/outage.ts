@@ -10,7 +10,7 @@ export interface Outage {
   readonly cause: OutageCause;
   /** Where requests fail. Empty if that is no process. */
   readonly node: string;
-  /** The number of other servers that the same client cannot reach. */
+  /** The number of other servers that the same client needs and cannot reach. */
   readonly alsoUnreachable?: number;
   /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
   readonly fails: 'both' | 'writes' | 'reads' | 'none';

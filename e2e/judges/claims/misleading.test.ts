@@ -65,6 +65,7 @@ test.each<[english: string, korean: string, lines: string]>([
     '점검 사이에 너무 오래 멈춰',
     `${watched}; freeze s1; run for=3s; thaw s1; run for=1s`,
   ],
+  ['cannot reach three servers that it needs', '요청을 보낼 서버 3대', `${cluster}; cut w1 | *; run for=1s`],
 ])('%s', (english, korean, lines) => {
   const screen = screenAfter(lines);
   const said = [lines.startsWith('cluster') ? clusterJudge : slotlessJudge, labels].flatMap((judge) =>

@@ -47,7 +47,7 @@ const causes: OutageTexts = {
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
   unreachable: ({ node, alsoUnreachable: more }) => [
-    `클라이언트가 ${josa(more ? `서버 ${more + 1}대` : node, '과/와')} 통신할 수 없습니다`,
+    `클라이언트가 ${josa(more ? `요청을 보낼 서버 ${more + 1}대` : node, '과/와')} 통신할 수 없습니다`,
     '그 사이의 네트워크가 끊겼습니다.',
   ],
   retransmission: ({ node }) => [

@@ -63,6 +63,10 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
   dead: ({ node, away }, screen) => endedAs(screen, node, away),
   frozen: ({ node }, screen) => endedAs(screen, node, 'frozen'),
   unreachable({ node, alsoUnreachable = 0 }, screen) {
+    const needed = serviceOf(screen)
+      .flatMap(({ blocker, readBlocker }) => [blocker, readBlocker])
+      .flatMap((one) => (one?.cause === 'unreachable' ? [one.node] : []));
+    if (new Set(needed).size <= alsoUnreachable) return false;
     const { processes } = stateOf(screen);
     const clients = processes.filter(({ kind }) => kind === 'client' || kind === 'workload');
     // The assumed client of a world without clients is no process.
