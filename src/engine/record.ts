@@ -84,6 +84,8 @@ export interface NoteContext {
   readonly undeleted?: string;
   /** The number of a full copy among those that have begun in a row. */
   readonly attempt?: number;
+  /** The number of acknowledged writes that were lost before this one. */
+  readonly lostBefore?: number;
   /** The owner of a slot until now. */
   readonly previousOwner?: string;
   /** redis-cli --cluster is at work. */

@@ -182,7 +182,13 @@ export type ChapterSummary =
       readonly attempts: number;
       readonly drops: number;
     }
-  | { readonly type: 'lost'; readonly reasons: readonly LossReason[] }
+  /** `writes` counts up to the next such chapter, and is 0 while unknown. `before` were lost earlier in the run. */
+  | {
+      readonly type: 'lost';
+      readonly reasons: readonly LossReason[];
+      readonly before: number;
+      readonly writes: number;
+    }
   | {
       readonly type: 'moved';
       readonly from: readonly string[];

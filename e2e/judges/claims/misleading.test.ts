@@ -4,6 +4,7 @@ import type { Instant } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { nextOffers } from '../../../src/scene/offers/next';
+import { chapterJudge } from './chapters';
 import { clusterJudge } from './cluster';
 import { labels } from './labels';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
@@ -131,4 +132,19 @@ test.each([
 test('sentinels that cannot collect votes are not called cut off: they may have new addresses', () => {
   const { title } = ko.chapters.never.sentinelsApart({ why: 'sentinelsApart', node: 'n1', have: 1, need: 2 });
   expect(title).not.toContain('단절');
+});
+
+test('the chapters on lost writes add up to the counter', () => {
+  const crash = 'kill n1; run for=1s; restart n1; run for=2s';
+  const screen = screenAfter(`standalone rate=10 reads=0% keys=1000 seed=7; run for=2s; ${crash}; ${crash}`);
+  const said = chapterJudge.statements(screen).filter(({ kind }) => kind === 'lost');
+  const texts = said.map((each) => each.text(en));
+  expect(texts).toEqual([
+    expect.stringMatching(/^\d+ acknowledged writes are lost/),
+    expect.stringMatching(/^\d+ more acknowledged writes are lost/),
+  ]);
+  const [first = 0, second = 0] = texts.map((text) => Number.parseInt(text, 10));
+  expect(first + second).toBe(screen.run.simulation.survey().totals.writesLost);
+  expect(said[1]?.text(ko)).toContain(`쓰기 ${second}개`);
+  expect(said.flatMap((each) => each.check() ?? [])).toEqual([]);
 });

@@ -23,7 +23,7 @@ import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import type { TerminalState } from '../terminal/state';
 import { isOperating } from '../actions/operator';
-import { copyLoopsOf, monitorOf, pastOf } from './observers';
+import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
 import { strandedSlots } from './stranded';
 
@@ -189,6 +189,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const cluster = clusterOf(run, note);
     return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
   },
+  writeLost: (run) => ({ lostBefore: ledgerOf(run).lost - 1 }),
   promoted: promotion,
   becameMaster: promotion,
   demoted: demotion,

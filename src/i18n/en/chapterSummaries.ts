@@ -322,7 +322,11 @@ export const summaries: ChapterTexts['summaries'] = {
       ),
   },
   lost: {
-    title: () => 'Acknowledged writes are lost',
+    title({ writes, before }) {
+      if (writes === 0) return 'Acknowledged writes are lost';
+      const write = `${before > 0 ? 'more ' : ''}acknowledged write`;
+      return `${count(writes, `${write} is`, `${write}s are`)} lost`;
+    },
     line: ({ reasons }) => whyLost(reasons),
   },
   moved: {

@@ -291,7 +291,8 @@ export const summaries: ChapterTexts['summaries'] = {
       ),
   },
   lost: {
-    title: () => 'OK를 받고도 유실된 쓰기',
+    title: ({ writes, before }) =>
+      `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
     line: ({ reasons }) => whyLost(reasons),
   },
   moved: {

@@ -1,8 +1,9 @@
 // The judge of the story's chapters. A chapter tells its own time, so it is checked when it appears and whenever its words change.
 import { create } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
+import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
-import { chaptersOf, withConditions } from '../../../../src/scene/story/chapters';
+import { chaptersOf, withConditions, withLosses } from '../../../../src/scene/story/chapters';
 import type { Chapter } from '../../../../src/scene/story/chapters';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
 import type { RandomRun } from '../../randomRun';
@@ -81,6 +82,22 @@ function isRepeated(at: Evidence): boolean {
   return previous?.summary.type === 'lost' && previous.at === at.chapter.at;
 }
 
+/** Among all notes of the run, so many tell of a lost write before the chapter, and so many from it to the next. */
+function isCounted(at: Evidence): boolean {
+  const { summary, notes } = at.chapter;
+  if (summary.type !== 'lost') return true;
+  const from = notes[0]?.n ?? 0;
+  const starts = chaptersOn(at).flatMap((each) =>
+    each.summary.type === 'lost' ? (each.notes[0]?.n ?? []) : [],
+  );
+  const until = starts.find((n) => n > from) ?? Infinity;
+  const losses = notesOf(at, 'writeLost');
+  return (
+    summary.before === losses.filter(({ n }) => n < from).length &&
+    summary.writes === losses.filter(({ n }) => n >= from && n < until).length
+  );
+}
+
 /** The compiler cannot follow that each kind meets its own claim. */
 export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSummary): string | null {
   const claim = claims[chapter.summary.type] as Claim<SummaryType>;
@@ -89,6 +106,7 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
     ...(claim(chapter.summary, at, before) as Clauses),
     'that happened at its time': isOnTime(at),
     'it does not repeat the chapter before it': !isRepeated(at),
+    'so many writes were lost': isCounted(at),
     'it stands after its cause': before === undefined || !precedesFault(at),
   });
 }
@@ -96,11 +114,11 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
 /** As on the page, chapters are made again only when a note has come. */
 const noted = new WeakMap<object, readonly Chapter[]>();
 
-export function chaptersOn({ look }: Screen): readonly Chapter[] {
+export function chaptersOn({ look, run }: Screen): readonly Chapter[] {
   const last = look.notes.at(-1) ?? look;
   const chapters = noted.get(last) ?? chaptersOf(look.notes, look.run);
   noted.set(last, chapters);
-  return withConditions(chapters, look.nodes);
+  return withConditions(withLosses(chapters, ledgerOf(run.simulation.state).lost), look.nodes);
 }
 
 /** What each chapter of a run said when it was last checked. */

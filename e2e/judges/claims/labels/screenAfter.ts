@@ -18,7 +18,7 @@ export function screenAfter(lines: string): Screen {
             notes.push(heard);
             listener.note?.(heard);
           }
-          return (made[0] = create(config, seed, { listener: { note } }));
+          return (made[0] = create(config, seed, { listener: { note, withContext: true } }));
         },
       });
   if (isMistake(done)) throw new Error(describeMistake(done));

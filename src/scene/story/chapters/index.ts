@@ -22,6 +22,17 @@ export function chaptersOf(notes: readonly Note[], { preset }: Pick<RunInfo, 'pr
   return chapters.toSorted(byTime);
 }
 
+/** The page gets only the first notes of a loss. So a chapter counts up to the next one, and the last up to the counter. */
+export function withLosses(chapters: readonly Chapter[], writesLost: number): readonly Chapter[] {
+  const starts = chapters.flatMap(({ summary }) => (summary.type === 'lost' ? summary.before : []));
+  return chapters.map((chapter) => {
+    const { summary } = chapter;
+    if (summary.type !== 'lost') return chapter;
+    const end = starts.find((start) => start > summary.before) ?? writesLost;
+    return { ...chapter, summary: { ...summary, writes: Math.max(0, end - summary.before) } };
+  });
+}
+
 export function withConditions(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
   // A process that is ending is busy, too, but its end has been told.
   const isEnding = (name: string, from: number): boolean =>

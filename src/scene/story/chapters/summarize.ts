@@ -148,7 +148,7 @@ const summarizers: Summarizers<NotedType> = {
     const reasons = notes.map(({ why, process, by }) =>
       why === 'unreplicated' && process !== by ? 'memoryOnly' : why,
     );
-    return { reasons: [...new Set(reasons)] };
+    return { reasons: [...new Set(reasons)], before: notes[0]?.context?.lostBefore ?? 0, writes: 0 };
   },
   added: ({ about }) => ({ node: about }),
   joined: ({ about }) => ({ node: about }),

@@ -1,7 +1,7 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
-import { useRunState } from '../../ui/runStores';
-import { chaptersOf, withConditions } from '../../../scene/story/chapters';
+import { useRunLive, useRunState } from '../../ui/runStores';
+import { chaptersOf, withConditions, withLosses } from '../../../scene/story/chapters';
 import type { Chapter } from '../../../scene/story/chapters';
 import { comingOf } from '../../../scene/story/chapters/ahead';
 import type { Coming, Now } from '../../../scene/story/chapters/ahead';
@@ -14,7 +14,9 @@ export function useChapters(): readonly Chapter[] {
   const notes = useRunState((state) => state.notes);
   const nodes = useRunState((state) => state.nodes);
   const noted = useMemo(() => (run ? chaptersOf(notes, run) : []), [notes, run]);
-  return useMemo(() => withConditions(noted, nodes), [noted, nodes]);
+  const writesLost = useRunLive(({ totals }) => totals.writesLost);
+  const counted = useMemo(() => withLosses(noted, writesLost), [noted, writesLost]);
+  return useMemo(() => withConditions(counted, nodes), [counted, nodes]);
 }
 
 function useNow(): Now | null {
