@@ -67,6 +67,11 @@ test.each<[english: string, korean: string, lines: string]>([
     `${watched}; freeze s1; run for=3s; thaw s1; run for=1s`,
   ],
   ['cannot reach three servers that it needs', '요청을 보낼 서버 3대', `${cluster}; cut w1 | *; run for=1s`],
+  [
+    's1: says: n1, n2, n3 down',
+    'n1, n2, n3 다운으로 판단',
+    `${watched}; kill n2; kill n1; kill n3; run for=2.9s`,
+  ],
 ])('%s', (english, korean, lines) => {
   const screen = screenAfter(lines);
   const said = [lines.startsWith('cluster') ? clusterJudge : slotlessJudge, labels].flatMap((judge) =>

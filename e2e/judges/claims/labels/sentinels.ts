@@ -35,8 +35,8 @@ export const watchKinds: { readonly [Kind in WatchKind]: Claim<SentinelView, Wat
   tilt: ({ name }, truth) => ({ 'it is in TILT': truth.sentinel(name).tilt }),
   says: (said, truth) => ({
     ...watches(said, truth),
-    'it names who is down': [en, ko].every(({ slotless }) =>
-      said.node.verdicts.some(({ about }) =>
+    'it names all that are down': [en, ko].every(({ slotless }) =>
+      said.node.verdicts.every(({ about }) =>
         slotless.stage.sentinel?.state(said.node, said.status)[0]?.includes(about),
       ),
     ),

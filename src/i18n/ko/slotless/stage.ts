@@ -29,12 +29,18 @@ const inWords = (
     .filter(Boolean)
     .join(', ');
 
-/** Of those whom it holds down the master matters. */
+/** The master comes first. A short form counts those that it does not name. */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  return others.length < verdicts.length
-    ? [`${follows} 다운으로 판단`, `${follows} 다운`, '마스터 다운']
-    : [`${others.join(', ')} 다운으로 판단`, '다운 판단'];
+  if (others.length === verdicts.length) return [`${others.join(', ')} 다운으로 판단`, '다운 판단'];
+  if (others.length === 0) return [`${follows} 다운으로 판단`, `${follows} 다운`, '마스터 다운'];
+  const all = [follows, ...others].join(', ');
+  return [
+    `${all} 다운으로 판단`,
+    `${all} 다운`,
+    `${follows} 외 ${others.length}대 다운`,
+    `${verdicts.length}대 다운`,
+  ];
 }
 
 const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
