@@ -122,7 +122,7 @@ interface OfServers {
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
   readonly copying: About & { readonly master: string };
   /** `master` goes on with `left` running replicas. Those in `behind` get no new writes. */
-  readonly serverAway: {
+  readonly serverAway: Cost & {
     readonly nodes: readonly string[];
     readonly areReplicas: boolean;
     readonly away: Away;

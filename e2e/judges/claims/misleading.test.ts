@@ -13,6 +13,8 @@ import { slotlessJudge } from './slotless';
 
 const password = (replica: string): string =>
   `node n1 CONFIG SET requirepass x; kill ${replica}; run for=1s; restart ${replica}; run for=5s`;
+const onDisk =
+  'replication replicas=2 appendonly=yes rate=10 reads=50% seed=7; run until=2s; cut n1 | n2 n3; run for=3s; kill n1; run for=1s; node n2 REPLICAOF NO ONE; run for=1s; repoint n2; run for=2s';
 const suggested = (lines: string): string[] =>
   nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
 
@@ -71,6 +73,12 @@ test.each<[english: string, korean: string, lines: string]>([
     's1: says: n1, n2, n3 down',
     'n1, n2, n3 다운으로 판단',
     `${watched}; kill n2; kill n1; kill n3; run for=2.9s`,
+  ],
+  ['n3 does not follow it yet. 14 acknowledged writes are at risk.', '14개가 유실될 수', onDisk],
+  [
+    'n2 goes on without a replica. 14 acknowledged writes are at risk.',
+    '14개가 유실될 수',
+    `${onDisk}; kill n3; run for=1s`,
   ],
 ])('%s', (english, korean, lines) => {
   const screen = screenAfter(lines);

@@ -23,6 +23,7 @@ const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   doubts,
   wrongPasswordOf,
   aftermath,
+  awayWithRisk,
   sentinelTrouble,
   serverAway,
   cutLine,
@@ -158,8 +159,14 @@ function serverAway(group: Group): SlotlessSituation | null {
       master: master.name,
       left: replicas.length,
       behind: detached(group, isFed),
+      ...costOf(group),
     }
   );
+}
+
+/** Writes that only a stopped server may have matter more than a missing sentinel. */
+function awayWithRisk(group: Group): SlotlessSituation | null {
+  return group.atRisk > 0 ? serverAway(group) : null;
 }
 
 function replication(group: Group): SlotlessSituation | null {

@@ -1,11 +1,13 @@
 // The judge of headlines and quiet lines in worlds without a cluster.
-import type { Said, SlotlessSituation } from '../../../../src/i18n';
+import { catalogue as en } from '../../../../src/i18n/en';
+import type { Catalogue, Said, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/scene/story/slotlessSituation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { sentinelClaims } from './sentinels';
 import { serverClaims } from './servers';
+import { runs, serversIn } from './truth';
 import type { Claim, Claims } from './truth';
 
 const claims: Claims<SlotlessSituation> = { ...serverClaims, ...sentinelClaims };
@@ -26,6 +28,16 @@ const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'ignored',
 ] as const);
 
+/** These sound as if the data were safe. They must tell of writes at risk while a server is away. */
+const calming: ReadonlySet<SlotlessSituation['type']> = new Set([
+  'promoted',
+  'follows',
+  'back',
+  'serverAway',
+  'sentinelAway',
+  'tilt',
+] as const);
+
 /** A forecast holds if no person does anything more. It is checked at the first screen after their command has arrived. */
 function isCommandUnderWay({ run: { timeline, simulation } }: Screen): boolean {
   const sent = timeline.findLast(({ action }) => action.type === 'command');
@@ -38,16 +50,22 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
     alarming.has(said.type) ||
     ('wanted' in said && said.wanted) ||
     (said.type === 'promoted' && said.ongoing);
+  function text({ slotless }: Catalogue): string {
+    const { headline, line } = (slotless.situations[said.type] as (of: SlotlessSituation) => Said)(said);
+    return `${headline} / ${line}`;
+  }
   return {
     kind: said.type,
-    text({ slotless }) {
-      const { headline, line } = (slotless.situations[said.type] as (of: SlotlessSituation) => Said)(said);
-      return `${headline} / ${line}`;
-    },
+    text,
     check: () =>
       firstFalse({
         ...claim.now(said, screen),
         'clients are served': isAlarm || isAllServed(screen),
+        'it does not hide writes at risk':
+          screen.look.atRisk === 0 ||
+          !calming.has(said.type) ||
+          serversIn(screen).every((name) => runs(screen, name)) ||
+          /at risk|more may be/.test(text(en)),
         'it says whether reads fail':
           !('readable' in said) ||
           said.readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),

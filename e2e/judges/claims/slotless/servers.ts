@@ -198,7 +198,8 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   serverAway: {
-    now: ({ nodes, areReplicas, away, master, left, behind }, screen) => ({
+    now: ({ nodes, areReplicas, away, master, left, behind, ...cost }, screen) => ({
+      ...costClauses(cost, screen),
       'they went away like that': nodes.every((name) => endedAs(screen, name, away)),
       'they were replicas': !areReplicas || nodes.every((name) => wasReplica(screen, name)),
       'the master goes on': isMaster(screen, master),

@@ -1,4 +1,5 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
+import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { count } from '../format';
 import { outage } from '../outages';
@@ -30,6 +31,9 @@ const keeping: Readonly<Record<Keeps, string>> = {
   aof: 'Its append-only file survives a crash; a power cut can take the last second.',
   aofAlways: 'Its append-only file keeps every write.',
 };
+
+const withLoss = (line: string, cost: Cost): string =>
+  cost.lost + cost.atRisk > 0 ? `${line} ${lossOf(cost)}` : line;
 
 const STEADY = 'Clients could write all the time.';
 
@@ -84,7 +88,7 @@ export const situations: SlotlessSituationTexts = {
     headline: `${node} is the new master`,
     line:
       others.length > 0
-        ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. REPLICAOF changes that.`
+        ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. ${cost.lost + cost.atRisk > 0 ? lossOf(cost) : 'REPLICAOF changes that.'}`
         : costOf(cost, STEADY),
   }),
   follows: ({ node, master, linked, ...cost }) => ({
@@ -112,12 +116,14 @@ export const situations: SlotlessSituationTexts = {
     headline: `${node} copies all data from ${master}`,
     line: 'When it is done, it follows write by write.',
   }),
-  serverAway: ({ nodes, areReplicas, away, master, left, behind }) => ({
+  serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away, 'servers'),
-    line:
+    line: withLoss(
       behind.length > 0
         ? `${does(behind, 'gets', 'get', 'replicas')} no new writes from ${master}.`
         : `${master} goes on ${left === 0 ? 'without a replica' : `with ${some(left, 'replica', 'replicas')}`}.`,
+      cost,
+    ),
   }),
   spare: ({ node }) => ({
     headline: `${node} is a new, separate server`,

@@ -1,4 +1,5 @@
 // What is going on in a world without slots, in Korean: a short sentence, and a quieter line below it.
+import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { josa } from '../../josa';
 import { number } from '../format';
@@ -27,6 +28,9 @@ const keeping: Readonly<Record<Keeps, string>> = {
   aof: '비정상 종료돼도 모든 쓰기가 AOF에 남습니다. 전원이 끊기면 마지막 1초의 쓰기가 유실될 수 있습니다.',
   aofAlways: '비정상 종료돼도 모든 쓰기가 AOF에 남습니다.',
 };
+
+const withLoss = (line: string, cost: Cost): string =>
+  cost.lost + cost.atRisk > 0 ? `${line} ${lossOf(cost)}` : line;
 
 const STEADY = '쓰기는 중단되지 않았습니다.';
 
@@ -82,7 +86,7 @@ export const situations: SlotlessSituationTexts = {
     headline: `${josa(node, '이/가')} 새 마스터가 됐습니다`,
     line:
       others.length > 0
-        ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. REPLICAOF 명령으로 연결합니다.`
+        ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. ${cost.lost + cost.atRisk > 0 ? lossOf(cost) : 'REPLICAOF 명령으로 연결합니다.'}`
         : costOf(cost, STEADY),
   }),
   follows: ({ node, master, linked, ...cost }) => ({
@@ -110,12 +114,14 @@ export const situations: SlotlessSituationTexts = {
     headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
     line: '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
   }),
-  serverAway: ({ nodes, areReplicas, away, master, left, behind }) => ({
+  serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away),
-    line:
+    line: withLoss(
       behind.length > 0
         ? `${josa(names(behind, '레플리카'), '이/가')} ${master}의 새 쓰기를 받지 못합니다.`
         : `${josa(master, '은/는')} ${left === 0 ? '레플리카 없이' : `레플리카 ${number(left)}대와`} 계속 동작합니다.`,
+      cost,
+    ),
   }),
   spare: ({ node }) => ({
     headline: `${josa(node, '이/가')} 별도 서버로 추가됐습니다`,
