@@ -61,6 +61,8 @@ export interface DetailsTexts {
     readonly waitsUntil: (clock: string, rank: number) => string;
     readonly votes: (votes: number, needed: number, epoch: number) => string;
     readonly behind: (seconds: string) => string;
+    /** In place of the seconds, while its master is dead. */
+    readonly lacksWrites: string;
     readonly bytes: (bytes: string) => string;
   };
   readonly table: { readonly caption: string; readonly name: string };

@@ -57,6 +57,7 @@ export const details: DetailsTexts = {
     votes: (votes, needed, epoch) => `${votes} of ${needed} votes in epoch ${epoch}`,
     bytes: (bytes) => `${bytes} B`,
     behind: (seconds) => `${seconds} s`,
+    lacksWrites: 'lacks writes',
   },
   table: { caption: 'All nodes in the picture', name: 'Node' },
   all: 'All nodes',

@@ -57,6 +57,7 @@ export const details: DetailsTexts = {
     waitsUntil: (clock, rank) => `순위 ${rank}, ${clock}에 투표 요청 예정`,
     votes: (votes, needed, epoch) => `에포크 ${epoch} 선거, ${needed}표 중 ${votes}표`,
     behind: (seconds) => `${seconds}초`,
+    lacksWrites: '쓰기 누락',
     bytes: (bytes) => `${bytes} B`,
   },
   table: { caption: '화면에 표시된 모든 노드', name: '노드' },

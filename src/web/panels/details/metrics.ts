@@ -15,7 +15,18 @@ const lagIn = ({ metrics }: Latest, { index }: NodeView): number =>
 const behindIn = ({ metrics }: Latest, { index }: NodeView): number =>
   metrics[index * METRIC_STRIDE + 4] ?? Number.NaN;
 
-/** How far it is behind, in bytes and in time. */
+/** Whether the master at the head of its chain is dead. Replicas may follow each other in a circle. */
+function hasDeadMaster({ nodes }: Latest, node: NodeView): boolean {
+  const chain = new Set([node]);
+  for (const each of chain) {
+    if (each.role !== 'replica') return each.process === 'dead';
+    const above = nodes.find(({ name }) => name === each.master);
+    if (above) chain.add(above);
+  }
+  return false;
+}
+
+/** How far it is behind, in bytes and in time. Under a dead master the time is left out: what it lacks only gets older. */
 export function lagText(
   { number }: Catalogue,
   facts: DetailsTexts['facts'],
@@ -24,6 +35,7 @@ export function lagText(
 ): string {
   const bytes = lagIn(latest, node);
   const behind = behindIn(latest, node);
+  if (behind > 0 && hasDeadMaster(latest, node)) return facts.lacksWrites;
   const parts = [
     ...(Number.isNaN(bytes) ? [] : [facts.bytes(number(bytes))]),
     ...(Number.isNaN(behind) ? [] : [facts.behind(tenths(behind))]),
