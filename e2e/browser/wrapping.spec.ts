@@ -49,6 +49,21 @@ test('two worlds on a phone show their whole sentences', async ({ page }) => {
   expect(Math.max(...hidden)).toBeLessThan(4);
 });
 
+test('two worlds on a phone show their whole names, and no answer covers a ring', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=partition&compare=guarded&t=9s&autoplay=no');
+  await expect(page.locator('.other-pane')).toContainText('GET');
+  const hidden = await page
+    .locator('.world-name')
+    .evaluateAll((all) =>
+      all.flatMap((each) => [each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight]),
+    );
+  expect.soft(Math.max(...hidden)).toBeLessThan(2);
+  await expect(page.locator('.hs-pill')).toHaveCount(0);
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await expect(page.locator('.hs-pill')).toHaveCount(2);
+});
+
 test('two worlds on a laptop both have labels', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');

@@ -48,6 +48,10 @@ function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: Geome
 const places = 12;
 /** So much over the edge cannot be seen, px. */
 const overEdge = 6;
+/** The gap between the pill and the client, px. */
+const clearance = 5;
+
+const heightOf = (lines: number, { mono }: TypeScale): number => mono * (0.85 + 1.3 * lines);
 
 interface Spot {
   readonly at: Point;
@@ -71,7 +75,7 @@ function spotFor(ray: RayShape, width: number, height: number, { layout, type }:
       y: geometry.y + (row * ringInner) / places,
     };
     const box = boxOf(at, width, height);
-    if (touchesCircle(box, { ...geometry, r: client + 5 })) continue;
+    if (touchesCircle(box, { ...geometry, r: client + clearance })) continue;
     const outside = outsideOf(box, geometry);
     const cost =
       awayFrom(ray, at) +
@@ -86,12 +90,15 @@ function spotFor(ray: RayShape, width: number, height: number, { layout, type }:
 
 export function pillOf(hop: Hop, ray: RayShape & Pick<PillShape, 'tone'>, drawn: Drawn): PillShape | null {
   const { layout, type, measure } = drawn;
-  const widest = layout.geometry.ringInner * 1.4;
+  const { ringInner, client } = layout.geometry;
+  // In so small a ring one line would cover the slots. The ray still has the answer's colour.
+  if (ringInner - client < heightOf(1, type) + clearance) return null;
+  const widest = ringInner * 1.4;
   let pill: PillShape | null = null;
   for (const wording of wordingsOf(hop)) {
     const lines = wording.map((line) => shortened(line, widest, 'mono', type.mono, measure));
     const width = Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono * 1.9;
-    const height = type.mono * (0.85 + 1.3 * lines.length);
+    const height = heightOf(lines.length, type);
     const spot = spotFor(ray, width, height, drawn);
     if (spot) pill = { key: ray.key, tone: ray.tone, lines, ...spot.at, width, height };
     if (spot && spot.outside <= overEdge && lines.join() === wording.join()) break;
