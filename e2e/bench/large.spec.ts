@@ -1,17 +1,20 @@
-// What large worlds cost the page: its frames while hundreds of masters vote, and the first picture of a thousand nodes.
+// What large worlds cost the page: its frames while hundreds of masters vote, and while the rows of a pasted cluster are
+// simulated; and the first picture of a thousand nodes.
 import type { Page } from '@playwright/test';
 import { create, parseConfig } from '../../src/engine';
 import type { Config } from '../../src/engine';
 import type { Instant, Note, TimedAction } from '../../src/engine/record';
+import { clusterNodes } from '../../src/node/cli/bench/audit';
 import { printLink } from '../../src/runs/share/codec';
 import { RULES } from '../../src/runs/share/rules';
-import { expect, openPage, test } from '../browser/fixtures';
+import { expect, node, openPage, test } from '../browser/fixtures';
 import { quantile, report } from './measuring';
 
 const SEED = 7;
 const KILLED_AT = 2_000_000 as Instant;
 const FRAMES = 240;
 const STARTS = 3;
+const ROWS_MS = 20_000;
 
 const timeline: readonly TimedAction[] = [{ at: KILLED_AT, action: { type: 'kill', id: 'n1' } }];
 
@@ -69,6 +72,50 @@ test('frames while 150 masters elect a new one', async ({ page }) => {
   report('election-300-nodes-frame-median', quantile(times, 0.5), 'ms');
   report('election-300-nodes-frame-p95', quantile(times, 0.95), 'ms');
   await expect(page.locator('.headline')).toContainText(/vote|asks/);
+});
+
+/** The times between frames for that long, and the longest task. The browser reports only tasks above 50 ms. */
+const framesFor = (page: Page, ms: number) =>
+  page.evaluate(async (wanted) => {
+    const tasks: number[] = [];
+    const observer = new PerformanceObserver((list) =>
+      tasks.push(...list.getEntries().map((one) => one.duration)),
+    );
+    observer.observe({ type: 'longtask' });
+    const frame = () => new Promise<number>((done) => void requestAnimationFrame(done));
+    const times: number[] = [];
+    const first = await frame();
+    for (let last = first; last - first < wanted;) {
+      const now = await frame();
+      times.push(now - last);
+      last = now;
+    }
+    observer.disconnect();
+    return { times, longestTask: Math.max(0, ...tasks) };
+  }, ms);
+
+test('frames while the rows of 120 pasted servers are simulated', async ({ page }) => {
+  await openPage(page, '');
+  await page.getByRole('button', { name: 'Your cluster', exact: true }).click();
+  await page.getByRole('textbox').fill(clusterNodes(60));
+  await page.getByRole('button', { name: 'Show my cluster' }).click();
+  const running = page.locator('.yours-progress[data-running="true"]');
+  await expect(running).toBeVisible();
+  await expect(node(page, 'cache-119')).toBeAttached();
+  const work = await workOf(page);
+  const before = await work();
+  const { times, longestTask } = await framesFor(page, ROWS_MS);
+  report('rows-120-servers-work-a-frame', ((await work()) - before) / times.length, 'ms');
+  report(
+    'rows-120-servers-frames',
+    (1000 * times.length) / times.reduce((sum, ms) => sum + ms, 0),
+    'a second',
+  );
+  report('rows-120-servers-frame-p95', quantile(times, 0.95), 'ms');
+  report('rows-120-servers-longest-frame', Math.max(...times), 'ms');
+  report('rows-120-servers-longest-task', longestTask, 'ms');
+  await expect(running).toBeVisible();
+  await expect(page.locator('.yours-losses')).toContainText(/\d runs?/);
 });
 
 test('the first picture of a thousand nodes', async ({ page }) => {

@@ -11,7 +11,7 @@ import type { Report } from './measure';
 const SLOTS = 16_384;
 
 /** CLUSTER NODES of masters in three zones, each with a replica in the next zone. */
-function clusterNodes(masters: number): string {
+export function clusterNodes(masters: number): string {
   const id = (index: number): string => (index + 1).toString(16).padStart(40, '0');
   const first = (shard: number): number => Math.floor((shard * SLOTS) / masters);
   return Array.from({ length: 2 * masters }, (_, index) => {
