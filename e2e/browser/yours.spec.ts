@@ -37,6 +37,17 @@ async function saved(page: Page, name: string): Promise<string> {
 
 const STAYS_DOWN = 'If zone a fails, your cluster stays down';
 
+test('playing on from the verdict says what is not simulated', async ({ page }) => {
+  await paste(page, `${nodes}\n10.0.1.1:6379> info\nrole:master\nconnected_slaves:1\nloading:1`);
+  const notice = page.locator('.notice').filter({ hasText: 'leaves out the LOADING errors of cache-0' });
+  await expect(page.locator('.headline')).toContainText('down now');
+  await expect(notice).toHaveCount(0);
+  await page.locator('.play').click();
+  await expect(notice).toBeVisible();
+  await press(page, 'Back to the verdict');
+  await expect(notice).toHaveCount(0);
+});
+
 test('the verdict stands still on the stage until one watches the loss, and comes back', async ({ page }) => {
   await paste(page, nodes);
   await expect(page.locator('.headline')).toHaveText(STAYS_DOWN);

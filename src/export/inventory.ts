@@ -13,7 +13,7 @@ export const inventoryOf = (model: Model): Pick<ReportData, 'servers' | 'setting
   settings: [...settingsOf(model), ...watchSettings(model.config)],
 });
 
-function processesOf({ config, topology, dead }: Model): readonly ReportServer[] {
+function processesOf({ config, topology, stopped }: Model): readonly ReportServer[] {
   const pasted = new Map<string, { readonly ip: string; readonly port: number }>([
     ...topology.servers.map((server) => [server.name, server] as const),
     ...topology.sentinels.map((sentinel, index) => [`s${index + 1}`, sentinel] as const),
@@ -24,7 +24,7 @@ function processesOf({ config, topology, dead }: Model): readonly ReportServer[]
       name,
       zone: zone ?? '',
       host: host ?? '',
-      isDead: dead.includes(name),
+      isDead: stopped.includes(name),
       role: isSentinelName(name) ? 'sentinel' : master === null ? 'master' : 'replica',
       master: master ?? '',
       address: ip && `${ip.includes(':') ? `[${ip}]` : ip}:${port}`,

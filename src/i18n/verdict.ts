@@ -2,7 +2,7 @@
 // The page, the report and `hashslot audit` say the same ones.
 import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
-import type { Assumption, Audit, Fault, Loss, Model, NoModel, Verdict } from '../analysis/audit';
+import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, Verdict } from '../analysis/audit';
 import type { End, LossResult, RestartResult } from '../analysis/study/result';
 import type { Summary } from '../analysis/study/summary';
 import type { Topology, IgnoredFact } from '../analysis/topology';
@@ -23,6 +23,8 @@ export interface VerdictTexts {
   readonly unplaced: (audit: Audit) => string;
   /** What a person can do about the present state. '' if it serves. */
   readonly remedyNow: (audit: Audit) => string;
+  /** One sentence for a person who plays on from the verdict. */
+  readonly unsimulated: (facts: readonly Unsimulated[]) => string;
   /** By the rules of Redis 7.0. */
   readonly rules: string;
   /** The first case of a loss, as a noun: zone a. */

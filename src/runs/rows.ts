@@ -75,7 +75,7 @@ function withTimeout(model: Model, ms: number): Model {
     ...server,
     parameters,
   }));
-  return { ...model, config: { ...model.config, servers, [setting]: ms } };
+  return { ...model, downAfters: new Map(), config: { ...model.config, servers, [setting]: ms } };
 }
 
 /** With the wait of `like`, a seed has its loss at the same instant in both, so that they can be watched side by side. */

@@ -50,7 +50,7 @@ export type AssumptionKey =
   | 'zones'
   /** `names` printed no settings, and get those of the others. */
   | 'same-settings'
-  /** The sentinels differ in quorum or down-after-milliseconds, and simulated ones have the same. */
+  /** The sentinels differ in quorum or down-after-milliseconds, and one whose own is unknown has the highest. */
   | 'same-sentinels'
   /** The format leaves out servers that are down. There are no others, and the slots and masters of `names` are inferred. */
   | 'unlisted'

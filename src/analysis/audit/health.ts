@@ -13,6 +13,8 @@ type Names = readonly string[];
 
 export interface Health extends SentinelHealth {
   /** Servers and sentinels that do not run. */
+  readonly stopped: Names;
+  /** What the rules count as lost: these, and the sentinels that run and do not vote. */
   readonly dead: Names;
   /** Those of them that are flagged `noaddr`: no node pings them, so none is ever marked as failed. */
   readonly noAddress: Names;
@@ -43,7 +45,8 @@ const hasAny = ({ read }: Topology, ...wanted: readonly SourceName[]): boolean =
 export function healthOf(topology: Topology, members: Members, gaps: Assumptions): Health {
   const { servers, deployment } = members;
   const abstaining = abstainingIn(members, gaps);
-  const dead = new Set([...deadIn(topology, members, gaps), ...abstaining]);
+  const stopped = [...deadIn(topology, members, gaps)];
+  const dead = new Set([...stopped, ...abstaining]);
   const stuck = stuckIn(members, dead, gaps, hasNoGoodReplica(topology));
   const runs = (name: string | null): boolean => name !== null && !dead.has(name);
   const replicas = servers.filter(({ name, master }) => runs(name) && master !== null);
@@ -56,6 +59,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const unsure = doubtful.filter((replica) => !tooOld.includes(replica));
   const guessed = unsure.filter((replica) => unlinked.includes(replica));
   return {
+    stopped,
     dead: [...dead],
     noAddress: namesOf(servers.filter(({ state }) => state === 'noaddr')),
     partition: topology.partition,

@@ -123,6 +123,7 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
   port: sentinel.port && hiding.port(sentinel.port, true),
   isDown: sentinel.isDown,
   quorum: sentinel.quorum,
+  downAfterMs: sentinel.downAfterMs,
   abstains: sentinel.abstains,
 });
 

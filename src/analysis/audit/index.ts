@@ -3,6 +3,8 @@ export { namesIn } from './assumptions';
 export type { Answers, Assumption, AssumptionKey, Input, WrongAnswer } from './assumptions';
 export { auditOf, verdictOf } from './audit';
 export type { Audit, Verdict } from './audit';
+export { damageOf, unsimulatedIn } from './damage';
+export type { Unsimulated } from './damage';
 export { hideNames } from './hideNames';
 export { judge, layoutOf, stops } from './judge';
 export type { Barrier, Layout, Ruling } from './judge';
@@ -12,7 +14,6 @@ export { modelOf } from './model';
 export type { Deployment, Model, NoModel } from './model';
 export {
   crashOf,
-  damageOf,
   faults,
   partitionOf,
   partitionsOf,

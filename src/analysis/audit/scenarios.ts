@@ -3,6 +3,7 @@
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
+import { damageOf, wait } from './damage';
 import { canTakeOver, directiveOf, judge, layoutOf, stops } from './judge';
 import type { Layout, Ruling } from './judge';
 import type { Model } from './model';
@@ -35,32 +36,12 @@ export const patienceOf = (config: Config): number =>
 export const partitionOf = (config: Config): number =>
   Math.max(20_000, (config.deployment === 'cluster' ? 6 : 2) * timeoutOf(config));
 
-const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 const shown = ({ deployment }: Config): string =>
   deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';
 
 /** The seed chooses the instant within a round of heartbeats, since the time to notice a loss depends on it. */
 const untilLoss = (config: Config): string =>
   `run for=3s..${3 + Math.min(10, Math.max(3, Math.ceil(timeoutOf(config) / 2000)))}s`;
-
-/** Brings a healthy world into the pasted state. `later` are dead, but left running here. */
-export function damageOf(
-  { config, dead, noAddress, unsynced, moves }: Model,
-  later: Names = [],
-): readonly string[] {
-  const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master;
-  return [
-    ...moves.flatMap(({ slot, from, to, isMigrating }) => [
-      `node ${to} CLUSTER SETSLOT ${slot} IMPORTING <${from}>`,
-      ...(isMigrating ? [`node ${from} CLUSTER SETSLOT ${slot} MIGRATING <${to}>`] : []),
-    ]),
-    ...unsynced.map((name) => `cut ${name} | ${masterOf(name)}`),
-    ...dead.filter((name) => !later.includes(name)).map((name) => `kill ${name}`),
-    // The others flag a node as `noaddr` when another id answers at its address.
-    ...noAddress.flatMap((name) => [`restart ${name} disk=no`, `node ${name} CLUSTER RESET HARD`]),
-    ...(noAddress.length > 0 ? [wait(500), ...noAddress.map((name) => `kill ${name}`)] : []),
-  ];
-}
 
 /** Above this, it takes many seconds to compute until all nodes have noticed. */
 const MOST_TO_SETTLE = 200;
@@ -88,8 +69,6 @@ function pendingIn(model: Model): Names {
   return now.rule === 'open' ? now.masters : [];
 }
 
-const runningOf = ({ dead }: Model, names: Names): Names => names.filter((name) => !dead.includes(name));
-
 /** A replica with all its writes is left, and none without them can take its place. */
 function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, lost: Names): boolean {
   const left = (replicas.get(master) ?? []).filter(
@@ -102,7 +81,7 @@ function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, 
 export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): Scenario {
   const { config, rate, lagMs } = model;
   const pending = pendingIn(model);
-  const lost = runningOf(model, names);
+  const lost = names.filter((name) => !model.stopped.includes(name));
   const layout = layoutOf(model);
   const ruling = judge(layout, names);
   const lagging = config.servers.filter(({ master }) => fault === 'power' && lost.includes(master ?? ''));

@@ -9,10 +9,12 @@ import type { Members } from './members';
 type Names = readonly string[];
 
 export interface SentinelHealth {
-  /** Sentinels that run and do not vote for this master. They count as dead. */
+  /** Sentinels that run and do not vote for this master. The rules count them as dead. */
   readonly abstaining: Names;
   /** By name, if the sentinels differ in it. One that has not printed its own has the highest. */
   readonly quorums: ReadonlyMap<string, number>;
+  /** down-after-milliseconds by name, if they differ in it. The others have the longest. */
+  readonly downAfters: ReadonlyMap<string, number>;
   /** The master runs, and the sentinels flag it as down. */
   readonly isUnreached: boolean;
   /** The master has been down for `ms`, and still none of these replicas, which could, has replaced it. */
@@ -49,6 +51,11 @@ export function sentinelHealthOf(
   return {
     quorums: new Map(
       highest === undefined ? [] : sentinels.map(({ quorum }, i) => [sentinelName(i), quorum ?? highest]),
+    ),
+    downAfters: new Map(
+      sentinels.flatMap(({ downAfterMs }, i) =>
+        downAfterMs === undefined ? [] : [[sentinelName(i), downAfterMs]],
+      ),
     ),
     isUnreached: watched?.isUnreached === true && !dead.has(master),
     overdue: dead.has(master) && ms > OVERDUE_MS && replicas.length > 0 ? { ms, replicas } : null,

@@ -208,7 +208,7 @@ function sentinelFields(
   const { watched } = topology;
   const { quorums: some = [], downAfterMs = [] } = watched?.differing ?? {};
   if (some.length > 1 || downAfterMs.length > 1) gaps.assume({ key: 'same-sentinels', value: '' });
-  // With the lowest quorum, a trial fails over wherever the rules allow it.
+  // The world has the lowest quorum. damage.ts gives the others their own.
   const [lowest] = [...quorums]
     .flatMap(([name, own]) => (dead.includes(name) ? [] : own))
     .toSorted((a, b) => a - b);

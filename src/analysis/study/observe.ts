@@ -129,7 +129,9 @@ function sentinelsAgree(simulation: Simulation): boolean {
   if (simulation.config.deployment !== 'sentinel') return true;
   const { nodes, sentinels } = simulation.survey();
   const [master, ...others] = nodes.filter(({ process, role }) => process === 'up' && role === 'master');
-  const isFollowed = sentinels.every(({ process, follows }) => process !== 'up' || follows === master?.name);
+  const isFollowed = sentinels.every(
+    ({ process, follows }) => process !== 'up' || follows === null || follows === master?.name,
+  );
   return master !== undefined && others.length === 0 && isFollowed;
 }
 

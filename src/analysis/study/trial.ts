@@ -40,7 +40,7 @@ export function startTrial(
 
 /** These have their whole effect at once. Other actions may have one long after all processes have agreed. */
 function isImmediate(action: Action, config: Config): boolean {
-  if (action.type === 'command') return OPENS_SLOT.test(action.argv.join(' '));
+  if (action.type === 'command') return isImmediateCommand(action.argv.join(' '));
   if (action.type !== 'link') return ['kill', 'unplug', 'freeze', 'workload'].includes(action.type);
   const { latency = config.latency, jitter = config.jitter, loss = 0, duplicate = 0 } = action;
   return (
@@ -49,6 +49,12 @@ function isImmediate(action: Action, config: Config): boolean {
 }
 
 const OPENS_SLOT = /^cluster setslot \d+ (?:importing|migrating) \S+$/i;
+const TUNES_SENTINEL = /^sentinel (?:remove \S+|set \S+ (?:quorum \d+|down-after-milliseconds (\d+)))$/i;
+
+function isImmediateCommand(line: string): boolean {
+  const [tuning, downAfterMs = RECONNECT_MS] = TUNES_SENTINEL.exec(line) ?? [];
+  return tuning === undefined ? OPENS_SLOT.test(line) : Number(downAfterMs) >= RECONNECT_MS;
+}
 
 /** µs for an ack that is overdue to count, and for a spare replica to move (R17, S25). */
 const REPLICA_COUNT_SETTLES = 10_000_000;

@@ -202,6 +202,7 @@ export interface Sentinel extends Placement {
   readonly isDown: boolean;
   /** Its own, if the sentinels differ in it and a text says whose it is. */
   readonly quorum?: number;
+  readonly downAfterMs?: number;
   readonly abstains?: Abstention;
 }
 

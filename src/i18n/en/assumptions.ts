@@ -84,7 +84,7 @@ function assumption(one: Assumption): string {
     case 'same-settings':
       return `${they(names, 'has', 'have')} the same settings as in the text.`;
     case 'same-sentinels':
-      return 'Simulated sentinels all have the lowest quorum and the longest down-after-milliseconds. The rules use each one’s own quorum, or the highest if it is unknown.';
+      return 'Each sentinel has its own quorum and down-after-milliseconds. Where no prompt says whose they are, it has the highest.';
     case 'unlisted':
       return sentences(
         'The text leaves out servers that are down. There are no others than those shown here.',

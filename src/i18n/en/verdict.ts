@@ -9,6 +9,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, counted, few, sentences, they, toDo, whyOf } from './rulings';
 import { effects, symptomText } from './symptoms';
+import { unsimulated } from './unsimulated';
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const subjectOf = ({ model }: Audit): string =>
@@ -173,6 +174,7 @@ export const verdict: VerdictTexts = {
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',
+  unsimulated,
   rules: `By the rules of ${RULES_OF}.`,
   lost,
 };

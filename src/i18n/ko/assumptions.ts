@@ -52,7 +52,7 @@ function assumption(one: Assumption): string {
   if (state) return split(one, ...state);
   switch (key) {
     case 'same-sentinels':
-      return '시뮬레이션의 센티널은 모두 가장 낮은 쿼럼과 가장 긴 down-after-milliseconds 값을 씁니다. 규칙으로 판단할 때는 센티널별 쿼럼을 쓰고, 모르면 가장 높은 값을 씁니다.';
+      return '쿼럼과 down-after-milliseconds 값은 센티널별로 적용합니다. 어느 센티널의 값인지 프롬프트로 알 수 없으면 가장 큰 값을 씁니다.';
     case 'persistence':
       return `재시작한 서버는 ${value === 'yes' ? '디스크에서 데이터를 읽습니다' : '데이터 없이 시작합니다'}.`;
     case 'replicas':

@@ -10,6 +10,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, few, kinds, sentences, toDo, whyOf } from './rulings';
 import { effects, symptomText } from './symptoms';
+import { unsimulated } from './unsimulated';
 
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? '클러스터' : 'Redis';
@@ -169,6 +170,7 @@ export const verdict: VerdictTexts = {
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',
+  unsimulated,
   rules: `${RULES_OF}의 규칙에 따른 결과입니다.`,
   lost,
 };

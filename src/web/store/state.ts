@@ -94,6 +94,8 @@ export type StageVerdict = (words: Catalogue) => {
 export interface State extends RunView {
   /** Null once the person plays, and in every other run. */
   readonly verdict: StageVerdict | null;
+  /** What this run leaves out of a person's own cluster, from the moment when they play it. */
+  readonly unsimulated: ((words: Catalogue) => string) | null;
   readonly run: RunInfo | null;
   /** The run as it was opened, and the one beside it. The address of the page names them. */
   readonly opened: { readonly world: Opening; readonly other: Opening | null } | null;

@@ -42,6 +42,7 @@ export const createRunStores = (settings: Settings): RunStores => {
     settings,
     problem: null,
     shared: null,
+    unsimulated: null,
     presenting: false,
     comparing: false,
     compared: null,

@@ -1,5 +1,5 @@
 // A person's own cluster on the stage: standing still under its verdict, or playing one of its runs.
-import { crashOf, partitionsOf, presentOf } from '../../analysis/audit';
+import { crashOf, partitionsOf, presentOf, unsimulatedIn } from '../../analysis/audit';
 import type { Model, Scenario } from '../../analysis/audit';
 import type { Config } from '../../engine';
 import type { Instant } from '../../engine/record';
@@ -76,6 +76,14 @@ let asked = 0;
 /** The runs that were opened from here. */
 const ours = new WeakSet<Opening['timeline']>();
 
+// Without the verdict above it, a run that lacks some of the damage would pass for the real servers.
+useStore.subscribe(({ verdict, opened }, before) => {
+  if (verdict === before.verdict && opened === before.opened) return;
+  const { audit } = useYours.getState();
+  const facts = audit && !verdict && opened && ours.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
+  useStore.setState({ unsimulated: facts.length > 0 ? ({ yours }) => yours.unsimulated(facts) : null });
+});
+
 function onLeave(): void {
   const world = useStore.getState().opened?.world;
   keepAddress(world !== undefined && ours.has(world.timeline));
@@ -97,7 +105,7 @@ export function showVerdict(): void {
   const mine = ++asked;
   useYours.setState({ isPreparing: false });
   const present = presentOf(model);
-  const timeline = model.dead.map((id) => ({ at: 0 as Instant, action: { type: 'kill', id } as const }));
+  const timeline = model.stopped.map((id) => ({ at: 0 as Instant, action: { type: 'kill', id } as const }));
   standStill({ config: present.config, seed: 1, timeline, from: 0, preset: null });
   if (present.lines.every((line) => line.startsWith('run '))) return;
   openingOf(present, 1).then(

@@ -54,8 +54,14 @@ export function withViews(read: Views, found: readonly Finding[], group: Group, 
     servers: servers.map((one) => (isUnreached && runs(one) ? { ...one, state: 'ok' } : one)),
     sentinels: sentinels.map((one, index) => {
       const quorum = quorums.all.length > 1 ? quorums.own.get(index) : undefined;
+      const downAfterMs = timeouts.all.length > 1 ? timeouts.own.get(index) : undefined;
       const abstains = one.isDown ? undefined : abstentions.get(index);
-      return { ...one, ...(quorum !== undefined && { quorum }), ...(abstains && { abstains }) };
+      return {
+        ...one,
+        ...(quorum !== undefined && { quorum }),
+        ...(downAfterMs !== undefined && { downAfterMs }),
+        ...(abstains && { abstains }),
+      };
     }),
     watched: {
       ...watched,

@@ -78,7 +78,7 @@ const serversOf = (model: Model) =>
     port,
     host,
     zone,
-    down: model.dead.includes(name),
+    down: model.stopped.includes(name),
   }));
 
 function lossOf(audit: Audit, result: LossResult) {

@@ -1,5 +1,6 @@
 // What a person must know beside any result about their deployment: how it is now, what was guessed, and what was left out.
 // Boundary: lines of text. The sentences are those of the page.
+import { unsimulatedIn } from '../../../analysis/audit';
 import type { Assumption, Audit, Verdict } from '../../../analysis/audit';
 import type { IgnoredFact } from '../../../analysis/topology';
 import type { Step } from '../../../analysis/topology/findingsData';
@@ -28,9 +29,12 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
     ({ key }) => key === 'cluster-node-timeout' || key === 'down-after-milliseconds',
   );
   const { managed } = model.topology;
+  const { stopped } = model;
+  const missing = unsimulatedIn(audit).filter(({ what }) => what !== 'managed');
   return [
     ...(isTroubledNow(verdict) || verdict.type === 'unexplained' ? [`${title}. ${line}`] : []),
-    ...(model.dead.length > 0 ? [`Down from the start: ${model.dead.join(', ')}`] : []),
+    ...(stopped.length > 0 ? [`Down from the start: ${stopped.join(', ')}`] : []),
+    ...(missing.length > 0 ? [yours.unsimulated(missing)] : []),
     ...(managed ? [`The result does not apply: ${managed} fails over by rules of its own.`] : []),
     ...[...new Set([...guesses, ...deciding, ...timeouts])].map(
       (one) => `${one.isGuess ? 'Guessed' : 'Assumed'}: ${yours.assumption(one)} ${howToSettle(one)}`,

@@ -11,6 +11,7 @@ import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
 import { Stage } from './Stage';
+import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -46,6 +47,7 @@ export function Scene({ fallen, name, acts = true, looks = true }: Props) {
         <Notices fallen={fallen} />
         <Problem />
         <ShareNotices />
+        <Unsimulated />
       </div>
       <div className="stage-frame" data-eyes={isSeen}>
         {isSeen && <Eyes />}

@@ -1,0 +1,27 @@
+// English: what a simulated run leaves out of a pasted deployment.
+import type { Unsimulated } from '../../analysis/audit';
+import { list } from './format';
+import { few } from './rulings';
+import { refusals } from './symptoms';
+
+function named(fact: Unsimulated): string {
+  switch (fact.what) {
+    case 'refusal':
+      return `the ${refusals[fact.cause].error} errors of ${few(fact.names)}`;
+    case 'abstention':
+      return `the real reason why ${few(fact.names)} cannot vote`;
+    case 'addresses':
+      return 'the new addresses of the nodes';
+    case 'partition':
+      return 'the partition between the nodes';
+    case 'secondMaster':
+      return 'the second master of the same slots';
+    case 'symptom':
+      return `the trouble that the verdict names${fact.sign && ` (${fact.sign})`}`;
+    case 'managed':
+      return `the failover of ${fact.service}`;
+  }
+}
+
+export const unsimulated = (facts: readonly Unsimulated[]): string =>
+  `The simulation leaves out ${list(facts.map(named))}, so your servers may do worse than these.`;

@@ -1,0 +1,11 @@
+// The notice of what a run leaves out of a pasted cluster.
+import { useStore } from '../../store';
+import { Notice } from '../../ui/Notice';
+import { useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+
+export function Unsimulated() {
+  const words = useWords();
+  const say = useRunState(({ unsimulated }) => unsimulated);
+  return say && <Notice text={say(words)} onClose={() => useStore.setState({ unsimulated: null })} />;
+}
