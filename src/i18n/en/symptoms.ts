@@ -113,6 +113,18 @@ const clientCutOff = (name: string) =>
     'Behind Docker or NAT, clients are redirected to addresses that they cannot reach: set cluster-announce-ip and cluster-announce-port, or run the client in that network. If the node may have stopped since, paste a new CLUSTER NODES.',
   ] as const;
 
+const noQuorum = (sign: string) =>
+  [
+    `A sentinel answered ${sign}`,
+    'Start or reconnect the missing sentinels, or lower a quorum that is too high. SENTINEL sentinels shows which are down.',
+  ] as const;
+
+const noGoodReplica = (sign: string) =>
+  [
+    `A sentinel answered ${sign}`,
+    'Paste SENTINEL replicas: it shows the flags, link and priority of each replica.',
+  ] as const;
+
 const fullMemory = [
   'Its memory is at maxmemory, and its volatile policy evicts only keys with a TTL',
   'Paste its INFO keyspace. With expires=0, raise maxmemory or choose an allkeys policy.',
@@ -140,15 +152,9 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'error':
       return [`A server answered ${sign}`, sign === 'ERR No such master' ? askMasters : askInfo];
     case 'noQuorum':
-      return [
-        `A sentinel answered ${sign}`,
-        'Start or reconnect the missing sentinels, or lower a quorum that is too high. SENTINEL sentinels shows which are down.',
-      ];
+      return noQuorum(sign);
     case 'noGoodReplica':
-      return [
-        `A sentinel answered ${sign}`,
-        'Paste SENTINEL replicas: it shows the flags, link and priority of each replica.',
-      ];
+      return noGoodReplica(sign);
     case 'loopback':
       return [
         `Clients are sent to the loopback address ${name}, while others have network addresses`,

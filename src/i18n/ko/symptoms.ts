@@ -111,6 +111,24 @@ const loneSentinels = [
   '각 센티널이 마스터에 인증하고 __sentinel__:hello 채널을 쓸 수 있는지, myid가 겹치지 않는지 확인하세요.',
 ] as const;
 
+const clientCutOff = (name: string) =>
+  [
+    `클러스터 안에서는 연결된 노드(${name})에 클라이언트 연결 실패`,
+    'Docker나 NAT 환경에서는 클라이언트가 접속할 수 없는 주소로 리다이렉트됩니다. cluster-announce-ip, cluster-announce-port 값을 설정하거나 클라이언트를 같은 네트워크에서 실행하세요. 그사이 노드가 종료됐을 수 있다면 CLUSTER NODES 출력을 새로 붙여 넣으세요.',
+  ] as const;
+
+const noQuorum = (sign: string) =>
+  [
+    `센티널의 ${sign} 오류 응답`,
+    '빠진 센티널을 시작하거나 다시 연결하고, 쿼럼이 너무 높다면 낮추세요. 장애가 난 센티널은 SENTINEL sentinels 출력에 나옵니다.',
+  ] as const;
+
+const noGoodReplica = (sign: string) =>
+  [
+    `센티널의 ${sign} 오류 응답`,
+    'SENTINEL replicas 출력을 붙여 넣으세요. 레플리카별 플래그, 연결 상태, 우선순위가 나옵니다.',
+  ] as const;
+
 const fullMemory = [
   '메모리가 maxmemory에 도달했고 volatile 정책이라 TTL이 있는 키만 축출 가능',
   '그 서버의 INFO keyspace 출력을 붙여 넣으세요. expires=0이면 maxmemory를 늘리거나 allkeys 정책을 설정하세요.',
@@ -138,15 +156,9 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'error':
       return [`${sign} 오류 응답`, sign === 'ERR No such master' ? askMasters : askInfo];
     case 'noQuorum':
-      return [
-        `센티널의 ${sign} 오류 응답`,
-        '빠진 센티널을 시작하거나 다시 연결하고, 쿼럼이 너무 높다면 낮추세요. 장애가 난 센티널은 SENTINEL sentinels 출력에 나옵니다.',
-      ];
+      return noQuorum(sign);
     case 'noGoodReplica':
-      return [
-        `센티널의 ${sign} 오류 응답`,
-        'SENTINEL replicas 출력을 붙여 넣으세요. 레플리카별 플래그, 연결 상태, 우선순위가 나옵니다.',
-      ];
+      return noGoodReplica(sign);
     case 'loopback':
       return [
         `클라이언트에 루프백 주소(${name}) 전달, 다른 주소와 혼용`,
@@ -159,10 +171,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'noConnection':
       return [`${name} 연결 실패`, '그 서버를 확인한 뒤 오류가 없는 새 출력을 붙여 넣으세요.'];
     case 'clientCutOff':
-      return [
-        `클러스터 안에서는 연결된 노드(${name})에 클라이언트 연결 실패`,
-        'Docker나 NAT 환경에서는 클라이언트가 접속할 수 없는 주소로 리다이렉트됩니다. cluster-announce-ip, cluster-announce-port 값을 설정하거나 클라이언트를 같은 네트워크에서 실행하세요. 그사이 노드가 종료됐을 수 있다면 CLUSTER NODES 출력을 새로 붙여 넣으세요.',
-      ];
+      return clientCutOff(name);
     case 'suspicion':
       return [
         `실행 중인 노드(${name})와 다른 노드 사이의 통신 단절`,
