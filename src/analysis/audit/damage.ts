@@ -1,8 +1,6 @@
-// What brings a healthy world into the pasted state, and what of that state the engine cannot imitate.
-// Boundary: lines of a transcript, and data. scenarios.ts adds the losses, and src/i18n has the words.
+// What brings a healthy world into the pasted state.
+// Boundary: lines of a transcript. scenarios.ts adds the losses, and unsimulated.ts lists what is missing.
 import { isSentinelName } from '../../engine/names';
-import type { ManagedService, Refusal } from '../topology';
-import type { Audit } from './audit';
 import { sentinelName } from './members';
 import type { Model } from './model';
 
@@ -30,7 +28,7 @@ export function damageOf(model: Model, later: Names = []): readonly string[] {
 }
 
 /** These watch the master and do not vote. TILT ends by itself, and sentinels soon meet, so a cut from the others stands in. */
-const isolatedIn = ({ topology, abstaining }: Model): Names =>
+export const isolatedIn = ({ topology, abstaining }: Model): Names =>
   topology.sentinels
     .flatMap(({ abstains }, index) =>
       abstains === 'tilt' || abstains === 'alone' ? sentinelName(index) : [],
@@ -38,7 +36,7 @@ const isolatedIn = ({ topology, abstaining }: Model): Names =>
     .filter((name) => abstaining.includes(name));
 
 /** The side of a partition that is known. Where every view is cut off, no text says who reaches whom. */
-const cutOffIn = ({ partition }: Model): Names =>
+export const cutOffIn = ({ partition }: Model): Names =>
   partition && !partition.isTotal && partition.addresses.length === 0 ? partition.cutOff : [];
 
 function cutsOf(model: Model): readonly string[] {
@@ -73,42 +71,4 @@ function sentinelCommands(model: Model): readonly string[] {
     ...set('quorum', quorums),
     ...set('down-after-milliseconds', downAfters),
   ];
-}
-
-/** A fact of the texts that a simulated run does not have. */
-export type Unsimulated =
-  | { readonly what: 'refusal'; readonly cause: Refusal; readonly names: Names }
-  /** abstention: why these sentinels do not vote; in the run they do not vote for another reason. */
-  | { readonly what: 'abstention'; readonly names: Names }
-  | { readonly what: 'managed'; readonly service: ManagedService }
-  /** symptom: trouble that the texts report and do not explain. `sign` may be ''. */
-  | { readonly what: 'symptom'; readonly sign: string }
-  | { readonly what: 'addresses' | 'partition' | 'secondMaster' };
-
-export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsimulated[] {
-  const { topology, partition, refusing } = model;
-  const leftOut = refusing.filter(
-    ({ name, cause }) => cause !== 'outOfMemory' && !(cause === 'noReplicas' && layout.short.includes(name)),
-  );
-  const misled = topology.sentinels.flatMap(({ abstains }, i) =>
-    abstains === 'otherMaster' ? sentinelName(i) : [],
-  );
-  const abstaining = [...isolatedIn(model), ...misled];
-  const isSplit = partition !== undefined && cutOffIn(model).length === 0;
-  const symptom = 'symptom' in verdict ? verdict.symptom : undefined;
-  const facts: readonly (Unsimulated | false | null | undefined)[] = [
-    ...[...new Set(leftOut.map(({ cause }) => cause))].map((cause): Unsimulated => {
-      return {
-        what: 'refusal',
-        cause,
-        names: leftOut.flatMap((one) => (one.cause === cause ? one.name : [])),
-      };
-    }),
-    isSplit && { what: partition.addresses.length > 0 ? 'addresses' : 'partition' },
-    abstaining.length > 0 && { what: 'abstention', names: abstaining },
-    verdict.type === 'twoMasters' && model.config.deployment === 'cluster' && { what: 'secondMaster' },
-    symptom && { what: 'symptom', sign: symptom.sign },
-    topology.managed && { what: 'managed', service: topology.managed },
-  ];
-  return facts.flatMap((fact) => fact || []);
 }

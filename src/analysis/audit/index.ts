@@ -3,8 +3,7 @@ export { namesIn } from './assumptions';
 export type { Answers, Assumption, AssumptionKey, Input, WrongAnswer } from './assumptions';
 export { auditOf, verdictOf } from './audit';
 export type { Audit, Verdict } from './audit';
-export { damageOf, unsimulatedIn } from './damage';
-export type { Unsimulated } from './damage';
+export { damageOf } from './damage';
 export { hideNames } from './hideNames';
 export { judge, layoutOf, stops } from './judge';
 export type { Barrier, Layout, Ruling } from './judge';
@@ -23,3 +22,5 @@ export {
 } from './scenarios';
 export type { Fault, RollingRestart, Scenario } from './scenarios';
 export { applies, RULES_OF } from './scope';
+export { unsimulatedIn } from './unsimulated';
+export type { Unsimulated } from './unsimulated';

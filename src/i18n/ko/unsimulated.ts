@@ -9,7 +9,7 @@ function named(fact: Unsimulated): string {
     case 'refusal':
       return `${few(fact.names)}의 ${refusals[fact.cause].error} 오류`;
     case 'abstention':
-      return `센티널(${few(fact.names)})이 투표하지 못하는 실제 원인`;
+      return `${few(fact.names)} 센티널이 투표하지 못하는 실제 원인`;
     case 'addresses':
       return '노드의 주소 변경';
     case 'partition':

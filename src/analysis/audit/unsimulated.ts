@@ -1,0 +1,45 @@
+// What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and src/i18n the words.
+import type { ManagedService, Refusal } from '../topology';
+import type { Audit } from './audit';
+import { cutOffIn, isolatedIn } from './damage';
+import { sentinelName } from './members';
+
+type Names = readonly string[];
+
+/** A fact of the texts that a simulated run does not have. */
+export type Unsimulated =
+  | { readonly what: 'refusal'; readonly cause: Refusal; readonly names: Names }
+  /** abstention: why these sentinels do not vote; in the run they do not vote for another reason. */
+  | { readonly what: 'abstention'; readonly names: Names }
+  | { readonly what: 'managed'; readonly service: ManagedService }
+  /** symptom: trouble that the texts report and do not explain. `sign` may be ''. */
+  | { readonly what: 'symptom'; readonly sign: string }
+  | { readonly what: 'addresses' | 'partition' | 'secondMaster' };
+
+export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsimulated[] {
+  const { topology, partition, refusing } = model;
+  const leftOut = refusing.filter(
+    ({ name, cause }) => cause !== 'outOfMemory' && !(cause === 'noReplicas' && layout.short.includes(name)),
+  );
+  const misled = topology.sentinels.flatMap(({ abstains }, i) =>
+    abstains === 'otherMaster' ? sentinelName(i) : [],
+  );
+  const abstaining = [...isolatedIn(model), ...misled];
+  const isSplit = partition !== undefined && cutOffIn(model).length === 0;
+  const symptom = 'symptom' in verdict ? verdict.symptom : undefined;
+  const facts: readonly (Unsimulated | false | null | undefined)[] = [
+    ...[...new Set(leftOut.map(({ cause }) => cause))].map((cause): Unsimulated => {
+      return {
+        what: 'refusal',
+        cause,
+        names: leftOut.flatMap((one) => (one.cause === cause ? one.name : [])),
+      };
+    }),
+    isSplit && { what: partition.addresses.length > 0 ? 'addresses' : 'partition' },
+    abstaining.length > 0 && { what: 'abstention', names: abstaining },
+    verdict.type === 'twoMasters' && model.config.deployment === 'cluster' && { what: 'secondMaster' },
+    symptom && { what: 'symptom', sign: symptom.sign },
+    topology.managed && { what: 'managed', service: topology.managed },
+  ];
+  return facts.flatMap((fact) => fact || []);
+}
