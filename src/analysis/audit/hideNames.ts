@@ -108,6 +108,7 @@ function hideServer(server: Server, hiding: Hiding): Server {
     settings: plainSettings(server.settings),
     version: /^(?:Redis|Valkey) \d+(?:\.\d+)*/.exec(version ?? '')?.[0] ?? null,
     refusal: server.refusal,
+    usage: server.usage,
   };
 }
 

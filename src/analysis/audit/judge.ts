@@ -4,6 +4,7 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import type { Refusal } from '../topology';
+import { judgeHeirs } from './heirs';
 import type { Deployment } from './model';
 
 type Names = readonly string[];
@@ -52,8 +53,14 @@ export type Ruling =
   | { readonly rule: 'unowned'; readonly slots: number; readonly all: boolean }
   /** One end of a moving slot is lost, and `other` goes on waiting for it, also after a failover. */
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
-  /** These masters run, and refuse writes. */
-  | { readonly rule: 'refusing'; readonly masters: Names; readonly cause: Refusal };
+  /** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
+  | {
+      readonly rule: 'refusing';
+      readonly masters: Names;
+      readonly cause: Refusal;
+      readonly heirs?: Names;
+      readonly isChance?: true;
+    };
 
 /** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. */
 export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced';
@@ -153,6 +160,8 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   const writes = judgeWrites(layout, lost, ruling);
   const refusing = layout.refusing.filter(({ name }) => layout.written.has(name) && !lost.has(name));
   const cause = refusing[0]?.cause;
+  if (!cause && layout.refusing.length > 0 && !stops(writes))
+    return judgeHeirs(layout.refusing, candidatesIn(layout, lost)) ?? writes;
   if (!cause || (cause === 'noReplicas' && stops(writes))) return writes;
   return {
     rule: 'refusing',
@@ -172,6 +181,20 @@ function judgePartition({ partition, serving }: Layout): Ruling | null {
 
 const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string): readonly PlacedServer[] =>
   (replicas.get(master) ?? []).filter(({ name }) => !lost.has(name));
+
+/** For each lost master, the replicas of which one is promoted. Sentinels take one with the lowest priority. */
+function candidatesIn(layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] {
+  const { config, serving } = layout;
+  const rankOf = (replica: PlacedServer): number =>
+    config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
+  return [...lost]
+    .filter((name) => serving.has(name))
+    .map((master) => {
+      const able = leftOf(layout, lost, master).filter((replica) => canTakeOver(replica, config));
+      const best = Math.min(...able.map(rankOf));
+      return [master, able.filter((replica) => rankOf(replica) === best).map(({ name }) => name)];
+    });
+}
 
 /** Q6. Each sentinel goes by its own quorum, so the lowest one that is left decides. */
 export function votesNeeded({ need, quorums }: Layout, lost: ReadonlySet<string>): number {

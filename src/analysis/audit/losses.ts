@@ -113,6 +113,8 @@ function kindOf(ruling: Ruling): string {
       return ruling.rule;
     case 'noReplica':
       return `noReplica ${ruling.masters.length} ${[...new Set(ruling.barred.map(({ why }) => why))].join()}`;
+    case 'refusing':
+      return `refusing ${ruling.masters.length} ${ruling.cause} ${ruling.isChance}`;
     default:
       return `${ruling.rule} ${ruling.masters.length}`;
   }

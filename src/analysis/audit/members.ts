@@ -194,6 +194,7 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
       name: freeName(`replica-${i + 1}`, known),
       role: 'replica',
       master: master.name,
+      link: listed + i < (master.usage?.replicas ?? Infinity) ? null : 'down',
     };
   });
   const sentinels = sentinelsOf(topology, gaps);

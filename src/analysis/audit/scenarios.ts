@@ -152,7 +152,8 @@ export function emptiedByRestart(model: Model, layout: Layout): Names {
     .filter((name) => !isSlow || !isReplaceable(judge(layout, [name])));
 }
 
-const isReplaceable = ({ rule }: Ruling): boolean => rule === 'open' || rule === 'minReplicas';
+const isReplaceable = (ruling: Ruling): boolean =>
+  ruling.rule === 'open' || ruling.rule === 'minReplicas' || 'heirs' in ruling;
 
 /**
  * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands

@@ -27,6 +27,8 @@ const yesNo = { type: 'yesNo' } as const;
 const number = (min: number, max: number): Input => ({ type: 'number', min, max });
 
 const ofAll = { 'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] } };
+/** INFO shows that it is set, and not to what. */
+const atLeastOne = { 'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] } };
 
 /** Each alternative costs a model of its own, so it is listed only where it can change a verdict. */
 function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Health) {
@@ -134,7 +136,8 @@ function assumeDefaults(
         shared[key] = value;
     }
   };
-  assume(ofAll);
+  const needsOne = members.servers.some(({ usage }) => (usage?.goodReplicas ?? 0) > 0);
+  assume(needsOne ? atLeastOne : ofAll);
   if (members.deployment === 'cluster') assume(ofCluster(shared, members, health));
   if (shared['appendonly'] === 'yes' || 'save' in shared) return;
   if (gaps.assume({ key: 'persistence', value: 'yes', input: yesNo, ask: command('CONFIG GET *') }) === 'no')

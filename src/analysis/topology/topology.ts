@@ -121,6 +121,18 @@ export interface Server extends Placement {
   readonly version: string | null;
   /** Why it refuses writes now, by its INFO. A replica would once it is promoted. */
   readonly refusal: Refusal | null;
+  /** From its own INFO. */
+  readonly usage?: Usage;
+}
+
+export interface Usage {
+  /** Bytes that count towards maxmemory. */
+  readonly memory?: number;
+  readonly clients?: number;
+  /** connected_slaves */
+  readonly replicas?: number;
+  /** min_slaves_good_slaves, which is printed only while min-replicas-to-write is above 0. */
+  readonly goodReplicas?: number;
 }
 
 /** A server of which no text says anything. */
@@ -149,10 +161,22 @@ export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
 /**
  * outOfMemory: over `maxmemory` with a policy that evicts nothing · saveFailed, aofFailed: MISCONF · loading: it reads its data ·
  * noReplicas: fewer good replicas than min-replicas-to-write · loop: it copies its own replica ·
- * watchedReplica: the sentinels give it to clients as the master, and it is a replica.
+ * watchedReplica: the sentinels give it to clients as the master, and it is a replica · paused: as by CLIENT PAUSE ·
+ * handover: a FAILOVER command waits for a replica · maxClients: no room for more connections ·
+ * login: a replica that would not let in the clients of its master.
  */
 export type Refusal =
-  'outOfMemory' | 'saveFailed' | 'aofFailed' | 'loading' | 'noReplicas' | 'loop' | 'watchedReplica';
+  | 'outOfMemory'
+  | 'saveFailed'
+  | 'aofFailed'
+  | 'loading'
+  | 'noReplicas'
+  | 'loop'
+  | 'watchedReplica'
+  | 'paused'
+  | 'handover'
+  | 'maxClients'
+  | 'login';
 
 /** A sign of trouble, or of missing text, that the servers and sentinels of a topology do not show. */
 export interface Symptom {

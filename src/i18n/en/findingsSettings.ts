@@ -32,11 +32,11 @@ export const settingFindings: TextsOf<SettingFinding> = {
       ? 'Writes that need memory are refused there with OOM.'
       : 'After a failover, writes that need memory are refused there with OOM.',
     rule: 'With maxmemory-policy noeviction, or a volatile policy and no keys with a TTL, a master frees no memory by itself.',
-    todo: `Delete keys, or set maxmemory-policy to allkeys-lru if this is a cache. If the host has memory to spare, ${mend.length > 0 ? 'this raises the limit by a quarter' : 'raise maxmemory'}. ${restart}`,
+    todo: `Delete keys, or set maxmemory-policy to allkeys-lru if this is a cache. If the host has memory to spare, ${mend.length > 0 ? 'this sets the limit a quarter above the memory in use' : 'raise maxmemory'}. ${restart}`,
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].state[servers.length === 1 ? 0 : 1]}`,
-    cost: `${areMasters ? 'Writes' : 'After a failover, writes'} are refused there with ${refusals[cause].error}.`,
+    cost: `${areMasters ? 'Writes' : 'After a failover, writes'} ${refusals[cause].error ? `are refused there with ${refusals[cause].error}` : 'hang there'}.`,
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),

@@ -72,7 +72,8 @@ function stopping(audit: Audit, { ruling, cases }: Loss, until: string): string 
   const extent = extentOf(audit.layout, ruling);
   if (extent === 'all') return `Down ${until}.`;
   if (extent === 'someKeys') return `Some keys are down ${until}.`;
-  if (extent !== 'slots') return `${extent === 'writes' ? 'Writes' : 'Some writes'} are refused ${until}.`;
+  if (extent !== 'slots')
+    return `${extent === 'writes' ? 'Writes' : 'Some writes'} ${'isChance' in ruling ? 'may be' : 'are'} refused ${until}.`;
   const slots =
     cases.length === 1 && 'slots' in ruling
       ? counted(ruling.slots, 'slot is', 'slots are')

@@ -49,6 +49,13 @@ function noReplica({ masters, barred }: Ruling & { rule: 'noReplica' }): string 
   return `No replica can replace ${few(masters)}: ${why.join('; ')}.`;
 }
 
+function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusing' }): string {
+  const { state, error } = refusals[cause];
+  const why = `${they(heirs ?? masters, ...state)}${error ? ` (${error})` : ''}.`;
+  if (!heirs) return why;
+  return `A replica that refuses writes ${isChance ? 'may be the one to replace' : 'replaces'} ${few(masters)}: ${why}`;
+}
+
 const abstaining = ({ layout }: Audit): string | false =>
   layout.abstaining.length > 0 && `${they(layout.abstaining, 'runs, but does', 'run, but do')} not vote.`;
 
@@ -79,7 +86,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'openSlot':
       return `Slot ${ruling.slot} is being moved, and ${ruling.other} goes on waiting for ${few(ruling.masters)}, even after a failover.`;
     case 'refusing':
-      return `${they(ruling.masters, ...refusals[ruling.cause].state)} (${refusals[ruling.cause].error}).`;
+      return refusing(ruling);
   }
 }
 

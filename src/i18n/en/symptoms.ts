@@ -4,7 +4,8 @@ import type { Refusal, Symptom } from '../../analysis/topology';
 interface RefusalTexts {
   /** Follows the names of one server, or of several. */
   readonly state: readonly [one: string, many: string];
-  readonly error: string;
+  /** Null if writes get no answer. */
+  readonly error: string | null;
   readonly rule: string;
   readonly todo: string;
 }
@@ -48,6 +49,33 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     error: 'READONLY',
     rule: 'Sentinels do not follow a master that was made a replica without them. They flag it as down after a while, although it runs.',
     todo: 'Ask the sentinels again, since a failover may have come between the texts. If they still name this server, do not restart or promote it: its INFO replication has the real master as master_host. On each sentinel, run SENTINEL REMOVE, then SENTINEL MONITOR with that address, and set the password and timeouts again.',
+  },
+  paused: {
+    state: ['has paused writes', 'have paused writes'],
+    error: null,
+    rule: 'During CLIENT PAUSE, and for a moment in a failover or a shutdown, a server holds back writes. It is not replaced for a pause of writes.',
+    todo: 'paused_reason and paused_timeout_milliseconds in INFO clients say why and for how long. If nobody needs the pause, CLIENT UNPAUSE ends it.',
+  },
+  handover: {
+    state: ['waits for a replica in a FAILOVER command', 'wait for replicas in FAILOVER commands'],
+    error: null,
+    rule: 'FAILOVER holds back writes until the replica has caught up and taken over. Without TIMEOUT it waits for ever.',
+    todo: 'Look at master_failover_state again. If it has not changed, send FAILOVER ABORT to this server, then check the replica, and that only one of the two is a master.',
+  },
+  maxClients: {
+    state: ['has too low a maxclients for the clients', 'have too low a maxclients for the clients'],
+    error: 'ERR max number of clients reached',
+    rule: 'At maxclients a server refuses new connections, and those that are open go on. After a failover, all clients connect anew.',
+    todo: 'Raise maxclients, or close idle connections: CLIENT LIST shows them.',
+  },
+  login: {
+    state: [
+      'differs from its master in requirepass or protected-mode',
+      'differ from their masters in requirepass or protected-mode',
+    ],
+    error: 'an error at login',
+    rule: 'Settings are not replicated, and clients log in to the new master as they did to the old one.',
+    todo: 'Give all servers the same requirepass and protected-mode. Clients with an ACL user of their own may not be affected.',
   },
   loop: {
     state: [
@@ -163,7 +191,10 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'log':
       return [`A log shows “${sign}”`, 'If that is over, paste new output of the servers without the log.'];
     case 'unplacedInfo':
-      return [`By its INFO, an unnamed server answers ${sign}`, askInfo];
+      return [
+        `By its INFO, an unnamed server ${sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`}`,
+        askInfo,
+      ];
     case 'noConnection':
       return [
         `A connection to ${name} failed`,

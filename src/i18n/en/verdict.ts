@@ -46,7 +46,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   const [what, isMany, state] = stopped(audit, ruling);
-  const verb = state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
+  const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
   return { title: `${when}, ${what} ${verb} ${state}`, line: sentences(whyOf(audit, loss), others) };
 }
@@ -72,7 +72,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   const [what, isMany, state] = stopped(audit, ruling);
   const verb = restsOnGuess(audit) ? `${isMany ? 'seem' : 'seems'} to be` : isMany ? 'are' : 'is';
-  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica';
+  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: capital(`${what} ${verb} ${state} now`),
     line: sentences(isLost && `${they(ruling.masters, 'is', 'are')} down.`, because(audit, ruling)),

@@ -29,11 +29,11 @@ export const settingFindings: TextsOf<SettingFinding> = {
     title: `${names(servers)} 메모리 한도(maxmemory) 도달`,
     cost: `${areMasters ? '' : '승격되고 나면 '}메모리가 필요한 쓰기가 OOM 오류로 거부됩니다.`,
     rule: 'maxmemory-policy 값이 noeviction이거나, volatile 정책인데 TTL이 있는 키가 없으면 마스터가 메모리를 스스로 비우지 않습니다.',
-    todo: `키를 삭제하거나, 캐시라면 maxmemory-policy 값을 allkeys-lru로 바꾸세요. 호스트에 메모리 여유가 있다면 ${mend.length > 0 ? '아래 명령으로 한도를 25% 늘리세요' : 'maxmemory 값을 늘리세요'}. ${restart}`,
+    todo: `키를 삭제하거나, 캐시라면 maxmemory-policy 값을 allkeys-lru로 바꾸세요. 호스트에 메모리 여유가 있다면 ${mend.length > 0 ? '아래 명령으로 한도를 현재 사용량보다 25% 높게 설정하세요' : 'maxmemory 값을 늘리세요'}. ${restart}`,
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].title}`,
-    cost: `${areMasters ? '' : '승격되고 나면 '}쓰기가 ${refusals[cause].error} 오류로 거부됩니다.`,
+    cost: `${areMasters ? '' : '승격되고 나면 '}쓰기가 ${refusals[cause].error ? `${refusals[cause].error} 오류로 거부됩니다` : '응답 없이 대기합니다'}.`,
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),

@@ -49,6 +49,15 @@ function noReplica({ masters, barred }: Ruling & { rule: 'noReplica' }): string 
   return sentences(`${few(masters)} 대신 승격할 레플리카가 없습니다.`, ...why);
 }
 
+function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusing' }): string {
+  const { state, error } = refusals[cause];
+  return sentences(
+    heirs !== undefined &&
+      `${few(masters)} 대신 쓰기를 받지 못하는 레플리카가 ${isChance ? '승격될 수 있습니다' : '승격됩니다'}.`,
+    `${josa(few(heirs ?? masters), '이/가')} ${state}${error ? `(${error})` : ''}.`,
+  );
+}
+
 const abstaining = ({ layout }: Audit): string | false =>
   layout.abstaining.length > 0 && `${josa(few(layout.abstaining), '은/는')} 실행 중이지만 투표하지 않습니다.`;
 
@@ -79,7 +88,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'openSlot':
       return `${ruling.slot}번 슬롯이 이동 중이어서 ${josa(ruling.other, '이/가')} 페일오버 뒤에도 ${josa(few(ruling.masters), '을/를')} 기다립니다.`;
     case 'refusing':
-      return `${josa(few(ruling.masters), '이/가')} ${refusals[ruling.cause].state}(${refusals[ruling.cause].error}).`;
+      return refusing(ruling);
   }
 }
 

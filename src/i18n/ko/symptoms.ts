@@ -6,7 +6,8 @@ interface RefusalTexts {
   readonly state: string;
   /** Follows the names in a title. */
   readonly title: string;
-  readonly error: string;
+  /** Null if writes get no answer. */
+  readonly error: string | null;
   readonly rule: string;
   readonly todo: string;
 }
@@ -53,6 +54,34 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     error: 'READONLY',
     rule: '센티널을 거치지 않고 마스터를 레플리카로 바꾸면 센티널은 새 마스터를 따라가지 않습니다. 서버가 실행 중이어도 잠시 뒤 장애로 판단합니다.',
     todo: '출력 사이에 페일오버가 있었을 수 있으니 센티널에서 다시 확인하세요. 그대로라면 이 서버를 재시작하거나 승격하지 마세요. 실제 마스터는 이 서버의 INFO replication 출력에서 master_host에 나옵니다. 센티널마다 SENTINEL REMOVE 명령을 실행하고 그 주소로 SENTINEL MONITOR 명령을 실행한 뒤, 비밀번호와 타임아웃을 다시 설정하세요.',
+  },
+  paused: {
+    state: '쓰기를 일시 중지했습니다',
+    title: '쓰기 일시 중지',
+    error: null,
+    rule: 'CLIENT PAUSE 중이거나 페일오버, 종료를 진행하는 동안에는 서버가 쓰기를 대기시킵니다. 쓰기만 중지된 서버는 페일오버되지 않습니다.',
+    todo: '이유와 남은 시간은 INFO clients의 paused_reason, paused_timeout_milliseconds에 나옵니다. 필요 없는 중지라면 CLIENT UNPAUSE 명령으로 해제하세요.',
+  },
+  handover: {
+    state: 'FAILOVER 명령을 실행하며 레플리카를 기다리고 있습니다',
+    title: 'FAILOVER 명령 대기 중',
+    error: null,
+    rule: 'FAILOVER 명령은 레플리카가 따라잡아 승격될 때까지 쓰기를 대기시킵니다. TIMEOUT 옵션이 없으면 끝없이 기다립니다.',
+    todo: 'master_failover_state 값을 다시 확인하세요. 그대로라면 이 서버에서 FAILOVER ABORT 명령을 실행한 뒤, 레플리카 상태와 마스터가 한 대뿐인지 확인하세요.',
+  },
+  maxClients: {
+    state: 'maxclients 한도 때문에 클라이언트를 다 받을 수 없습니다',
+    title: '연결 한도(maxclients) 부족',
+    error: 'ERR max number of clients reached',
+    rule: 'maxclients에 도달하면 기존 연결은 유지되지만 새 연결은 거부됩니다. 페일오버 뒤에는 모든 클라이언트가 새로 연결합니다.',
+    todo: 'maxclients 값을 늘리거나, CLIENT LIST로 유휴 연결을 찾아 닫으세요.',
+  },
+  login: {
+    state: '마스터와 requirepass 또는 protected-mode 설정이 다릅니다',
+    title: '마스터와 다른 접속 설정(requirepass, protected-mode)',
+    error: '인증',
+    rule: '설정은 복제되지 않으며, 클라이언트는 새 마스터에도 이전과 같은 방법으로 인증합니다.',
+    todo: '모든 서버의 requirepass, protected-mode 값을 같게 맞추세요. 별도의 ACL 사용자로 접속하는 클라이언트는 영향이 없을 수 있습니다.',
   },
   loop: {
     state: '자신의 레플리카를 복제하고 있어 마스터가 없습니다',

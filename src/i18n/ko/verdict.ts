@@ -48,7 +48,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
   }
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
   return {
-    title: `${when} ${stopped(audit, ruling)}됩니다`,
+    title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
     line: sentences(whyOf(audit, loss), cases.length > 1 && others),
   };
 }
@@ -65,7 +65,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 }
 
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
-  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica';
+  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: `지금 ${stopped(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
     line: sentences(isLost && `${few(ruling.masters)}에 장애가 났습니다.`, because(audit, ruling)),

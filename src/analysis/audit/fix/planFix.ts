@@ -28,6 +28,9 @@ export function planFix(model: Model): Fix {
   const { type } = verdictOf(model, judge(layout), []);
   if (model.topology.managed) return { ...nothing, outcome: 'managed' };
   if (type !== 'survives' && type !== 'fatal') return { ...nothing, outcome: 'down' };
+  // The replica is in its place, and only needs repair.
+  if (model.refusing.some(({ name }) => 'heirs' in judge(layout, [layout.masterOf.get(name) ?? name])))
+    return { ...nothing, outcome: 'down' };
   // More sentinels would not find each other either.
   if (model.topology.sentinels.some(({ abstains }) => abstains === 'alone'))
     return { ...nothing, outcome: 'down' };

@@ -3,7 +3,7 @@
 import { evictsNothing, fullness } from './memory';
 import { toCount } from './sighting';
 import type { Info } from './sighting';
-import type { Refusal, Server, Settings } from '../topology';
+import type { Refusal, Server, Settings, Usage } from '../topology';
 
 export type OwnFacts = Pick<Server, 'settings' | 'version' | 'zone' | 'link' | 'linkDownSeconds'>;
 
@@ -34,13 +34,40 @@ export function factsIn(info: Info): OwnFacts {
   };
 }
 
+export function usageIn({ fields }: Info): Usage {
+  const count = (name: string): number | null => toCount(fields.get(name));
+  const [used, clients] = [count('used_memory'), count('connected_clients')];
+  const [replicas, goodReplicas] = [count('connected_slaves'), count('min_slaves_good_slaves')];
+  return {
+    ...(used !== null && { memory: used - (count('mem_not_counted_for_evict') ?? 0) }),
+    ...(clients !== null && { clients }),
+    ...(replicas !== null && { replicas }),
+    ...(goodReplicas !== null && { goodReplicas }),
+  };
+}
+
+/** Replicas and the links of the cluster bus count towards maxclients, too. */
+function isAtMaxClients({ fields }: Info, settings: Settings): boolean {
+  const connections = ['connected_clients', 'connected_slaves', 'cluster_connections'].reduce(
+    (sum, name) => sum + (toCount(fields.get(name)) ?? 0),
+    0,
+  );
+  return connections >= (toCount(fields.get('maxclients') ?? settings['maxclients']) || Infinity);
+}
+
 /** A failed save comes last: where its settings are unknown, it is only a guess. */
 export function refusalIn(info: Info, settings: Settings): Refusal | null {
   const { fields } = info;
   const isReplica = /^(?:slave|replica)$/.test(fields.get('role') ?? '');
   if (!isReplica && fields.get('loading') === '1') return 'loading';
   if (fields.get('aof_last_write_status') === 'err' && fields.get('aof_enabled') !== '0') return 'aofFailed';
-  if (fullness(info) > 1 && evictsNothing(info)) return 'outOfMemory';
+  // Valkey evicts nothing in import mode.
+  if (fullness(info) > 1 && (evictsNothing(info) || settings['import-mode'] === 'yes')) return 'outOfMemory';
+  if (/^(?:waiting-for-sync|failover-in-progress)$/.test(fields.get('master_failover_state') ?? ''))
+    return 'handover';
+  // Only Valkey prints this. Redis shows no pause in INFO.
+  if (/^(?:write|all)$/.test(fields.get('paused_actions') ?? '')) return 'paused';
+  if (isAtMaxClients(info, settings)) return 'maxClients';
   // The field is there only while at least one replica is needed.
   const good = toCount(fields.get('min_slaves_good_slaves')) ?? Infinity;
   if (!isReplica && good < Math.max(1, Number(settings['min-replicas-to-write'] ?? 1))) return 'noReplicas';
@@ -62,7 +89,8 @@ export const isOfSentinel = ({ fields }: Info): boolean =>
 
 const ofServer =
   'redis_version valkey_version availability_zone loading master_sync_in_progress master_link_status used_memory ' +
-  'mem_not_counted_for_evict rdb_last_bgsave_status aof_last_write_status min_slaves_good_slaves master_link_down_since_seconds';
+  'mem_not_counted_for_evict rdb_last_bgsave_status aof_last_write_status min_slaves_good_slaves master_link_down_since_seconds ' +
+  'master_failover_state paused_actions connected_clients cluster_connections maxclients';
 const ofDeployment =
   'role run_id tcp_port master_host master_port master_replid master_repl_offset slave_repl_offset connected_slaves ' +
   'redis_mode server_mode cluster_enabled cluster_state sentinel_masters ' +

@@ -87,6 +87,10 @@ const errorCodes = {
   outOfMemory: 'OOM',
   loop: 'READONLY',
   watchedReplica: 'READONLY',
+  paused: 'paused_actions',
+  handover: 'master_failover_state',
+  maxClients: 'ERR max number of clients reached',
+  login: 'NOAUTH',
 } as const;
 
 /** Refusals of servers that no text names, and refusals that may come. A replica does not evict. */

@@ -5,19 +5,18 @@ import { directoryOf } from './directory';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
 import { unprovenMasters, withOneAddress } from './identity';
-import { refusalIn } from './infoFacts';
 import { onNodes } from './kubeNodes';
 import { cleanLines, MOST_LINES } from './lines';
 import type { Line } from './lines';
 import { withMissingLinks } from './links';
 import { managedBy } from './managed';
-import { keyspaceJoiner } from './memory';
 import { merge } from './merge';
 import type { Merged } from './merge';
 import { withInfos } from './owners';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
 import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
 import type { FindPod } from './placement';
+import { withRefusals } from './refusals';
 import { withReplicasOnce } from './replicaAliases';
 import { findingsIn } from './scan';
 import { hideSecrets } from './secrets';
@@ -130,21 +129,6 @@ function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): re
       state === 'ok' && (connected.has(i) || (isWatched && role === 'master')),
     ),
   );
-}
-
-function withRefusals(
-  servers: readonly Server[],
-  { infos, shared }: Facts,
-  allInfos: readonly Info[],
-): readonly Server[] {
-  const withKeyspace = keyspaceJoiner(allInfos);
-  const all = [...servers];
-  for (const [info, index] of infos) {
-    const server = all[index];
-    if (server?.refusal === null)
-      all[index] = { ...server, refusal: refusalIn(withKeyspace(info), { ...shared, ...server.settings }) };
-  }
-  return all;
 }
 
 const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [

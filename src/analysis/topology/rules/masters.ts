@@ -122,9 +122,22 @@ export const symptom: Rule = ({ verdict, model }) => {
     );
 };
 
+const causes = [
+  'loop',
+  'watchedReplica',
+  'loading',
+  'handover',
+  'paused',
+  'aofFailed',
+  'saveFailed',
+  'noReplicas',
+  'maxClients',
+  'login',
+] as const;
+
 /** Full memory has a rule of its own, and so have too few replicas where the model shows that. */
 export const refusesWrites: Rule = ({ model, layout }) =>
-  (['loop', 'watchedReplica', 'loading', 'aofFailed', 'saveFailed', 'noReplicas'] as const).flatMap((cause) =>
+  causes.flatMap((cause) =>
     [true, false].flatMap((areMasters): readonly Finding[] => {
       const servers = model.refusing
         .filter((one) => one.cause === cause && layout.written.has(one.name) === areMasters)
@@ -145,7 +158,9 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
       .map(({ name }) => name);
     const mend = servers.flatMap((on) => {
       const limit = reported.get(on)?.settings['maxmemory'] ?? model.topology.settings['maxmemory'] ?? '';
-      const more = String(Math.ceil(1.25 * Number(limit)));
+      const used =
+        (reported.get(on)?.usage ?? reported.get(layout.masterOf.get(on) ?? '')?.usage)?.memory ?? 0;
+      const more = String(Math.ceil(1.25 * Math.max(Number(limit), used)));
       return /^[1-9]\d{0,14}$/.test(limit) ? [{ on, argv: ['CONFIG', 'SET', 'maxmemory', more] }] : [];
     });
     const severity = areMasters ? 'down' : 'risk';

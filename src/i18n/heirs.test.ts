@@ -1,0 +1,104 @@
+// A server that would refuse writes, now or once it is promoted, leaves no calm verdict.
+import { describe, expect, test } from 'vitest';
+import { auditOf, judge, modelOf } from '../analysis/audit';
+import { planFix } from '../analysis/audit/fix';
+import { findingsOf } from '../analysis/topology/findings';
+import { mendOf } from '../analysis/topology/testdata/findingsSample';
+import {
+  masterInfo,
+  otherSentinel,
+  read,
+  replicaInfo,
+  watchedMaster,
+  watchedReplica,
+} from '../analysis/topology/testdata/reading';
+import { yours } from './en/yours';
+import { yours as korean } from './ko/yours';
+import { wrongIn } from './testdata/wrong';
+
+function audited(...texts: readonly string[]) {
+  const model = modelOf(read(...texts));
+  if ('why' in model) throw new Error(model.why);
+  const audit = auditOf(model);
+  const inKorean = Object.values(korean.verdict(audit));
+  expect(inKorean.flatMap((text: string) => wrongIn(text, 'ko'))).toEqual([]);
+  return { ...audit, ...yours.verdict(audit), ifLost: judge(audit.layout, [...audit.layout.serving.keys()]) };
+}
+
+const watching = (more = {}) => [
+  watchedMaster('shop', '10.0.0.1', more),
+  otherSentinel('10.0.1.2', 'b'),
+  otherSentinel('10.0.1.3', 'c'),
+];
+const listed = (ip: string, more = {}) =>
+  watchedReplica(ip, '10.0.0.1', { 'master-link-status': 'ok', ...more });
+const pair = [...watching({ 'num-slaves': 1 }), listed('10.0.0.2')];
+const ofMaster = (fields: string) => `10.0.0.1:6379> info\n${masterInfo('10.0.0.2')}\n${fields}`;
+const ofReplica = (fields: string) => `10.0.0.2:6379> info\n${replicaInfo('10.0.0.1')}\n${fields}`;
+const config = (n: number, ...words: readonly string[]) =>
+  [`10.0.0.${n}:6379> config get *`, ...words.map((word, i) => `${i + 1}) "${word}"`)].join('\n');
+const full = 'used_memory:2000000\nmaxmemory:100000\nmaxmemory_policy:noeviction';
+
+describe('the replica that would be promoted', () => {
+  test.each([
+    ['saveFailed', [ofReplica('rdb_last_bgsave_status:err')]],
+    ['aofFailed', [ofReplica('aof_enabled:1\naof_last_write_status:err')]],
+    ['outOfMemory', [ofReplica(full)]],
+    [
+      'outOfMemory',
+      [ofMaster('used_memory:900'), config(2, 'maxmemory', '500', 'maxmemory-policy', 'noeviction')],
+    ],
+    ['maxClients', [ofMaster('connected_clients:900'), config(2, 'maxclients', '500')]],
+    ['login', [config(1, 'requirepass', ''), config(2, 'requirepass', 'secret')]],
+  ])('refuses writes: %s', (cause, texts) => {
+    const { ifLost, title, model } = audited(...pair, ...texts);
+    expect(ifLost).toMatchObject({ rule: 'refusing', cause });
+    expect(title).toMatch(/fails, writes are refused$/);
+    expect(planFix(model).outcome).toBe('down');
+  });
+
+  test('may refuse them if it has a sound rival, unless the sentinels prefer that one', () => {
+    const beside = (priority: number) =>
+      audited(
+        ...watching({ 'num-slaves': 2 }),
+        listed('10.0.0.2'),
+        listed('10.0.0.3', { 'slave-priority': priority }),
+        ofReplica(full),
+      );
+    expect(beside(100).title).toMatch(/fails, writes may be refused$/);
+    expect(beside(10).ifLost.rule).toBe('open');
+  });
+
+  test('needs a replica of its own if INFO shows that min-replicas-to-write is set', () => {
+    expect(audited(...pair, ofMaster('min_slaves_good_slaves:1')).ifLost.rule).toBe('minReplicas');
+  });
+
+  test('is not in sync if the master counts no replica', () => {
+    const { ifLost } = audited(...watching({ 'num-slaves': 2 }), `10.0.0.1:6379> info\nrole:master\nconnected_slaves:0`);
+    expect(ifLost.rule).toBe('noReplica');
+  });
+});
+
+describe('a running master', () => {
+  test.each([
+    ['paused_actions:write', 'CLIENT UNPAUSE'],
+    ['paused_actions:all', 'CLIENT UNPAUSE'],
+    ['master_failover_state:waiting-for-sync\npaused_actions:write', 'FAILOVER ABORT'],
+    ['connected_clients:100\nmaxclients:100', 'Raise maxclients'],
+  ])('takes no writes with %s', (fields, remedy) => {
+    const audit = audited(...pair, ofMaster(fields));
+    expect(audit.verdict.type).toBe('downNow');
+    expect(yours.remedyNow(audit)).toContain(remedy);
+  });
+
+  test('takes them without a pause', () => {
+    const calm =
+      'paused_actions:none\nmaster_failover_state:no-failover\nconnected_clients:9\nmaxclients:100';
+    expect(audited(...pair, ofMaster(calm)).now.rule).toBe('served');
+  });
+
+  test('is advised a maxmemory above the memory in use', () => {
+    const [step] = mendOf(findingsOf(audited(...pair, ofMaster(full)).model), 'outOfMemory');
+    expect(step).toContain('maxmemory 2500000');
+  });
+});
