@@ -35,12 +35,16 @@ export interface LearnTexts {
   readonly goal: string;
   readonly holds: string;
   readonly notYet: string;
+  /** After a fact about writes that does not hold: how many there are. */
+  readonly now: (count: number) => string;
   /** Said below a goal while time stands still. */
   readonly still: string;
   readonly hint: string;
   readonly showOneWay: string;
   readonly oneWay: string;
   readonly reached: string;
+  /** In its place, while the goal no longer holds. */
+  readonly reachedEarlier: string;
   readonly startAgain: string;
   readonly over: string;
   readonly nextLesson: (title: string) => string;

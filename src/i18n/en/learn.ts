@@ -1,6 +1,7 @@
 // English: lessons, their list, steps and tasks.
 import type { LearnTexts } from '../learn';
 import { fact } from './facts';
+import { number } from './format';
 
 export const learn: LearnTexts = {
   lead: 'Predict what happens, then watch it happen.',
@@ -31,11 +32,13 @@ export const learn: LearnTexts = {
   goal: 'Your goal',
   holds: 'done',
   notYet: 'not yet',
+  now: (count) => ` (now ${number(count)})`,
   still: 'Time stands still until you act.',
   hint: 'Give me a hint',
   showOneWay: 'Show one way',
   oneWay: 'One way',
   reached: 'You did it.',
+  reachedEarlier: 'You reached the goal earlier, but it does not hold now.',
   startAgain: 'Start again',
   over: 'That was the lesson.',
   nextLesson: (title) => `Next: ${title}`,

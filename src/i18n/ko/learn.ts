@@ -1,6 +1,7 @@
 // Korean: lessons, their list, steps and tasks.
 import type { LearnTexts } from '../learn';
 import { fact } from './facts';
+import { number } from './format';
 
 export const learn: LearnTexts = {
   lead: '먼저 예상하고, 그다음 화면에서 확인하세요.',
@@ -31,11 +32,13 @@ export const learn: LearnTexts = {
   goal: '목표',
   holds: '달성',
   notYet: '아직',
+  now: (count) => ` (현재 ${number(count)}개)`,
   still: '조작을 시작하면 시간이 흐릅니다.',
   hint: '힌트 보기',
   showOneWay: '풀이 보기',
   oneWay: '풀이 예시',
   reached: '목표를 달성했습니다.',
+  reachedEarlier: '앞서 목표를 달성했지만, 지금은 조건을 만족하지 않습니다.',
   startAgain: '처음부터 다시',
   over: '레슨을 마쳤습니다.',
   nextLesson: (title) => `다음 레슨: ${title}`,

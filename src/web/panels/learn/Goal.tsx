@@ -1,5 +1,6 @@
 // What a task wants: facts about the run, each with a mark as soon as it holds.
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import type { Fact } from '../../../engine';
 import type { Challenge } from '../../../lessons/lesson';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
@@ -16,6 +17,10 @@ interface Props {
   readonly stepState: StepState;
 }
 
+/** A lesson's panel has no counters, so its goal says how many writes are in the way. */
+const countsWrites = (fact: Fact): boolean =>
+  fact.kind === 'count' && (fact.count === 'lost' || fact.count === 'at-risk');
+
 /** Time stands still until the student does something. */
 function useFirstAct(): boolean {
   const acted = useStore(hasActed);
@@ -27,12 +32,17 @@ function useFirstAct(): boolean {
   return acted;
 }
 
-export function Goal({ goal, place, stepState: { isReached, isShown } }: Props) {
+export function Goal({ goal, place, stepState: { isReached, isShown, isOpen } }: Props) {
   const texts = useWords().learn;
   const acted = useFirstAct();
   const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });
   const holds = goal.map((_, i) => seen?.facts[i]?.holds ?? false);
   const isAll = seen !== null && holds.every(Boolean);
+  const isSeen = seen !== null;
+  // Before the browser paints, so that no praise stands beside an open goal.
+  useLayoutEffect(() => {
+    if (isSeen && isOpen === isAll) updateStepState(place, { isOpen: !isAll });
+  }, [isSeen, isAll, isOpen, place]);
   useEffect(() => {
     if (isShown) return; // the student did not do it
     if (acted && isAll && !isReached) {
@@ -47,7 +57,9 @@ export function Goal({ goal, place, stepState: { isReached, isShown } }: Props) 
       <ul>
         {goal.map(({ fact }, i) => (
           <li key={i} data-holds={holds[i]}>
-            {texts.fact(fact)} <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>
+            {texts.fact(fact)}
+            {!holds[i] && countsWrites(fact) && isSeen && texts.now(seen.facts[i]?.number ?? 0)}{' '}
+            {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
           </li>
         ))}
       </ul>

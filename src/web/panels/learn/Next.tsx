@@ -29,7 +29,7 @@ interface Props {
   readonly stepState: StepState;
 }
 
-export function Next({ place, after, stepState: { phase, isReached, isShown } }: Props) {
+export function Next({ place, after, stepState: { phase, isReached, isShown, isOpen } }: Props) {
   const texts = useWords().learn;
   const isLast = after?.type !== 'step';
   const isOwn = isReached && !isShown;
@@ -37,7 +37,9 @@ export function Next({ place, after, stepState: { phase, isReached, isShown } }:
     <>
       {(isOwn || isLast) && (
         <p className="over" role="status">
-          {[isOwn && texts.reached, isLast && texts.over].filter(Boolean).join(' ')}
+          {[isOwn && (isOpen ? texts.reachedEarlier : texts.reached), isLast && texts.over]
+            .filter(Boolean)
+            .join(' ')}
         </p>
       )}
       <div className="lesson-acts">

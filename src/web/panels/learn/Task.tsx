@@ -20,9 +20,9 @@ function Shown({ place }: { readonly place: LessonPlace }) {
       {!isFree && located?.step.challenge && (
         <Goal goal={located.step.challenge.goal} place={place} stepState={stepState} />
       )}
-      {!isFree && stepState.isReached && (
+      {!isFree && stepState.isReached && !stepState.isShown && (
         <p className="over" role="status">
-          {texts.reached}
+          {stepState.isOpen ? texts.reachedEarlier : texts.reached}
         </p>
       )}
       <button

@@ -13,6 +13,8 @@ export interface StepState {
   /** A way to the goal has been shown. */
   readonly isShown: boolean;
   readonly isReached: boolean;
+  /** Some fact of the goal does not hold at the instant that is shown, whether it was reached or not. */
+  readonly isOpen: boolean;
   /** In this run, the right answer did not come true: lessons hold under most seeds, not under all. */
   readonly isOther: boolean;
 }
@@ -23,6 +25,7 @@ const fresh: StepState = {
   hints: 0,
   isShown: false,
   isReached: false,
+  isOpen: false,
   isOther: false,
 };
 

@@ -1,0 +1,98 @@
+// The page praises a student as soon as a goal holds, so a wrong repair must not reach it at any instant.
+import { expect, test } from 'vitest';
+import { answer, create } from '../engine';
+import type { Simulation } from '../engine';
+import type { Note } from '../engine/record';
+import { isMistake, runTranscript } from '../runs/transcript';
+import { builtInLessons } from './known';
+import { lengthOf, scriptOf } from './script';
+
+const LOOK = 'run for=250ms';
+
+/** A number stands for so many seconds, in which the goal is looked at again and again. */
+const linesOf = (repair: string): readonly string[] =>
+  repair
+    .split('; ')
+    .flatMap((line) => (/^\d+$/.test(line) ? Array.from({ length: 4 * Number(line) }, () => LOOK) : line));
+
+function isEverReached(name: string, repair: string): boolean {
+  const whole = builtInLessons('en').get(name)?.parts.at(-1);
+  const step = whole?.steps.at(-1);
+  if (!whole || !step?.challenge) throw new Error(`${name} does not end with a task`);
+  const challenge = { ...step.challenge, solution: { line: 1, lines: [...linesOf(repair), LOOK] } };
+  const part = { ...whole, steps: whole.steps.with(-1, { ...step, challenge }) };
+  const steps = part.steps.length;
+  const script = scriptOf(part, { steps, solved: true });
+  if (isMistake(script)) throw new Error(script.message);
+  const question = { kind: 'facts', facts: challenge.goal.map(({ fact }) => fact) } as const;
+  const notes: Note[] = [];
+  let simulation: Simulation | undefined;
+  let isReached = false;
+  const finished = runTranscript(script, {
+    create: ({ config, seed }, listener) => (simulation = create(config, seed, { listener })),
+    onNote: (note) => notes.push(note),
+    onLine(line) {
+      if (line.number <= lengthOf(part, { steps })) return line;
+      const seen = simulation?.read((read) => answer(question, { ...read, notes }));
+      isReached ||= seen?.kind === 'facts' && seen.facts.every(({ holds }) => holds);
+      return line;
+    },
+  });
+  if (isMistake(finished)) throw new Error(finished.message);
+  return isReached;
+}
+
+const takeover = (name: string): string => `node ${name} CLUSTER FAILOVER TAKEOVER`;
+const FINISH = 'node n4 CLUSTER SETSLOT 2780 NODE <n4>';
+
+test.each([
+  ['alone', 'unplug n1; restart n1; 2'],
+  ['alone', 'node n1 SAVE; unplug n1; restart n1; 2'],
+  ['replica', 'restart n1; 3; kill n1; node n2 REPLICAOF NO ONE; repoint n2; 2'],
+  ['replica', 'node n2 CONFIG SET replica-read-only no; repoint n2; 2'],
+  ['sentinels', 'restart n1; 3; node s3 SENTINEL FAILOVER mymaster; 15'],
+  ['slots', 'client c1 MSET a 1 b 2 c 3; 1'],
+  ['slots', 'client c1 SET foo 1; client c1 SET user:7 1; client c1 SET user:8 1; 1'],
+  ['moved', 'node n1 GET foo; 1'],
+  ['moved', 'kill n3; 12'],
+  ['failover', 'node n1 CLUSTER RESET; 3'],
+  ['partition', 'kill n4; 10'],
+  ['majority', 'kill n1; kill n2; 12'],
+  [
+    'majority',
+    `cut n1 | n3 n4; cut n2 | n3 n4; 20; kill n1; kill n2; ${takeover('n3')}; ${takeover('n4')}; 10`,
+  ],
+  [
+    'majority',
+    '20; kill n1; kill n2; node n3 CLUSTER RESET; node n3 CLUSTER ADDSLOTSRANGE 0 16383; kill n4; 10',
+  ],
+  ['lost', 'kill n1; 10'],
+  ['lost', 'node n1 SHUTDOWN; 25'],
+  ['lost', `${takeover('n4')}; 1; node n1 SHUTDOWN SAVE NOW; 3`],
+  ['lost', `${takeover('n4')}; node n1 SHUTDOWN SAVE NOW; 3`],
+  ['lost', 'node n1 SHUTDOWN SAVE NOW; node n4 CLUSTER RESET; 8'],
+  ['growing', 'node n1 CLUSTER SETSLOT 2780 NODE <n4>; 2'],
+  ['growing', `kill n1; ${FINISH}; 3`],
+  ['spare', 'node n6 CLUSTER REPLICATE <n2>; 3'],
+  ['night', 'restart n3; 5'],
+  ['night', `${takeover('n6')}; node n1 CLUSTER ADDSLOTS 5000; 5`],
+  ['night', 'node n6 CLUSTER FAILOVER FORCE; node n1 CLUSTER ADDSLOTS 5000; 5'],
+])('%s is never solved by %s', (name, repair) => {
+  expect(isEverReached(name, repair)).toBe(false);
+});
+
+test.each([
+  ['lost', 'heal; 4; kill n1; 10'],
+  ['lost', 'heal; node n1 SHUTDOWN; 20'],
+  ['growing', 'operator fix 127.0.0.1:7000; 3'],
+  ['night', 'restart n3; 5; operator fix 127.0.0.1:7000 answers=yes; 5'],
+])('%s is solved by %s', (name, repair) => {
+  expect(isEverReached(name, repair)).toBe(true);
+});
+
+test('every goal of losing nothing also wants nothing at risk', () => {
+  const goals = [...builtInLessons('en').values()]
+    .flatMap(({ parts }) => parts.flatMap(({ steps }) => steps))
+    .map(({ challenge }) => challenge?.goal.map(({ text }) => text) ?? []);
+  expect(goals.filter((goal) => goal.includes('lost = 0') && !goal.includes('at-risk = 0'))).toEqual([]);
+});
