@@ -145,6 +145,25 @@ withRedis.test('the script stops at an error reply, and runs with the password',
 });
 
 withRedis.test(
+  'the script changes nothing unless the old master can log in to the new one',
+  slow,
+  async () => {
+    const { all, folder } = await start('cluster masters=3 replicas=1 cluster-node-timeout=2000ms');
+    const zones = { 7000: 'a', 7003: 'b', 7001: 'a', 7004: 'c', 7002: 'c', 7005: 'a' };
+    const model = placed(await paste(all[0] as Server, 'CLUSTER NODES'), zones);
+    const script = fixScript(model, planFix(model));
+    const runAfter = async (line: string) => {
+      for (const server of all) await ask(server, line);
+      return runScript(folder, script);
+    };
+    const refused = { isOk: false, output: expect.stringMatching(/could not log in.*\nNothing was changed/) };
+    expect(await runAfter('CONFIG SET masteruser copier masterauth secret')).toEqual(refused);
+    expect(await runAfter('ACL SETUSER copier on >secret')).toEqual(refused);
+    expect(await runAfter('ACL SETUSER copier +psync +replconf +ping')).toMatchObject({ isOk: true });
+  },
+);
+
+withRedis.test(
   'real sentinels lose the zone of the master and of two of them, after the script',
   slow,
   async () => {

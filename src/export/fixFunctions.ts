@@ -3,7 +3,8 @@
 
 export const HEAD = `#!/bin/sh
 # Written by Hashslot. Read it before you run it: it changes a live deployment.
-# It stops at the first error, and changes nothing unless the deployment is still as pasted.
+# It stops at the first error, and changes nothing unless the deployment is still as pasted,
+# and the servers can copy their new masters. If it stops later, it says how to undo its steps.
 #
 #   REDISCLI_AUTH  the password
 #   SENTINEL_AUTH  that of the sentinels, if it is another one
@@ -21,6 +22,34 @@ fail() {
   printf 'Stopped: %s\\n' "$*" >&2
   exit 1
 }
+
+# step TITLE UNDO
+current=
+undo=
+barriers=
+step() {
+  say "$1"
+  current=$1
+  undo="  $2
+$undo"
+}
+
+finish() {
+  status=$?
+  [ -z "$barriers" ] || resume_migration
+  [ "$status" != 0 ] || return 0
+  if [ -z "$current" ]; then
+    echo 'Nothing was changed.' >&2
+  else
+    printf '%s\\n' "$current" 'The steps before this one were sent, this one may have been, and no later one was.' \\
+      'A replica that has not finished its copy cannot take over, so its master may have none that can.' \\
+      'A copy goes on by itself: see INFO replication and the log of the replica. To go back, in this order:' >&2
+    printf %s "$undo" >&2
+  fi
+  exit "$status"
+}
+trap finish EXIT
+trap 'exit 1' HUP INT TERM
 
 # A frozen server accepts a connection and never answers.
 limit=
@@ -116,10 +145,7 @@ failover() {
 export const MIGRATION = `
 # A spare replica moves by itself to a master that seems to have none, which could undo a step.
 # A high cluster-migration-barrier prevents that. Each node gets its own value back, also after an error.
-barriers=
 pause_migration() {
-  trap resume_migration EXIT
-  trap 'exit 1' HUP INT TERM
   for node in $nodes; do
     barrier=$(ask "$node" CONFIG GET cluster-migration-barrier)
     barriers="$barriers $node=$(printf '%s\\n' "$barrier" | sed -n 2p)"

@@ -16,6 +16,7 @@ printf '%s\\n' "$*" >>log
 case "$*" in
   ${cases}
   *'INFO replication') printf 'role:master\\r\\nmaster_link_status:up\\r\\nmaster_replid:1\\r\\n' ;;
+  *'GETUSER default') printf 'on\\nnopass\\n' ;;
   *) echo OK ;;
 esac`;
 
@@ -90,5 +91,24 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
       stderr: expect.stringContaining('waited 0 s for the sentinel'),
     });
     expect(sent).not.toContain('FAILOVER');
+    expect(stderr).toMatch(/To go back.*\n.*SENTINEL FAILOVER.*\n.*CONFIG SET replica-priority 100\n$/);
+  });
+  test.each([
+    [
+      'same version',
+      `*.0.1\\ *'INFO server') echo redis_version:7.0.15 ;; *'INFO server') echo redis_version:8.8.0 ;;`,
+    ],
+    [
+      'same version',
+      `*.0.1\\ *'INFO server') printf 'redis_version:7.2.4\\nvalkey_version:9.1.0\\n' ;; *'INFO server') echo redis_version:7.4.7 ;;`,
+    ],
+    ['masterauth', `*'GET requirepass') printf 'requirepass\\nsecret\\n' ;;`],
+    ['tls-replication', `*.0.1\\ *'GET tls-replication') printf 'tls-replication\\nyes\\n' ;;`],
+    ['does not fit', `*.0.1\\ *INFO) echo maxmemory:5 ;; *INFO) printf 'maxmemory:0\\nused_memory:9\\n' ;;`],
+    ['would refuse writes', `*INFO) printf 'aof_enabled:1\\naof_last_write_status:err\\n' ;;`],
+  ])('changes nothing if a server could not take its new role: %s', (reason, cases) => {
+    const { stderr, sent } = run(groupIn('a a b | a a b'), cases);
+    expect(stderr).toMatch(new RegExp(`${reason}.*\\nNothing was changed`));
+    expect(stderr + sent).not.toMatch(/ SET |FAILOVER|secret/);
   });
 });

@@ -1,9 +1,12 @@
 // A fix as a script for a POSIX shell. It checks that the deployment is still as pasted, sends the steps, and waits for each.
 // Boundary: names and addresses are untrusted text, so they appear only in single quotes. fixFunctions.ts has the fixed parts.
 import type { Model } from '../analysis/audit';
+import { copiesOf } from '../analysis/audit/fix';
 import type { Fix, FixStep } from '../analysis/audit/fix';
+import { directiveOf } from '../analysis/audit/judge';
 import { isSentinelName } from '../engine/names';
 import type { PlacedServer } from '../engine/servers';
+import { CHECKS } from './fixChecks';
 import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL } from './fixFunctions';
 
 /** Control characters could drive the terminal that shows the script. */
@@ -25,15 +28,23 @@ export function fixScript(model: Model, fix: Fix): string {
   const script = { model, running, numbers: new Map(running.map(({ name }, index) => [name, index + 1])) };
   const isCluster = model.config.deployment === 'cluster';
   const sets = fix.steps.some(({ argv }) => argv[0] === 'CONFIG');
+  const copies = copiesOf(model, fix.steps);
+  const checks = preflight(script, fix);
   const blocks = [
     [HEAD],
     running.map(({ name }) => addressLine(script, name)),
     [isCluster ? allNodes(script) : masterName(model)],
-    [COMMON, isCluster ? CLUSTER : SENTINEL, ...(fix.pausesMigration ? [MIGRATION] : [])],
+    [
+      COMMON,
+      isCluster ? CLUSTER : SENTINEL,
+      ...(fix.pausesMigration ? [MIGRATION] : []),
+      ...(checks.length > 0 ? [CHECKS] : []),
+    ],
     ["echo 'Checking that the deployment is still as pasted'", ...identify(script), ...check(script, model)],
+    checks.length > 0 ? ["echo 'Checking that the servers can take their new roles'", ...checks] : [],
     fix.pausesMigration ? ['pause_migration'] : [],
     ...fix.steps.map((step, index) => [
-      `say ${quote(`Step ${index + 1} of ${fix.steps.length}: ${step.on ?? 'sentinels'}: ${step.argv.join(' ')}`)}`,
+      `step ${quote(`Step ${index + 1} of ${fix.steps.length}: ${step.on ?? 'sentinels'}: ${step.argv.join(' ')}`)} ${undoOf(script, step, copies[index]?.[0]?.before ?? null)}`,
       ...stepLines(script, fix, index),
     ]),
     [
@@ -114,6 +125,51 @@ function check(script: Script, { config, unsynced, topology }: Model): readonly 
     if (!numbers.has(master)) return [];
     return [`expect is_replica_of ${node} ${isCluster ? idOf(script, master) : at(script, master)}`];
   });
+}
+
+function preflight(script: Script, { steps }: Fix): readonly string[] {
+  const call = (name: string, ...servers: readonly string[]): readonly string[] =>
+    servers.every((server) => script.numbers.has(server))
+      ? [`${name} ${servers.map((server) => at(script, server)).join(' ')}`]
+      : [];
+  return [
+    ...copiesOf(script.model, steps)
+      .flat()
+      .flatMap(({ replica, master }) => call('can_copy', replica, master)),
+    ...steps.flatMap((step) => {
+      if (step.type === 'failover') return call('can_replace', step.on, step.master);
+      return step.type === 'sentinelFailover' ? call('can_replace', step.to, step.master) : [];
+    }),
+  ];
+}
+
+/** One word for the shell. `before` is the master that a moved replica has left. */
+function undoOf(script: Script, step: FixStep, before: string | null): string {
+  const { config, topology } = script.model;
+  const on = (name: string, text: string): string => `${at(script, name)}${quote(`: ${text}`)}`;
+  switch (step.type) {
+    case 'replicate':
+      return before !== null && script.numbers.has(before)
+        ? `${on(step.on, 'CLUSTER REPLICATE ')}${idOf(script, before)}`
+        : on(step.on, 'nothing, since it served no slots');
+    case 'failover':
+      return on(step.master, 'CLUSTER FAILOVER, if it is a replica now, once its master_link_status is up');
+    case 'sentinelFailover':
+      return on(
+        step.on,
+        `SENTINEL FAILOVER, if ${step.master} is a replica now, once it is in sync and has the lowest replica-priority`,
+      );
+    case 'quorum':
+      return quote(
+        `every sentinel: SENTINEL SET ${topology.watched?.name ?? 'NAME'} quorum ${config.quorum}`,
+      );
+    case 'allow':
+    case 'prefer': {
+      const [, , name = ''] = step.argv;
+      const server = config.servers.find((one) => one.name === step.on);
+      return on(step.on, `CONFIG SET ${name} ${(server && directiveOf(server, config, name)) ?? 100}`);
+    }
+  }
 }
 
 function stepLines(script: Script, { steps }: Fix, index: number): readonly string[] {

@@ -85,6 +85,11 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   ],
   priorityZero: barred,
   unsynced: barred,
+  cannotCopy: (['version', 'masterauth', 'tls'] as const).map((why) => ({
+    servers: ['n4'],
+    masters: ['n1'],
+    why,
+  })),
   outOfMemory: [
     { servers: ['n1'], areMasters: true },
     { servers: five, areMasters: false },
@@ -188,6 +193,7 @@ const missing: readonly Missing[] = [
   { type: 'domain', of: 'host', have: 1, need: 3, masters: 3 },
   { type: 'domain', of: 'zone', have: 3, need: 4, masters: 4 },
   { type: 'repair', names: five },
+  { type: 'copy', replica: 'n4', master: 'n1', why: 'version' },
 ];
 const steps: readonly FixStep[] = [
   { type: 'failover', on: 'n4', master: 'n1', argv: [] },

@@ -83,6 +83,7 @@ export type SettingFinding =
   | 'noPersistence'
   | 'noFailover'
   | 'priorityZero'
+  | 'cannotCopy'
   | 'outOfMemory'
   | 'refusesWrites'
   | 'reportedDown'

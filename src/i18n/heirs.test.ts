@@ -74,7 +74,10 @@ describe('the replica that would be promoted', () => {
   });
 
   test('is not in sync if the master counts no replica', () => {
-    const { ifLost } = audited(...watching({ 'num-slaves': 2 }), `10.0.0.1:6379> info\nrole:master\nconnected_slaves:0`);
+    const { ifLost } = audited(
+      ...watching({ 'num-slaves': 2 }),
+      `10.0.0.1:6379> info\nrole:master\nconnected_slaves:0`,
+    );
     expect(ifLost.rule).toBe('noReplica');
   });
 });
@@ -89,6 +92,16 @@ describe('a running master', () => {
     const audit = audited(...pair, ofMaster(fields));
     expect(audit.verdict.type).toBe('downNow');
     expect(yours.remedyNow(audit)).toContain(remedy);
+  });
+
+  test('is not said to be out of reach if its pause explains the flags of the sentinels', () => {
+    const flagged = watching({ 'num-slaves': 1, flags: 's_down,master' });
+    const { now } = audited(
+      ...flagged,
+      listed('10.0.0.2'),
+      ofMaster('master_failover_state:waiting-for-sync'),
+    );
+    expect(now).toMatchObject({ rule: 'refusing', cause: 'handover' });
   });
 
   test('takes them without a pause', () => {

@@ -2,7 +2,16 @@
 // Boundary: each field is named here and none is copied blindly, so the compiler asks about every new one.
 import { isParameter } from '../../engine';
 import type { PlacedServer } from '../../engine/servers';
-import type { IgnoredFact, OpenSlot, Partition, Placement, Sentinel, Server, Topology } from '../topology';
+import type {
+  IgnoredFact,
+  OpenSlot,
+  Partition,
+  Placement,
+  Sentinel,
+  Server,
+  Settings,
+  Topology,
+} from '../topology';
 import { suggestPattern } from '../topology/zones';
 import { aliasesOf, numbering, plainSettings } from './aliases';
 import type { Aliases } from './aliases';
@@ -48,7 +57,7 @@ export function hideNames(
         masters: watched.differing.masters.map((name) => hiding.name(name)),
       },
     },
-    settings: plainSettings(settings),
+    settings: keptSettings(settings),
     clusterState,
     partition: topology.partition && hidePartition(topology.partition, hiding),
     symptoms: topology.symptoms.map(({ kind, line, sign, name }) => ({
@@ -105,11 +114,20 @@ function hideServer(server: Server, hiding: Hiding): Server {
     link: server.link,
     linkDownSeconds: server.linkDownSeconds,
     isPodDown: server.isPodDown,
-    settings: plainSettings(server.settings),
+    settings: keptSettings(server.settings),
     version: /^(?:Redis|Valkey) \d+(?:\.\d+)*/.exec(version ?? '')?.[0] ?? null,
     refusal: server.refusal,
     usage: server.usage,
   };
+}
+
+/** Whether a password is set decides whether the fix is safe, so that stays. */
+function keptSettings(settings: Settings): Settings {
+  const marks = Object.entries(settings).flatMap(([name, value]): readonly (readonly [string, string])[] => {
+    if (name === 'tls-replication') return [[name, value === 'yes' ? 'yes' : 'no'] as const];
+    return name === 'requirepass' || name === 'masterauth' ? [[name, value && HIDDEN] as const] : [];
+  });
+  return { ...plainSettings(settings), ...Object.fromEntries(marks) };
 }
 
 const hidePartition = ({ cutOff, isTotal, addresses }: Partition, hiding: Hiding): Partition => ({
@@ -131,7 +149,7 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
 /** Settings that are left out here are listed too. Of fields and settings, only the names that Redis gave them stay. */
 function hideIgnored({ ignored, settings, servers }: Topology, hiding: Hiding): readonly IgnoredFact[] {
   const leftOut = [settings, ...servers.map((server) => server.settings)].flatMap((all) => {
-    const kept = plainSettings(all);
+    const kept = keptSettings(all);
     return Object.keys(all).flatMap((name) => (name in kept ? [] : ({ what: 'setting', name } as const)));
   });
   const other = numbering((number) => `${number}`);

@@ -48,6 +48,8 @@ export function sentinelHealthOf(
     .map(({ name }) => name)
     .filter((name) => !dead.has(name) && !stuck.includes(name));
   const ms = watched?.downForMs ?? 0;
+  // A pause holds back their hello messages, and the pings behind them.
+  const isPaused = servers[0]?.refusal === 'paused' || servers[0]?.refusal === 'handover';
   return {
     quorums: new Map(
       highest === undefined ? [] : sentinels.map(({ quorum }, i) => [sentinelName(i), quorum ?? highest]),
@@ -57,7 +59,7 @@ export function sentinelHealthOf(
         downAfterMs === undefined ? [] : [[sentinelName(i), downAfterMs]],
       ),
     ),
-    isUnreached: watched?.isUnreached === true && !dead.has(master),
+    isUnreached: watched?.isUnreached === true && !dead.has(master) && !isPaused,
     overdue: dead.has(master) && ms > OVERDUE_MS && replicas.length > 0 ? { ms, replicas } : null,
   };
 }

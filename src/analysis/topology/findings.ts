@@ -4,6 +4,7 @@ import { sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
 import { promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
+import { cannotCopy } from './rules/copies';
 import * as masters from './rules/masters';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
@@ -36,6 +37,7 @@ const rules: readonly Rule[] = [
   replicas.noReplica,
   replicas.noFailover,
   replicas.unsynced,
+  cannotCopy,
   replicas.unfitReplicas,
   slots.openSlots,
   sentinels.noSentinels,

@@ -1,5 +1,6 @@
 // What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
 // Boundary: types only. The rules are in rules/, the words in src/i18n.
+import type { Obstacle } from '../audit/copying';
 import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topology';
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
@@ -94,6 +95,12 @@ export interface FindingData {
   readonly noFailover: Barred;
   readonly priorityZero: Barred;
   readonly unsynced: Barred;
+  /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
+  readonly cannotCopy: {
+    readonly servers: Names;
+    readonly masters: Names;
+    readonly why: Exclude<Obstacle, 'memory'>;
+  };
   readonly outOfMemory: { readonly servers: Names; readonly areMasters: boolean };
   readonly refusesWrites: { readonly servers: Names; readonly cause: Refusal; readonly areMasters: boolean };
   /** As the verdicts of these names. */

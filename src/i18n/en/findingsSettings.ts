@@ -26,6 +26,29 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'Sentinels never promote a replica with priority 0.',
     todo: `If you did not mean this, set the default, 100. ${restart}`,
   }),
+  cannotCopy: ({ servers, masters, why }) => ({
+    title: {
+      version: `${names(servers)} may be unable to read the snapshots of ${masters.length > 0 ? names(masters) : 'a replica'}: the versions differ`,
+      masterauth: `${names(servers)} ${has(servers)} no masterauth, although ${masters.length > 0 ? 'the master' : 'a successor'} wants a password`,
+      tls: `tls-replication differs between ${names(servers)} and ${names(masters)}`,
+    }[why],
+    cost:
+      masters.length > 0
+        ? 'Once its link breaks, such a replica may never be in sync again, and then cannot take over.'
+        : 'After a failover, such a master may never sync as a replica, and its successor then lacks one.',
+    rule: {
+      version:
+        'A full copy fails if the snapshot is of a newer format, or of one that only Redis or only Valkey has.',
+      masterauth:
+        'A replica logs in to its master with masterauth. Every master becomes a replica when it is replaced.',
+      tls: 'A replica connects with TLS only if its own tls-replication is yes.',
+    }[why],
+    todo: {
+      version: `Give ${names(servers)} the version of the others. In an upgrade, replicas come first, and an old master right after its failover.`,
+      masterauth: `Set it to the value of requirepass. ${restart}`,
+      tls: 'Give all servers the same tls-replication.',
+    }[why],
+  }),
   outOfMemory: ({ servers, areMasters, mend }) => ({
     title: `${names(servers)} ${has(servers)} reached maxmemory`,
     cost: areMasters

@@ -23,6 +23,13 @@ const unlisted = ({ assumptions }: Fix['after']): string =>
     ? ' The texts do not list all replicas or sentinels, so some may exist already.'
     : '';
 
+const obstacles = {
+  version: 'Give it that server’s version first: it may be unable to read the snapshot.',
+  masterauth: 'Set its masterauth first.',
+  tls: 'Give both the same tls-replication first.',
+  memory: 'Raise its maxmemory first: the data does not fit.',
+};
+
 function missing(what: Missing): string {
   switch (what.type) {
     case 'replica':
@@ -43,6 +50,8 @@ function missing(what: Missing): string {
           : `of ${have} ${of}s, one always holds at least half of ${masters} masters`;
       return `Add servers ${of === 'zone' ? 'in' : 'on'} ${more}: ${why}.${need > 3 ? ` With five masters, three ${of}s are enough.` : ''}`;
     }
+    case 'copy':
+      return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;
     case 'repair':
       return `Bring back ${names(what.names)} first, which may be enough: servers that are down or not in sync are not counted.`;
   }
@@ -61,6 +70,7 @@ export const fix: FixTexts = {
       partial: `After ${commands(steps.length)}, fewer losses stop it. The others need more servers.${unlisted(after)}`,
       impossible: `No failover or move of a replica is enough. It needs more servers.${unlisted(after)}`,
       down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
+      blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
       openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',
       managed: `${after.topology.managed ?? 'The provider'} places and replaces these servers. Change them in its console.`,
     })[outcome],

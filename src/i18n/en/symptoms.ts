@@ -53,7 +53,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
   paused: {
     state: ['has paused writes', 'have paused writes'],
     error: null,
-    rule: 'During CLIENT PAUSE, and for a moment in a failover or a shutdown, a server holds back writes. It is not replaced for a pause of writes.',
+    rule: 'During CLIENT PAUSE, and for a moment in a failover or a shutdown, a server holds back writes. No failover follows in a cluster.',
     todo: 'paused_reason and paused_timeout_milliseconds in INFO clients say why and for how long. If nobody needs the pause, CLIENT UNPAUSE ends it.',
   },
   handover: {

@@ -25,6 +25,28 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: '센티널은 우선순위가 0인 레플리카를 승격하지 않습니다.',
     todo: `의도한 설정이 아니라면 기본값인 100으로 바꾸세요. ${restart}`,
   }),
+  cannotCopy: ({ servers, masters, why }) => ({
+    title: {
+      version: `${names(servers)}에서 버전이 다른 ${masters.length > 0 ? names(masters) : '레플리카'}의 스냅샷을 읽지 못할 수 있음`,
+      masterauth: `${names(servers)}에 masterauth 설정 없음`,
+      tls: `레플리카 ${names(servers)}, 마스터 ${names(masters)}의 tls-replication 값 불일치`,
+    }[why],
+    cost:
+      masters.length > 0
+        ? '연결이 한 번 끊기면 다시 동기화하지 못할 수 있고, 그러면 승격될 수 없습니다.'
+        : '페일오버 뒤에 레플리카로 동기화하지 못할 수 있고, 그러면 새 마스터에 레플리카가 부족해집니다.',
+    rule: {
+      version: '스냅샷 형식이 더 새롭거나 Redis와 Valkey 중 한쪽에만 있는 형식이면 전체 동기화가 실패합니다.',
+      masterauth:
+        '레플리카는 masterauth 값으로 마스터에 인증합니다. 마스터도 교체되고 나면 레플리카가 됩니다.',
+      tls: '레플리카는 자신의 tls-replication 값이 yes일 때만 TLS로 연결합니다.',
+    }[why],
+    todo: {
+      version: `${names(servers)}의 버전을 다른 서버와 맞추세요. 업그레이드는 레플리카부터 하고, 이전 마스터는 페일오버 직후에 하세요.`,
+      masterauth: `requirepass와 같은 값으로 설정하세요. ${restart}`,
+      tls: '모든 서버의 tls-replication 값을 같게 맞추세요.',
+    }[why],
+  }),
   outOfMemory: ({ servers, areMasters, mend }) => ({
     title: `${names(servers)} 메모리 한도(maxmemory) 도달`,
     cost: `${areMasters ? '' : '승격되고 나면 '}메모리가 필요한 쓰기가 OOM 오류로 거부됩니다.`,

@@ -26,6 +26,13 @@ const unlisted = ({ assumptions }: Fix['after']): string =>
     ? ' 입력에 레플리카나 센티널 전체 목록이 없어 이미 있는 서버일 수도 있습니다.'
     : '';
 
+const obstacles = {
+  version: '스냅샷을 읽지 못할 수 있으니 먼저 버전을 맞추세요.',
+  masterauth: '먼저 masterauth 값을 설정하세요.',
+  tls: '먼저 두 서버의 tls-replication 값을 맞추세요.',
+  memory: '데이터가 다 들어가지 않으니 먼저 maxmemory 값을 늘리세요.',
+};
+
 function missing(what: Missing): string {
   switch (what.type) {
     case 'replica':
@@ -41,6 +48,8 @@ function missing(what: Missing): string {
       const word = domainWords[what.of];
       return `${word} ${need - have}개를 늘려 서버를 추가하세요. ${word} ${have}개로는 마스터 ${masters}대의 절반 이상이 한곳에 모입니다.${need > 3 ? ` 마스터가 5대이면 ${word} 3개로 충분합니다.` : ''}`;
     }
+    case 'copy':
+      return `${josa(what.replica, '이/가')} ${josa(what.master, '을/를')} 복제해야 합니다. ${obstacles[what.why]}`;
     case 'repair':
       return `먼저 ${josa(names(what.names), '을/를')} 복구하면 해결될 수도 있습니다. 종료됐거나 동기화되지 않은 서버는 계산에서 제외했습니다.`;
   }
@@ -59,6 +68,7 @@ export const fix: FixTexts = {
       partial: `명령 ${number(steps.length)}개로 중단되는 경우를 줄일 수 있습니다. 나머지는 서버를 추가해야 합니다.${unlisted(after)}`,
       impossible: `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. 서버를 추가해야 합니다.${unlisted(after)}`,
       down: '현재 이상이 있습니다. 점검 결과에 따라 먼저 복구한 뒤 다시 붙여 넣으세요.',
+      blocked: '필요한 명령을 아직 안전하게 실행할 수 없습니다. 서버를 먼저 준비한 뒤 다시 붙여 넣으세요.',
       openSlot: '이동 중인 슬롯이 있습니다. 이동을 끝낸 뒤 다시 붙여 넣으세요.',
       managed: `서버 배치와 교체는 ${after.topology.managed ?? '관리형'} 서비스가 담당합니다. 해당 콘솔에서 변경하세요.`,
     })[outcome],

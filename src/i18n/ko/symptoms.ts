@@ -59,7 +59,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     state: '쓰기를 일시 중지했습니다',
     title: '쓰기 일시 중지',
     error: null,
-    rule: 'CLIENT PAUSE 중이거나 페일오버, 종료를 진행하는 동안에는 서버가 쓰기를 대기시킵니다. 쓰기만 중지된 서버는 페일오버되지 않습니다.',
+    rule: 'CLIENT PAUSE 중이거나 페일오버, 종료를 진행하는 동안에는 서버가 쓰기를 대기시킵니다. 클러스터에서는 페일오버도 일어나지 않습니다.',
     todo: '이유와 남은 시간은 INFO clients의 paused_reason, paused_timeout_milliseconds에 나옵니다. 필요 없는 중지라면 CLIENT UNPAUSE 명령으로 해제하세요.',
   },
   handover: {

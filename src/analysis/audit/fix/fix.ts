@@ -1,6 +1,7 @@
 // A fix as data: its commands, the deployment after them, and what no command can replace.
 // Boundary: types only. The words are in src/i18n, the script in src/export.
 import type { Step } from '../../topology/findingsData';
+import type { Obstacle } from '../copying';
 import type { Loss } from '../losses';
 import type { Model } from '../model';
 
@@ -9,9 +10,11 @@ type Names = readonly string[];
 export interface Fix {
   /**
    * needless: no single loss stops it. complete: none does after the steps. partial: fewer do. impossible: no command helps.
-   * Nothing is planned for the others: down (keys are not served now), openSlot (a slot is being moved), managed.
+   * Nothing is planned for the others: down (keys are not served now), openSlot (a slot is being moved), managed,
+   * blocked (the steps that would help make a server copy a master that it cannot).
    */
-  readonly outcome: 'needless' | 'complete' | 'partial' | 'impossible' | 'down' | 'openSlot' | 'managed';
+  readonly outcome:
+    'needless' | 'complete' | 'partial' | 'impossible' | 'down' | 'openSlot' | 'managed' | 'blocked';
   /** In order. Each must have taken effect before the next is sent, unless it says otherwise. */
   readonly steps: readonly FixStep[];
   /** Replica migration could undo a step while the news of it spreads, so it should be off until all nodes agree. */
@@ -65,5 +68,7 @@ export type Missing =
       readonly need: number;
       readonly masters: number;
     }
+  /** The plan needs this copy, and it would fail. */
+  | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
   /** Not used, because they are down or not in sync. They may be the servers that are missing. */
   | { readonly type: 'repair'; readonly names: Names };

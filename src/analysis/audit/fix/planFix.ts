@@ -7,6 +7,7 @@ import { singleLossesOf } from '../losses';
 import type { Model } from '../model';
 import { clusterPlans, missingInCluster } from './cluster';
 import { applySteps } from './commands';
+import { failingCopies } from './copies';
 import { failureDomains, fatalDomains } from './domains';
 import type { Domains, FailureDomain } from './domains';
 import type { Fix, FixStep, Missing } from './fix';
@@ -39,7 +40,12 @@ export function planFix(model: Model): Fix {
   const domains = failureDomains(model);
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
   if (today.fatal.size === 0) return { ...nothing, outcome: 'needless' };
-  const { steps, after, fatal } = bestPlan(today, layout, domains);
+  const wanted = bestPlan(today, layout, domains, () => true);
+  const failing = failingCopies(model, wanted.steps);
+  const isSafe = (steps: readonly FixStep[]): boolean => failingCopies(model, steps).length === 0;
+  const { steps, after, fatal } = failing.length > 0 ? bestPlan(today, layout, domains, isSafe) : wanted;
+  if (fatal.size > wanted.fatal.size)
+    return { ...nothing, outcome: 'blocked', fatal: fatalLosses(layout), missing: failing };
   const done = { ...nothing, steps, after, pausesMigration: mayMigrate(model, steps) };
   if (fatal.size === 0) return { ...done, outcome: 'complete' };
   const left = layoutOf(after);
@@ -55,14 +61,20 @@ const fatalLosses = (layout: Layout): Fix['fatal'] =>
   singleLossesOf(layout).filter(({ ruling }) => stops(ruling));
 
 /** A plan counts only if every loss that is survived today is survived after it. */
-function bestPlan(today: Plan, layout: Layout, domains: Domains): Plan {
+function bestPlan(
+  today: Plan,
+  layout: Layout,
+  domains: Domains,
+  isAllowed: (steps: readonly FixStep[]) => boolean,
+): Plan {
   const model = today.after;
   let best = today;
   const consider = (steps: readonly FixStep[]): ReadonlySet<FailureDomain> => {
     const after = applySteps(model, steps);
     const fatal = steps.length > 0 ? fatalDomains(after, domains) : today.fatal;
     const isBetter = (fatal.size - best.fatal.size || steps.length - best.steps.length) < 0;
-    if (isBetter && [...fatal].every((domain) => today.fatal.has(domain))) best = { steps, after, fatal };
+    if (isBetter && isAllowed(steps) && [...fatal].every((domain) => today.fatal.has(domain)))
+      best = { steps, after, fatal };
     return fatal;
   };
   if (model.config.deployment !== 'cluster') {

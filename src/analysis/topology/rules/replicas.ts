@@ -6,6 +6,7 @@ import { canTakeOver, judge, minReplicasOf } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
 import type { Finding, Step, Unfit } from '../findingsData';
 import type { Server } from '../topology';
+import { obstaclesIn } from './copies';
 import { rivalsIn } from './masters';
 import { configure, heirsOf, isAssumed, mastersOf, namesOf, stepsOfFix } from './rules';
 import type { Facts, Rule } from './rules';
@@ -131,7 +132,7 @@ export function employ(facts: Facts, name: string): readonly Step[] {
   const [master] = [
     ...planned.filter((one) => layout.serving.has(one)),
     ...namesOf(mastersOf(facts)).toSorted((a, b) => countOf(a) - countOf(b)),
-  ];
+  ].filter((one) => obstaclesIn(facts, name, one).length === 0);
   if (master === undefined) return [];
   return [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }];
 }

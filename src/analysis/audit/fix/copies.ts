@@ -1,0 +1,42 @@
+// Who copies whom anew after each step of a fix, and which of these copies would fail.
+// Boundary: copying.ts knows the obstacles.
+import { obstaclesOf } from '../copying';
+import type { Model } from '../model';
+import type { FixStep, Missing } from './fix';
+
+export interface Copy {
+  readonly replica: string;
+  readonly master: string;
+  /** Its master before the step; null if it was a master. */
+  readonly before: string | null;
+}
+
+/** For each step. A failover makes the old master and its other running replicas copy the new one. */
+export function copiesOf({ config, dead }: Model, steps: readonly FixStep[]): readonly (readonly Copy[])[] {
+  const masters = new Map(config.servers.map(({ name, master }) => [name, master]));
+  const follow = (replica: string, master: string): Copy => {
+    const before = masters.get(replica) ?? null;
+    masters.set(replica, master);
+    return { replica, master, before };
+  };
+  return steps.map((step) => {
+    if (step.type === 'replicate') return [follow(step.on, step.master)];
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
+    const heir = step.type === 'failover' ? step.on : step.to;
+    masters.set(heir, null);
+    return [...masters]
+      .filter(([name, master]) => (name === step.master || master === step.master) && !dead.includes(name))
+      .map(([name]) => follow(name, heir));
+  });
+}
+
+export function failingCopies(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
+  return copiesOf(model, steps)
+    .flat()
+    .flatMap(({ replica, master }) => {
+      const [copy, source] = [servers.get(replica), servers.get(master)];
+      const obstacles = copy && source ? obstaclesOf(model.topology, copy, source) : [];
+      return obstacles.map((why): Missing => ({ type: 'copy', replica, master, why }));
+    });
+}
