@@ -52,7 +52,6 @@ describe('a suggestion', () => {
     ['az', hosts('redis-az1-0', 'redis-az2-0', 'redis-az1-1'), '1'],
     ['racks', hosts('rack3-redis0', 'rack4-redis0', 'rack3-redis1'), '3'],
     ['data centres', hosts('r0.dc2.x', 'r0.dc1.x', 'r1.dc2.x'), '2'],
-    ['subnets', ips('10.0.1.5', '10.0.1.6', '10.0.2.5', '10.0.2.6'), '1'],
   ])('for %s', (_, reported, zone) => {
     const pattern = suggestPattern(reported);
     expect(zoneOf(zonesByPattern(reported, pattern ?? '') ?? {}, 'n0')).toBe(zone);
@@ -62,8 +61,7 @@ describe('a suggestion', () => {
       'numbers that only count the servers',
       hosts('cache-0.cache.svc', 'cache-1.cache.svc', 'cache-2.cache.svc'),
     ],
-    ['one subnet', ips('10.0.1.5', '10.0.1.6')],
-    ['a subnet for each server', ips('10.0.1.5', '10.0.2.5', '10.0.3.5')],
+    ['subnets, which may be those of pods', ips('10.42.1.5', '10.42.1.6', '10.42.2.5', '10.42.2.6')],
     ['no servers', cluster()],
   ])('is not made from %s', (_, reported) => {
     expect(suggestPattern(reported)).toBeNull();

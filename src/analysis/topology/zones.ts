@@ -89,25 +89,19 @@ const known: readonly string[] = [
   ...['az', 'zone', 'rack', 'dc'].flatMap((word) => [`${word}-*`, `${word}*`]),
 ];
 
-/** A pattern, if names or addresses plainly say the zone of each server. */
+/**
+ * A pattern, if names plainly say the zone of each server, some zone is missing, and no text says another one. Subnets are no such
+ * sign: Kubernetes gives each node its own, and all may be in one zone.
+ */
 export function suggestPattern(topology: Topology): string | null {
   const { servers } = topology;
-  const sizes = (pattern: string): readonly number[] => {
-    const zones = Object.entries(zonesByPattern(topology, pattern) ?? {});
-    const ofServers = zones.flatMap(([name, zone]) =>
-      servers.some((one) => one.name === name) ? [zone] : [],
-    );
-    if (ofServers.length < servers.length) return [];
-    return [...new Set(ofServers)].map((zone) => ofServers.filter((one) => one === zone).length);
+  if (servers.every(({ zone }) => zone !== null)) return null;
+  const fits = (pattern: string): boolean => {
+    const found = zonesByPattern(topology, pattern) ?? {};
+    const zones = servers.map(({ name }) => zoneOf(found, name));
+    const { size } = new Set(zones);
+    const agrees = servers.every(({ zone }, i) => zones[i] !== null && (zone ?? zones[i]) === zones[i]);
+    return agrees && size > 1 && size < servers.length;
   };
-  const named = known.find((pattern) => {
-    const found = sizes(pattern).length;
-    return found > 1 && found < servers.length;
-  });
-  if (named !== undefined) return named;
-  const parts = /^(\d+\.\d+)\.\d+\.\d+$/.exec(servers[0]?.ip ?? '');
-  if (!parts || servers.some(({ ip }) => !ip.startsWith(`${parts[1]}.`))) return null;
-  const subnets = `${parts[1]}.*.0`;
-  const found = sizes(subnets);
-  return found.length >= 2 && found.length <= 5 && found.every((size) => size > 1) ? subnets : null;
+  return known.find(fits) ?? null;
 }
