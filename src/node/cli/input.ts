@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { getSystemErrorMap } from 'node:util';
 import { describeNotText, isNotText, readText } from '../../runs/transcript';
-import { UsageError } from './options';
+import { UsageError, withoutSecret } from './options';
 
 export interface Input {
   /** As messages name it. */
@@ -28,6 +28,6 @@ function contentOf(file: string): Uint8Array {
   try {
     return readFileSync(file === '-' ? 0 : file);
   } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${reasonOf(error)}`);
+    throw new UsageError(`cannot read ${withoutSecret(file)}: ${reasonOf(error)}`);
   }
 }

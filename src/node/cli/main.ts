@@ -9,7 +9,7 @@ import { argumentsOf, helpOf } from './command';
 import { commands } from './commands';
 import { lesson } from './lesson';
 import { open } from './open';
-import { UsageError } from './options';
+import { UsageError, withoutSecret } from './options';
 import type { Arguments } from './options';
 import { outliveReader, warn, watchOutput } from './output';
 import { run } from './run';
@@ -59,7 +59,7 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(help(argv.find(isCommand)));
   else if (['version', '--version', '-v', '-V'].includes(name)) process.stdout.write(`hashslot ${version}\n`);
   else if (isCommand(name)) return handlers[name](argumentsOf(commands[name], rest));
-  else throw new UsageError(`there is no command ${name}; see hashslot --help`);
+  else throw new UsageError(`there is no command ${withoutSecret(name)}; see hashslot --help`);
   return 0;
 }
 

@@ -18,6 +18,10 @@ describe('arguments', () => {
     [['a', 'b'], 'b is one argument too many'],
     [['a', '--sed', '7'], 'there is no option --sed'],
     [['a', '--json=yes'], '--json takes no value'],
+    [['a', '-aSECRET'], 'there is no option -a;'],
+    [['a', '--pass:SECRET'], 'there is no option --pass;'],
+    [['a', ':SECRET@cache:6379'], '*** (hidden'],
+    [['a', 'cache:6379,password=SECRET'], '*** (hidden'],
     [['a', '-seed', '7'], 'there is no option -seed;'],
     [['a', '--seed'], '--seed needs a value'],
   ])('%j are refused', (argv, words) => {

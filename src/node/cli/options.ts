@@ -25,17 +25,24 @@ export interface Arguments {
   readonly lists: ReadonlyMap<string, readonly string[]>;
 }
 
+/** For a message. What is no plain path may be a mistyped address with its password. */
+export const withoutSecret = (word: string): string =>
+  /@|[,;?&].*=|(?:pass|pwd|auth)\w*[=:]|:\/|:\d+[^\d]/i.test(word.replace(/^[a-z]:/i, ''))
+    ? '*** (hidden: it may have a password)'
+    : word;
+
 /** Messages name an option without its value, which may be a password. */
 export function parseArguments(argv: readonly string[], allowed: Allowed): Arguments {
   const options = Object.fromEntries(allowed.values.map((name) => [name, { type: 'string' } as const]));
   // The strict mode would refuse values that begin with a dash, such as --list-max-listpack-size -2.
   const { tokens, positionals: files } = parseArgs({ args: [...argv], options, strict: false, tokens: true });
+  const known = [...allowed.flags, ...allowed.values];
   const flags = new Set<string>();
   const values = new Map<string, string>();
   const lists = new Map<string, readonly string[]>();
   for (const { name, rawName, value, index } of tokens.filter((token) => token.kind === 'option')) {
-    if (!rawName.startsWith('--') || ![...allowed.flags, ...allowed.values].includes(name))
-      throw new UsageError(`there is no option ${argv[index]?.split('=', 1)[0]}; see hashslot --help`);
+    if (!rawName.startsWith('--') || !known.includes(name))
+      throw new UsageError(`there is no option ${optionIn(argv[index] ?? '', known)}; see hashslot --help`);
     if (allowed.flags.includes(name)) {
       if (value !== undefined) throw new UsageError(`--${name} takes no value`);
       flags.add(name);
@@ -48,9 +55,17 @@ export function parseArguments(argv: readonly string[], allowed: Allowed): Argum
   return { files, flags, values, lists };
 }
 
+/** A value may follow without a blank, as in -aSECRET. */
+function optionIn(word: string, known: readonly string[]): string {
+  if (word.startsWith('--')) return /^--(?:pass(?:word)?|[\w-]*)/.exec(word)?.[0] ?? '--';
+  const [name = ''] = word.slice(1).split('=', 1);
+  return known.includes(name) ? `-${name}` : word.slice(0, 2);
+}
+
 export function expectFiles(files: readonly string[], count: number): void {
   if (files.length < count) throw new UsageError('a FILE is missing; see hashslot --help');
-  if (files.length > count) throw new UsageError(`${files[count]} is one argument too many`);
+  if (files.length > count)
+    throw new UsageError(`${withoutSecret(files[count] ?? '')} is one argument too many`);
 }
 
 export function parseCount(name: string, text: string, range = { min: 0, max: MAX_SEED }): number {
