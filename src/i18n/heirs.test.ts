@@ -73,6 +73,20 @@ describe('the replica that would be promoted', () => {
     expect(audited(...pair, ofMaster('min_slaves_good_slaves:1')).ifLost.rule).toBe('minReplicas');
   });
 
+  test.each([
+    [21_000, 'downNow'],
+    [4000, 'failingOver'],
+  ])('is judged by the age of its data: after %i ms without a link, %s', (ms, type) => {
+    const down = {
+      'num-slaves': 1,
+      flags: 's_down,o_down,master',
+      's-down-time': 2000,
+      'down-after-milliseconds': 1500,
+    };
+    const replica = listed('10.0.0.2', { 'master-link-status': 'err', 'master-link-down-time': ms });
+    expect(audited(...watching(down), replica).verdict.type).toBe(type);
+  });
+
   test('is not in sync if the master counts no replica', () => {
     const { ifLost } = audited(
       ...watching({ 'num-slaves': 2 }),

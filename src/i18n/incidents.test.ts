@@ -94,7 +94,9 @@ describe('sentinels', () => {
     const { verdict, commands } = audited(text);
     expect(verdict).toMatchObject({ type: 'downNow', ruling: { rule: 'overdue' } });
     expect(commands).toEqual(['SENTINEL FAILOVER mymaster']);
-    expect(audited(text.replace('88396', '900')).verdict.type).toBe('failingOver');
+    expect(audited(text.replace('88396', '900').replaceAll('\n90000', '\n2000')).verdict.type).toBe(
+      'failingOver',
+    );
   });
 
   test.each(['s_down,o_down,master', 's_down,master'])(

@@ -47,7 +47,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const abstaining = abstainingIn(members, gaps);
   const stopped = [...deadIn(topology, members, gaps)];
   const dead = new Set([...stopped, ...abstaining]);
-  const stuck = stuckIn(members, dead, gaps, hasNoGoodReplica(topology));
+  const stuck = stuckIn(members, dead, gaps, topology);
   const runs = (name: string | null): boolean => name !== null && !dead.has(name);
   const replicas = servers.filter(({ name, master }) => runs(name) && master !== null);
   // NOGOODSLAVE does not say why. A priority of 0 explains it; the other replicas are guessed to be out of sync.
@@ -123,6 +123,12 @@ function isTooOld({ link, linkDownSeconds, settings }: Server, topology: Topolog
   return linkDownSeconds * 1000 > limitMs + PING_PERIOD_MS;
 }
 
+/** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */
+function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boolean {
+  if (!watched?.downForMs || watched.downAfterMs === null) return false;
+  return 1000 * (linkDownSeconds ?? 0) > 10 * watched.downAfterMs + watched.downForMs;
+}
+
 function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<string> {
   const { servers, sentinels, deployment } = members;
   const suspected = namesOf(servers.filter(({ state }) => state === 'fail?' || state === 'unreachable'));
@@ -177,13 +183,13 @@ function isSeenRunning({ role, port, offset }: Server, topology: Topology): bool
 
 /**
  * In a cluster, an election follows a FAIL within a second or two. A text is hardly taken just then, so it is likelier that none
- * can succeed. Before the FAIL, and with sentinels, the text says nothing about the age of the data.
+ * can succeed. Before the FAIL, the text says nothing about the age of the data.
  */
 function stuckIn(
   { servers, deployment }: Members,
   dead: ReadonlySet<string>,
   gaps: Assumptions,
-  areRejected: boolean,
+  topology: Topology,
 ): Names {
   const isCluster = deployment === 'cluster';
   const serving = isCluster ? servers.filter(({ slots }) => slots.length > 0) : servers.slice(0, 1);
@@ -196,7 +202,10 @@ function stuckIn(
       (isCluster ? settings['cluster-replica-no-failover'] !== 'yes' : settings['replica-priority'] !== '0'),
   );
   const overdue = heirs.filter(
-    ({ master }) => areRejected || (isCluster && gone.get(master ?? '') === 'fail'),
+    (heir) =>
+      hasNoGoodReplica(topology) ||
+      isPassedOver(heir, topology) ||
+      (isCluster && gone.get(heir.master ?? '') === 'fail'),
   );
   return gaps.assumeServers({
     key: 'stuck',

@@ -3,8 +3,8 @@
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
-import type { Refusal } from '../topology';
 import { judgeHeirs } from './heirs';
+import type { Refusing } from './heirs';
 import type { Deployment } from './model';
 
 type Names = readonly string[];
@@ -53,14 +53,7 @@ export type Ruling =
   | { readonly rule: 'unowned'; readonly slots: number; readonly all: boolean }
   /** One end of a moving slot is lost, and `other` goes on waiting for it, also after a failover. */
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
-  /** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
-  | {
-      readonly rule: 'refusing';
-      readonly masters: Names;
-      readonly cause: Refusal;
-      readonly heirs?: Names;
-      readonly isChance?: true;
-    };
+  | Refusing;
 
 /** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. */
 export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced';

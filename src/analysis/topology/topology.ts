@@ -111,7 +111,7 @@ export interface Server extends Placement {
   readonly offset: number | null;
   /** Of a replica to its master. `down` also while it copies, loads or does not acknowledge. Null if no text says it. */
   readonly link: 'up' | 'down' | null;
-  /** By its own INFO, while that link is down; -1 if it has never been up. */
+  /** By its own INFO or by the sentinels, while that link is down; -1 if it has never been up. */
   readonly linkDownSeconds: number | null;
   /** kubectl shows that its pod does not run, or that the pod's node is not ready. */
   readonly isPodDown: boolean;
@@ -280,6 +280,8 @@ export type NoTopology =
   | { readonly why: 'log' }
   /** The server has answered NOAUTH, WRONGPASS or NOPERM. */
   | { readonly why: 'denied' }
+  /** The CLUSTER NODES that begins at this line has no node in common with an earlier one. */
+  | { readonly why: 'twoClusters'; readonly line: number }
   | { readonly why: 'tooLarge'; readonly limit: number }
   | { readonly why: 'tooLong'; readonly limit: number }
   | { readonly why: 'tooMany'; readonly count: number; readonly limit: number };

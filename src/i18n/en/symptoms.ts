@@ -169,6 +169,10 @@ const sameReplica = [
   'Paste INFO server and INFO replication of each replica, with its IP address in the prompt: run_id tells them apart.',
 ] as const;
 
+/** The sign is an error, or the field that shows a pause. */
+const refusedWith = (sign: string): string =>
+  sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`;
+
 /** What the text shows, without a full stop, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   switch (kind) {
@@ -191,10 +195,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'log':
       return [`A log shows “${sign}”`, 'If that is over, paste new output of the servers without the log.'];
     case 'unplacedInfo':
-      return [
-        `By its INFO, an unnamed server ${sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`}`,
-        askInfo,
-      ];
+      return [`By its INFO, an unnamed server ${refusedWith(sign)}`, askInfo];
     case 'noConnection':
       return [
         `A connection to ${name} failed`,

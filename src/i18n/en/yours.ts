@@ -33,6 +33,8 @@ export const yours: YoursTexts = {
       return 'This is a log. It says what happened, not which servers there are. Paste the output of CLUSTER NODES, or of SENTINEL masters, replicas and sentinels, or of INFO.';
     if (refusal.why === 'denied')
       return 'The server refused the command: it wants a password, or a user who may run it. Run redis-cli again with --askpass, and with --user if you have one.';
+    if (refusal.why === 'twoClusters')
+      return `These are two clusters, with no node in common. The second begins at line ${refusal.line}. Paste one at a time.`;
     if (refusal.why === 'tooMany')
       return `${number(refusal.count)} servers are more than the ${number(refusal.limit)} that fit on this page.`;
     const nothing = 'Nothing here is an output of Redis.';

@@ -34,6 +34,8 @@ export const yours: YoursTexts = {
       return '붙여 넣은 내용은 로그입니다. 로그로는 서버 구성을 알 수 없습니다. CLUSTER NODES의 출력, SENTINEL masters·replicas·sentinels의 출력 또는 INFO의 출력을 붙여 넣으세요.';
     if (refusal.why === 'denied')
       return '서버가 명령을 거부했습니다. 비밀번호나 권한이 있는 사용자가 필요합니다. redis-cli에 --askpass를, 사용자가 있다면 --user도 붙여 다시 실행하세요.';
+    if (refusal.why === 'twoClusters')
+      return `공통 노드가 없는 두 클러스터의 출력입니다. 두 번째 클러스터는 ${refusal.line}번째 줄에서 시작합니다. 하나씩 붙여 넣으세요.`;
     if (refusal.why === 'tooMany')
       return `서버가 ${number(refusal.count)}대입니다. 이 페이지에는 ${number(refusal.limit)}대까지 표시할 수 있습니다.`;
     const nothing = 'Redis의 출력을 찾지 못했습니다.';

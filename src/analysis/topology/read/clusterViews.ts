@@ -109,3 +109,18 @@ export function withLatestViews(found: readonly Finding[]): readonly Finding[] {
     }),
   ];
 }
+
+/** The first line of a view of another cluster. Both sides of a partition know the same ids, and a lone line shows nothing. */
+export function otherClusterIn(found: readonly Finding[]): number | undefined {
+  const views = viewsIn(found).filter(
+    ({ nodes }) => nodes.some(({ slots }) => slots?.length) && nodes.length > 1,
+  );
+  const ids = new Set(views[0]?.nodes.map(({ id }) => id));
+  const isLinked = ({ nodes }: View): boolean => nodes.some(({ id }) => ids.has(id));
+  let apart = views;
+  for (let linked = apart.filter(isLinked); linked.length > 0; linked = apart.filter(isLinked)) {
+    apart = apart.filter((view) => !isLinked(view));
+    for (const { id } of linked.flatMap(({ nodes }) => nodes)) ids.add(id);
+  }
+  return apart[0]?.nodes[0]?.line;
+}

@@ -23,8 +23,11 @@ export interface Facts {
 export function factsOf(found: readonly Finding[], merged: Merged, locate: Locate): Facts {
   const infos = allOf(found, 'info').map(({ info }) => info);
   const { ofInfo, ofOwner } = serversOf(infos, merged, locate);
-  const own = merged.servers.map(({ settings, zone, link }): OwnFacts => {
-    return { settings, zone, link, linkDownSeconds: null, version: null };
+  const downFor = new Map(
+    merged.sightings.flatMap(({ seen, index }) => (seen.linkDownMs ? [[index, seen.linkDownMs / 1000]] : [])),
+  );
+  const own = merged.servers.map(({ settings, zone, link }, index): OwnFacts => {
+    return { settings, zone, link, linkDownSeconds: downFor.get(index) ?? null, version: null };
   });
   const shared = new Map<string, string>();
   const ignored = new Set<string>();

@@ -135,20 +135,31 @@ function strip(text: string): string {
   // A line that begins with >- is the rest of an open slot such as [93->-id].
   const isQuoted = /^\s{0,9}>(?!-)/.test(decoded);
   const unquoted = isQuoted ? decoded.replace(/^[\s>]+/, '') : decoded;
-  return withoutFrame(unquoted.trim());
+  return withoutFrame(withoutCodeMarks(unquoted.trim()));
 }
 
 /** Blanks, quotes and dashes of word processors as redis-cli prints them, and no colours of a terminal. */
 const toPlain = (text: string): string =>
   text
-    .replace(/\p{Cc}\[[\d;]{0,20}m/gu, '')
+    .replace(/\p{Cc}(?:\[[\d;?]{0,20}[A-Za-z]|\(B)/gu, '')
     .replace(/[\u200b-\u200f\u2060\ufeff\u00ad]/g, '')
     .replace(/[\u201c\u201d\u201e]/g, '"')
     .replace(/[\u2010-\u2014\u2212]/g, '-')
     .replaceAll('\0', '')
     .replace(/[\s\p{Cc}]/gu, ' ');
 
-const fence = /^(?:```|~~~|[{[]\/?(?:code|noformat|quote)\b[^\]}]{0,50}[\]}]$)/;
+const codeMark = /```|\{(?:code|noformat|quote)(?::[^}]{0,50})?\}|\[\/?(?:code|quote)\]/g;
+
+/** In chats and tickets they may touch the first and the last line. One word behind a fence names a language. */
+const withoutCodeMarks = (text: string): string =>
+  /^```[\w+-]{0,20}$/.test(text)
+    ? ''
+    : text
+        .replace(codeMark, ' ')
+        .trim()
+        .replace(/^`([^`]+)`$/, '$1');
+
+const fence = /^(?:~~~|[{[]\/?(?:code|noformat|quote)\b[^\]}]{0,50}[\]}]$)/;
 const bar = /[|\u2502\u2503\u2551]/;
 
 /** A row of a table, in which the cells stand between bars. Its rules, and the fences of code, are empty lines. */

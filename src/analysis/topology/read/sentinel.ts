@@ -75,9 +75,11 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
   const link = status === undefined ? null : status === 'ok' ? 'up' : 'down';
   const priority = fields.get('slave-priority') ?? fields.get('replica-priority');
   const settings: Settings = priority === undefined ? {} : { 'replica-priority': priority };
+  const linkDownMs = link === 'down' ? toCount(fields.get('master-link-down-time')) : null;
+  const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
   const found: Finding[] = [
     { type: 'source', source: 'SENTINEL replicas' },
-    { type: 'server', seen: sighting(line, { ...known, role: 'replica', master, offset, link, settings }) },
+    { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own }) },
   ];
   return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
 }

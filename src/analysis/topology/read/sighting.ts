@@ -28,6 +28,8 @@ export interface Sighting {
   readonly state: Server['state'];
   /** Only in a line of CLUSTER NODES: the later of ping-sent and pong-recv. */
   readonly heardAtMs?: number;
+  /** Only in SENTINEL replicas, while the link is down. */
+  readonly linkDownMs?: number;
   readonly migrating: readonly SeenOpenSlot[];
   readonly importing: readonly SeenOpenSlot[];
   readonly offset: number | null;

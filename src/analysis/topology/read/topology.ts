@@ -1,6 +1,6 @@
 // Reads what engineers paste of their own deployment, and puts it together into one.
 // Boundary: text in, data out. findings.ts says what is wrong with the deployment.
-import { viewsIn } from './clusterViews';
+import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
@@ -43,9 +43,11 @@ export function readTopology(text: string): Topology | NoTopology {
   if (!clean) return { why: 'tooLong', limit: MOST_LINES };
   const lines = hideSecrets(clean);
   const found = findingsIn(lines);
+  const line = otherClusterIn(found);
+  if (line !== undefined) return { why: 'twoClusters', line };
   if (found.some(({ type }) => type === 'source')) return topologyOf(found, lines);
   if (found.some(({ type }) => type === 'log')) return { why: 'log' };
-  if (lines.some((line) => denial.test(line.text))) return { why: 'denied' };
+  if (lines.some((one) => denial.test(one.text))) return { why: 'denied' };
   return { why: 'nothing', first: unreadLines(lines, found, [])[0] ?? null };
 }
 

@@ -74,6 +74,8 @@ function describe(found: NoTopology): string {
       return `there are ${found.count} servers, and at most ${found.limit} can be simulated`;
     case 'tooLong':
       return `the text has more than ${found.limit} lines`;
+    case 'twoClusters':
+      return 'these are two clusters, with no node in common; give one at a time';
     case 'denied':
       return 'the server refused the command; run redis-cli again with --askpass, and with --user if you have one';
     case 'log':
