@@ -118,6 +118,9 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await expect(page.getByText('You did it.')).toBeVisible(); // also beside a tool
   await button(page, 'Back to the task').click();
   await expect(page.getByText('That was the lesson.')).toBeVisible();
+  await choose('Bring n1 back');
+  await expect(page.getByText('You reached the goal earlier')).toBeVisible();
+  await expect(page.getByText('You did it.')).toHaveCount(0);
 });
 
 test('a student tries something else and comes back to the very same task @long', async ({ page }) => {

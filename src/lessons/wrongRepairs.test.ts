@@ -20,7 +20,7 @@ function isEverReached(name: string, repair: string): boolean {
   const step = whole?.steps.at(-1);
   if (!whole || !step?.challenge) throw new Error(`${name} does not end with a task`);
   const challenge = { ...step.challenge, solution: { line: 1, lines: [...linesOf(repair), LOOK] } };
-  const part = { ...whole, steps: whole.steps.with(-1, { ...step, challenge }) };
+  const part = { ...whole, steps: whole.steps.with(whole.steps.length - 1, { ...step, challenge }) };
   const steps = part.steps.length;
   const script = scriptOf(part, { steps, solved: true });
   if (isMistake(script)) throw new Error(script.message);

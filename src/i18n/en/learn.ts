@@ -32,7 +32,7 @@ export const learn: LearnTexts = {
   goal: 'Your goal',
   holds: 'done',
   notYet: 'not yet',
-  now: (count) => ` (now ${number(count)})`,
+  now: (count) => `(now ${number(count)})`,
   still: 'Time stands still until you act.',
   hint: 'Give me a hint',
   showOneWay: 'Show one way',

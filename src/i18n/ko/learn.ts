@@ -32,7 +32,7 @@ export const learn: LearnTexts = {
   goal: '목표',
   holds: '달성',
   notYet: '아직',
-  now: (count) => ` (현재 ${number(count)}개)`,
+  now: (count) => `(현재 ${number(count)}개)`,
   still: '조작을 시작하면 시간이 흐릅니다.',
   hint: '힌트 보기',
   showOneWay: '풀이 보기',

@@ -58,7 +58,7 @@ export function Goal({ goal, place, stepState: { isReached, isShown, isOpen } }:
         {goal.map(({ fact }, i) => (
           <li key={i} data-holds={holds[i]}>
             {texts.fact(fact)}
-            {!holds[i] && countsWrites(fact) && isSeen && texts.now(seen.facts[i]?.number ?? 0)}{' '}
+            {!holds[i] && countsWrites(fact) && isSeen && ` ${texts.now(seen.facts[i]?.number ?? 0)}`}{' '}
             {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
           </li>
         ))}
