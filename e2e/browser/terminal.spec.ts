@@ -129,3 +129,10 @@ test.describe('under a finger', () => {
     await expect(line(page)).toBeFocused(); // or the keyboard would fold away
   });
 });
+
+test('a client answers while the run is paused @long', async ({ page }) => {
+  await openTerminal(page, '?scenario=three-masters&seed=7&t=3s&autoplay=0');
+  await page.locator('.terminal-head select').selectOption('c1');
+  await type(page, 'SET foo bar');
+  await expect(output(page)).toContainText('OK');
+});

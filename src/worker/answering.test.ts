@@ -75,6 +75,22 @@ describe('while time stands still', () => {
     expect(told().slice(-2)).toEqual(['answered', 'prompted']);
   });
 
+  test('it passes for the commands that are typed to a client', () => {
+    const { send, tick, told } = connect();
+    tick();
+    send({ type: 'pause', run: 1 });
+    const { at } = tick();
+    for (const argv of [
+      ['SET', 'foo', 'bar'],
+      ['GET', 'foo'],
+    ])
+      send({ type: 'act', run: 1, action: { type: 'command', id: 'c1', argv }, isTyped: true });
+    const answered = tick();
+    expect(told().filter((type) => type === 'reply')).toHaveLength(2);
+    expect(answered.playing).toBe(false);
+    expect(answered.at).toBeLessThan(at + 10_000);
+  });
+
   test('it does not pass on and on for an answer that does not come', () => {
     const { send, tick, type } = connect();
     tick();

@@ -1,5 +1,6 @@
 // Which terminals wait for an answer. Time passes for them, also while the page is paused, so the answer comes at once and its
 // messages are still seen. Pure; wall time is handed in. Boundary: the engine makes the answer.
+import { isClientName } from '../engine/names';
 import type { Note } from '../engine/record';
 
 /** Terminals by name, and the wall ms since each was given a line. */
@@ -21,6 +22,10 @@ export function hearTerminal(answering: Answering, { type, process }: Note): boo
   if (type === 'prompted' || type === 'answered' || type === 'hungUp') answering.delete(process);
   return type === 'prompted';
 }
+
+/** A client has the last word on a person's command. */
+export const endsCommand = ({ type, process }: Note): boolean =>
+  (type === 'reply' || type === 'gaveUp') && isClientName(process);
 
 /** The pace while a terminal waits for an answer, else the usual one. */
 export function answerPace(answering: Answering, usual: number): number {

@@ -4,7 +4,7 @@
 import type { Note } from '../engine/record';
 import { nextAt, runUntil, stepUntil } from '../runs/timeline';
 import type { CreateSimulation } from '../runs/timeline';
-import { ANSWER_WITHIN_US, ageAnswering, answerPace, hearTerminal } from './answering';
+import { ANSWER_WITHIN_US, ageAnswering, answerPace, endsCommand, hearTerminal } from './answering';
 import type { Answering } from './answering';
 import { createDirector, hear, isStill, look, pace, reset, spend } from './director';
 import type { Director } from './director';
@@ -39,6 +39,8 @@ interface Rush {
   /** While a turning point is coming, `until` moves on, up to here. */
   readonly last?: number;
   readonly to: 'instant' | 'answer' | StepBy;
+  /** How many replies to a client are still to come. */
+  readonly replies?: number;
   /** The note to hold at on arrival, and the run that it belongs to. */
   readonly hold?: Pick<Found, 'n' | 'side'>;
 }
@@ -128,6 +130,10 @@ function onNote(
   const isDone = hearTerminal(answering, note);
   // The terminal reads a line that was typed ahead at the same instant, and that line needs its answer, too.
   if (rush?.to === 'answer' && (isDone || note.type === 'typed')) moving.stop = isDone;
+  if (rush?.replies && endsCommand(note)) {
+    moving.rush = { ...rush, replies: rush.replies - 1 };
+    moving.stop = rush.replies === 1;
+  }
   if (rush && rush.to !== 'note' && rush.to !== 'event') return;
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
@@ -286,10 +292,14 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
 export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
 
 /** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
-export function answerSoon(clock: Clock): void {
+export function answerSoon(clock: Clock, replies = 0): void {
   const { moving } = clock;
-  if (moving.playing || moving.rush) return;
-  moving.rush = { until: nowOf(clock) + ANSWER_WITHIN_US, to: 'answer' };
+  if (moving.playing || (moving.rush && moving.rush.to !== 'answer')) return;
+  moving.rush = {
+    until: nowOf(clock) + ANSWER_WITHIN_US,
+    to: 'answer',
+    replies: (moving.rush?.replies ?? 0) + replies,
+  };
 }
 
 /** An action counts at the instant that was asked for, so a run that is still on its way there arrives first. */

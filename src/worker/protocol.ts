@@ -31,7 +31,8 @@ export type ToWorker =
     }
   /** Closes a run that was opened beside another. */
   | { readonly type: 'close'; readonly run: RunNumber }
-  | { readonly type: 'act'; readonly run: RunNumber; readonly action: Action }
+  /** `isTyped`: a command to a client was typed in the terminal, where a person waits for the reply. */
+  | { readonly type: 'act'; readonly run: RunNumber; readonly action: Action; readonly isTyped?: true }
   /**
    * `elapsed` wall milliseconds have passed on the page since the last tick. The answer is exactly one frame of each run under
    * its clock; its own comes last.

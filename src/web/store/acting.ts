@@ -25,6 +25,13 @@ export const cut = (from: readonly string[], to: readonly string[]): void =>
  */
 export const command = (id: string, argv: readonly string[]): void => act({ type: 'command', id, argv });
 
+/** The same from the terminal: while the run is paused, time passes until the reply has come. */
+export function typeCommand(id: string, argv: readonly string[]): void {
+  const message = { type: 'act', action: { type: 'command', id, argv }, isTyped: true } as const;
+  send(message);
+  send(message, session.beside);
+}
+
 /** Changes a packet of the bus that is under way; `by` is the length of a delay in µs. */
 export const tamper = (message: number, how: 'drop' | 'delay' | 'duplicate', by: number): void =>
   act({ type: 'tamper', message, how, ...(how === 'delay' && { by: by as Duration }) });

@@ -44,7 +44,7 @@ export function useWindows() {
     if (isClientName(name)) {
       const argv = splitText(text) ?? [];
       setClients((known) => [...new Set([...known, name])]);
-      return argv.length > 0 ? controls.command(name, argv) : undefined;
+      return argv.length > 0 ? controls.typeCommand(name, argv) : undefined;
     }
     const session = `${generation} ${name}`; // the first lines may come before the screen
     if (current === waiting && connected.current !== session) {
