@@ -4,9 +4,10 @@ import { mastersIn, serversOf } from '../checkers/world';
 import type { Address, NoteBody } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import type { SentinelNote } from '../sentinel/notes';
 
 export interface Past {
-  /** Masters of which a replica was promoted, until they take another role. */
+  /** Masters in whose place another was promoted or chosen, until they take another role. */
   readonly replaced: Set<string>;
   /** Servers that were promoted and have not ended since. */
   readonly promoted: Set<string>;
@@ -36,8 +37,11 @@ export function followPast(
   { replaced, promoted, outlived, firstAddresses }: Past,
   run: RunState,
   name: string,
-  { type }: NoteBody,
+  note: NoteBody,
 ): void {
+  const { type } = note;
+  // Sentinels may choose a server that is a master already, and then there is no promotion.
+  if (isSwitch(note) && isDeadMaster(run, note.from)) replaced.add(note.from);
   if (ends.has(type) && !firstAddresses.has(name)) {
     const process = run.processes.find((each) => each.name === name);
     if (process) firstAddresses.set(name, { ...process.addresses.client });
@@ -54,6 +58,13 @@ export function followPast(
   if (old !== undefined) replaced.add(old);
   replaced.delete(name);
 }
+
+const isSwitch = (note: NoteBody): note is Extract<SentinelNote, { readonly type: '+switch-master' }> =>
+  note.type === '+switch-master';
+
+const isDeadMaster = (run: RunState, name: string): boolean =>
+  run.processes.some((each) => each.name === name && each.status === 'dead') &&
+  serversOf(run).some((each) => each.name === name && !each.server.master);
 
 function replicasOf(run: RunState, name: string): readonly string[] {
   const at = run.processes.find((each) => each.name === name)?.addresses.client;

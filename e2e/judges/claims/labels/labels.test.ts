@@ -67,6 +67,11 @@ test.each<[what: string, lines: string, said: string[]]>([
     ['cache-0: former master', 'cache-1: clients use an old address'],
   ],
   [
+    'sentinels go back to a master that never was a replica',
+    `${watched}; kill n3; kill n1; run for=8s; kill n2; run for=1s; restart n1; run for=20s`,
+    ['n2: former master'],
+  ],
+  [
     'sentinels do not know of a promotion',
     `${watched}; kill s2; kill s3; kill n1; node n2 REPLICAOF NO ONE`,
     ['n2: second master', 'n2: no client writes to it'],

@@ -46,7 +46,12 @@ export function wasReplaced(name: string, { run }: Screen): boolean {
       type === 'becameMaster' ||
       (process === name && (type === 'added' || type === 'nodeReset')),
   );
-  return last !== undefined && last.process !== name;
+  // Sentinels may choose a server that is a master already, and then there is no promotion.
+  const switched = run.notes.findLast((note) => note.type === '+switch-master');
+  return (
+    (last !== undefined && last.process !== name) ||
+    (switched?.type === '+switch-master' && switched.from === name)
+  );
 }
 
 export const segmentsOf = (name: string, { look }: Screen) => look.ring.filter(({ owner }) => owner === name);
