@@ -156,3 +156,7 @@ export const zoneName = (zone: string): string => zone.replace(/^z(?:one-)?/, ''
 /** Each word with its value, as far as there is one: "zone a · host 10.0.0.1". */
 export const placeText = (...parts: readonly (readonly [word: string, value: string | null])[]): string =>
   parts.flatMap(([word, value]) => (value === null ? [] : `${word} ${value}`.trim())).join(' · ');
+
+/** For a label that has no room for the ranges. */
+export const countSlots = ({ slots }: ServerView): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -2,8 +2,8 @@
 import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
-import { percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
-import { list, namedSlots } from './format';
+import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
+import { list, namedSlots, number } from './format';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -62,6 +62,9 @@ function serverName(node: ServerView, status: Status): string {
 }
 
 const slotsLine = (node: ServerView): string => namedSlots(slotsOf(node));
+
+const slotsCounted = (node: ServerView): string =>
+  countSlots(node) === 1 ? '1 slot' : `${number(countSlots(node))} slots`;
 
 export const inZone = ({ zone }: NodeView, role: string): string =>
   zone === null ? role : `zone ${zoneName(zone)} · ${role}`;
@@ -129,7 +132,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       return ['a client has not found it', 'awaits clients'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), 'writes fail'];
   },
-  serves: (node) => [slotsLine(node)],
+  serves: (node) => [slotsLine(node), slotsCounted(node)],
   empty: () => ['no slots'],
   stranger: () => ['knows no other node', 'no slots'],
   waitingVotes: ({ election }) => {

@@ -3,8 +3,8 @@ import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view
 import { rangesText } from '../format';
 import { josa } from '../josa';
 import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
-import { percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
-import { list } from './format';
+import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
+import { list, number } from './format';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
   master: '마스터',
@@ -140,7 +140,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       return ['클라이언트가 아직 찾지 못함', '클라이언트 대기'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), '쓰기 실패'];
   },
-  serves: (node) => [slotsLine(node)],
+  serves: (node) => [slotsLine(node), `슬롯 ${number(countSlots(node))}개`],
   empty: () => ['슬롯 없음'],
   stranger: () => ['클러스터 미참여', '슬롯 없음'],
   waitingVotes: ({ election }) => {
