@@ -246,6 +246,7 @@ export type Situation =
       readonly away: Away;
       readonly masters: readonly string[];
       readonly alone: boolean;
+      readonly atRisk: number;
     }
   /** These masters answer CLUSTERDOWN; `everywhere`: for all slots; `reads`: also to reads. */
   | {

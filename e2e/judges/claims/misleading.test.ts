@@ -20,6 +20,13 @@ const suggested = (lines: string): string[] =>
 
 test.each<[english: string, korean: string, lines: string]>([
   [
+    'n1 has stopped / It owns no slots. ',
+    '유실',
+    `${cluster}; cut n1 | n4; run for=3s; node n4 CLUSTER FAILOVER TAKEOVER; node n1 SHUTDOWN SAVE NOW; run for=5s`,
+  ],
+  ['Wrong server: n1', 'n1이 아니라', `${cluster}; node n1 GET foo; run for=4s`],
+  ['Three masters share all keys', '마스터 3대', `${cluster}; node n1 GET foo; run for=6s`],
+  [
     'n1 and n4 claim the same slots / n1 still takes writes.',
     '아직 쓰기를 받습니다',
     `${cluster}; cut n4 | *; run for=1s; node n4 CLUSTER FAILOVER TAKEOVER; run for=8s`,
@@ -109,6 +116,24 @@ test('no label blames a new master for clients that write elsewhere', () => {
 
 test('no kill is suggested while a replica has the wrong password', () => {
   expect(suggested(`${replicas}; ${password('n2')}`)).toEqual(['Correct the masterauth of n2']);
+});
+
+describe('the death of a master with an open slot', () => {
+  const opened = (slot: number): string =>
+    `${cluster}; node n2 CLUSTER SETSLOT ${slot} IMPORTING <n3>; node n3 CLUSTER SETSLOT ${slot} MIGRATING <n2>`;
+  const cancel = 'Cancel the slot migration on n2';
+
+  test('after the failover, the act that ends the outage is suggested', () => {
+    const { simulation } = screenAfter(`${opened(12_182)}; kill n3; run for=10s`).run;
+    const offer = nextOffers(contextOf(simulation), null).find((one) => textOf(one) === cancel);
+    for (const action of offer?.actions ?? []) simulation.act(action);
+    simulation.runUntil((simulation.now + 8_000_000) as Instant);
+    expect(simulation.survey().ring.filter(({ served }) => !served)).toEqual([]);
+  });
+
+  test('without a failover it would not help', () => {
+    expect(suggested(`${opened(10_923)}; kill n6; kill n3; run for=10s`)).not.toContain(cancel);
+  });
 });
 
 describe('after a master has returned without its disk', () => {

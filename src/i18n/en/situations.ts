@@ -330,13 +330,15 @@ export const situations: SituationTexts = {
     headline: `${node} copies all data from ${master}`,
     line: 'When it is done, it follows write by write.',
   }),
-  replicaAway: ({ nodes, away, masters: left, alone }) => ({
-    headline: left.length === 0 ? isAway(nodes, away) : replicaIsAway(nodes, away),
-    line:
-      left.length === 0
-        ? `${nodes.length === 1 ? 'It owns' : 'They own'} no slots, so every key can still be used.`
-        : `${USABLE} ${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`,
-  }),
+  replicaAway: ({ nodes, away, masters: left, alone, atRisk: open }) => {
+    if (left.length === 0) {
+      const owns = `${nodes.length === 1 ? 'It owns' : 'They own'} no slots`;
+      const line = open > 0 ? `${owns}. ${atRisk(open)}` : `${owns}, so every key can still be used.`;
+      return { headline: isAway(nodes, away), line };
+    }
+    const goesOn = `${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`;
+    return { headline: replicaIsAway(nodes, away), line: `${USABLE} ${open > 0 ? atRisk(open) : goesOn}` };
+  },
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes`,
     line: {

@@ -318,12 +318,19 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
     line: '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
   }),
-  replicaAway: ({ nodes, away, masters, alone }) =>
+  replicaAway: ({ nodes, away, masters, alone, atRisk: open }) =>
     masters.length === 0
-      ? { headline: isAway(nodes, away), line: '맡은 슬롯이 없어 서비스 영향은 없습니다.' }
+      ? {
+          headline: isAway(nodes, away),
+          line:
+            open > 0 ? `맡은 슬롯은 없습니다. ${atRisk(open)}` : '맡은 슬롯이 없어 서비스 영향은 없습니다.',
+        }
       : {
           headline: replicaIsAway(nodes, away),
-          line: `서비스 영향은 없지만, ${names(masters, '마스터')}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
+          line:
+            open > 0
+              ? `서비스는 계속됩니다. ${atRisk(open)}`
+              : `서비스 영향은 없지만, ${names(masters, '마스터')}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
         },
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,

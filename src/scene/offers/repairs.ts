@@ -260,6 +260,20 @@ const unchainings = (node: ServerView, context: OfferContext): readonly Offer[] 
     .slice(0, few)
     .flatMap((replica) => followings(replica, context).filter(({ whom }) => whom === node.name));
 
+/** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
+const staleImports = ({ servers }: OfferContext): readonly Offer[] =>
+  servers
+    .filter(({ downBecause }) => downBecause === 'openImport')
+    .filter(({ relations }) =>
+      relations.importing.every((slot) =>
+        servers.some(
+          (one) =>
+            isUp(one) && !one.failed && one.slots.some(([first, last]) => first <= slot && slot <= last),
+        ),
+      ),
+    )
+    .flatMap(closings);
+
 const endsByItself: Cure = () => [];
 
 const cures: Readonly<Record<OutageCause, Cure>> = {
@@ -271,7 +285,7 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   noSentinel: (node, context) => [...context.sentinels.flatMap(revivals), ...lost(node, context)],
   readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
   masterDown: (_, context) => anywhere(context),
-  clusterDown: (_, context) => anywhere(context),
+  clusterDown: (_, context) => [...staleImports(context), ...anywhere(context)],
   // The replica is about to copy an empty server at its master's address, so its promotion cannot wait.
   noOwner: (_, context) => [
     ...rescues(context).filter(({ kind }) => kind === 'promote'),

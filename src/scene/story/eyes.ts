@@ -4,7 +4,7 @@ import type { Note, Simulation } from '../../engine';
 import { paint, printStrip } from '../../worker/strip';
 import type { StripLog } from '../../worker/strip';
 import type { RunView } from '../run';
-import { figuresOf, justFrom } from './facts';
+import { figuresOf, justFrom, recentFrom } from './facts';
 import type { Known } from './facts';
 
 export interface Look extends Known, Pick<RunView, 'strip'> {
@@ -29,6 +29,7 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
       at: simulation.now,
       ...figuresOf(totals),
       justFrom: justFrom(notes, simulation.now),
+      recentFrom: recentFrom(notes, simulation.now),
     };
   };
 }

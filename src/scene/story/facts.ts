@@ -9,6 +9,8 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly run: RunInfo;
   /** Number of the first note that is still new. What passes quickly is shown for a moment only. */
   readonly justFrom: number;
+  /** The same for the answer to a person's command, which stays a little longer. */
+  readonly recentFrom: number;
 } & Figures;
 
 type Figures = Omit<Cost, 'ongoing'>;
@@ -28,8 +30,16 @@ export const figuresOf = (totals: Totals): Figures => ({
 /** How long a redirect or a stale read is shown, µs of virtual time. */
 const MOMENT = 1_000_000;
 
-export const justFrom = (notes: readonly Note[], at: number): number =>
-  notes[notes.findLastIndex((note) => at - note.at >= MOMENT) + 1]?.n ?? Infinity;
+/** And how long if a person has asked. */
+const WHILE = 5_000_000;
+
+const firstWithin =
+  (us: number) =>
+  (notes: readonly Note[], at: number): number =>
+    notes[notes.findLastIndex((note) => at - note.at >= us) + 1]?.n ?? Infinity;
+
+export const justFrom = firstWithin(MOMENT);
+export const recentFrom = firstWithin(WHILE);
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 

@@ -228,8 +228,9 @@ export const outcomeClaims = {
   },
   redirected: {
     now: ({ by, to, how, slot }, screen) => ({
-      'it gave that answer': screen.run.notes.some(
+      'it gave that answer in the last five seconds': screen.run.notes.some(
         (note) =>
+          screen.run.simulation.now - note.at <= 5_000_000 &&
           note.type === 'redirected' &&
           note.process === by &&
           note.to === to &&

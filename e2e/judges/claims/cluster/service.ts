@@ -5,7 +5,7 @@ import { FAIL, FAILING, hasFlag } from '../../../../src/engine/cluster/table';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Screen } from '../../screens';
 import { repeatedCopyClauses } from '../headlines/copyLoop';
-import { costClauses } from '../headlines/cost';
+import { costClauses, riskClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { outageClauses } from '../headlines/outage';
 import { endedAs, indexOf, isBlocked, serviceOf } from '../headlines/truth';
@@ -135,7 +135,8 @@ export const serviceClaims = {
     }),
   },
   replicaAway: {
-    now: ({ nodes, away, masters, alone }, screen) => ({
+    now: ({ nodes, away, masters, alone, atRisk }, screen) => ({
+      ...riskClauses(atRisk, screen),
       'they are away in that way': nodes.every((name) =>
         away === 'cutOff' ? isIsolated(screen, name) : endedAs(screen, name, away),
       ),

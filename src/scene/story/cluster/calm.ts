@@ -51,7 +51,7 @@ function away(isGone: (node: ServerView) => boolean, known: Known): Situation | 
   const alone = !nodes.some(
     (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
   );
-  return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone };
+  return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone, atRisk: known.atRisk };
 }
 
 /** From then on it is worth a word, µs. */

@@ -37,7 +37,7 @@ export function asked(known: Known): Situation | null {
   const note = known.notes.findLast(
     (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
   );
-  return note ? redirected(known, note, isClientName(action.process)) : null;
+  return note && note.n >= known.recentFrom ? redirected(known, note, isClientName(action.process)) : null;
 }
 
 /** Null once the answer is out of date. `learns`: the client keeps a table of the slots. */

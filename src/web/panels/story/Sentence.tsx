@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { figuresOf, justFrom } from '../../../scene/story/facts';
+import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import { headlineOf } from '../../../scene/story/headline';
 import type { Headline } from '../../../scene/story/headline';
 
@@ -18,6 +18,7 @@ function useHeadline(): Headline | null {
   const notes = useRunState((state) => state.notes);
   const figures = useRunLive(useShallow(({ totals }) => figuresOf(totals)));
   const now = useRunLive(({ at }) => justFrom(notes, at));
+  const recent = useRunLive(({ at }) => recentFrom(notes, at));
   if (nodes.length === 0 || !run) return null;
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
   const known = {
@@ -30,6 +31,7 @@ function useHeadline(): Headline | null {
     notes,
     ...figures,
     justFrom: now,
+    recentFrom: recent,
   };
   return headlineOf(known, words);
 }
