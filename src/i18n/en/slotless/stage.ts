@@ -27,7 +27,8 @@ const inWords = (node: NodeView, role: string, before: readonly string[], after:
 /** The master comes first. A short form counts those that it does not name. */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  if (others.length === verdicts.length) return [`says: ${others.join(', ')} down`, `${others.length} down`];
+  if (others.length === verdicts.length)
+    return [`says: ${others.join(', ')} down`, `${others.join(', ')} down`, `${others.length} down`];
   if (others.length === 0) return [`says: ${follows} down`, `${follows} down`, 'master down'];
   const all = [follows, ...others].join(', ');
   return [`says: ${all} down`, `${all} down`, `${follows} +${others.length} down`, `${verdicts.length} down`];

@@ -32,7 +32,8 @@ const inWords = (
 /** The master comes first. A short form counts those that it does not name. */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  if (others.length === verdicts.length) return [`${others.join(', ')} 다운으로 판단`, '다운 판단'];
+  if (others.length === verdicts.length)
+    return [`${others.join(', ')} 다운으로 판단`, `${others.join(', ')} 다운`, `${others.length}대 다운`];
   if (others.length === 0) return [`${follows} 다운으로 판단`, `${follows} 다운`, '마스터 다운'];
   const all = [follows, ...others].join(', ');
   return [
