@@ -15,6 +15,8 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
       return by([summary.node], summary.step === 'waits' ? 'electionScheduled' : 'electionStarted');
     case 'replaced':
       return by([summary.node], 'demoted', 'becameReplica');
+    case 'moved':
+      return summary.step === 'done' ? by(summary.to, 'slotsAssigned') : null;
     case 'minority':
     case 'uncovered':
       return by(summary.nodes, 'clusterDown');

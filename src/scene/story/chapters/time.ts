@@ -3,7 +3,8 @@ import type { ChapterSummary } from '../../../i18n/chapters';
 import type { Note } from '../../run';
 import type { Gathered } from './chapter';
 
-function isDeed({ type, process }: Note, summary: ChapterSummary): boolean {
+function isDeed(note: Note, summary: ChapterSummary): boolean {
+  const { type, process } = note;
   switch (summary.type) {
     case 'suspected':
       return type === 'pfail' && summary.by.includes(process);
@@ -14,6 +15,11 @@ function isDeed({ type, process }: Note, summary: ChapterSummary): boolean {
       );
     case 'replaced':
       return type === 'demoted' || type === 'becameReplica';
+    case 'moved':
+      return (
+        summary.step !== 'done' ||
+        (note.type === 'slotsAssigned' && note.owner === process && summary.to.includes(process))
+      );
     default:
       return true;
   }
