@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../src/engine';
 import { randomRun, transcriptOf } from './randomRun';
 import { wrongFigures, wrongSum } from './readBack';
+import { linesOf, worldOf } from './readBackRun';
+import { wrongValues } from './readBackValues';
 
 const sample = Array.from({ length: 64 }, (_, index) => index + Number(process.env.FIRST_SEED ?? 1));
 /** In these two, a server ends while its reply is in flight. */
@@ -24,3 +26,11 @@ test.each(seeds)('[W11] writes that cannot be read back are lost or at risk, see
     expect(wrong, transcriptOf(run, `seed ${seed}`)).toEqual([]);
   }
 });
+
+test.each(Array.from({ length: 600 }, (_, index) => index + Number(process.env.FIRST_SEED ?? 25)))(
+  '[W3] [W11] a key that differs from what was acknowledged is counted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => linesOf(seed, run));
+    expect(wrong, transcript).toEqual([]);
+  },
+);

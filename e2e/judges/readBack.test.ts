@@ -4,6 +4,8 @@ import { create } from '../../src/engine';
 import type { Config, Instant, Note } from '../../src/engine';
 import { actionOf } from './randomRun';
 import { wrongFigures, wrongSum } from './readBack';
+import { linesOf, worldOf } from './readBackRun';
+import { wrongValues } from './readBackValues';
 
 const plain = { deployment: 'replication', replicas: 2 } as const;
 const writable = { ...plain, parameters: { 'replica-read-only': 'no' } };
@@ -35,3 +37,54 @@ test.each<[string, Partial<Config>, (string | number)[]]>([
     else expect(simulation.act(actionOf(step))).toBe(null);
   expect([...wrongFigures(simulation, notes), ...wrongSum(simulation)]).toEqual([]);
 });
+
+const alone = { deployment: 'standalone', parameters: { save: '', appendonly: 'no' } } as const;
+const opened = [
+  'client c1 SET foo bar',
+  'node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>',
+  'node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>',
+];
+const undone = (command: string): [string, Partial<Config>, string[]] => [
+  `a crash undoes ${command}`,
+  alone,
+  ['node n1 SET a 1', 'node n1 SAVE', `node n1 ${command}`, 'kill n1', 'restart n1'],
+];
+const emptied = (command: string): [string, Partial<Config>, string[]] => [
+  `a replica is promoted after its own ${command}`,
+  writable,
+  ['node n1 SET a 1', `node n2 ${command}`, 'kill n1', 'node n2 REPLICAOF NO ONE', 'repoint n2'],
+];
+
+test.each<[string, Partial<Config>, string[]]>([
+  ['a slot is handed over before its keys', {}, [...opened, 'node n2 CLUSTER SETSLOT 12182 NODE <n2>']],
+  [
+    'a node takes a slot by itself',
+    {},
+    ['client c1 SET foo bar', 'node n2 CLUSTER SETSLOT 12182 NODE <n2>', 'node n2 CLUSTER BUMPEPOCH'],
+  ],
+  ['a key has moved in an open slot', {}, [...opened, 'node n3 MIGRATE 127.0.0.1 7001 foo 0 1000']],
+  [
+    'a move is called off after a key has moved',
+    {},
+    [
+      ...opened,
+      'node n3 MIGRATE 127.0.0.1 7001 foo 0 1000',
+      'node n2 CLUSTER SETSLOT 12182 STABLE',
+      'node n3 CLUSTER SETSLOT 12182 STABLE',
+    ],
+  ],
+  ...['DEL a', 'GETDEL a', 'FLUSHALL', 'RENAME a b', 'PEXPIREAT a 1'].map(undone),
+  ['a crash takes a renamed key', alone, ['node n1 SET a 1', 'node n1 RENAME a b', 'kill n1', 'restart n1']],
+  ...['FLUSHALL', 'DEL a', 'SET a 2'].map(emptied),
+])('[W3] [W11] %s', (_name, config, lines) => {
+  const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
+  expect(wrong, transcript).toEqual([]);
+});
+
+test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
+  '[W3] [W11] a key that differs from what was acknowledged is counted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => linesOf(seed, run));
+    expect(wrong, transcript).toEqual([]);
+  },
+);

@@ -4,7 +4,7 @@ import type { NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { isCut, isWhole } from '../kernel/paths';
 import type { Departure } from './copies';
-import { holds } from './histories';
+import { hasDeleted, holds } from './histories';
 import type { Histories } from './histories';
 import { isServer, mastersIn, serverAt, serversOf } from './world';
 import type { SeenServer, Observed } from './world';
@@ -91,6 +91,8 @@ export interface Circumstances {
   readonly source: SeenServer | null;
   /** Another running server might have had the writes. */
   readonly hadCompany: boolean;
+  /** The other servers that run. */
+  readonly others: readonly SeenServer[];
 }
 
 export function circumstancesOf(world: Observed, gone: Gone): Circumstances | null {
@@ -106,15 +108,23 @@ export function circumstancesOf(world: Observed, gone: Gone): Circumstances | nu
   const hadCompany =
     gone.way === 'copied' ||
     others.some((other) => other.cluster === null || masterOf(other)?.index === at.index);
-  return { gone, at, source: source ?? null, hadCompany };
+  return { gone, at, source: source ?? null, hadCompany, others };
 }
 
 /** W4. */
-export function whyLost({ apart }: Past, { gone, at, source, hadCompany }: Circumstances, write: Write): Why {
+export function whyLost(
+  { apart }: Past,
+  histories: Histories,
+  { gone, at, source, hadCompany, others }: Circumstances,
+  write: Write,
+): Why {
   const side = apart.get(at.index);
   const wasApart = write.by === at.name && side !== undefined && side.from <= write.at && write.at <= side.to;
   if (wasApart && (gone.way === 'ended' || gone.way === 'copied')) return 'minority';
+  if (others.some(({ server }) => hasDeleted(histories, server, write))) return 'deletedOnReplica';
   switch (gone.way) {
+    case 'deleted':
+      return 'deletedOnReplica';
     case 'slots':
       return 'slotGone';
     case 'reset':

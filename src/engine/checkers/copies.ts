@@ -24,8 +24,11 @@ interface Seen extends Extent {
 /** By process index. */
 export type Sightings = (Seen | null)[];
 
-/** How copies went: the process ended, the disk was emptied, a full copy replaced them, slots were given up, or a reset. */
-export type Way = 'ended' | 'disk' | 'copied' | 'slots' | 'reset';
+/**
+ * How copies went: the process ended, the disk was emptied, a full copy replaced them, slots were given up, a reset,
+ * or a client deleted them on a replica.
+ */
+export type Way = 'ended' | 'disk' | 'copied' | 'slots' | 'reset' | 'deleted';
 
 /** Copies that a server no longer has. */
 export interface Departure {
@@ -54,20 +57,28 @@ export function contains(histories: Histories, server: ServerState, write: Writt
   return extent !== undefined && holds(histories, extent, write);
 }
 
+const filesOf = (server: ServerState): readonly Extent[] => nextFiles(server).map(({ aside }) => aside);
+
 /** The files that the next start would read, unless memory has the same, and the file that a dead server's child still writes. */
-function filesOf({ configFile, persistence: { aof, disk, loading } }: ServerState): readonly Extent[] {
-  if (!configFile.parameters.appendonly)
-    return [disk.rdb, disk.orphan?.file].flatMap((file) => (file ? [file.aside] : []));
+function nextFiles({ configFile, persistence }: ServerState): readonly (RdbFile | AppendOnlyFile)[] {
+  const { aof, disk, loading } = persistence;
+  if (!configFile.parameters.appendonly) return [disk.rdb, disk.orphan?.file].flatMap((file) => file ?? []);
   const isFollowing = aof.state === 'on' && loading?.source !== 'aof';
-  return isFollowing || disk.aof === null ? [] : [disk.aof.aside];
+  return isFollowing || disk.aof === null ? [] : [disk.aof];
 }
 
-/** The data themselves: in memory or, if the process has ended, on the disk. */
-export function dataOf({ configFile, dataset, persistence, runId }: ServerState): readonly Dataset[] {
-  const { disk, loading } = persistence;
-  if (runId !== '') return [loading?.file.dataset ?? dataset];
-  const file = configFile.parameters.appendonly ? disk.aof : disk.rdb;
-  return file === null ? [] : [file.dataset];
+/** A copy with its keys. */
+export interface Store {
+  readonly extent: Extent;
+  readonly dataset: Dataset;
+}
+
+/** Every copy that a server has, in the order of `extentsOf`. */
+export function storesOf(server: ServerState): readonly Store[] {
+  const files = nextFiles(server).map(({ aside, dataset }) => ({ extent: aside, dataset }));
+  const extent = memoryOf(server);
+  const dataset = server.persistence.loading?.file.dataset ?? server.dataset;
+  return extent === null ? files : [{ extent, dataset }, ...files];
 }
 
 /** W3. Looks at a server after it may have changed. Usually its history has only grown, and nothing is gone. */
@@ -145,5 +156,6 @@ function wayOf(before: Seen, server: ServerState): Way {
   if (server.persistence.loading?.source === 'master') return 'copied';
   // Its append-only file has the old data until the first base after the copy is written.
   if (before.erased === server.erased) return server.master === null ? 'disk' : 'copied';
+  if (server.erased.at(-1)?.deleted) return 'deleted';
   return server.erased.at(-1)?.slots === null ? 'reset' : 'slots';
 }

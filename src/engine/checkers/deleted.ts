@@ -1,12 +1,15 @@
 // Whether a write was gone before its last copy went: deleted, expired, evicted or overwritten on purpose. That is no loss.
 // Source: SPEC W3. Boundary: looks at the data that have just gone, and at what the other servers have.
-import { databaseAt, findEntry, keysIn } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import type { Circumstances } from './causes';
+import { storesOf } from './copies';
+import { areRelated } from './histories';
+import { isLatestIn } from './ledger';
 import type { Ledger } from './ledger';
-import { serversOf } from './world';
+import { hasKey, hasRemoved, unixMsIn } from './undone';
+import { ownersIn, serversOf } from './world';
 import type { Observed } from './world';
-import { placeOf } from './write';
+import { isDeletion, placeOf } from './write';
 import type { Write } from './write';
 
 /**
@@ -25,33 +28,40 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   const { taken, circumstances } = given;
   const newest = new Map(taken.map((write) => [placeOf(write), write]));
   const data = dataOf(given);
-  const nowMs = circumstances.at.server.startTimeMs + Math.floor(world.now / 1000);
+  const nowMs = unixMsIn(world);
+  const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
+    if (isDeletion(write)) return !isUndone(write);
     const isNewest = newest.get(placeOf(write)) === write;
-    if (data.length === 0 || data.some((dataset) => isThere(dataset, write, nowMs)))
+    if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
       return !isNewest && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
-    const isDeletion = isNewest && ledger.deletions.has(write.number);
-    return !isDeletion || !isBack(world, write, nowMs);
+    const hasExpired = write.expiresAt !== null && write.expiresAt <= nowMs;
+    return !hasExpired || !isUndone(write);
   };
 }
 
-/** The data that are gone. Empty if slots were given up, because their keys went one by one. */
-function dataOf({ circumstances: { gone }, memories }: Given): readonly Dataset[] {
+/** The data that are gone. Empty if their keys went one by one, with their slots or by command. */
+function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Dataset[] {
   const { disk, index, way } = gone;
-  if (way === 'slots') return [];
+  if (way === 'slots' || (way === 'deleted' && memories[index] === at.server.dataset)) return [];
   const found =
     disk === null ? [memories[index]] : [disk.rdb, disk.aof, disk.orphan?.file].map((file) => file?.dataset);
   return found.filter((dataset) => dataset !== undefined);
 }
 
-function isThere(dataset: Dataset, { db, key }: Write, nowMs: number): boolean {
-  const entry = findEntry(databaseAt(dataset, db), key);
-  return entry !== null && (entry.expiresAt === null || entry.expiresAt > nowMs);
+/** A deletion or an expiry is lost if the key is still in a memory or on a disk, unless that is a leftover in another shard. */
+function undoing(ledger: Ledger, world: Observed, nowMs: number): (write: Write) => boolean {
+  const { histories } = ledger;
+  const isLatest = isLatestIn(ledger);
+  const owners = ownersIn(world);
+  const stores = serversOf(world).flatMap((seen) => storesOf(seen.server).map((store) => ({ seen, store })));
+  return (write) =>
+    isLatest(write) &&
+    stores.some(
+      ({ seen, store }) =>
+        hasRemoved(histories, store, write, nowMs) &&
+        (seen.cluster === null ||
+          areRelated(histories, store.extent, write) ||
+          owners.of(write.slot)?.index === seen.index),
+    );
 }
-
-/** A deletion is lost if some server still has the key. FLUSHALL names no key. */
-const isBack = (world: Observed, write: Write, nowMs: number): boolean =>
-  serversOf(world).some(({ status, server: { dataset } }) => {
-    if (status === 'dead') return false;
-    return write.key === '' ? keysIn(databaseAt(dataset, write.db)) > 0 : isThere(dataset, write, nowMs);
-  });

@@ -1,7 +1,9 @@
 // Which history continues which: a promoted replica continues its master's, a restarted server the one on its disk.
 // Source: SPEC W2; replicationUnsetMaster, changeReplicationId. Boundary: knows replids and offsets, no keys.
-import type { Extent, Mark } from '../server/persistence/shapes';
+import type { Change, Erasure, Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
+import { isDeletion } from './write';
+import type { Write } from './write';
 
 interface Parent extends Mark {
   /** The child continues the parent's offsets, so a server with less of the child also has less of the parent. */
@@ -56,14 +58,36 @@ export const includes = (histories: Histories, extent: Extent, mark: Mark): bool
   reaches(histories, extent, mark) ||
   extent.local.some(({ replid, unheard }) => replid === mark.replid && mark.unheard <= unheard);
 
-/** The mark of a write in a history, and the slot of its key where that matters. */
-export type Written = Mark & { readonly slot?: number };
+/** Whether two histories have the same beginning. */
+export function areRelated(histories: Histories, one: Mark, other: Mark): boolean {
+  const rootOf = ({ replid }: Mark): string => {
+    const parent = histories.get(replid);
+    return parent === undefined ? replid : rootOf(parent);
+  };
+  return rootOf(one) === rootOf(other);
+}
+
+/** The mark of a write in a history, and its key where that matters. */
+export type Written = Mark & Partial<Pick<Write, 'slot' | 'db' | 'key' | 'leaves'>>;
 
 /** W2. Whether a data set contains that write. */
 export function holds(histories: Histories, extent: Extent, write: Written): boolean {
   if (!includes(histories, extent, write)) return false;
   if (extent.erased.length === 0) return true;
-  const concerns = (slots: readonly number[] | null): boolean =>
-    slots === null || (write.slot !== undefined && slots.includes(write.slot));
-  return !extent.erased.some(({ slots, upTo }) => concerns(slots) && reaches(histories, upTo, write));
+  return !extent.erased.some(
+    (erasure) => concerns(erasure, write) && reaches(histories, erasure.upTo, write),
+  );
+}
+
+/** W2. The write had reached a replica, and a client has deleted it there. */
+export const hasDeleted = (histories: Histories, { erased }: Extent, write: Written): boolean =>
+  erased.some((each) => each.deleted && concerns(each, write) && reaches(histories, each.upTo, write));
+
+/** A deletion is still there when further keys have gone. */
+function concerns({ slots, deleted }: Erasure, write: Written): boolean {
+  if (slots === null) return true;
+  if (write.slot === undefined || isDeletion(write)) return false;
+  const takes = ({ db, key, leaves }: Change): boolean =>
+    db === write.db && (leaves === 'noKeys' || key === write.key);
+  return deleted ? deleted.some(takes) : slots.includes(write.slot);
 }

@@ -15,6 +15,8 @@ import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
 import { isServer, serverNamed } from './world';
 import { strayKey } from './rest';
+import { reviewRisk } from './risk';
+import { forgetFinal } from './undone';
 import type { SentinelNote } from './watchers';
 import type { Say, Observed } from './world';
 
@@ -90,8 +92,26 @@ interface TurnBody {
   readonly offset: number;
 }
 
+/** W11. After these, a write may be where no client looks for it, although all servers run and replicate. */
+const upheavals: ReadonlySet<string> = new Set([
+  'slotOpened',
+  'slotClosed',
+  'slotsAssigned',
+  'slotsUpdated',
+  'epochBumped',
+  'epochCollision',
+  'keyMigrated',
+  'keysDeleted',
+  'promoted',
+  'becameMaster',
+  'becameReplica',
+  'restarted',
+  'replicaLinkUp',
+]);
+
 /** Remembers notes about decisions. */
 export function onNote(state: CheckerState, note: NoteNumber, process: string, body: NoteBody): void {
+  if (upheavals.has(body.type)) state.ledger.isShaken = true;
   switch (body.type) {
     case 'exited':
       state.ending = true;
@@ -176,6 +196,8 @@ function sweep(state: CheckerState, { world, say, checks }: Watch): void {
   state.sweepAt = (Math.floor(world.now / SWEEP_US) + 1) * SWEEP_US;
   if (state.ledger.adrift.size > 0) judgeAdrift(state.ledger, world, say);
   forgetSafe(state.ledger, world);
+  forgetFinal(state.ledger, world);
+  reviewRisk(state.ledger, world);
   watchSides(state.ledger.past, world, state.ledger.pending);
   if (state.promises) checks?.checkAll(state.promises, world, say);
   if (state.promises) checks?.checkLedger(state.promises, world, state.ledger, say);
@@ -207,7 +229,7 @@ function judge(
     case 'writeAcknowledged':
       return judgeAcknowledgement({ ledger, promises }, watch, turn, { input, sentAt });
     case 'keyMigrated':
-      return judgeMigration(ledger, turn, input);
+      return judgeMigration(ledger, world, turn, input);
     case 'voted':
       if (promises) checks?.checkVote(promises, world, process, turn.epoch, say);
       return;
@@ -250,16 +272,18 @@ function judgeAcknowledgement(
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;
   if (!write) return;
-  const written = acknowledge(ledger, world, { by, client: process, sentAt, write });
-  if (promises) checks?.noteWritten(promises, written);
-  judgeLateReply(ledger, world, written, say);
+  for (const written of acknowledge(ledger, world, { by, client: process, sentAt, write })) {
+    if (promises) checks?.noteWritten(promises, written);
+    judgeLateReply(ledger, world, written, say);
+  }
 }
 
 const isClient = (kind: string): boolean => kind === 'workload' || kind === 'client' || kind === 'plain';
 
 /** W6. The target's reply has the key's place in the target's history. */
-function judgeMigration(ledger: Ledger, { by }: Turn, input: Input | null): void {
+function judgeMigration(ledger: Ledger, world: Observed, { by, process }: Turn, input: Input | null): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;
-  if (write) move(ledger, { by, ...write });
+  const from = serverNamed(world, process);
+  if (write && from) move(ledger, from, { by, ...write });
 }

@@ -1,9 +1,10 @@
 // Whether a server has acknowledged writes that would be gone if it copied a master. Source: SPEC W2, W5.
 // Boundary: reads only, on request. The ledger is searched only if the server's history is ahead of the others, or apart.
 import type { ServerState } from '../server/state';
-import { extentsOf } from './copies';
+import { extentsOf, storesOf } from './copies';
 import { holds, reaches } from './histories';
 import type { Ledger } from './ledger';
+import { hasRemoved } from './undone';
 import type { Write } from './write';
 
 /** How many acknowledged writes both servers have, and how many more the first has than the second. */
@@ -22,7 +23,7 @@ export function compareWrites(
 
 /** It has a write, in memory or on its disk, that none of `others` has. */
 export function hasLastCopy(
-  { histories, pending, last }: Ledger,
+  { histories, pending, last, deletions }: Ledger,
   server: ServerState,
   others: readonly ServerState[],
 ): boolean {
@@ -36,5 +37,9 @@ export function hasLastCopy(
     !theirs.some((extent) => holds(histories, extent, write));
   if (pending.some(isOnlyHere)) return true;
   for (const write of last.values()) if (isOnlyHere(write)) return true;
+  const older = others.flatMap(storesOf);
+  for (const write of deletions.values())
+    if (isOnlyHere(write) && older.some((store) => hasRemoved(histories, store, write, server.startTimeMs)))
+      return true;
   return false;
 }

@@ -2,9 +2,11 @@
 // Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification. Boundary: losses.ts decides what is lost.
 import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
-import type { Extent, Mark } from '../server/persistence/shapes';
+import type { Change, Extent, Mark } from '../server/persistence/shapes';
 import type { Entry } from '../server/keyspace/dataset';
-import { memoryOf } from './copies';
+import type { WriteAside } from '../server/messages';
+import { isLocalMark } from '../server/replication/localWrites';
+import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
@@ -14,7 +16,7 @@ import type { Past } from './causes';
 import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
-import { placeOf } from './write';
+import { isDeletion, placeOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
 import type { Observed, SeenServer } from './world';
@@ -30,15 +32,21 @@ export interface Ledger {
   readonly past: Past;
   /** Writes that some replica may not have yet, in the order of acknowledgement. */
   pending: Write[];
-  /** Numbers of pending writes that deleted their key. */
-  readonly deletions: Set<number>;
+  /** By database and key: settled deletions, which an older copy may still undo. */
+  readonly deletions: Map<string, Write>;
+  /** How many of them were left when that was last looked at. */
+  deletionsLeft: number;
+  /** W11. Since the last search, something has happened that may have left writes where no client looks for them. */
+  isShaken: boolean;
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
-  readonly handed: Map<string, Mark>;
+  readonly handed: Map<string, Handed>;
   /** By number: writes that no server has, but that are still under way, and the note to make if they do not arrive. */
   readonly adrift: Map<number, LostWrite>;
 }
+
+type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
 /** W5. If there are more, the oldest are kept only as the last write of their key. */
 const MOST_PENDING = 10_000;
@@ -56,6 +64,7 @@ export const createLedger = (): Ledger => ({
     copiedOver: 0,
     diskGone: 0,
     reset: 0,
+    deletedOnReplica: 0,
   },
   rows: createRows(),
   failures: createFailures(),
@@ -63,7 +72,9 @@ export const createLedger = (): Ledger => ({
   sightings: [],
   past: { departures: [], upheavals: new Map(), apart: new Map() },
   pending: [],
-  deletions: new Set(),
+  deletions: new Map(),
+  deletionsLeft: 0,
+  isShaken: false,
   last: new Map(),
   handed: new Map(),
   adrift: new Map(),
@@ -80,23 +91,33 @@ export function versionOf({ value }: Entry): number | null {
 }
 
 interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
-  readonly write: Mark & Pick<Write, 'db' | 'key'>;
+  readonly write: WriteAside;
 }
 
-/** W1. An acknowledgement has reached its client. */
-export function acknowledge(
-  ledger: Ledger,
-  world: Observed,
-  { by, client, sentAt, write: given }: Acknowledged,
-): Write {
-  const { db, offset, replid, unheard } = given;
-  const master = serverNamed(world, by);
-  const entry = master && findEntry(databaseAt(master.server.dataset, db), given.key);
-  const expiresAt = entry?.expiresAt ?? null;
-  // If another write has come since, the present value is not the one that was acknowledged.
-  const version = entry && master.server.offset === offset ? versionOf(entry) : null;
+/** W1. An acknowledgement has reached its client. Returns the write for each of its keys; the first is its row. */
+export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
   ledger.acknowledged += 1;
-  const key = entry?.key ?? given.key; // all writes of a key share one string
+  const writes = changesOf(acknowledged.write).map((change) => writeOf(ledger, world, acknowledged, change));
+  addRow(ledger, world, writes[0] as Write);
+  for (const write of writes) ledger.pending.push(write);
+  while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
+  return writes;
+}
+
+/** The last change of each key, beginning with the key that the write is known by. */
+function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
+  const named: Change = { db, key, leaves: 'value' };
+  return changes ? [...new Map([named, ...changes].map((each) => [placeOf(each), each])).values()] : [named];
+}
+
+function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
+  const { by, client, sentAt } = given;
+  const { offset, replid, unheard } = given.write;
+  const { db, leaves } = change;
+  const master = serverNamed(world, by);
+  const entry =
+    master && leaves === 'value' ? findEntry(databaseAt(master.server.dataset, db), change.key) : null;
+  const key = entry?.key ?? change.key; // all writes of a key share one string
   const write: Write = {
     immutable: true,
     number: ledger.acknowledged,
@@ -107,18 +128,16 @@ export function acknowledge(
     key,
     slot: keySlot(key),
     by,
-    expiresAt,
-    version,
+    expiresAt: entry?.expiresAt ?? null,
+    // If another write has come since, the present value is not the one that was acknowledged.
+    version: entry && master?.server.offset === offset ? versionOf(entry) : null,
     replid,
     offset,
     unheard,
   };
-  addRow(ledger, world, write);
-  ledger.pending.push(write);
+  if (leaves !== 'value') return { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
-  if (!entry && (!master || isInMemory(ledger, master, write))) ledger.deletions.add(write.number);
-  if (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
-  return write;
+  return !entry && (!master || isInMemory(ledger, master, write)) ? { ...write, leaves: 'gone' } : write;
 }
 
 export function isInMemory({ histories }: Ledger, { server }: SeenServer, write: Write): boolean {
@@ -126,59 +145,104 @@ export function isInMemory({ histories }: Ledger, { server }: SeenServer, write:
   return memory !== null && holds(histories, memory, write);
 }
 
-/** W5. Every server concerned has the write, so an earlier value of its key can never come back. */
-function settle({ last, deletions }: Ledger, write: Write): void {
-  if (deletions.delete(write.number)) last.delete(placeOf(write));
-  else last.set(placeOf(write), write);
+/** W6. Looks where the write was acknowledged, and where a MIGRATE has put its key since. */
+export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Write): boolean {
+  if (holds(histories, extent, write)) return true;
+  const copy = handed.size > 0 ? handed.get(placeOf(write)) : undefined;
+  if (copy === undefined || (write.sentAt ?? 0) > copy.at) return false;
+  return holds(histories, extent, { ...copy, slot: write.slot });
+}
+
+const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefined =>
+  last.get(place) ?? deletions.get(place);
+
+/** W5. Every server concerned has the write, so earlier writes of its key no longer matter. */
+function settle(ledger: Ledger, write: Write): void {
+  const { last, deletions } = ledger;
+  const place = placeOf(write);
+  if ((settledAt(ledger, place)?.number ?? 0) > write.number) return;
+  if (write.leaves === undefined) last.set(place, write);
+  else last.delete(place);
+  if (isDeletion(write)) deletions.set(place, write);
+  else deletions.delete(place);
+}
+
+/** Whether no later write of the same key is known. */
+export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
+  let waiting: ReadonlyMap<string, Write> | undefined;
+  return (write) => {
+    waiting ??= new Map(ledger.pending.map((each) => [placeOf(each), each]));
+    const place = placeOf(write);
+    return [waiting.get(place), settledAt(ledger, place)].every(
+      (other) => (other?.number ?? 0) <= write.number,
+    );
+  };
 }
 
 /** The last write of each existing key. */
 export function latestIn(ledger: Ledger): Write[] {
   const latest = new Map(watchedIn(ledger).map((write) => [placeOf(write), write]));
-  return [...latest.values()].filter(({ number }) => !ledger.deletions.has(number));
+  return [...latest.values()].filter(({ leaves }) => leaves === undefined);
 }
 
 /** W5. Every write that can still be lost, in the order of acknowledgement. */
-export const watchedIn = ({ pending, last }: Ledger): Write[] =>
-  [...last.values(), ...pending].sort((a, b) => a.number - b.number);
+export const watchedIn = ({ pending, last, deletions }: Ledger): Write[] =>
+  [...last.values(), ...deletions.values(), ...pending].sort((a, b) => a.number - b.number);
 
 /** Stops watching writes that are lost, or were deleted on purpose. */
 export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   if (writes.length === 0) return;
-  const numbers = new Set(writes.map(({ number }) => number));
-  ledger.pending = ledger.pending.filter(({ number }) => !numbers.has(number));
+  const nameOf = (write: Write): string => `${write.number} ${placeOf(write)}`;
+  const names = new Set(writes.map(nameOf));
+  ledger.pending = ledger.pending.filter((write) => !names.has(nameOf(write)));
   for (const write of writes) {
     const place = placeOf(write);
-    ledger.deletions.delete(write.number);
-    if (ledger.last.get(place)?.number === write.number) ledger.last.delete(place);
+    for (const settled of [ledger.last, ledger.deletions])
+      if (settled.get(place)?.number === write.number) settled.delete(place);
   }
 }
 
 /** W6. The target of a MIGRATE has the key. Remembers its place there, while the owner's copy still counts. */
-export function handOver({ handed }: Ledger, to: Mark & Pick<Write, 'db' | 'key'>): void {
+export function handOver({ handed }: Ledger, to: Handed): void {
   handed.set(placeOf(to), to);
 }
 
 /** W6. The key has moved, so only its place in the target's history counts. */
-export function move(ledger: Ledger, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
+export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);
-  const moved = (write: Write): Write => ({ ...write, by, offset, replid, unheard });
+  // A key that has come back, although it was deleted, does not take the deletion along.
+  const moved = (write: Write): Write =>
+    isDeletion(write) && !isInMemory(ledger, from, write) ? write : { ...write, by, offset, replid, unheard };
   ledger.handed.delete(place);
   ledger.pending = ledger.pending.map((write) => (placeOf(write) === place ? moved(write) : write));
-  const last = ledger.last.get(place);
-  if (last) ledger.last.set(place, moved(last));
+  for (const settled of [ledger.last, ledger.deletions]) {
+    const write = settled.get(place);
+    if (write) settled.set(place, moved(write));
+  }
 }
 
 /** W5. Settles pending writes that every server concerned has. */
 export function forgetSafe(ledger: Ledger, world: Observed): void {
   if (ledger.pending.length === 0) return;
   const isSafe = safety(ledger, world);
+  const isOverwritten = overwriting(ledger, world);
   ledger.pending = ledger.pending.filter((write) => {
-    if (!isSafe(write)) return true;
+    if (!isSafe(write)) return !isOverwritten(write);
     settle(ledger, write);
     return false;
   });
+}
+
+/** W3. Wherever the write is stored, a settled write has replaced it: a master's write has followed a replica's own. */
+function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean {
+  let extents: readonly Extent[] | undefined;
+  return (write) => {
+    const later = isLocalMark(write) ? settledAt(ledger, placeOf(write)) : undefined;
+    if (later === undefined || later.number < write.number) return false;
+    extents ??= serversOf(world).flatMap(({ server }) => extentsOf(server));
+    return extents.every((extent) => !isAmong(ledger, extent, write) || isAmong(ledger, extent, later));
+  };
 }
 
 /** For a server that has just ended, or not begun. */

@@ -39,7 +39,7 @@ export function lookAfter(
   if (ledger.adrift.size > 0 && (input.type === 'closed' || ledger.sightings[index] !== before))
     judgeAdrift(ledger, looking.world, looking.say);
   if (hasWritten && input.type === 'message' && input.message.kind === 'request')
-    noteHandover(ledger, server, input.message as Request);
+    noteHandover(ledger, server, input.message as Request, looking.world.now);
   if (looking.memories[index] !== server.dataset) looking.memories[index] = server.dataset;
 }
 
@@ -67,12 +67,13 @@ function explained({ past }: Ledger, world: Observed, departure: Departure): Gon
     disk: upheaval,
     slots: upheaval,
     reset: upheaval,
+    deleted: NO_NOTE,
   };
   return { ...departure, note: notes[departure.way] };
 }
 
 /** W6. The target of a MIGRATE has the key before its owner knows, and the owner may die before it gets the reply. */
-function noteHandover(ledger: Ledger, server: ServerState, { argv }: Request): void {
+function noteHandover(ledger: Ledger, server: ServerState, { argv }: Request, at: number): void {
   if (argv.length > 3 && argv[0]?.startsWith('RESTORE'))
-    handOver(ledger, { db: 0, key: argv[1] ?? '', ...markOf(server) });
+    handOver(ledger, { db: 0, key: argv[1] ?? '', at, ...markOf(server) });
 }

@@ -2,10 +2,9 @@
 // Source: SPEC W3, W4. Boundary: looks at all servers when one of them has lost something, and changes none.
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
-import type { Extent } from '../server/persistence/shapes';
 import { extentsOf } from './copies';
 import { holds } from './histories';
-import { dismiss, isInMemory, watchedIn } from './ledger';
+import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { markLost } from './rows';
 import { wasDeleted } from './deleted';
@@ -13,7 +12,6 @@ import type { Memories } from './deleted';
 import { underWay } from './underWay';
 import { serverNamed, serversOf } from './world';
 import type { Say, Observed } from './world';
-import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 
 /** W3. Copies are gone. Their writes are lost if no other copy exists, unless they were deleted or may still arrive. */
@@ -23,7 +21,7 @@ export function judgeDepartures(
   gone: readonly Gone[],
 ): void {
   for (const each of gone) rememberDeparture(ledger.past, each);
-  const took = ({ had }: Gone, write: Write): boolean => isAmong(ledger, had, write);
+  const took = ({ had }: Gone, write: Write): boolean => had.some((extent) => isAmong(ledger, extent, write));
   const isKept = keeping(ledger, world);
   const missing = watchedIn(ledger).filter(
     (write) => gone.some((each) => took(each, write)) && !isKept(write),
@@ -50,13 +48,13 @@ export function judgeLateReply(ledger: Ledger, world: Observed, write: Write, sa
   const { departures } = ledger.past;
   const by = departures.length > 0 ? serverNamed(world, write.by) : null;
   if (by === null || isInMemory(ledger, by, write) || keeping(ledger, world)(write)) return;
-  const last = departures.findLast(({ had }) => isAmong(ledger, had, write));
+  const last = departures.findLast(({ had }) => had.some((extent) => isAmong(ledger, extent, write)));
   const circumstances = last && circumstancesOf(world, { ...last, disk: null });
   if (circumstances) settle(ledger, world, [lossOf(ledger, circumstances, write)], say);
 }
 
 function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write: Write): LostWrite {
-  const why = whyLost(past, circumstances, write);
+  const why = whyLost(past, histories, circumstances, write);
   const causes = causesOf(past, histories, write, circumstances);
   return { immutable: true, write, process: circumstances.at.name, why, causes };
 }
@@ -64,16 +62,7 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
 /** Whether any server has a write, in memory or on its disk. */
 function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
   const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
-  return (write) => isAmong(ledger, extents, write);
-}
-
-/** W6. Looks where the write was acknowledged, and where a MIGRATE has put its key. */
-function isAmong({ histories, handed }: Ledger, extents: readonly Extent[], write: Write): boolean {
-  if (extents.some((extent) => holds(histories, extent, write))) return true;
-  const copy = handed.size > 0 ? handed.get(placeOf(write)) : undefined;
-  return (
-    copy !== undefined && extents.some((extent) => holds(histories, extent, { ...copy, slot: write.slot }))
-  );
+  return (write) => extents.some((extent) => isAmong(ledger, extent, write));
 }
 
 /** W3. Looks again at writes that were only under way: each has arrived, is still under way, or will never arrive. */

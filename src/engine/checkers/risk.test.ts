@@ -150,3 +150,19 @@ describe('[W11] the writes at risk are those that are lost in the end', () => {
     expect(until(simulation, 45)).toEqual({ atRisk: 0, lost: lost + atRisk });
   });
 });
+
+test('[W11] nothing is at risk at any instant of a reshard or a manual failover', () => {
+  const simulation = create({ rate: 400, reads: 0, keys: 20_000 }, 7);
+  const reshard = 'reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 200 --cluster-yes';
+  const actions: readonly Action[] = [
+    { type: 'operate', argv: reshard.split(' '), answers: ['yes'] },
+    { type: 'command', id: 'n5', argv: ['CLUSTER', 'FAILOVER'] },
+  ];
+  until(simulation, 2);
+  for (const action of actions) {
+    act(simulation, action);
+    const end = simulation.now + 1_500_000;
+    for (let i = 0; simulation.step(end as never); i++)
+      if (i % 7 === 0) expect(simulation.survey().totals.writesAtRisk, `at ${simulation.now}`).toBe(0);
+  }
+});

@@ -1,17 +1,20 @@
-// Counts acknowledged writes that will be lost if things go on as they are. Source: SPEC W11.
+// Counts acknowledged writes that clients will not find if things go on as they are. Source: SPEC W11.
 // Boundary: a figure for the page, computed on request. While nothing is wrong, it costs only a look at each process.
-import { databaseAt, slotEntries } from '../server/keyspace/dataset';
-import type { Dataset } from '../server/keyspace/dataset';
 import { isWhole } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
-import { dataOf, extentsOf } from './copies';
+import { databaseAt, slotEntries } from '../server/keyspace/dataset';
+import { storesOf } from './copies';
+import type { Store } from './copies';
 import { lasting } from './fates';
-import { holds } from './histories';
+import { isAmong, isLatestIn } from './ledger';
 import type { Ledger } from './ledger';
+import { stopsIn } from './readers';
 import { survivors } from './survivors';
 import type { Choices } from './survivors';
+import { hasKey, hasRemoved, unixMsIn } from './undone';
 import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
+import { isDeletion } from './write';
 import type { Write } from './write';
 
 /** W11. */
@@ -21,19 +24,29 @@ export function writesAtRisk(
   choices: Choices,
   acting: () => SeenServer | undefined,
 ): number {
-  const { adrift, histories, pending, last } = ledger;
   if (ledger.acknowledged === 0) return 0;
   const servers = serversOf(world);
-  if (isCalm(world, servers)) return 0;
-  const keeping = servers[0]?.cluster ? lasting(world, histories) : survivors(world, choices, acting());
-  const extents = keeping.flatMap(({ server }) => extentsOf(server));
-  const isAtRisk = (write: Write): boolean =>
-    adrift.has(write.number) ||
-    (!extents.some((extent) => holds(histories, extent, write)) && isThere(servers, write));
-  let count = 0;
-  for (const write of pending) if (isAtRisk(write)) count += 1;
-  for (const write of last.values()) if (isAtRisk(write)) count += 1;
-  return count;
+  if (isCalm(world, servers)) return ledger.isShaken ? countAll(ledger, riskInCalm(ledger, world)) : 0;
+  const keeping = servers[0]?.cluster
+    ? lasting(world, ledger.histories)
+    : survivors(world, choices, acting());
+  return countAll(ledger, riskIn(ledger, world, keeping));
+}
+
+/** Usually a write is settled by then, µs. */
+const OVERDUE_US = 1_000_000;
+
+/** W11. Called once a second. A calm world is searched after each upheaval, until every write is where clients look for it. */
+export function reviewRisk(ledger: Ledger, world: Observed): void {
+  const isOverdue = world.now - (ledger.pending[0]?.at ?? world.now) > OVERDUE_US;
+  if (!ledger.isShaken && !isOverdue) return;
+  const servers = serversOf(world);
+  const isMoving = servers.some(
+    ({ cluster }) => cluster && cluster.migrating.size + cluster.importing.size > 0,
+  );
+  if (isMoving || !isCalm(world, servers)) ledger.isShaken = true;
+  else if (ledger.isShaken) ledger.isShaken = countAll(ledger, riskInCalm(ledger, world)) > 0;
+  else ledger.isShaken = ledger.pending.some(riskInCalm(ledger, world));
 }
 
 /** All processes run and can talk, and every replica receives its master's stream and nothing else. */
@@ -46,9 +59,58 @@ function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]):
   });
 }
 
-/** Writes whose keys have been deleted or evicted are not at risk. */
-const isThere = (servers: readonly SeenServer[], write: Write): boolean =>
-  servers.some(({ server }) => dataOf(server).some((dataset) => hasKey(dataset, write)));
+/** A write of several keys counts once. */
+function countAll({ pending, last, deletions, rows }: Ledger, isAtRisk: (write: Write) => boolean): number {
+  const numbers = new Set<number>();
+  for (const writes of [pending, last.values(), deletions.values()])
+    for (const write of writes)
+      if (isAtRisk(write) && !rows.losses.has(write.number)) numbers.add(write.number);
+  return numbers.size;
+}
 
-const hasKey = (dataset: Dataset, { db, key, slot }: Write): boolean =>
-  slotEntries(databaseAt(dataset, db), slot)?.some((entry) => entry.key === key) ?? false;
+function riskInCalm(ledger: Ledger, world: Observed): (write: Write) => boolean {
+  const keeping = serversOf(world).filter(
+    ({ cluster, server }) => cluster !== null || server.master === null,
+  );
+  return riskIn(ledger, world, keeping);
+}
+
+/** What the servers show: their memory or, if the process has ended, the files of their next start. */
+const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
+  group.flatMap(({ server }) => storesOf(server).slice(0, server.runId === '' ? undefined : 1));
+
+/** `keeping` are the servers whose data will last. */
+function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[]): (write: Write) => boolean {
+  const servers = serversOf(world);
+  const [shown, kept] = [shownBy(servers), shownBy(keeping)];
+  const everywhere = servers.flatMap(({ server }) => storesOf(server));
+  const onlyStop = [kept];
+  const stopsOf = servers[0]?.cluster ? stopsIn(world, keeping, shownBy) : () => onlyStop;
+  const nowMs = unixMsIn(world);
+  const isLatest = isLatestIn(ledger);
+  const hold = (stores: readonly Store[], write: Write): boolean =>
+    stores.some(({ extent }) => isAmong(ledger, extent, write));
+  const haveKey = (stores: readonly Store[], write: Write): boolean =>
+    stores.some((store) => hasRemoved(ledger.histories, store, write, nowMs));
+
+  /** It has not been deleted or evicted since, where it was stored. */
+  const isLeftOver = (write: Write): boolean => {
+    const holders = (hold(shown, write) ? shown : everywhere).filter((store) => hold([store], write));
+    return holders.length > 0 && holders.every(({ dataset }) => hasKey(dataset, write, nowMs));
+  };
+  return (write) => {
+    if (ledger.adrift.has(write.number)) return true;
+    const stops = write.leaves === 'noKeys' ? onlyStop : stopsOf(write.slot);
+    const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
+    if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
+    if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
+    const isDoomed = hold(shown, write) && !hold(kept, write);
+    return isDoomed ? isStored(shown, write) : isLatest(write) && isLeftOver(write);
+  };
+}
+
+/** Writes whose keys have been deleted or evicted are not at risk. */
+const isStored = (stores: readonly Store[], { db, key, slot }: Write): boolean =>
+  stores.some(({ dataset }) =>
+    slotEntries(databaseAt(dataset, db), slot)?.some((entry) => entry.key === key),
+  );

@@ -11,7 +11,8 @@ export type Why =
   | 'memoryOnly'
   | 'copiedOver'
   | 'diskGone'
-  | 'reset';
+  | 'reset'
+  | 'deletedOnReplica';
 
 /** One write as it is at present. Values that only acknowledged writes have are null or empty for others (W10). */
 export interface LedgerRow {

@@ -32,7 +32,8 @@ export function stalenessOf(
     let write = rowAt(rows, at);
     while (at < to && write && !matters(write)) write = rowAt(rows, ++at);
     if (at >= to || !write) to = middle;
-    else if (contains(histories, replica.server, write)) from = at + 1;
+    // What a client has deleted on the replica had been applied, so the key is left out.
+    else if (contains(histories, replica.server, { ...write, db: -1 })) from = at + 1;
     else {
       oldest = write;
       to = middle;

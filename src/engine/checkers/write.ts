@@ -3,7 +3,7 @@ import type { NoteNumber } from '../kernel/process';
 import type { Mark } from '../server/persistence/shapes';
 import type { Why } from './row';
 
-/** Its mark is its place in its master's history. */
+/** Its mark is its place in its master's history. A write of several keys is watched once for each, under one number. */
 export interface Write extends Mark {
   readonly immutable: true;
   /** From 1, in the order of acknowledgement. */
@@ -22,7 +22,12 @@ export interface Write extends Mark {
   readonly expiresAt: number | null;
   /** The number of a workload's write, read from its value. */
   readonly version: number | null;
+  /** Left out if it gave its key a value. `gone`: it did, but the key had gone when the reply arrived. */
+  readonly leaves?: 'nothing' | 'noKeys' | 'gone';
 }
+
+export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
+  leaves === 'nothing' || leaves === 'noKeys';
 
 /** The note to make for a write whose last copy is gone. */
 export interface LostWrite {

@@ -1,7 +1,7 @@
 // What travels between a client (or a replica) and a server's client port. A replica is a client too: it sends
 // PING, REPLCONF and PSYNC as requests and then receives `stream` messages. Boundary: no bus packets.
 import type { Message, NoteNumber } from '../kernel/process';
-import type { Mark, RdbFile } from './persistence/shapes';
+import type { Change, Mark, RdbFile } from './persistence/shapes';
 import type { Reply } from './reply';
 
 /** One command. Arguments are byte strings; `bytes` is its RESP length. */
@@ -18,6 +18,13 @@ export interface Request extends Message {
   };
 }
 
+export interface WriteAside extends Mark {
+  readonly db: number;
+  readonly key: string;
+  /** Left out if it has only given that key a value. */
+  readonly changes?: readonly Change[];
+}
+
 export interface ReplyMessage extends Message {
   readonly kind: 'reply';
   readonly reply: Reply;
@@ -26,7 +33,7 @@ export interface ReplyMessage extends Message {
     /** The note that explains the answer (redirected, clusterDown …), or 0. */
     readonly cause: NoteNumber;
     /** For a write that was carried out: its place in the history, by which the ledger can tell whether it survived. */
-    readonly write: (Mark & { readonly db: number; readonly key: string }) | null;
+    readonly write: WriteAside | null;
     /** With FULLRESYNC: the size of the snapshot that will follow. */
     readonly snapshotBytes?: number;
   };

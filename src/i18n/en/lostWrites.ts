@@ -10,6 +10,7 @@ const losses = {
   memoryOnly: 'They were only in the memory of a process that ended.',
   copiedOver: 'The last server with them became a copy of one without them.',
   diskGone: 'Their last copy was removed from a disk.',
+  deletedOnReplica: 'They had been deleted on a writable replica, and no other copy is left.',
   reset: 'The last server that had them was reset.',
 } as const;
 
@@ -23,6 +24,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   memoryOnly: 'Some were only in the memory of a process that ended.',
   copiedOver: 'Some were on a server that became a copy of one without them.',
   diskGone: 'Some had their last copy removed from a disk.',
+  deletedOnReplica: 'Some had been deleted on a writable replica.',
   reset: 'Some were only on a server that was reset.',
 };
 

@@ -15,6 +15,7 @@ export const reading: Reading = {
       memoryOnly: 'it was only in the memory of a process that ended',
       copiedOver: 'the last server with it became a copy of one without it',
       diskGone: 'the last copy was removed from a disk',
+      deletedOnReplica: 'it had been deleted on a writable replica, and no other copy is left',
       reset: 'the last server that had it was reset',
     },
   },

@@ -10,6 +10,7 @@ const losses = {
   memoryOnly: '종료된 프로세스의 메모리에만 있던 쓰기입니다.',
   copiedOver: '마지막 사본이 있던 서버가 이 쓰기가 없는 서버를 복제했습니다.',
   diskGone: '마지막 사본이 있던 디스크에서 지워졌습니다.',
+  deletedOnReplica: '쓰기를 허용한 레플리카에서 삭제됐고 다른 사본이 없습니다.',
   reset: '마지막 사본이 있던 서버가 RESET으로 초기화됐습니다.',
 } as const;
 
@@ -23,6 +24,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   memoryOnly: '일부는 종료된 프로세스의 메모리에만 있었습니다.',
   copiedOver: '일부는 그 쓰기가 없는 서버를 복제하면서 지워졌습니다.',
   diskGone: '일부는 마지막 사본이 있던 디스크에서 지워졌습니다.',
+  deletedOnReplica: '일부는 쓰기를 허용한 레플리카에서 삭제됐습니다.',
   reset: '일부는 RESET으로 초기화된 서버에만 있었습니다.',
 };
 

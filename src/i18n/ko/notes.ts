@@ -31,6 +31,7 @@ const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   memoryOnly: '종료된 프로세스의 메모리에만 있었음',
   copiedOver: '마지막 사본이 있던 서버가 이 쓰기가 없는 서버를 복제함',
   diskGone: '마지막 사본이 있던 디스크에서 지워짐',
+  deletedOnReplica: '쓰기를 허용한 레플리카에서 삭제됐고 다른 사본이 없음',
   reset: '마지막 사본이 있던 서버가 RESET으로 초기화됨',
 };
 

@@ -19,7 +19,8 @@ import type { Deployment } from '../deployment';
 import { recordCall, recordUnblocked } from '../diagnosis/recording';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { deleteExpired, hasRunOut, unixTimeMs } from '../keyspace/expiry';
-import type { Request } from '../messages';
+import { flushesOf } from '../keyspace/changes';
+import type { Request, WriteAside } from '../messages';
 import { note } from '../notes';
 import type { Mark } from '../persistence/shapes';
 import { markLocalWrite } from '../replication/localWrites';
@@ -164,12 +165,12 @@ function carryOut<P extends ServerProcess>(
       : call;
   const reply = run(whole, found);
   const isLocal = whole.wrote !== null && server.master !== null && !client.isMaster;
-  const mark = isLocal ? markLocalWrite(server, out.now) : server;
+  const mark = isLocal ? markLocalWrite(server, whole.changes, out.now) : server;
   commitCall(server);
   if (server.persistence.stalledUntil > out.now) waitForDisk(server, out);
   client.writeOffset = server.offset;
   if (reply !== null) {
-    const write = whole.wrote === null ? null : writeOf(mark, client.db, whole.wrote);
+    const write = whole.wrote === null ? null : writeOf(mark, whole, whole.wrote);
     answer(client, reply, { exchange, cause: whole.because, write }, out);
     for (const further of whole.further) pushTo(client, further, out);
   }
@@ -177,13 +178,14 @@ function carryOut<P extends ServerProcess>(
   return reply !== null;
 }
 
-const writeOf = ({ replid, offset, unheard }: Mark, db: number, key: string) => ({
-  db,
-  key,
-  replid,
-  offset,
-  unheard,
-});
+function writeOf({ replid, offset, unheard }: Mark, call: Call<ServerProcess>, key: string): WriteAside {
+  const { changes, client } = call;
+  const write = { db: client.db, key, replid, offset, unheard };
+  const isPlain = changes.every(
+    (each) => each.leaves === 'value' && each.key === key && each.db === client.db,
+  );
+  return isPlain ? write : { ...write, changes };
+}
 
 /** C42. Runs one command of a transaction. Its changes and further answers count as those of EXEC. */
 function runQueued<P extends ServerProcess>(
@@ -196,6 +198,7 @@ function runQueued<P extends ServerProcess>(
   const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
   const reply = run(call, found);
   exec.wrote ??= call.wrote;
+  for (const change of call.changes) exec.changes.push(change);
   exec.further.push(...call.further);
   return reply;
 }
@@ -204,7 +207,7 @@ function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | n
   const { argv, client, out } = call;
   const { server } = call.process;
   const { serviceTime, statistics } = server;
-  const before = server.dirty;
+  const { dirty: before, dataset } = server;
   statistics.errorsBefore = statistics.errorReplies;
   if (call.readyKey === null) server.commandsProcessed += 1;
   out.spend(serviceTime.command as Duration);
@@ -212,6 +215,7 @@ function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | n
   if (server.keyEvents.length > 0) tellKeyEvents(server, client, out);
   if (server.dirty !== before && hasFlag(found, 'write'))
     call.wrote ??= writtenKey(call, keysOf(found.command, argv));
+  if (server.dataset !== dataset && hasFlag(found, 'write')) call.changes.push(...flushesOf(dataset, server));
   const work = workOf(call.work, argv, reply);
   const more = (timeFor(serviceTime, work) + call.time) as Duration;
   if (more > 0) out.spend(more);

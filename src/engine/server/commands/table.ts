@@ -1,5 +1,6 @@
 // The command table: what COMMAND INFO shows of each command, and the function that carries it out.
 // Boundary: arity, flags and keys are in server/specs.
+import type { Change } from '../persistence/shapes';
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import type { Published } from '../clients/pubsub';
 import type { ParameterName } from '../config/definitions';
@@ -49,6 +50,7 @@ export interface Call<P extends ServerProcess> {
   time: number;
   /** C7. The first key that it has changed, or null. */
   wrote: string | null;
+  readonly changes: Change[];
   /** The note that explains the answer, or 0. */
   because: NoteNumber;
   /** C45. Sent directly after the answer: further confirmations of one SUBSCRIBE. */

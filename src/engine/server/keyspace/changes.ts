@@ -2,9 +2,10 @@
 // for one. Source: dbAdd, dbOverwrite, setKey, dbDelete, setExpire, emptyDb in db.c. Boundary: commands count changes and
 // propagate them, because they know the form that the replicas need.
 import { markOld, touchAwaitedKeys, touchEveryKey, touchKey, touchSwappedKeys } from '../clients/touch';
+import type { Change } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { createDatabase, databaseAt, keysIn, putEntry, removeEntry } from './dataset';
-import type { Database, Entry, StringEncoding, Written } from './dataset';
+import type { Database, Dataset, Entry, StringEncoding, Written } from './dataset';
 import { notify } from './events';
 import type { Scope } from './scope';
 import type { Value } from './value';
@@ -43,6 +44,7 @@ export function setExpire(scope: Scope, entry: Entry, expiresAt: number | null):
 /** Returns whether the key existed. */
 export function deleteKey(scope: Scope, key: string): boolean {
   if (!removeEntry(databaseOf(scope), key)) return false;
+  scope.changes?.push({ db: scope.client.db, key, leaves: 'nothing' });
   touchKey(scope.process.server, scope.client.db, key);
   return true;
 }
@@ -64,6 +66,12 @@ export function dropKeys(server: ServerState, db: number | 'all'): number {
   return dropped;
 }
 
+/** For the ledger: the databases that were dropped since the server had that data set. */
+export const flushesOf = (before: Dataset, { dataset }: ServerState): Change[] =>
+  before.databases.flatMap((database, db) =>
+    database === dataset.databases[db] ? [] : [{ db, key: '', leaves: 'noKeys' } as const],
+  );
+
 /** Exchanges the keys of two databases. Source: dbSwapDatabases. */
 export function swapDatabases(server: ServerState, a: number, b: number): void {
   if (a === b) return;
@@ -76,6 +84,7 @@ export function swapDatabases(server: ServerState, a: number, b: number): void {
 function write(scope: Scope, written: Written): void {
   const { server } = scope.process;
   const isNew = putEntry(databaseOf(scope), written, server.lruClock);
+  scope.changes?.push({ db: scope.client.db, key: written.key, leaves: 'value' });
   if (isNew) notify(scope, 'n', 'new', written.key);
   touchKey(server, scope.client.db, written.key);
 }

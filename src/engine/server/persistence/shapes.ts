@@ -13,11 +13,20 @@ export interface Mark {
   readonly unheard: number;
 }
 
-/** Only for the ledger: keys that left a data set without a command, either all of them or those of some slots. */
+/** Only for the ledger: a command has written a key, deleted it, or emptied a database. The last has no key. */
+export interface Change {
+  readonly db: number;
+  readonly key: string;
+  readonly leaves: 'value' | 'nothing' | 'noKeys';
+}
+
+/** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */
 export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;
   readonly slots: readonly number[] | null;
+  /** What a client has deleted on a writable replica. */
+  readonly deleted?: readonly Change[];
 }
 
 /** The part of a history that a data set holds. */

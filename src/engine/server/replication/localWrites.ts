@@ -1,13 +1,31 @@
 // Marks the writes that clients make on a writable replica. They are in no stream, so they have a history of their own.
 // Source: SPEC W2. Boundary: only the ledger reads these marks.
-import type { Mark } from '../persistence/shapes';
+import { markOf } from '../persistence/rdbFile';
+import type { Change, Mark } from '../persistence/shapes';
 import type { ServerState } from '../state';
 
+/** W2. Older deletions on a replica are forgotten. */
+const MOST_ERASURES = 200;
+
+export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
+
 /** W2. A new series begins after each start and each full copy. */
-export function markLocalWrite(server: ServerState, now: number): Mark {
+export function markLocalWrite(server: ServerState, changes: readonly Change[], now: number): Mark {
   const { local, offset, runId } = server;
   const last = local.find(({ replid }) => replid.startsWith(`${runId}@`));
   const mark = { replid: last?.replid ?? `${runId}@${now}`, offset, unheard: (last?.unheard ?? 0) + 1 };
   server.local = [...local.filter((other) => other !== last), mark];
+  const deleted = changes.filter(({ leaves }) => leaves !== 'value');
+  if (deleted.length > 0) markErasure(server, deleted);
   return mark;
+}
+
+/** W2. The replica no longer has its master's writes of these keys. Neither has the empty file that FLUSHALL saves. */
+function markErasure(server: ServerState, deleted: readonly Change[]): void {
+  const erasure = { immutable: true, upTo: markOf(server), slots: [], deleted } as const;
+  const erased = [...server.erased, erasure].slice(-MOST_ERASURES);
+  server.erased = erased;
+  const { disk } = server.persistence;
+  if (disk.rdb?.keys === 0 && disk.rdb.aside.offset === server.offset)
+    server.persistence.disk = { ...disk, rdb: { ...disk.rdb, aside: { ...disk.rdb.aside, erased } } };
 }

@@ -1,0 +1,118 @@
+// Judges "lost" and "at risk" by values: in a fork of the run, a client reads each key that a person has written or deleted.
+// Boundary: uses actions, the clients' notes and replies. Of the ledger it knows only the figures that the page shows.
+import { create } from '../../src/engine';
+import type { Action, Config, Instant, Note, Simulation, TimedAction } from '../../src/engine';
+import { copyRun } from '../../src/runs/transcript';
+import { actionOf } from './randomRun';
+import { wrongSum } from './readBack';
+
+/** The time after each line, and until a run has come to rest, µs. */
+const STEP = 600_000;
+const SETTLING = 12_000_000;
+
+/** Null is a key that does not exist. */
+type Value = string | null;
+
+interface Expected {
+  /** What was last acknowledged. Undefined if the judge cannot know. */
+  readonly last: Value | undefined;
+  /** What a client may read if nothing is lost: also values of writes without an answer, and of a replica's own writes. */
+  readonly allowed: readonly Value[];
+}
+type Expectations = Map<string, Expected>;
+const ABSENT: Expected = { last: null, allowed: [null] };
+
+const pass = (simulation: Simulation, us: number): void =>
+  simulation.runUntil((simulation.now + us) as Instant);
+
+function effectsOf([name, ...rest]: readonly string[], keys: Expectations): [string, Expected][] {
+  const [key = '', other = ''] = rest;
+  const valued = (value: Value): Expected => ({ last: value, allowed: [value] });
+  if (name === 'SET' || name === 'MSET')
+    return rest.flatMap((each, i) => (i % 2 === 0 ? [[each, valued(rest[i + 1] ?? '')]] : []));
+  if (name === 'RENAME') return [[other, keys.get(key) ?? ABSENT], ...effectsOf(['DEL', key], keys)];
+  const deleted = { DEL: rest, GETDEL: [key], PEXPIREAT: [key], FLUSHALL: [...keys.keys()] }[name ?? ''];
+  return (deleted ?? []).map((each) => [each, ABSENT]);
+}
+
+/** `notes` are those that followed the command. What is deleted on a replica is still the master's to keep. */
+function expectAfter(
+  keys: Expectations,
+  argv: readonly string[],
+  notes: readonly Note[],
+  on: Simulation,
+): void {
+  const acknowledged = notes.find((note) => note.type === 'writeAcknowledged');
+  const reply = notes.find((note) => note.type === 'reply');
+  if (!acknowledged && reply) return;
+  const by = on.survey().nodes.find(({ name }) => name === acknowledged?.by);
+  const isOtherShard = argv[0] === 'FLUSHALL' && on.config.deployment === 'cluster';
+  for (const [key, next] of effectsOf(argv, keys)) {
+    const { allowed } = keys.get(key) ?? ABSENT;
+    if (!by || isOtherShard) keys.set(key, { last: undefined, allowed: [...allowed, ...next.allowed] });
+    else if (by.role === 'master') keys.set(key, next);
+    else keys.set(key, { last: next.last, allowed: [...allowed, ...next.allowed.filter(Boolean)] });
+  }
+}
+
+/** Undefined if no master answers with a value or nil. */
+function read(fork: Simulation, notes: Note[], key: string): Value | undefined {
+  notes.length = 0;
+  fork.act({ type: 'command', id: 'c9', argv: ['GET', key] });
+  pass(fork, STEP);
+  const note = notes.find((each) => each.type === 'reply');
+  if (!fork.survey().nodes.some(({ name, role }) => name === note?.from && role === 'master'))
+    return undefined;
+  return note?.reply.type === 'null' ? null : note?.reply.type === 'bulk' ? note.reply.value : undefined;
+}
+
+function wrongAtRest(simulation: Simulation, keys: Expectations, repairs: readonly Action[]): string[] {
+  const notes: Note[] = [];
+  const listener = { note: (note: Note) => void notes.push(note) };
+  const fork = create(simulation.config, simulation.seed, { listener });
+  fork.restore(simulation.checkpoint());
+  for (const action of repairs) fork.act(action);
+  pass(fork, SETTLING);
+  const { writesLost, writesAtRisk } = fork.survey().totals;
+  const found = [...keys].map(([key, expected]) => ({ key, value: read(fork, notes, key), ...expected }));
+  const said = `${repairs.length > 0 ? 'after repairs, ' : ''}${writesLost} lost and ${writesAtRisk} at risk`;
+  const wrong = found.find(({ value, allowed }) => value !== undefined && !allowed.includes(value));
+  if (wrong) return writesLost + writesAtRisk > 0 ? [] : [`${said}, but ${wrong.key} is ${wrong.value}`];
+  const isAllThere = found.every(({ value, last }) => value !== undefined && value === last);
+  // A server that is away, or a second master, may have an older write that nobody else has seen.
+  const masters = fork.survey().nodes.filter(({ role }) => role === 'master');
+  const isAtRest = repairs.length > 0 && (fork.config.deployment === 'cluster' || masters.length === 1);
+  return isAtRest && isAllThere && writesAtRisk > 0 ? [`${said}, but every key is as acknowledged`] : [];
+}
+
+/** Plays the lines. A key that differs from what was acknowledged needs a figure; if none does, nothing may stay at risk. */
+export function wrongValues(
+  world: Partial<Config>,
+  seed: number,
+  lines: (simulation: Simulation) => Iterable<string>,
+): { readonly wrong: string[]; readonly transcript: string } {
+  const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
+  const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
+  const idOf = (_: string, name: string): string =>
+    simulation.survey().nodes.find((node) => node.name === name)?.id ?? '';
+  pass(simulation, 2 * STEP);
+  for (const line of lines(simulation)) {
+    const action = actionOf(line.replace(/<(\w+)>/, idOf));
+    notes.length = 0;
+    if (simulation.act(action) !== null) continue;
+    timeline.push({ at: simulation.now, action });
+    pass(simulation, STEP);
+    if (action.type !== 'command') continue;
+    const isAnswered = (): boolean => notes.some(({ type }) => type === 'reply');
+    for (let waited = 0; waited < SETTLING && !isAnswered(); waited += STEP) pass(simulation, STEP);
+    expectAfter(keys, action.argv, notes, simulation);
+  }
+  const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
+  const repairs = ['heal', ...dead.map(({ name }) => `restart ${name}`)].map(actionOf);
+  const wrong = [[], repairs].flatMap((each) => wrongAtRest(simulation, keys, each));
+  const transcript = copyRun(
+    { config: simulation.config, seed, timeline, end: simulation.now },
+    `seed ${seed}`,
+  );
+  return { wrong: [...wrong, ...wrongSum(simulation)], transcript };
+}

@@ -1,0 +1,59 @@
+// Where a client of a cluster looks for the keys of a slot, now or after the failover that is coming.
+// Source: SPEC W11; clusterRedirectClient. Boundary: knows slots and servers, no writes.
+import { iAmMaster, myShard } from '../cluster/cluster';
+import { ownerOf } from '../cluster/slots';
+import { ownersIn, serversOf } from './world';
+import type { Observed, SeenServer } from './world';
+
+const claims = ({ cluster }: SeenServer, slot: number): boolean =>
+  cluster !== null && ownerOf(cluster.ownership, slot) === cluster.id;
+
+const epochOf = ({ cluster }: SeenServer): number => cluster?.table.configEpoch[cluster.id] ?? 0;
+
+/**
+ * W11. Who may answer at each stop of a request: the owner of the slot, and then the target of its ASK.
+ * `lasting` are the servers that will keep their data. `describe` says what the caller wants to know of a group of them.
+ */
+export function stopsIn<T>(
+  world: Observed,
+  lasting: readonly SeenServer[],
+  describe: (group: readonly SeenServer[]) => T,
+): (slot: number) => readonly T[] {
+  const servers = serversOf(world);
+  const owners = ownersIn(world);
+  const serving = lasting.filter(({ status, cluster }) => status === 'up' && cluster && iAmMaster(cluster));
+  const byId = new Map(serving.map((seen) => [seen.cluster?.id, seen]));
+  const importing = new Set(servers.flatMap(({ cluster }) => [...(cluster?.importing.keys() ?? [])]));
+  const alone = new Map(serving.map((seen) => [seen.index, [describe([seen])]]));
+  const isServing = ({ index }: SeenServer): boolean => alone.has(index);
+
+  /** While a master is in trouble, any server may be the one, except those of working shards that will not take the slot. */
+  let anyHeir: T | undefined;
+  const heirs = (slot: number): T => {
+    const mayAnswer = ({ cluster }: SeenServer): boolean =>
+      byId.get(cluster ? myShard(cluster) : undefined)?.cluster?.importing.has(slot) ?? true;
+    if (importing.has(slot)) return describe(lasting.filter(mayAnswer));
+    return (anyHeir ??= describe(lasting.filter(mayAnswer)));
+  };
+  /** A third node's table may name a master that does not claim the slot itself. */
+  const ownerAt = (slot: number): SeenServer | null => {
+    const named = owners.of(slot);
+    if (named === null || named.status !== 'up' || claims(named, slot)) return named;
+    return (
+      servers.filter((seen) => claims(seen, slot)).toSorted((a, b) => epochOf(b) - epochOf(a))[0] ?? null
+    );
+  };
+  let anyone: T | undefined;
+  return (slot) => {
+    const owner = ownerAt(slot);
+    if (owner === null) return [(anyone ??= describe(lasting))];
+    const first = alone.get(owner.index);
+    if (first === undefined) return [heirs(slot)];
+    const peer = owner.cluster?.migrating.get(slot)?.peer;
+    const target = peer === undefined ? undefined : servers.find(({ cluster }) => cluster?.id === peer);
+    if (target === undefined) return first;
+    if (!isServing(target)) return [...first, heirs(slot)];
+    const takesIt = target.cluster?.importing.has(slot) || claims(target, slot);
+    return takesIt ? [...first, ...(alone.get(target.index) ?? [])] : first;
+  };
+}
