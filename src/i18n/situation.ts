@@ -212,6 +212,8 @@ export type Situation =
   | { readonly type: 'moving'; readonly from: string | null; readonly to: string | null }
   /** The same for a slot that is open while redis-cli does not move it. */
   | { readonly type: 'openSlot'; readonly from: string | null; readonly to: string | null }
+  /** Every slot is served, but writes are at risk, or were lost with a slot that is still open. */
+  | ({ readonly type: 'astray' } & Cost)
   /** It has given its last slot to `master`. */
   | { readonly type: 'drained'; readonly node: string; readonly master: string }
   /** A master has forgotten the others. A forced failover would promote `heir`. */

@@ -2,7 +2,7 @@
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import type { Refused, SituationOf } from '../situation';
-import { number } from './format';
+import { count as counted, number } from './format';
 import { outage } from './outages';
 import {
   atRisk,
@@ -280,6 +280,16 @@ export const situations: SituationTexts = {
     headline: from && to ? `A slot move from ${from} to ${to} is open` : 'Several slot moves are open',
     line: sentences('Nothing moves by itself.', USABLE),
   }),
+  astray: (cost) =>
+    cost.atRisk > 0
+      ? {
+          headline: `${counted(cost.atRisk, 'acknowledged write is', 'acknowledged writes are')} at risk`,
+          line: sentences(
+            `As things stand, clients will not find ${cost.atRisk === 1 ? 'it on the master of its slot' : 'them on the masters of their slots'}.`,
+            cost.lost ? lossOf({ ...cost, atRisk: 0 }) : '',
+          ),
+        }
+      : { headline: 'A slot has moved without its keys', line: lossOf(cost) },
   reset: ({ node, how, heir }) => ({
     headline: how === 'hard' ? `${node} starts over as a new node` : `${node} has forgotten the cluster`,
     line: sentences(

@@ -263,6 +263,16 @@ export const situations: SituationTexts = {
         : '슬롯이 마스터 사이에서 이동하고 있습니다',
     line: '그동안에도 모든 키를 읽고 쓸 수 있습니다. 이미 옮겨진 키는 ASK로 안내합니다.',
   }),
+  astray: (cost) =>
+    cost.atRisk > 0
+      ? {
+          headline: `OK 응답을 받은 쓰기 ${number(cost.atRisk)}개가 유실될 수 있습니다`,
+          line: sentences(
+            '이대로라면 슬롯을 담당하는 마스터에서 읽을 수 없습니다.',
+            cost.lost ? lossOf({ ...cost, atRisk: 0 }) : '',
+          ),
+        }
+      : { headline: '키를 옮기지 않은 채 슬롯이 넘어갔습니다', line: lossOf(cost) },
   openSlot: ({ from, to }) => ({
     headline: `${from && to ? `${from} → ${to}` : '여러'} 슬롯 이동이 끝나지 않았습니다`,
     line: sentences('이동은 저절로 진행되지 않습니다.', USABLE),

@@ -2,6 +2,7 @@
 // change of texts. Commit a changed line only if it is true at that moment.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { create } from '../../engine';
 import type { Action } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
 import { wrongIn } from '../../i18n/testdata/wrong';
@@ -23,7 +24,19 @@ const cut = (from: readonly string[], ...to: readonly string[]): Action => ({
 const copied = { deployment: 'replication', masters: 1, replicas: 2 };
 const watched = { deployment: 'sentinel', masters: 1, replicas: 2, 'down-after-milliseconds': 1000 };
 
+const [, n2 = '', n3 = ''] = create({}, 7)
+  .survey()
+  .nodes.map(({ id }) => id);
+const handedOverEarly: NonNullable<Played['acts']> = [
+  [1, say('c1', 'SET foo bar')],
+  [2, say('n2', `CLUSTER SETSLOT 12182 IMPORTING ${n3}`)],
+  [2.1, say('n3', `CLUSTER SETSLOT 12182 MIGRATING ${n2}`)],
+  [3, say('n2', `CLUSTER SETSLOT 12182 NODE ${n2}`)],
+];
+
 const pages: Readonly<Record<string, Played>> = {
+  'A slot is handed over before its keys': { acts: handedOverEarly, until: 5 },
+  'The same without replicas': { config: { replicas: 0 }, acts: handedOverEarly, until: 5 },
   'A master is killed, and comes back': {
     acts: [
       [1, kill('n1')],

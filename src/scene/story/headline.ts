@@ -71,6 +71,7 @@ const situationTone: Readonly<Record<Situation['type'], Tone>> = {
   handedOver: 'agreed',
   moving: 'redirected',
   openSlot: 'redirected',
+  astray: 'failed',
   stranded: 'failed',
   reset: 'failed',
   newcomer: 'ink',

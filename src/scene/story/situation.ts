@@ -1,7 +1,7 @@
 // Finds the present situation of a cluster. The first that holds is shown: a failover, then why requests fail, then what has
 // happened, then smaller trouble. Notes only say which of the true things is the news. Pure; i18n has the words.
 import type { Situation } from '../../i18n';
-import { calm, passing, trouble } from './cluster/calm';
+import { calm, passing, trouble, unlessAstray } from './cluster/calm';
 import { failover, withoutCluster } from './cluster/failover';
 import { asked, manualFailover, moving, newcomer, reset, unowned } from './cluster/operations';
 import { outcome, returning, switchover } from './cluster/outcome';
@@ -13,7 +13,11 @@ import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
 
 export const situationOf = (known: Known): Situation =>
-  withoutCluster(known) ?? manualFailover(known) ?? failover(known) ?? failing(known) ?? serving(known);
+  withoutCluster(known) ??
+  manualFailover(known) ??
+  failover(known) ??
+  failing(known) ??
+  unlessAstray(serving(known), known);
 
 function failing(known: Known): Situation | null {
   if (isAllServed(known)) return null;

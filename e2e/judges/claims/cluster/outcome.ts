@@ -174,6 +174,15 @@ export const outcomeClaims = {
       'a slot is open between them':
         from === null ? openMoves(screen).length > 1 : openMoves(screen).includes(`${from} ${to}`),
       'redis-cli moves no slot': movesAtWork(screen).length === 0,
+      ...riskClauses(0, screen),
+    }),
+  },
+  astray: {
+    now: (said, screen) => ({
+      ...costClauses(said, screen),
+      'writes are at risk, or went with their slot':
+        said.atRisk > 0 ||
+        screen.run.notes.some((note) => note.type === 'writeLost' && note.why === 'slotGone'),
     }),
   },
   drained: {

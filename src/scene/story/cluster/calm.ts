@@ -89,6 +89,30 @@ export function passing(known: Known): Situation | null {
   return isByPerson ? null : redirected(known, note, true);
 }
 
+/** These say or suggest that no key is missing. */
+const reassuring: ReadonlySet<Situation['type']> = new Set([
+  'moving',
+  'openSlot',
+  'drained',
+  'newcomer',
+  'doubted',
+  'unsynced',
+  'replicaAway',
+  'lagging',
+  'recovered',
+] as const);
+
+/** Writes that clients will not find matter more than a cluster that works. */
+export function unlessAstray(situation: Situation, known: Known): Situation {
+  const { notes, lost, atRisk } = known;
+  const last = latest(notes, 'writeLost', 'slotOpened');
+  const wentWithSlot =
+    situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
+  return wentWithSlot || (atRisk > 0 && reassuring.has(situation.type))
+    ? { type: 'astray', ...costOf(known) }
+    : situation;
+}
+
 export function calm(known: Known): Situation {
   const { nodes, notes, unserved, lost, atRisk } = known;
   const hasRecovered = notes.some(isLoss) || lost + atRisk > 0 || (unserved > 0 && known.run.config.formed);
