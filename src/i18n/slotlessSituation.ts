@@ -103,7 +103,12 @@ interface OfServers {
   readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'sentinel' | 'none' };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
   readonly oldAddress: About & { readonly master: string };
-  readonly noMaster: About & { readonly served: boolean; readonly readable: boolean };
+  /** The server that should be the master is a replica. `isLast`: no other master runs. */
+  readonly noMaster: About & {
+    readonly served: boolean;
+    readonly readable: boolean;
+    readonly isLast: boolean;
+  };
   /** `refusing` are those among them that refuse writes. */
   readonly twoMasters: {
     readonly nodes: readonly string[];

@@ -64,6 +64,8 @@ function returnedAt(group: Group, node: ServerView): number {
 
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
 
+const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
+
 function masterless({
   master,
   nodes,
@@ -74,7 +76,9 @@ function masterless({
   readable,
 }: Group): SlotlessSituation | null {
   const node = master.name;
-  if (isUp(master)) return master.role === 'replica' ? { type: 'noMaster', node, served, readable } : null;
+  const isLast = !nodes.some(isActiveMaster);
+  if (isUp(master))
+    return master.role === 'replica' ? { type: 'noMaster', node, served, readable, isLast } : null;
   const promoter = sentinels.length > 0 ? 'sentinel' : 'hand';
   const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
   return { type: 'silent', node, away: awayOf(master, notes), hope };
@@ -89,7 +93,7 @@ function oldAddress({ ring, master }: Group): SlotlessSituation | null {
 
 function rivals(group: Group): SlotlessSituation | null {
   const { master, nodes, notes, atRisk } = group;
-  const masters = nodes.filter((node) => isUp(node) && node.role === 'master' && !node.spare);
+  const masters = nodes.filter(isActiveMaster);
   const rival = masters.find((node) => node !== master);
   const outage = outageOf(group);
   if (!rival || (outage && outage.cause !== 'noReplicas')) return null;

@@ -116,9 +116,9 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   noMaster: {
-    now: ({ node, served }, screen) => ({
+    now: ({ node, served, isLast }, screen) => ({
       'it is a replica': replicasIn(screen).includes(node),
-      'no master runs': mastersIn(screen).length === 0,
+      'no master runs': !isLast || mastersIn(screen).length === 0,
       'it says whether writes fail': served === canWrite(screen),
     }),
   },

@@ -68,8 +68,8 @@ export const situations: SlotlessSituationTexts = {
     headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
     line: `Their writes fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
   }),
-  noMaster: ({ node, served, readable }) => ({
-    headline: `${node} is a replica, and no master is left`,
+  noMaster: ({ node, served, readable, isLast }) => ({
+    headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,
     line: `${served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
   }),
   twoMasters: ({ nodes, refusing, atRisk: open }) => ({

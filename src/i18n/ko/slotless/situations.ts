@@ -66,8 +66,10 @@ export const situations: SlotlessSituationTexts = {
     headline: `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
     line: `쓰기가 실패합니다. 접속 주소를 ${node === master ? '새 주소로' : `현재 마스터 ${josa(master, '으로/로')}`} 직접 바꿔야 합니다.`,
   }),
-  noMaster: ({ node, served, readable }) => ({
-    headline: `${node}도 레플리카여서 마스터가 없습니다`,
+  noMaster: ({ node, served, readable, isLast }) => ({
+    headline: isLast
+      ? `${node}도 레플리카여서 마스터가 없습니다`
+      : `${josa(node, '이/가')} 레플리카가 됐습니다`,
     line: `${served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. '}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
   }),
   twoMasters: ({ nodes, refusing, atRisk: open }) => ({
