@@ -104,8 +104,10 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
   const isItsWork = since(at, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
     ({ causes }) => !byHand.some(({ n }) => causes.includes(n)),
   );
+  const isFailed = isItsWork && ends.some(({ ok }) => !ok);
+  // "n1 gets slots" tells of no move, so it may be silent about redis-cli.
   const failure = {
-    'redis-cli has failed at this move': hasFailed === (isItsWork && ends.some(({ ok }) => !ok)),
+    'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')
     return {
