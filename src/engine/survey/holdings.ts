@@ -15,7 +15,7 @@ import type { NodeView, ServerView, Survey } from './view';
 export function lackedWritesIn(run: RunState, { nodes }: Survey): (view: NodeView) => readonly string[] {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const stateOf = ({ index }: ServerView) => serverOf(processAtIndex(run, index));
-  function feederOf(node: ServerView): ServerView | undefined {
+  function streamOf(node: ServerView): ServerView | undefined {
     const master = node.linkUp && node.process === 'up' ? byName.get(node.master ?? '') : undefined;
     const isFed =
       master?.process === 'up' &&
@@ -23,16 +23,22 @@ export function lackedWritesIn(run: RunState, { nodes }: Survey): (view: NodeVie
       stateOf(master).replid === stateOf(node).replid;
     return isFed ? master : undefined;
   }
+  /** Replicas that copy each other in a circle get nothing new, so each counts with its own data. */
+  function feederOf(node: ServerView): ServerView | undefined {
+    const above = new Set<ServerView>();
+    for (let next = streamOf(node); next && !above.has(next); next = streamOf(next)) above.add(next);
+    return above.has(node) ? undefined : [...above][0];
+  }
   /** By shard, the servers that may have more than any other. */
   const sources = new Map<number, ServerView[]>();
   for (const node of nodes)
     if (!feederOf(node)) sources.set(node.shard, [...(sources.get(node.shard) ?? []), node]);
-  function lacked(node: ServerView, steps: number): readonly string[] {
-    const feeder = steps > 0 ? feederOf(node) : undefined;
-    if (feeder) return [feeder.name, ...lacked(feeder, steps - 1)];
+  function lacked(node: ServerView): readonly string[] {
+    const feeder = feederOf(node);
+    if (feeder) return [feeder.name, ...lacked(feeder)];
     return (sources.get(node.shard) ?? [])
       .filter((other) => other !== node && hasLastCopy(ledgerOf(run), stateOf(other), [stateOf(node)]))
       .map(({ name }) => name);
   }
-  return (view) => (view.role === 'sentinel' ? [] : lacked(view, nodes.length));
+  return (view) => (view.role === 'sentinel' ? [] : lacked(view));
 }
