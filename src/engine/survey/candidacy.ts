@@ -3,6 +3,7 @@
 import type { SeenNode } from '../checkers/world';
 import { CLOCK_BASE_MS, myMaster, quorum } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
+import { NOBODY, eachPiece, slotsOf } from '../cluster/slots';
 import { FAIL, hasFlag, isVoter, knows } from '../cluster/table';
 import type { Instant } from '../kernel/time';
 import { replicaLink } from '../server';
@@ -29,6 +30,18 @@ export function candidacyOf(failure: Failure, replica: SeenNode): Verdict {
 const isAsking = ({ run }: Failure, { cluster: { election }, node }: SeenNode): boolean =>
   election.asked && !election.expired && run.now <= toInstant(election.startsAt + deadlines(node).timeout);
 
+/** E6. The replica has missed a move: it claims a slot that the voter gives to another master, under a later epoch. */
+function claimsTooMuch({ cluster }: SeenNode, { cluster: voter }: SeenNode): boolean {
+  if (cluster.ownership === voter.ownership) return false;
+  const master = myMaster(cluster);
+  const epoch = cluster.table.configEpoch[master] ?? 0;
+  let isStale = false;
+  eachPiece(voter.ownership, slotsOf(cluster.ownership, master), (_first, _last, owner) => {
+    isStale ||= owner !== NOBODY && owner !== master && (voter.table.configEpoch[owner] ?? 0) > epoch;
+  });
+  return isStale;
+}
+
 function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
   const { bus, voters, owner, need } = failure;
   const { election, attempt } = replica.cluster;
@@ -41,7 +54,12 @@ function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
     barriers.filter((one) => one === barrier).length;
   const have = count(null);
   if (attempt !== null || quorum(replica.cluster) !== need) return { state: 'uncertain' };
-  if (have >= need) return null;
+  if (have >= need) {
+    const refusing = voters.filter(
+      (voter) => voter !== owner && claimsTooMuch(replica, voter) && bus(replica, voter) === null,
+    );
+    return have - refusing.length >= need ? null : { state: 'uncertain' };
+  }
   // A master that has not heard of its own replacement still votes.
   const believed = failure.masters.filter(
     ({ cluster }) => isVoter(cluster.table, cluster.id) && isVoter(replica.cluster.table, cluster.id),
