@@ -4,9 +4,18 @@
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
-import { actingMaster, isMaster, isReached, isReplica, isUp, lacksWritesOf, serverNamed } from './offer';
+import {
+  actingMaster,
+  isMaster,
+  isReached,
+  isReplica,
+  isUp,
+  lacksWritesOf,
+  replicasOf,
+  serverNamed,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
-import { reachOf } from './reach';
+import { isHealing, reachOf } from './reach';
 import type { Reach } from './reach';
 
 /** The data of any of `winners` may replace those of all `losers`. */
@@ -93,6 +102,17 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   );
 }
 
+/** Sentinels that miss the running master may hear each other before they hear it again, and replace it while it takes writes. */
+function mayReachQuorum(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  if (!master || !isUp(master) || !isMaster(master)) return false;
+  const running = context.sentinels.filter(isUp);
+  const missing = running.filter(
+    ({ name }) => master.suspectedBy.includes(name) || context.isApart(name, master.name),
+  );
+  return missing.some(({ quorum }) => missing.length >= quorum) && replicasOf(master, context).some(isUp);
+}
+
 /** It returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
 const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
@@ -108,6 +128,7 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
 const reunites: Proof = (offer, context) => {
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
+  if (isHealing(offer) && context.sentinels.some(reach.touches) && mayReachQuorum(context)) return false;
   const woken = context.servers.filter(reach.wakes);
   if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
     return false;
