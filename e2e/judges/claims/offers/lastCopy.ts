@@ -2,6 +2,7 @@
 // safety.ts judges the suggestions that have no warning. A suggested promotion must choose a replica that has the most writes.
 // Boundary: only presses offers in forks of the run, and counts the writes that the ledger reports as lost.
 import type { Instant, Simulation } from '../../../../src/engine';
+import { serversOf } from '../../../../src/engine/checkers/world';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import { isSafe } from '../../../../src/scene/offers/safety';
 import { isIn } from '../../../../src/scene/offers/offer';
@@ -20,14 +21,21 @@ const wait = (simulation: Simulation, us: number): void =>
 const isOffered = (wanted: Offer, simulation: Simulation): boolean =>
   allOffers(contextOf(simulation)).some((offer) => textOf(offer) === textOf(wanted));
 
-/** How many of the writes that are acknowledged now will be lost. Null if the offers cannot be judged. */
-function lossAfter(screen: Screen, ...offers: readonly Offer[]): number | null {
+interface Loss {
+  readonly lost: number;
+  /** Writes that only replicas still have. A frozen or slow replica loses them later, when it copies its master. */
+  readonly postponed: number;
+}
+
+/** What becomes of the writes that are acknowledged now. Null if the offers cannot be judged. */
+function lossAfter(screen: Screen, ...offers: readonly Offer[]): Loss | null {
   const { simulation, notes } = fork(screen);
   const { acknowledged, firstRow } = simulation.ledger();
-  const lost = (): number =>
+  const rows = () =>
     simulation
       .ledgerRows({ from: firstRow, count: acknowledged })
-      .filter(({ number, lostAt }) => (number ?? 0) <= acknowledged && lostAt !== null).length;
+      .filter(({ number }) => (number ?? 0) <= acknowledged);
+  const lost = (): number => rows().filter(({ lostAt }) => lostAt !== null).length;
   const before = lost();
   for (const [index, offer] of offers.entries()) {
     if (index > 0 && !isOffered(offer, simulation)) return null;
@@ -40,7 +48,12 @@ function lossAfter(screen: Screen, ...offers: readonly Offer[]): number | null {
   if (offers.length > 1 && deployment === 'sentinel' && lost() === before)
     wait(simulation, 1000 * timeout + CONSEQUENCES);
   // A SHUTDOWN that was waiting is the person's own act.
-  return notes.some(({ type }) => type === 'exited') ? null : lost() - before;
+  if (notes.some(({ type }) => type === 'exited')) return null;
+  const replicas = new Set(
+    serversOf(simulation.state).flatMap(({ name, server }) => (server.master ? name : [])),
+  );
+  const postponed = rows().filter(({ on }) => on.length > 0 && on.every((name) => replicas.has(name)));
+  return { lost: lost() - before, postponed: postponed.length };
 }
 
 /**
@@ -50,6 +63,10 @@ function lossAfter(screen: Screen, ...offers: readonly Offer[]): number | null {
 const mayKeep = (offer: Offer, { isApart }: OfferContext): boolean =>
   (isIn('role', offer) && !(offer.kind === 'follow' && isApart(offer.who, offer.whom))) ||
   ['thaw', 'heal', 'healLink', 'healAll'].includes(offer.kind);
+
+/** In another shard the same button is another act: it would make the node the master of other slots. */
+const changesShard = (first: Offer, offer: Offer, { deployment }: OfferContext): boolean =>
+  deployment === 'cluster' && first.kind === 'follow' && first.who === offer.who;
 
 /** A promotion loses nothing at once: the other replicas lose their writes later, when they are told to follow. */
 function whyWrongHeir({ run: { simulation } }: Screen, { kind, who }: Offer): string | null {
@@ -71,12 +88,16 @@ function whyWrongHeir({ run: { simulation } }: Screen, { kind, who }: Offer): st
 
 /** A warning does not excuse a first suggestion whose loss another act would prevent. */
 function whyAvoidable(screen: Screen, offer: Offer): string | null {
-  const lost = lossAfter(screen, offer) ?? 0;
-  if (lost <= 0 || lost <= (lossAfter(screen) ?? 0)) return null;
+  const { lost, postponed } = lossAfter(screen, offer) ?? { lost: 0, postponed: 0 };
+  if (lost <= 0 || lost <= (lossAfter(screen)?.lost ?? 0)) return null;
+  const isKept = (loss: Loss | null): boolean => loss?.lost === 0 && loss.postponed <= postponed;
   const context = contextOf(screen.run.simulation);
   const better = allOffers(context).find(
     (other) =>
-      mayKeep(other, context) && textOf(other) !== textOf(offer) && lossAfter(screen, other, offer) === 0,
+      mayKeep(other, context) &&
+      !changesShard(other, offer, context) &&
+      textOf(other) !== textOf(offer) &&
+      isKept(lossAfter(screen, other, offer)),
   );
   return better ? `it destroys ${lost} acknowledged writes, and none after "${textOf(better)}"` : null;
 }
