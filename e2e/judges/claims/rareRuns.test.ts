@@ -12,6 +12,8 @@ test.each([
   ['two replicas that copy each other', 30_228],
   ['a master that thaws while sentinels elect a leader', 30_242],
   ['a replica that its new master does not know as one yet', 30_245],
+  ['a promoted master that hands over while the old one runs', 1958],
+  ['a stale replica beside two that copy each other', 1892],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });
@@ -19,6 +21,7 @@ test.each([
 test.each([
   ['a cut-off master that has not heard of another master', 35],
   ['slots of an id that was lost with its disk', 309],
+  ['a replica that has missed the move of a slot', 1311],
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

@@ -54,12 +54,8 @@ function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
     barriers.filter((one) => one === barrier).length;
   const have = count(null);
   if (attempt !== null || quorum(replica.cluster) !== need) return { state: 'uncertain' };
-  if (have >= need) {
-    const refusing = voters.filter(
-      (voter) => voter !== owner && claimsTooMuch(replica, voter) && bus(replica, voter) === null,
-    );
-    return have - refusing.length >= need ? null : { state: 'uncertain' };
-  }
+  if (have >= need)
+    return voters.some((voter) => claimsTooMuch(replica, voter)) ? { state: 'uncertain' } : null;
   // A master that has not heard of its own replacement still votes.
   const believed = failure.masters.filter(
     ({ cluster }) => isVoter(cluster.table, cluster.id) && isVoter(replica.cluster.table, cluster.id),
