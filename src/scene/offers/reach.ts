@@ -14,18 +14,15 @@ export interface Reach {
   readonly joins: (node: NodeView) => boolean;
 }
 
-export const isHealing = ({ kind }: Offer): boolean =>
-  kind === 'healAll' || kind === 'heal' || kind === 'healLink';
-
-export function reachOf(offer: Offer, { isolated }: OfferContext): Reach {
-  const { kind, who, whom } = offer;
+export function reachOf({ kind, who, whom }: Offer, { isolated }: OfferContext): Reach {
   const isNamed = ({ name, zone }: NodeView): boolean => name === who || zone === who;
+  const isHealing = kind === 'healAll' || kind === 'heal' || kind === 'healLink';
   const touches = (node: NodeView): boolean =>
     kind === 'healAll' ? node.cutOff : kind === 'meetAll' || isNamed(node) || node.name === whom;
   const wakes = (node: NodeView): boolean =>
     isNamed(node) && node.process === (kind === 'restart' ? 'dead' : kind === 'thaw' ? 'frozen' : null);
   const runs = (node: NodeView): boolean => isUp(node) || wakes(node);
   const joins = (node: NodeView): boolean =>
-    runs(node) && (!isolated.has(node.name) || (isHealing(offer) && touches(node)));
+    runs(node) && (!isolated.has(node.name) || (isHealing && touches(node)));
   return { touches, wakes, runs, joins };
 }

@@ -15,7 +15,7 @@ import {
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { isHealing, reachOf } from './reach';
+import { reachOf } from './reach';
 import type { Reach } from './reach';
 
 /** The data of any of `winners` may replace those of all `losers`. */
@@ -44,7 +44,15 @@ function contestsIn(shard: readonly ServerView[], reach: Reach, context: OfferCo
       ? wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true)
       : joins(node) && (isVacant || (isBack && node.election !== null));
   // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
-  const leaders = shard.filter(mayLead).map((node) => named(node.relations.startsAsReplicaOf) ?? node);
+  // It may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
+  function getsCopy(node: ServerView): boolean {
+    const source = named(node.relations.startsAsReplicaOf);
+    return !source || (runs(source) && !context.isApart(node.name, source.name));
+  }
+  const leaders = [
+    ...shard.filter(mayLead).map((node) => named(node.relations.startsAsReplicaOf) ?? node),
+    ...shard.filter((node) => wakes(node) && (node.chosen || (mayLead(node) && !getsCopy(node)))),
+  ];
   const copies = (node: ServerView): boolean =>
     runs(node) && (isReplica(node) || failsOver(context) || node.relations.startsAsReplicaOf !== null);
   const isMoved = (node: ServerView): boolean =>
@@ -102,15 +110,15 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   );
 }
 
-/** Sentinels that miss the running master may hear each other before they hear it again, and replace it while it takes writes. */
-function mayReachQuorum(context: OfferContext): boolean {
+/** Sentinels that miss the master may hear each other before they hear it again, and replace it while it takes writes. */
+function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);
-  if (!master || !isUp(master) || !isMaster(master)) return false;
-  const running = context.sentinels.filter(isUp);
+  if (!master || !runs(master) || !isMaster(master)) return false;
+  const running = context.sentinels.filter(runs);
   const missing = running.filter(
     ({ name }) => master.suspectedBy.includes(name) || context.isApart(name, master.name),
   );
-  return missing.some(({ quorum }) => missing.length >= quorum) && replicasOf(master, context).some(isUp);
+  return missing.some(({ quorum }) => missing.length >= quorum) && replicasOf(master, context).some(runs);
 }
 
 /** It returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
@@ -120,6 +128,26 @@ const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext)
   (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
   shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
 
+/** It returns as a failed master of a cluster. Its first copy lets an empty replica stand for election while it takes writes. */
+const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  hasSlots(node) &&
+  node.failed &&
+  node.process === 'dead' &&
+  replicasOf(node, context).some((one) => isUp(one) && one.keys === 0 && !one.relations.outlivedMaster);
+
+/** Sentinels name a replica as the master, or a master that lacks the writes of another. Roles are about to change. */
+function areSentinelsAstray(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  if (context.deployment !== 'sentinel' || !master || !isUp(master) || !isMaster(master)) return false;
+  return (
+    context.sentinels.some((one) => isUp(one) && serverNamed(context, one.follows)?.role === 'replica') ||
+    context.servers.some(
+      (one) => isReached(one, context) && isMaster(one) && !one.spare && lacksWritesOf(master, one),
+    )
+  );
+}
+
 /** It has the last copy, and will copy any server that it finds at the address of its lost master. */
 const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
@@ -128,10 +156,11 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
 const reunites: Proof = (offer, context) => {
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
-  if (isHealing(offer) && context.sentinels.some(reach.touches) && mayReachQuorum(context)) return false;
+  if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
   const woken = context.servers.filter(reach.wakes);
   if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
     return false;
+  if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
   // A sentinel that returns sends clients to the running master, although another server has more.
   const master = context.sentinels.some(reach.wakes) ? actingMaster(context) : undefined;
   if (master && isUp(master) && master.relations.lacksWritesOf.length > 0) return false;
@@ -170,16 +199,36 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
       one !== node && isUp(one) && (one.election !== null || node.cutOff || (isReplica(one) && one.cutOff)),
   );
 
+/** As a master it has the vote that its own master could not give, so a stale replica of another shard may be elected. */
+function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
+  const isMissed = (one: ServerView): boolean => !isReached(one, context) || one.state !== 'up';
+  const master = serverNamed(context, node.master);
+  if (context.deployment !== 'cluster' || (master && !isMissed(master))) return false;
+  return context.servers
+    .filter((owner) => owner.shard !== node.shard && hasSlots(owner) && isMissed(owner))
+    .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !leads(heir, context)));
+}
+
+/** Sentinels keep only one of two running masters. */
+const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): boolean =>
+  context.deployment === 'sentinel' &&
+  offer.kind === 'promote' &&
+  !isHandover(offer) &&
+  context.servers.some((one) => one !== node && isUp(one) && isMaster(one) && hasSlots(one));
+
 const crowns = about(
   (node, context, offer) =>
     !hasRival(node, context) &&
+    !isSecondMaster(node, offer, context) &&
+    !electsStaleReplica(node, context) &&
     leads((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
 /** It lets a server take writes, so a master must be the one that stays. */
 const opens = about(
   (node, context, offer) =>
-    (isReplica(node) || (hasSlots(node) && !node.failed && isReached(node, context))) &&
+    (isReplica(node) ||
+      (hasSlots(node) && !node.failed && isReached(node, context) && leads(node, context))) &&
     reunites(offer, context),
 );
 
