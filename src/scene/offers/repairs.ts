@@ -193,7 +193,9 @@ const faster = (node: ServerView, context: OfferContext) =>
 function candidacies(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   const obstacle = master?.sentinelOutlook?.obstacle;
-  if (!master || obstacle?.type !== 'noReplica' || obstacle.why !== 'priority') return [];
+  // Sentinels hear of a priority only with the next INFO, so it may not be their obstacle yet.
+  const isComing = context.deployment === 'sentinel' && master?.process === 'dead';
+  if (!master || !(isComing || (obstacle?.type === 'noReplica' && obstacle.why === 'priority'))) return [];
   const replicas = replicasOf(master, context).filter((node) => isReached(node, context));
   // The sentinels are about to learn of a priority that has just been raised.
   if (replicas.some(({ relations }) => !relations.hasNoPriority)) return [];

@@ -3,6 +3,7 @@
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
+import { isOrphan } from './clusterRepairs';
 import { isMaster, isReplica, isUp, lacksWritesOf, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
@@ -76,9 +77,20 @@ const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): b
   isUp(master) &&
   lacksWritesOf(keeper, master);
 
+/** Only a cut keeps it from copying the empty server at the address of its lost master. */
+const orphanRescues = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphan(node, context))
+    .toSorted((a, b) => b.keys - a.keys)
+    .slice(0, few)
+    .flatMap((node) => takeovers(node, context))
+    .slice(0, 1);
+
 /** What saves a replica that a repair would let its master overwrite. */
-export const precautions = (context: OfferContext): readonly Offer[] =>
-  dangersIn(context)
+export const precautions = (context: OfferContext): readonly Offer[] => [
+  ...dangersIn(context)
     .filter((danger) => !isNewcomer(danger, context))
     .slice(0, few)
-    .flatMap((danger) => rescues(danger, context).slice(0, 1));
+    .flatMap((danger) => rescues(danger, context).slice(0, 1)),
+  ...orphanRescues(context),
+];
