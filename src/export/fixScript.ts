@@ -3,7 +3,7 @@
 import type { Model } from '../analysis/audit';
 import { copiesOf } from '../analysis/audit/fix';
 import type { Fix, FixStep } from '../analysis/audit/fix';
-import { directiveOf } from '../analysis/audit/judge';
+import { directiveOf } from '../analysis/audit/layout';
 import { isSentinelName } from '../engine/names';
 import type { PlacedServer } from '../engine/servers';
 import { CHECKS } from './fixChecks';

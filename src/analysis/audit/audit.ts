@@ -3,8 +3,10 @@
 import type { ManagedService, Symptom } from '../topology';
 import type { Step } from '../topology/findingsData';
 import type { Assumption } from './assumptions';
-import { judge, layoutOf, stops } from './judge';
-import type { Layout, Ruling } from './judge';
+import { judge, stops } from './judge';
+import type { Ruling } from './judge';
+import { layoutOf } from './layout';
+import type { Layout } from './layout';
 import { domainsOf, lossesOf } from './losses';
 import type { Loss } from './losses';
 import { modelOf } from './model';

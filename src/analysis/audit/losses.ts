@@ -3,8 +3,10 @@
 import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
-import { canTakeOver, donorsIn, judge, minReplicasOf, stops } from './judge';
-import type { Layout, Ruling } from './judge';
+import { donorsIn, judge, stops } from './judge';
+import type { Ruling } from './judge';
+import { canTakeOver, minReplicasOf } from './layout';
+import type { Layout } from './layout';
 
 const roles = ['master', 'replica', 'sentinel'] as const;
 export type Role = (typeof roles)[number];

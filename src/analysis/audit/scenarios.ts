@@ -4,8 +4,10 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { damageOf, wait } from './damage';
-import { canTakeOver, directiveOf, judge, layoutOf, stops } from './judge';
-import type { Layout, Ruling } from './judge';
+import { judge, stops } from './judge';
+import type { Ruling } from './judge';
+import { canTakeOver, directiveOf, layoutOf } from './layout';
+import type { Layout } from './layout';
 import type { Model } from './model';
 
 type Names = readonly string[];

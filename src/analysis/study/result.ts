@@ -2,7 +2,7 @@
 // Boundary: data and how it ends. The caller runs the trials, and src/i18n has the words.
 import { applies, crashOf, partitionOf, partitionsOf, stops } from '../audit';
 import type { Fault, Layout, Loss, Model, RollingRestart, Ruling, Scenario } from '../audit';
-import { directiveOf, minReplicasOf } from '../audit/judge';
+import { directiveOf, minReplicasOf } from '../audit/layout';
 import type { Summary } from './summary';
 
 export interface LossResult {

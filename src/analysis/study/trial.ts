@@ -5,7 +5,7 @@ import type { Action, Config, Note, Simulation } from '../../engine';
 import { observe, observed } from './observe';
 import type { Observer } from './observe';
 import type { Outcome } from './outcome';
-import { directiveOf, minReplicasOf } from '../audit/judge';
+import { directiveOf, minReplicasOf } from '../audit/layout';
 import { timeoutOf } from '../audit/scenarios';
 
 export interface Trial {

@@ -1,6 +1,6 @@
 // The plans for a cluster, and the servers that it lacks if none is enough.
 // Boundary: planFix.ts has each plan judged, and chooses.
-import type { Layout } from '../judge';
+import type { Layout } from '../layout';
 import type { Model } from '../model';
 import { clusterSteps } from './clusterSteps';
 import { groupBy, placesIn } from './domains';

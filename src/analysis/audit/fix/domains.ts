@@ -2,7 +2,8 @@
 // Boundary: judge.ts judges each loss.
 import { hostOf } from '../../../engine/servers';
 import type { PlacedServer } from '../../../engine/servers';
-import { judge, layoutOf, stops } from '../judge';
+import { judge, stops } from '../judge';
+import { layoutOf } from '../layout';
 import type { Deployment } from '../model';
 import type { Domain } from './fix';
 

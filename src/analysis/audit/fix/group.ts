@@ -1,8 +1,8 @@
 // The plans for one master with its replicas and sentinels: where the master should be, and who may replace it.
 // Source: SPEC Q6; sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0. Boundary: planFix.ts chooses.
 import type { PlacedServer } from '../../../engine/servers';
-import { canTakeOver, directiveOf, minReplicasOf } from '../judge';
-import type { Layout } from '../judge';
+import { canTakeOver, directiveOf, minReplicasOf } from '../layout';
+import type { Layout } from '../layout';
 import { sentinelAddress, sentinelName } from '../members';
 import type { Model } from '../model';
 import { allowStep } from './commands';

@@ -1,8 +1,9 @@
 // Finds few commands after which no single server, host or zone stops a deployment, or says which servers are missing for that.
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
 import { verdictOf } from '../audit';
-import { directiveOf, judge, layoutOf, stops } from '../judge';
-import type { Layout } from '../judge';
+import { judge, stops } from '../judge';
+import { directiveOf, layoutOf } from '../layout';
+import type { Layout } from '../layout';
 import { singleLossesOf } from '../losses';
 import type { Model } from '../model';
 import { clusterPlans, missingInCluster } from './cluster';

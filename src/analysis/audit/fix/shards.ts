@@ -1,7 +1,7 @@
 // A cluster while it is planned: shards whose members and masters can be exchanged, and how far a shard is from being safe.
 // Boundary: an estimate that guides the search. judge.ts has the last word on every plan.
-import { canTakeOver, minReplicasOf } from '../judge';
-import type { Layout } from '../judge';
+import { canTakeOver, minReplicasOf } from '../layout';
+import type { Layout } from '../layout';
 import type { Model } from '../model';
 import type { Domains, FailureDomain } from './domains';
 

@@ -4,7 +4,7 @@ import type { PlacedServer } from '../../../engine/servers';
 import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
 import { areSlotsGuessed } from '../../audit/inferredSlots';
-import { canTakeOver } from '../../audit/judge';
+import { canTakeOver } from '../../audit/layout';
 import type { Finding, Step, Stuck } from '../findingsData';
 import type { Symptom } from '../topology';
 import { canElect, heirsOf, namesOf } from './rules';

@@ -3,7 +3,7 @@
 import { hostOf } from '../../../engine/servers';
 import type { PlacedServer } from '../../../engine/servers';
 import { judge, stops, votesNeeded } from '../../audit/judge';
-import type { Layout } from '../../audit/judge';
+import type { Layout } from '../../audit/layout';
 import type { Finding } from '../findingsData';
 import { heirsOf, mastersOf, namesOf, stepsOfFix } from './rules';
 import type { Facts, Rule } from './rules';

@@ -2,8 +2,9 @@
 // Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../../engine/servers';
 import { allowStep } from '../../audit/fix/commands';
-import { canTakeOver, judge, minReplicasOf } from '../../audit/judge';
+import { judge } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
+import { canTakeOver, minReplicasOf } from '../../audit/layout';
 import type { Finding, Step, Unfit } from '../findingsData';
 import type { Server } from '../topology';
 import { obstaclesIn } from './copies';

@@ -1,0 +1,80 @@
+// A deployment arranged for the rules: who votes, who serves, who copies whom, and what each server's settings allow.
+// Source: SPEC E1, Q6, R17. Boundary: knows no loss; judge.ts decides about those.
+import type { Config } from '../../engine/config';
+import { isSentinelName } from '../../engine/names';
+import type { PlacedServer } from '../../engine/servers';
+import type { Deployment } from './model';
+
+type Names = readonly string[];
+
+const SLOTS = 16_384;
+
+export const slotsOf = ({ slots }: PlacedServer): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+/** By its name since Redis 5, or by the older one. */
+export function directiveOf(
+  { parameters }: Pick<PlacedServer, 'parameters'>,
+  config: Config,
+  name: string,
+): string | undefined {
+  const older = name.replace('replica', 'slave');
+  return parameters[name] ?? parameters[older] ?? config.parameters[name] ?? config.parameters[older];
+}
+
+export const canTakeOver = (server: PlacedServer, config: Config): boolean =>
+  config.deployment === 'cluster'
+    ? directiveOf(server, config, 'cluster-replica-no-failover') !== 'yes'
+    : directiveOf(server, config, 'replica-priority') !== '0';
+
+/** R17. How many replicas it needs in order to take writes. */
+export function minReplicasOf(server: Pick<PlacedServer, 'parameters'>, config: Config): number {
+  if (directiveOf(server, config, 'min-replicas-max-lag') === '0') return 0;
+  return Number(directiveOf(server, config, 'min-replicas-to-write') ?? 0);
+}
+
+export interface Layout extends Deployment {
+  /** Masters that vote, or sentinels. */
+  readonly voters: ReadonlySet<string>;
+  /** Votes that a failover needs. */
+  readonly need: number;
+  /** Masters to which clients write, by name. */
+  readonly serving: ReadonlyMap<string, PlacedServer>;
+  /** These, and masters that are being given their first slot. */
+  readonly written: ReadonlyMap<string, PlacedServer>;
+  /** Replicas by the name of their master. */
+  readonly replicas: ReadonlyMap<string, readonly PlacedServer[]>;
+  readonly masterOf: ReadonlyMap<string, string>;
+  readonly unowned: number;
+  /** Masters that refuse writes before any loss. */
+  readonly short: Names;
+}
+
+/** Made once, so that judging a loss looks only at what is lost: there may be a thousand servers, and a thousand losses. */
+export function layoutOf(deployment: Deployment): Layout {
+  const { config, unsynced } = deployment;
+  const isCluster = config.deployment === 'cluster';
+  const masters = config.servers.filter(({ name, master }) => master === null && !isSentinelName(name));
+  const serving = isCluster ? masters.filter(({ slots }) => slots.length > 0) : masters.slice(0, 1);
+  const voters = isCluster ? serving : config.servers.filter(({ name }) => isSentinelName(name));
+  const targets = new Set(deployment.moves.flatMap(({ to, isMigrating }) => (isMigrating ? to : [])));
+  const written = [...new Set([...serving, ...masters.filter(({ name }) => targets.has(name))])];
+  const replicas = new Map<string, PlacedServer[]>();
+  for (const server of config.servers)
+    if (server.master !== null) replicas.set(server.master, [...(replicas.get(server.master) ?? []), server]);
+  const inSync = ({ name }: PlacedServer): number =>
+    (replicas.get(name) ?? []).filter((replica) => !unsynced.includes(replica.name)).length;
+  return {
+    ...deployment,
+    voters: new Set(voters.map(({ name }) => name)),
+    need: Math.max(Math.floor(voters.length / 2) + 1, isCluster ? 0 : config.quorum),
+    serving: new Map(serving.map((server) => [server.name, server])),
+    written: new Map(written.map((server) => [server.name, server])),
+    replicas,
+    masterOf: new Map(
+      config.servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master]])),
+    ),
+    unowned: isCluster ? serving.reduce((left, server) => left - slotsOf(server), SLOTS) : 0,
+    short: written.filter((one) => inSync(one) < minReplicasOf(one, config)).map(({ name }) => name),
+  };
+}
