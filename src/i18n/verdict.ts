@@ -137,6 +137,12 @@ export const judgedAmong = ({
   return watched && others.length > 0 ? { name: watched.name, others } : null;
 };
 
+/** Addresses in an INFO or ROLE that the cluster does not list. They may be of another deployment. */
+export const strangersIn = ({ deployment, ignored }: Topology): readonly string[] =>
+  deployment === 'cluster'
+    ? ignored.flatMap(({ what, name }) => (what === 'server' && !name.startsWith(':') ? name : []))
+    : [];
+
 /** Replicas that have never synced, and that the usual advice for this ruling could promote. */
 export const emptyHeirs = ({ layout }: Audit, ruling: Audit['now']): readonly string[] =>
   ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'

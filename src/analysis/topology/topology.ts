@@ -282,6 +282,12 @@ export type NoTopology =
   | { readonly why: 'denied' }
   /** The CLUSTER NODES that begins at this line has no node in common with an earlier one. */
   | { readonly why: 'twoClusters'; readonly line: number }
+  /** A cluster beside another one, sentinels or a server without a cluster; or two groups. `line` is one of the latter. */
+  | {
+      readonly why: 'twoDeployments';
+      readonly pair: 'clusters' | 'sentinel' | 'standalone' | 'groups';
+      readonly line: number;
+    }
   | { readonly why: 'tooLarge'; readonly limit: number }
   | { readonly why: 'tooLong'; readonly limit: number }
   | { readonly why: 'tooMany'; readonly count: number; readonly limit: number };

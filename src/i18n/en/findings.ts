@@ -138,7 +138,7 @@ export const findings: FindingTexts = {
       title: `${names(masters)} are masters at the same time`,
       cost: 'If clients write to more than one, the writes to all but one will be lost.',
       rule: 'A replaced master stays a master until a sentinel or a person tells it REPLICAOF.',
-      todo: `Compare their data first. Then send REPLICAOF to the one that you give up, probably ${alone.length === 1 ? `${names(alone)}, which has no replica` : 'the one with less data'}. It deletes its own data and copies the other’s.`,
+      todo: `If they are separate deployments, paste one at a time. Otherwise compare their data first. Then send REPLICAOF to the one that you give up, probably ${alone.length === 1 ? `${names(alone)}, which has no replica` : 'the one with less data'}. It deletes its own data and copies the other’s.`,
     }),
     masterDown: ({ master, replicas, neverSynced, mend }) => ({
       title: `The master ${master} does not answer`,

@@ -1,12 +1,13 @@
 // English: the panel about a person's own cluster.
 import { RULES_OF } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
-import { judgedAmong } from '../verdict';
+import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { list, number } from './format';
 import { losses } from './losses';
 import { counted, few, sentences } from './rulings';
+import { twoDeployments } from './twoDeployments';
 import { verdict } from './verdict';
 
 const isOne = ({ of, roles }: Loss): boolean => of === 'zone' || of === 'host' || roles.length === 1;
@@ -35,6 +36,7 @@ export const yours: YoursTexts = {
       return 'The server refused the command: it wants a password, or a user who may run it. Run redis-cli again with --askpass, and with --user if you have one.';
     if (refusal.why === 'twoClusters')
       return `These are two clusters, with no node in common. The second begins at line ${refusal.line}. Paste one at a time.`;
+    if (refusal.why === 'twoDeployments') return twoDeployments(refusal);
     if (refusal.why === 'tooMany')
       return `${number(refusal.count)} servers are more than the ${number(refusal.limit)} that fit on this page.`;
     const nothing = 'Nothing here is an output of Redis.';
@@ -44,7 +46,9 @@ export const yours: YoursTexts = {
   },
   from(servers, topology) {
     const judged = judgedAmong(topology);
+    const strangers = strangersIn(topology);
     return sentences(
+      strangers.length > 0 && `Left out, since the cluster does not list them: ${few(strangers)}.`,
       judged !== null && `Only the master ${judged.name} is judged, not ${few(judged.others)}.`,
       `${counted(servers, 'server')} from your ${list(topology.read)}, judged by the rules of ${RULES_OF}.`,
     );

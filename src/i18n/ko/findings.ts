@@ -132,7 +132,7 @@ export const findings: FindingTexts = {
       title: `마스터 중복: ${names(masters)}`,
       cost: '클라이언트가 여러 마스터에 쓰면 한 대를 뺀 나머지에 쓴 데이터는 유실됩니다.',
       rule: '페일오버로 교체된 마스터도 센티널이나 운영자가 REPLICAOF를 보낼 때까지는 계속 마스터로 동작합니다.',
-      todo: `먼저 양쪽 데이터를 비교하세요. 그다음 포기할 쪽(${alone.length === 1 ? `대개 레플리카가 없는 ${names(alone)}` : '대개 데이터가 적은 쪽'})에서 REPLICAOF를 실행하세요. 그 노드의 데이터는 삭제되고 다른 마스터의 데이터로 바뀝니다.`,
+      todo: `별개의 구성이라면 하나씩 붙여 넣으세요. 하나의 구성이라면 먼저 양쪽 데이터를 비교하세요. 그다음 포기할 쪽(${alone.length === 1 ? `대개 레플리카가 없는 ${names(alone)}` : '대개 데이터가 적은 쪽'})에서 REPLICAOF를 실행하세요. 그 노드의 데이터는 삭제되고 다른 마스터의 데이터로 바뀝니다.`,
     }),
     masterDown: ({ master, replicas, neverSynced, mend }) => ({
       title: `마스터 ${master} 응답 없음`,

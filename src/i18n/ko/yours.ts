@@ -1,12 +1,13 @@
 // Korean: the panel about a person's own cluster.
 import { RULES_OF } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
-import { judgedAmong } from '../verdict';
+import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { number } from './format';
 import { losses } from './losses';
 import { few, sentences } from './rulings';
+import { twoDeployments } from './twoDeployments';
 import { verdict } from './verdict';
 
 /** A list of names does not fit into the ring. */
@@ -36,6 +37,7 @@ export const yours: YoursTexts = {
       return '서버가 명령을 거부했습니다. 비밀번호나 권한이 있는 사용자가 필요합니다. redis-cli에 --askpass를, 사용자가 있다면 --user도 붙여 다시 실행하세요.';
     if (refusal.why === 'twoClusters')
       return `공통 노드가 없는 두 클러스터의 출력입니다. 두 번째 클러스터는 ${refusal.line}번째 줄에서 시작합니다. 하나씩 붙여 넣으세요.`;
+    if (refusal.why === 'twoDeployments') return twoDeployments(refusal);
     if (refusal.why === 'tooMany')
       return `서버가 ${number(refusal.count)}대입니다. 이 페이지에는 ${number(refusal.limit)}대까지 표시할 수 있습니다.`;
     const nothing = 'Redis의 출력을 찾지 못했습니다.';
@@ -45,7 +47,9 @@ export const yours: YoursTexts = {
   },
   from(servers, topology) {
     const judged = judgedAmong(topology);
+    const strangers = strangersIn(topology);
     return sentences(
+      strangers.length > 0 && `클러스터의 노드 목록에 없는 서버는 제외했습니다(${few(strangers)}).`,
       judged !== null && `마스터 ${judged.name}만 판단했습니다(${few(judged.others)} 제외).`,
       `${topology.read.join(', ')}에서 읽은 서버 ${number(servers)}대를 ${RULES_OF}의 규칙으로 판단했습니다.`,
     );

@@ -57,6 +57,7 @@ function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: F
       first && masters.every((other) => isSame(first, other)) ? { host: first.host, port: first.port } : null,
     running: new Set([...masters, ...serving].map(keyOf)),
     links: new Set(others.filter(({ role }) => role === 'replica').map(({ link }) => link)),
+    hasSyncedIp: others.some(({ link, host }) => link === 'up' && isIp(host)),
     hasIds: others.some(({ id }) => id !== null),
     isAllLocal: servers.every(({ host }) => host === '' || isLocal(host)),
     placeOf({ owner, fields }) {
@@ -101,6 +102,7 @@ interface Known {
   readonly running: ReadonlySet<string>;
   /** Of the replicas that other texts list. */
   readonly links: ReadonlySet<Sighting['link']>;
+  readonly hasSyncedIp: boolean;
   readonly hasIds: boolean;
   /** The address under which other texts know the server of a title. */
   readonly placeOf: (info: Info) => Place | null;
@@ -162,13 +164,15 @@ function titleOf({ owner, fields }: Info, { isAllLocal }: Known): Place | null {
 }
 
 /** Its replicas name it: in an INFO of the same history, or in another text about a replica that it lists. */
-function placeOfMaster(info: Info, { histories, mastersOf, onlyMaster }: Known): Place | null {
+function placeOfMaster(info: Info, { histories, mastersOf, onlyMaster, hasSyncedIp }: Known): Place | null {
   const history = histories.get(info.fields.get('master_replid') ?? '');
   const listed = replicasIn(info);
   const named = history?.masters.find((place) => !listed.some((replica) => isSame(replica, place)));
   const [told] = listed.flatMap((replica) => mastersOf.get(keyOf(replica)) ?? []);
   // A sentinel's only master has replicas. One without any may be a second master.
-  return named ?? told ?? (listed.length > 0 ? onlyMaster : null);
+  // So is one that lists other addresses than those of the replicas in sync.
+  const isForeign = hasSyncedIp && listed.every(({ host }) => isIp(host));
+  return named ?? told ?? (listed.length > 0 && !isForeign ? onlyMaster : null);
 }
 
 /** The master of its history lists one replica with its port, so this is it. */

@@ -4,6 +4,7 @@ import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
+import { secondDeploymentIn } from './foreign';
 import { unprovenMasters, withOneAddress } from './identity';
 import { onNodes } from './kubeNodes';
 import { cleanLines, MOST_LINES } from './lines';
@@ -64,6 +65,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const count = merged.servers.length;
   if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
   const locate = directoryOf(merged.servers, findPod);
+  const second = secondDeploymentIn(found, merged, locate);
+  if (second) return second;
   const facts = factsOf(found, merged, locate);
   const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
   const silent = new Set(failedConnections(lines).map(locate));

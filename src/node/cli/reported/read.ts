@@ -64,6 +64,13 @@ export function reportedIn(inputs: readonly Input[], answers: Model['answers']):
   return { name, model, placeOf, refused: [] };
 }
 
+const twoDeploymentsShown = {
+  clusters: 'these are two clusters, with no node in common',
+  sentinel: 'these are two deployments, a cluster and a master with sentinels',
+  standalone: 'these are two deployments, a cluster and a server with cluster_enabled:0',
+  groups: 'two masters each have replicas, and nothing links them: two deployments, or one that has split',
+};
+
 function describe(found: NoTopology): string {
   switch (found.why) {
     case 'nothing':
@@ -76,6 +83,8 @@ function describe(found: NoTopology): string {
       return `the text has more than ${found.limit} lines`;
     case 'twoClusters':
       return 'these are two clusters, with no node in common; give one at a time';
+    case 'twoDeployments':
+      return `${twoDeploymentsShown[found.pair]}; give one at a time`;
     case 'denied':
       return 'the server refused the command; run redis-cli again with --askpass, and with --user if you have one';
     case 'log':
