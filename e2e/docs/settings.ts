@@ -111,6 +111,16 @@ const serverParts: Readonly<
   epoch: ['`epoch=`', 'the config epoch of a cluster master', 'its position in the list, from 1'],
   host: ['`host=`', 'its machine, for the picture and for [verdicts](your-cluster.md)', 'its IP address'],
   zone: ['`zone=`', 'its zone; actions refer to `zone=a` as `zone-a`', 'none'],
+  unlinked: [
+    '`unlinked=`',
+    'the seconds for which a replica has been without its master at the start, or `never` if it has not synced yet. It connects as soon as it can.',
+    'it is in sync',
+  ],
+  full: [
+    '`full=`',
+    'a `maxmemory` in bytes that earlier data has used up. That data has no keys, and is never freed.',
+    'it is empty',
+  ],
   parameters: [
     'any other name',
     'a [directive](#directives-of-redisconf) for this server only',

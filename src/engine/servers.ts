@@ -18,6 +18,10 @@ export interface PlacedServer {
   readonly zone: string | null;
   /** The machine that it runs on. Null: its IP address stands for the machine. It changes nothing in a run. */
   readonly host: string | null;
+  /** Seconds for which a replica has been without its master at time 0, or that it has `never` synced. Without it, it is in sync. */
+  readonly unlinked?: number | 'never';
+  /** A `maxmemory`, in bytes, that data from before time 0 has used up. */
+  readonly full?: number;
   /** Lines of redis.conf that only this server has. */
   readonly parameters: Readonly<Record<string, string>>;
 }
@@ -88,7 +92,22 @@ function complete(given: unknown, before: readonly PlacedServer[], usual: Usual)
     return wrong(name, 'host', host, 'letters, digits, _ . and -');
   if (!others.every(([, value]) => typeof value === 'string'))
     return wrong(name, 'parameters', parameters, 'names and texts of redis.conf');
-  return { name, ip, port, bus: busPort, master, slots, epoch, zone, host, parameters };
+  const past = pastOf(given, name);
+  if ('field' in past) return past;
+  return { name, ip, port, bus: busPort, master, slots, epoch, zone, host, parameters, ...past };
+}
+
+const MOST_UNLINKED = 1_000_000_000;
+
+type Past = Pick<PlacedServer, 'unlinked' | 'full'>;
+
+/** Only what is given, so that a list without it stays the same. */
+function pastOf({ unlinked, full }: Past, name: string): Past | ConfigError {
+  if (unlinked !== undefined && unlinked !== 'never' && !isWhole(unlinked, 0, MOST_UNLINKED))
+    return wrong(name, 'unlinked', unlinked, `0 to ${MOST_UNLINKED} seconds, or never`);
+  if (full !== undefined && !isWhole(full, 1, Number.MAX_SAFE_INTEGER))
+    return wrong(name, 'full', full, '1 or more bytes');
+  return { ...(unlinked !== undefined && { unlinked }), ...(full !== undefined && { full }) };
 }
 
 const isRange = (range: unknown): boolean =>
@@ -121,6 +140,8 @@ function wrongTogether(servers: readonly PlacedServer[], deployment: string): Co
     const above = master === null ? null : byName.get(master);
     if (above === undefined || above === server || (isCluster && above?.master != null))
       return wrong(name, 'master', master, isCluster ? 'a master in the list' : 'another server in the list');
+    if (server.unlinked !== undefined && master === null)
+      return wrong(name, 'unlinked', server.unlinked, 'none, since it is no replica');
     if (slots.length > 0 && (!isCluster || master !== null))
       return wrong(name, 'slots', slots, 'none, since it is no master of a cluster');
     for (const [first, last] of slots)

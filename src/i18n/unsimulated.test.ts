@@ -15,6 +15,9 @@ test('all that is left out is named in one sentence', () => {
 test.each<Unsimulated>([
   failedSave,
   { what: 'abstention', names: ['s2'] },
+  { what: 'unsynced', names: ['n4'] },
+  { what: 'barred', names: ['n4', 'n5'] },
+  { what: 'unreached' },
   { what: 'addresses' },
   { what: 'partition' },
   { what: 'secondMaster' },

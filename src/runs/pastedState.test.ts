@@ -65,7 +65,7 @@ test('sentinels that do not know each other replace no master', () => {
 
 test('sentinels that do not reach the master promote no replica, and clients go on', () => {
   const present = presentOf(audited(incident('sent-noauth')).model);
-  expect(present.lines[0]).toMatch(/^cut s1 .*\| /);
+  expect(present.lines.join('\n')).toMatch(/^# A cut stands in for .*\ncut s1 .*\| /);
   expect(outcomeOf({ ...present, lines: [...present.lines, 'run for=40s'] })).toMatchObject({
     elected: [],
     outage: 0,

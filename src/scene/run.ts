@@ -26,6 +26,8 @@ export interface RunInfo {
   readonly number: number;
   /** The preset's name, or null when the configuration came from elsewhere. */
   readonly preset: string | null;
+  /** Instants of the actions that only bring about a pasted state. */
+  readonly setUp?: readonly number[];
   readonly config: Config;
   readonly seed: number;
   /** Names in the order of the process indexes that flights and figures use. */

@@ -13,7 +13,7 @@ import { aheadJudge, comingOn } from './ahead';
 import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 
-function runOf(transcript: string): RandomRun {
+export function runOf(transcript: string): RandomRun {
   const script = parseTranscript(transcript);
   const finished = isMistake(script) ? script : runTranscript(script);
   if (isMistake(finished)) throw new Error(finished.message);

@@ -8,22 +8,76 @@ type Names = readonly string[];
 
 export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 
+/** The lines below a comment that says what they stand for. Nothing without lines. */
+const explained = (comment: string, lines: readonly string[]): readonly string[] =>
+  lines.length > 0 ? [`# ${comment}`, ...lines] : [];
+
 /** `later` are dead, but left running here. */
 export function damageOf(model: Model, later: Names = []): readonly string[] {
   const { config, noAddress, unsynced, moves } = model;
-  const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master;
+  const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master ?? '';
+  const waiting = barredIn(model).filter((name) => later.includes(masterOf(name)));
   return [
-    ...moves.flatMap(({ slot, from, to, isMigrating }) => [
-      `node ${to} CLUSTER SETSLOT ${slot} IMPORTING <${from}>`,
-      ...(isMigrating ? [`node ${from} CLUSTER SETSLOT ${slot} MIGRATING <${to}>`] : []),
-    ]),
-    ...unsynced.map((name) => `cut ${name} | ${masterOf(name)}`),
+    ...remarksOn(model),
+    ...explained(
+      'These slots are open in the text.',
+      moves.flatMap(({ slot, from, to, isMigrating }) => [
+        `node ${to} CLUSTER SETSLOT ${slot} IMPORTING <${from}>`,
+        ...(isMigrating ? [`node ${from} CLUSTER SETSLOT ${slot} MIGRATING <${to}>`] : []),
+      ]),
+    ),
+    ...explained(
+      'A cut stands in for whatever keeps a replica from syncing.',
+      [...unsynced, ...waiting].map((name) => `cut ${name} | ${masterOf(name)}`),
+    ),
     ...cutsOf(model),
-    ...model.stopped.flatMap((name) => (later.includes(name) ? [] : `kill ${name}`)),
+    ...explained(
+      'These are down already.',
+      model.stopped.flatMap((name) => (later.includes(name) ? [] : `kill ${name}`)),
+    ),
     ...sentinelCommands(model),
-    // The others flag a node as `noaddr` when another id answers at its address.
-    ...noAddress.flatMap((name) => [`restart ${name} disk=no`, `node ${name} CLUSTER RESET HARD`]),
-    ...(noAddress.length > 0 ? [wait(500), ...noAddress.map((name) => `kill ${name}`)] : []),
+    ...explained(
+      'A reset stands in for whatever led to the flag noaddr: another id answers at the address.',
+      [
+        ...noAddress.flatMap((name) => [`restart ${name} disk=no`, `node ${name} CLUSTER RESET HARD`]),
+        ...(noAddress.length > 0 ? [wait(500), ...noAddress.map((name) => `kill ${name}`)] : []),
+      ],
+    ),
+  ];
+}
+
+/** Replicas of a dead master that should have replaced it by now. */
+export const barredIn = ({ stuck, overdue }: Model): Names => [...stuck, ...(overdue?.replicas ?? [])];
+
+/** Servers with an `unlinked=` that no text has. */
+export function agedIn({ config, topology }: Model): Names {
+  const printed = new Map(topology.servers.map(({ name, linkDownSeconds }) => [name, linkDownSeconds]));
+  return config.servers
+    .filter(
+      ({ name, unlinked }) =>
+        typeof unlinked === 'number' && unlinked !== Math.floor(printed.get(name) ?? -1),
+    )
+    .map(({ name }) => name);
+}
+
+/** What the list of servers has in the place of something else. */
+function remarksOn(model: Model): readonly string[] {
+  const { config, topology, moves } = model;
+  const roles = new Map(topology.servers.map(({ name, role }) => [name, role]));
+  const changed = config.servers.filter(
+    ({ name, master }) => roles.get(name) === (master === null ? 'replica' : 'master'),
+  );
+  const targets = new Set(moves.map(({ to }) => to).filter((name) => !roles.has(name)));
+  return [
+    ...agedIn(model).map(
+      (name) =>
+        `# The unlinked= of ${name} is not from the text. It stands in for data that is too old, or another obstacle.`,
+    ),
+    ...changed.map(
+      ({ name }) =>
+        `# ${name} has another role in the text. This one stands in for a state that a world cannot begin in.`,
+    ),
+    ...[...targets].map((name) => `# ${name} stands in for the unknown target of an open slot.`),
   ];
 }
 
@@ -50,12 +104,31 @@ function cutsOf(model: Model): readonly string[] {
     return inside.length > 0 && outside.length > 0 ? [`cut ${inside.join(' ')} | ${outside.join(' ')}`] : [];
   };
   return [
-    ...cut(cutOffIn(model), all),
+    ...explained('A cut stands in for whatever keeps these nodes apart.', cut(cutOffIn(model), all)),
     // Sentinels that cannot log in to the master have no replica to promote either.
-    ...(model.isUnreached ? cut(sentinels, all) : []),
-    ...isolatedIn(model).flatMap((name) => cut([name], sentinels)),
+    ...explained(
+      'A cut stands in for whatever keeps the sentinels from the master, such as a wrong password.',
+      model.isUnreached ? cut(sentinels, all) : [],
+    ),
+    ...explained(
+      'A cut stands in for TILT mode, or for not knowing the other sentinels.',
+      isolatedIn(model).flatMap((name) => cut([name], sentinels)),
+    ),
+    ...explained(
+      'A cut stands in for whatever keeps a replica from being elected: its data may be of any age.',
+      agelessIn(model).flatMap((name) => cut([name], all)),
+    ),
   ];
 }
+
+/** E2. With a validity factor of 0, an old link does not keep them from standing. */
+const agelessIn = ({ config, stuck }: Model): Names =>
+  config.servers
+    .filter(({ name }) => config.deployment === 'cluster' && stuck.includes(name))
+    .filter(({ parameters }) => Number(parameters[VALIDITY] ?? config[VALIDITY]) === 0)
+    .map(({ name }) => name);
+
+const VALIDITY = 'cluster-replica-validity-factor';
 
 function sentinelCommands(model: Model): readonly string[] {
   const { config, dead, stopped, abstaining, quorums, downAfters } = model;
@@ -65,10 +138,15 @@ function sentinelCommands(model: Model): readonly string[] {
       .filter(([name, value]) => !dead.includes(name) && value !== config[option] && value > 0)
       .map(([name, value]) => `node ${name} SENTINEL SET mymaster ${option} ${value}`);
   return [
-    ...abstaining.flatMap((name) =>
-      isolated.includes(name) || stopped.includes(name) ? [] : `node ${name} SENTINEL REMOVE mymaster`,
+    ...explained(
+      'SENTINEL REMOVE stands in for a sentinel that does not watch this master, or watches another.',
+      abstaining.flatMap((name) =>
+        isolated.includes(name) || stopped.includes(name) ? [] : `node ${name} SENTINEL REMOVE mymaster`,
+      ),
     ),
-    ...set('quorum', quorums),
-    ...set('down-after-milliseconds', downAfters),
+    ...explained('These sentinels have values of their own in the text.', [
+      ...set('quorum', quorums),
+      ...set('down-after-milliseconds', downAfters),
+    ]),
   ];
 }

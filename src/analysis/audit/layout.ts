@@ -22,10 +22,13 @@ export function directiveOf(
   return parameters[name] ?? parameters[older] ?? config.parameters[name] ?? config.parameters[older];
 }
 
-export const canTakeOver = (server: PlacedServer, config: Config): boolean =>
-  config.deployment === 'cluster'
+/** In a model, only a replica whose data is too old is `unlinked`. A person may promote that one, too. */
+export function canTakeOver(server: PlacedServer, config: Config): boolean {
+  if (server.unlinked !== undefined && config.deployment !== 'replication') return false;
+  return config.deployment === 'cluster'
     ? directiveOf(server, config, 'cluster-replica-no-failover') !== 'yes'
     : directiveOf(server, config, 'replica-priority') !== '0';
+}
 
 /** R17. How many replicas it needs in order to take writes. */
 export function minReplicasOf(server: Pick<PlacedServer, 'parameters'>, config: Config): number {

@@ -9,10 +9,10 @@ import { healthOf } from './health';
 import type { Health } from './health';
 import { membersOf, sentinelName } from './members';
 import { successorsIn } from './successors';
+import { pastOf } from './past';
 import { placesOf } from './placement';
 import { RULES_OF } from './scope';
-import { cannotTakeOver, settingsOf } from './settings';
-import type { ModelSettings } from './settings';
+import { settingsOf } from './settings';
 import { assumeComplete, orphanIn } from './symptoms';
 
 /** All that the rules need. */
@@ -49,9 +49,6 @@ export type NoModel =
   | { readonly why: 'missingMaster'; readonly replica: string }
   | { readonly why: 'impossible'; readonly error: ConfigError };
 
-/** E2. With 0, a replica stands for election however old its data is. */
-const VALIDITY = 'cluster-replica-validity-factor';
-
 const placing: readonly SourceName[] = [
   'CLUSTER NODES',
   'nodes.conf',
@@ -72,23 +69,19 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   const health = healthOf(topology, members, gaps);
   const settings = settingsOf(topology, members, health, gaps);
   const places = placesOf(topology, members, answers, gaps);
-  // A world begins in sync and without data, so settings stand in for old data and for full memory.
-  const unfit = unfitIn(health, settings, deployment);
-  const isFull = (name: string): boolean =>
-    health.refusing.some((one) => one.name === name && one.cause === 'outOfMemory');
   const successors = successorsIn(members, health, settings);
-  const servers = members.servers.map(({ name, master, slots, epoch }) => ({
-    name,
-    master: successors.get(name) ?? master,
-    slots,
-    epoch: epoch ?? 0,
-    ...places.get(name),
-    parameters: {
-      ...settings.own.get(name),
-      ...(unfit.has(name) && deployment !== 'replication' && cannotTakeOver(deployment)),
-      ...(isFull(name) && { maxmemory: '1', 'maxmemory-policy': 'noeviction' }),
-    },
-  }));
+  const servers = members.servers.map((server) => {
+    const { name, master, slots, epoch } = server;
+    return {
+      name,
+      master: successors.get(name) ?? master,
+      slots,
+      epoch: epoch ?? 0,
+      ...places.get(name),
+      parameters: { ...settings.own.get(name) },
+      ...pastOf(server, { topology, deployment, health, settings }),
+    };
+  });
   const sentinels = members.sentinels.map((_, i) => ({
     name: sentinelName(i),
     ...places.get(sentinelName(i)),
@@ -117,17 +110,6 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
     wrongAnswers: [...gaps.wrong, ...unknown.map(([key, value]) => ({ key, value, input: null }))],
     ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
   };
-}
-
-/** The replicas that will not be promoted, whatever their settings allow. */
-function unfitIn(health: Health, settings: ModelSettings, deployment: string): ReadonlySet<string> {
-  const hasAgeLimit = (name: string): boolean =>
-    deployment !== 'cluster' || Number(settings.own.get(name)?.[VALIDITY] ?? settings.fields[VALIDITY]) > 0;
-  return new Set([
-    ...health.stuck,
-    ...(health.overdue?.replicas ?? []),
-    ...health.unsynced.filter(hasAgeLimit),
-  ]);
 }
 
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */

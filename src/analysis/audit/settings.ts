@@ -94,7 +94,10 @@ export function settingsOf(
     const all = { ...shared, ...printed[index], ...(barred.includes(name) && cannotTakeOver(deployment)) };
     return withoutEviction(all, gaps);
   });
-  const common = withoutEviction(shared, gaps);
+  // A server that evicts has no limit here, so it must not inherit one.
+  const common = Object.fromEntries(
+    Object.entries(withoutEviction(shared, gaps)).filter(([name]) => own.every((one) => name in one)),
+  );
   const differing = (all: Settings): Settings =>
     Object.fromEntries(Object.entries(all).filter(([name, value]) => common[name] !== value));
   const { fields, parameters } = splitFields(common);
@@ -160,7 +163,7 @@ function hasUnusedSpare({ servers, deployment }: Members, shared: Settings): boo
   );
 }
 
-export const cannotTakeOver = (deployment: string): Settings =>
+const cannotTakeOver = (deployment: string): Settings =>
   deployment === 'cluster' ? { 'cluster-replica-no-failover': 'yes' } : { 'replica-priority': '0' };
 
 /**
@@ -188,7 +191,8 @@ function withoutEviction(settings: Settings, gaps: Assumptions): Record<string, 
   const policy = settings['maxmemory-policy'] ?? 'noeviction';
   if (policy === 'noeviction' || (settings['maxmemory'] ?? '0') === '0') return settings;
   if (!gaps.all.some(({ key }) => key === 'eviction')) gaps.assume({ key: 'eviction', value: policy });
-  return { ...settings, maxmemory: '0' };
+  const { maxmemory: _, ...others } = settings;
+  return others;
 }
 
 /** A few parameters of redis.conf are fields of a world. */

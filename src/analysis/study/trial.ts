@@ -75,7 +75,7 @@ function mayRefuseLater(config: Config, actions: readonly Action[]): boolean {
     actions.flatMap((action) => (action.type === 'workload' ? (action.rate ?? []) : [])).at(-1) ??
     config.rate;
   const isLimited = (server: Pick<Config, 'parameters'>): boolean =>
-    rate > 0 && (directiveOf(server, config, 'maxmemory') ?? '0') !== '0';
+    rate > 0 && ('full' in server || (directiveOf(server, config, 'maxmemory') ?? '0') !== '0');
   return rate * config['command-time'] >= 500_000 || [config, ...config.servers].some(isLimited);
 }
 

@@ -3,7 +3,7 @@
 // Boundary: builds states; processes, ids of connections and chance come from the caller.
 import type { Address, ConnectionId, Port } from '../kernel/process';
 import { microseconds } from '../kernel/time';
-import { attachMaster, attachReplica, drawId, settledServer } from '../server';
+import { attachMaster, attachReplica, leaveUnlinked, drawId, settledServer } from '../server';
 import type { Parameters, ServerState } from '../server';
 import type { NodeState } from './cluster';
 import { CLOCK_BASE_MS, createCluster } from './cluster';
@@ -39,6 +39,7 @@ export interface Placed {
   readonly slots: readonly (readonly [first: number, last: number])[];
   /** The config epoch of a master. */
   readonly epoch: number;
+  readonly unlinked?: number | 'never';
   readonly parameters: Parameters;
 }
 
@@ -286,8 +287,10 @@ function connectReplication(options: FormOptions, nodes: readonly NodeState[]): 
     const to = options.nodes[from]?.master ?? null;
     if (to === null) return;
     const master = (nodes[to] as NodeState).server;
+    const unlinked = options.nodes[from]?.unlinked;
+    if (unlinked !== 'never') server.replid = master.replid;
+    if (unlinked !== undefined) return leaveUnlinked(server, unlinked);
     const connection = options.connect({ from, to, port: 'client', fromTag: 0, toTag: 0 });
-    server.replid = master.replid;
     attachMaster(server, connection);
     attachReplica(master, connection, server);
   });

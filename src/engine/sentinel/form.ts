@@ -141,7 +141,10 @@ function settleServer(
   to.roleReportedAt = now - 60_000;
   if (to.role === 'master') return;
   const { ip, port } = addressOf(options.servers[0]);
-  Object.assign(to, { masterHost: ip, masterPort: port, masterLinkUp: true, masterChangedAt: now - 60_000 });
+  const { state = 'connected', downSince = null } = each.master ?? {};
+  const masterLinkUp = state === 'connected';
+  Object.assign(to, { masterHost: ip, masterPort: port, masterLinkUp, masterChangedAt: now - 60_000 });
+  if (downSince !== null) to.masterLinkDown = (ZERO - downSince) / 1000;
   to.offset = each.offset;
   to.priority = each.parameters['replica-priority'];
 }

@@ -6,6 +6,7 @@ export {
   attachClient,
   attachMaster,
   attachReplica,
+  leaveUnlinked,
   crashServer,
   wipeDisk,
   drawId,

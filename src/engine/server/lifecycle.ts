@@ -145,6 +145,16 @@ export function attachMaster(replica: ServerState, connection: ConnectionId): vo
   replaceRdb(replica, joinedWith(replica), ZERO);
 }
 
+/** N18. A replica that has lost its link `since` seconds before time 0. Its cron connects again. */
+export function leaveUnlinked(replica: ServerState, since: number | 'never'): void {
+  if (replica.master === null) throw new Error('a master has no master link');
+  replica.master.state = 'connect';
+  if (since === 'never') return;
+  replica.master.downSince = (ZERO - since * 1_000_000) as Instant;
+  replica.master.continues = true;
+  replaceRdb(replica, joinedWith(replica), ZERO);
+}
+
 /** D1. The copy that a replica got when it joined is on its disk. */
 const joinedWith = (replica: ServerState): RdbFile =>
   takeRdb(replica, { replid: replica.replid, offset: replica.offset, db: 0 });
@@ -211,6 +221,7 @@ export function crashServer(server: ServerState, now: Instant, how: Ending): Ser
   const cronPhase = milliseconds(1); // initServer sets the first cron one millisecond ahead
   const fresh = freshServer({ address, parameters, cronPhase, startTime, serviceTime, disk });
   fresh.configFile = server.configFile;
+  if (server.earlierBytes) fresh.earlierBytes = server.earlierBytes;
   fresh.digits = new Map(server.configFile.digits);
   fresh.persistence.stalledUntil = server.persistence.stalledUntil;
   const master = masterIn(parameters);

@@ -233,6 +233,8 @@ export interface ServerState {
   /** Set by DEBUG SET-ACTIVE-EXPIRE. */
   activeExpire: boolean;
   serviceTime: ServiceTime;
+  /** N18. Memory that data from before time 0 takes. */
+  earlierBytes?: number;
   /** How many clients are replicas of ours, and how many of those have little lag. */
   replicas: number;
   goodReplicas: number;

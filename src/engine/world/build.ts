@@ -78,6 +78,8 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
   states.forEach((state, index) => {
     const { kind, server } = state;
     server.serviceTime = serviceTimeOf(config);
+    const full = config.servers[index]?.full;
+    if (full) server.earlierBytes = full;
     const listens: readonly Port[] = kind === 'node' ? ['client', 'bus'] : ['client'];
     addProcess(run, {
       name: nodeName(config, index),
@@ -168,7 +170,11 @@ function formListed(config: Config, run: RunState, common: Common): readonly (No
     master: server.master === null ? null : servers.findIndex(({ name }) => name === server.master),
     slots: server.slots,
     epoch: server.epoch,
-    parameters: parametersOf(config, server.parameters),
+    unlinked: server.unlinked,
+    parameters: {
+      ...parametersOf(config, server.parameters),
+      ...(server.full && { maxmemory: server.full }),
+    },
   }));
   return config.deployment === 'cluster'
     ? formCluster({ ...common, nodes: placed, intern: (text) => intern(run, text) })

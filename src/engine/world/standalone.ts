@@ -12,6 +12,7 @@ import {
   drawId,
   freshServer,
   handleServer,
+  leaveUnlinked,
   settledServer,
   wipeDisk,
 } from '../server';
@@ -58,6 +59,7 @@ export interface PlacedCopy {
   readonly address: Address;
   /** The index of the server that it copies, or null for a master. */
   readonly master: number | null;
+  readonly unlinked?: number | 'never';
   readonly parameters: Parameters;
 }
 
@@ -89,10 +91,11 @@ export function formReplication(options: ReplicationOptions): StandaloneState[] 
   const { servers } = options;
   const states = servers.map((_, index) => settled(options, index));
   const serverAt = (index: number): ServerState => (states[index] as StandaloneState).server;
-  servers.forEach(({ master: to }, from) => {
+  servers.forEach(({ master: to, unlinked }, from) => {
     if (to === null) return;
+    if (unlinked !== 'never') serverAt(from).replid = serverAt(firstAbove(servers, from)).replid;
+    if (unlinked !== undefined) return leaveUnlinked(serverAt(from), unlinked);
     const connection = options.connect({ from, to, port: 'client', fromTag: 0, toTag: 0 });
-    serverAt(from).replid = serverAt(firstAbove(servers, from)).replid;
     attachMaster(serverAt(from), connection);
     attachReplica(serverAt(to), connection, serverAt(from));
   });

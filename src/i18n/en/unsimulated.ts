@@ -10,6 +10,12 @@ function named(fact: Unsimulated): string {
       return `the ${refusals[fact.cause].error} errors of ${few(fact.names)}`;
     case 'abstention':
       return `the real reason why ${few(fact.names)} cannot vote`;
+    case 'unsynced':
+      return `the real reason why ${few(fact.names)} cannot sync (a cut stands in for it)`;
+    case 'barred':
+      return `the real reason why ${few(fact.names)} did not take over (old data stands in for it)`;
+    case 'unreached':
+      return 'the real reason why the sentinels miss the master (a cut stands in for it)';
     case 'addresses':
       return 'the new addresses of the nodes';
     case 'partition':

@@ -10,6 +10,12 @@ function named(fact: Unsimulated): string {
       return `${few(fact.names)}의 ${refusals[fact.cause].error} 오류`;
     case 'abstention':
       return `${few(fact.names)} 센티널이 투표하지 못하는 실제 원인`;
+    case 'unsynced':
+      return `네트워크 차단으로 대신한 ${few(fact.names)} 동기화 실패의 실제 원인`;
+    case 'barred':
+      return `오래된 데이터로 대신한 ${few(fact.names)} 승격 실패의 실제 원인`;
+    case 'unreached':
+      return '네트워크 차단으로 대신한 센티널과 마스터 간 연결 실패의 실제 원인';
     case 'addresses':
       return '노드의 주소 변경';
     case 'partition':

@@ -60,7 +60,7 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: ReadonlySet<string>):
 
 function hideConfig(config: Config, aliases: Aliases): Config {
   const hideServer = (server: PlacedServer): PlacedServer => {
-    const { name, ip, master, slots, epoch, zone, host, parameters } = server;
+    const { name, ip, master, slots, epoch, zone, host, unlinked, full, parameters } = server;
     const port = aliases.port(server.port, isSentinelName(name));
     return {
       name: aliases.name(name),
@@ -73,6 +73,8 @@ function hideConfig(config: Config, aliases: Aliases): Config {
       zone: zone && aliases.zone(zone),
       host: host && aliases.host(host),
       parameters: plainSettings(parameters),
+      ...(unlinked !== undefined && { unlinked }),
+      ...(full !== undefined && { full }),
     };
   };
   const { ip, parameters, servers } = config;

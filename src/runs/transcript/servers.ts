@@ -7,7 +7,7 @@ import { tokensOf, Wrong } from './script';
 import type { Mistake, Token } from './script';
 
 const BUS_OFFSET = 10_000;
-const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus'];
+const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full'];
 
 /** `tokens` are the words behind `server`. */
 export function parseServer([first, ...tokens]: readonly Token[], end: number): GivenServer {
@@ -39,6 +39,7 @@ function readPlace({ text, column }: Token): Pick<PlacedServer, 'ip' | 'port'> {
 function readValue(name: string, value: string, column: number): unknown {
   if (name === 'slots') return readSlots(value, column);
   if (name === 'master' || name === 'zone' || name === 'host') return value;
+  if (name === 'unlinked' && value === 'never') return value;
   const number = parseInteger(value);
   if (number === null) throw new Wrong(column, `${name}: expected a whole number, not ${value}`);
   return number;
@@ -65,7 +66,7 @@ export function readServer(text: string): GivenServer | Mistake {
 }
 
 export function printServer(server: PlacedServer): string {
-  const { name, ip, port, bus, master, slots, epoch, zone, host, parameters } = server;
+  const { name, ip, port, bus, master, slots, epoch, zone, host, unlinked, full, parameters } = server;
   const ranges = slots.map(([first, last]) => (first === last ? first : `${first}-${last}`));
   return [
     'server',
@@ -77,6 +78,8 @@ export function printServer(server: PlacedServer): string {
     ...(master === null ? [] : [`master=${master}`]),
     `epoch=${epoch}`,
     ...(ranges.length > 0 ? [`slots=${ranges.join(',')}`] : []),
+    ...(unlinked === undefined ? [] : [`unlinked=${unlinked}`]),
+    ...(full === undefined ? [] : [`full=${full}`]),
     ...Object.entries(parameters).map(printDirective),
   ].join(' ');
 }

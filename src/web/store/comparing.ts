@@ -31,9 +31,9 @@ export function compare(first: Opening, other: Opening): void {
 export function compareBranch(id: number, timeline: readonly TimedAction[], from: number): void {
   const { run } = useStore.getState();
   if (!run) return;
-  const { config, seed, preset } = run;
+  const { config, seed, preset, setUp } = run;
   send({ type: 'seek', at: from });
-  openBeside({ config, seed, preset, timeline, from });
+  openBeside({ config, seed, preset, setUp, timeline, from });
   useStore.setState({ compared: id });
   play();
 }

@@ -46,8 +46,9 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
     const { front: first, beside: second } = session;
     if (message.type === 'frame' && !message.frame.behind) seeking.onArrival();
     if (message.run === first?.run || message.run === 0)
-      receive(front, message, first?.opening.preset ?? null);
-    else if (message.run === second?.run) receive(beside, message, second.opening.preset);
+      receive(front, message, first?.opening.preset ?? null, first?.opening.setUp);
+    else if (message.run === second?.run)
+      receive(beside, message, second.opening.preset, second.opening.setUp);
   });
 }
 

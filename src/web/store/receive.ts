@@ -1,7 +1,7 @@
 // Messages from the run become state: what happened goes to the store, what moves goes to the stage and the clock.
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
-import type { Frame, FromWorker } from '../../worker/protocol';
+import type { Followed, Frame, FromWorker } from '../../worker/protocol';
 import { inWords } from '../../worker/wording';
 import { reportOf } from './report';
 import { MAX_NOTES } from './state';
@@ -13,13 +13,22 @@ import type { RunStores } from './stores';
 const LIVE_EVERY_MS = 200;
 const shownAt = new WeakMap<RunStores, number>();
 
-export function receive(stores: RunStores, message: FromWorker, preset: string | null): void {
+export function receive(
+  stores: RunStores,
+  message: FromWorker,
+  preset: string | null,
+  setUp?: readonly number[],
+): void {
   const { state: store } = stores;
   switch (message.type) {
     case 'opened': {
       const { run: number, config, seed, processes } = message;
       const { verdict } = store.getState(); // set after this run was asked for
-      store.setState({ ...emptyRun, verdict, run: { number, preset, config, seed, processes } });
+      store.setState({
+        ...emptyRun,
+        verdict,
+        run: { number, preset, ...(setUp && { setUp }), config, seed, processes },
+      });
       return;
     }
     case 'frame':
@@ -39,6 +48,16 @@ export function receive(stores: RunStores, message: FromWorker, preset: string |
       return;
   }
 }
+
+/** A command that brings about a pasted state is nobody's request. Each waits for its answer, so all are sent by the last instant. */
+const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[] = []): boolean =>
+  setUp.length > 0 &&
+  key === null &&
+  /^(?:SENTINEL (?:SET|REMOVE)|CLUSTER (?:SETSLOT|RESET)) /.test(argv.join(' ')) &&
+  (first?.askedAt ?? 0) <= (setUp.at(-1) ?? 0) + CONNECT_US;
+
+/** Time enough to open a connection in such a world. */
+const CONNECT_US = 1000;
 
 function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   const { state: store, live, frames } = stores;
@@ -68,7 +87,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     hash: frame.hash,
     reset: frame.reset,
     fresh: frame.notes,
-    exchanges: frame.exchanges.map(inWords),
+    exchanges: frame.exchanges.filter((one) => !isSetUp(one, state.run?.setUp)).map(inWords),
     metrics: frame.metrics,
     flights: frame.flights,
     processes: frame.processes ?? frames.current()?.processes ?? [],

@@ -16,6 +16,8 @@ export interface Opening {
   /** Where a transcript ends. The run has not been there yet when it is opened. */
   readonly end?: number;
   readonly preset: string | null;
+  /** Instants of the actions that only bring about a pasted state. Nobody did them. */
+  readonly setUp?: readonly number[];
   /** All branches of a run that goes on. They replace `timeline`. */
   readonly branches?: Kept;
   /** The step of a lesson that the run shows. */

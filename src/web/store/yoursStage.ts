@@ -65,7 +65,15 @@ async function openingOf(scenario: Scenario, seed: number): Promise<Prepared> {
   if ('mistake' in done) throw new Error(describeMistake(done.mistake));
   const { config, timeline, end } = done.triple;
   const lostAt = done.instants[script.lines.findIndex(({ text }) => isWaitForLoss(text))];
-  return { config, seed, timeline, from: lostAt === undefined ? end : lostAt - BEFORE_US, preset: null };
+  const setUp = timeline.map(({ at }) => at).filter((at) => at < (lostAt ?? Infinity));
+  return {
+    config,
+    seed,
+    timeline,
+    setUp,
+    from: lostAt === undefined ? end : lostAt - BEFORE_US,
+    preset: null,
+  };
 }
 
 const BEFORE_US = 500_000;

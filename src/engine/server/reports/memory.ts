@@ -28,7 +28,7 @@ export function memoryUse(server: ServerState): MemoryUse {
   const { databases } = server.dataset;
   const tables = databases.map((database) => tablesOf(database, inCluster));
   const overhead = tables.reduce((sum, { main, expires }) => sum + main + expires, backlog + clients);
-  const dataset = databases.reduce((sum, { bytes }) => sum + bytes, 0);
+  const dataset = databases.reduce((sum, { bytes }) => sum + bytes, server.earlierBytes ?? 0);
   return { total: startup + overhead + dataset, startup, backlog, clients, dataset, tables };
 }
 

@@ -10,8 +10,11 @@ export type { Chapter } from './chapter';
 
 const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
-export function chaptersOf(notes: readonly Note[], { preset }: Pick<RunInfo, 'preset'>): readonly Chapter[] {
-  const scripted = scriptOf(preset);
+export function chaptersOf(
+  notes: readonly Note[],
+  { preset, setUp = [] }: Pick<RunInfo, 'preset' | 'setUp'>,
+): readonly Chapter[] {
+  const scripted = new Set([...scriptOf(preset), ...setUp]);
   const chapters = gather(notes, scripted).flatMap((gathered) => {
     const summary = summarize(gathered, scripted);
     const { type, notes: own } = gathered;
