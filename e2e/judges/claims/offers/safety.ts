@@ -19,8 +19,14 @@ const wait = (simulation: Simulation, us: number): void =>
   simulation.runUntil((simulation.now + us) as Instant);
 
 /** Writes lost and at risk after these acts (null waits), and after the first suggestions that follow, up to a warning. */
-function costOf(screen: Screen, acts: readonly (Offer | null)[], followed = FOLLOWED): number {
+function costOf(
+  screen: Screen,
+  acts: readonly (Offer | null)[],
+  followed = FOLLOWED,
+  isQuiet = false,
+): number {
   const { simulation } = fork(screen);
+  if (isQuiet) simulation.act({ type: 'workload', rate: 0 });
   function take(offer: Offer | null | undefined): void {
     for (const action of offer?.actions ?? []) simulation.act(action);
     wait(simulation, READING);
@@ -42,7 +48,13 @@ const isRepair = (offer: Offer): boolean =>
 /** Why the offer needs a warning, or null. */
 export function whyUnsafe(screen: Screen, offer: Offer): string | null {
   const cost = costOf(screen, [offer]);
-  if (cost <= totals(screen.run.simulation.state).writesLost) return null;
+  const { writesLost, writesAtRisk } = totals(screen.run.simulation.state);
+  if (cost <= writesLost) return null;
+  // Clients overwrite keys that are out of reach, each fork at its own pace. That is no cost of the offer.
+  const standing = writesLost + writesAtRisk;
+  const staysWithoutClients = (act: Offer | null): boolean =>
+    costOf(screen, [act], FOLLOWED, true) === standing;
+  if (cost < standing && staysWithoutClients(offer) && staysWithoutClients(null)) return null;
   const idle = Math.min(costOf(screen, [null]), costOf(screen, [null], 0));
   const says = `it has no warning, and leaves ${cost} writes lost or at risk`;
   if (idle < cost) return `${says}; waiting leaves ${idle}`;
