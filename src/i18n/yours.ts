@@ -4,6 +4,9 @@ import type { ServersKey } from '../analysis/audit/assumptions';
 import type { NoTopology, Topology, UnreadReason } from '../analysis/topology/topology';
 import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
 
+/** What a text did to the one before. updated: it has superseded older output. alone: it was chosen instead of both. */
+export type PasteEffect = 'added' | 'updated' | 'edited' | 'replaced' | 'alone';
+
 export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly name: string;
   readonly lead: string;
@@ -88,6 +91,12 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly more: string;
   readonly moreLead: string;
   readonly add: string;
+  readonly pasted: {
+    readonly effects: Readonly<Record<PasteEffect, string>>;
+    readonly add: string;
+    readonly alone: string;
+    readonly undo: string;
+  };
   readonly cancel: string;
   /** The fold with all of them. */
   readonly assumptions: (count: number) => string;

@@ -130,6 +130,18 @@ export const yours: YoursTexts = {
   more: 'Paste more',
   moreLead: 'This is added to what you have pasted. A prompt line above it says whose output it is.',
   add: 'Add it',
+  pasted: {
+    effects: {
+      added: 'Added to what you pasted before.',
+      updated: 'This replaced the older output. The rest is kept.',
+      edited: 'The text is changed.',
+      replaced: 'This is another deployment. It replaced the one before.',
+      alone: 'Only the last text is shown.',
+    },
+    add: 'Add it instead',
+    alone: 'Show it alone',
+    undo: 'Undo',
+  },
   cancel: 'Cancel',
   assumptions: (count) => counted(count, 'assumption'),
   notUsed: 'Not used',

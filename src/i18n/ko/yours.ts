@@ -132,6 +132,18 @@ export const yours: YoursTexts = {
   moreLead:
     '앞서 붙여 넣은 내용에 추가됩니다. 프롬프트 줄도 함께 넣으면 어느 서버의 출력인지 알 수 있습니다.',
   add: '추가',
+  pasted: {
+    effects: {
+      added: '앞서 붙여 넣은 내용에 추가했습니다.',
+      updated: '이전 출력을 새 출력으로 바꿨습니다. 나머지는 그대로입니다.',
+      edited: '내용을 수정했습니다.',
+      replaced: '다른 구성의 출력이어서 이전 내용을 대체했습니다.',
+      alone: '마지막에 붙여 넣은 내용만 표시합니다.',
+    },
+    add: '이전 내용에 추가',
+    alone: '이것만 보기',
+    undo: '되돌리기',
+  },
   cancel: '취소',
   assumptions: (count) => `가정 ${number(count)}개`,
   notUsed: '사용하지 않은 내용',

@@ -7,7 +7,7 @@ import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { atNextTry, controls, sayMissing, useStore } from '../store';
 import { reviveWhenLost } from '../store/reviving';
-import { wasYours } from '../store/yoursKept';
+import { presentEntry, wasYours } from '../store/yoursKept';
 import { buffered } from '../../worker/remote';
 import { startEngine } from '../../worker/start';
 import { follow as followAddress } from '../panels/share/address';
@@ -36,7 +36,8 @@ export async function openFrom(
   const query = parseQuery(search);
   isOtherAddress(); // it is known from now on
   addEventListener('popstate', () => {
-    if (isOtherAddress()) void followAddress(panes);
+    // Without their names, two pasted clusters may have the same address.
+    if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
   const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
   const started = arrival

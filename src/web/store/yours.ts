@@ -1,11 +1,10 @@
 // A person's own cluster: reads the text, takes answers and questions, and has the losses measured.
 // Boundary: analysis/audit judges, and workers run the trials. The panel loads this file.
 import { auditOf, modelOf } from '../../analysis/audit';
-import type { Answers, Model } from '../../analysis/audit';
+import type { Model } from '../../analysis/audit';
 import type { Outcome } from '../../analysis/study/outcome';
 import { summarise } from '../../analysis/study/summary';
-import { readTopology, withoutSecrets } from '../../analysis/topology';
-import type { Topology } from '../../analysis/topology';
+import { withoutSecrets } from '../../analysis/topology';
 import { rowsOf, usualQuestion, wantedRuns } from '../../runs/rows';
 import type { Question, Summaries } from '../../runs/rows';
 import { startStudy } from '../../worker/study';
@@ -14,6 +13,9 @@ import { turnsOf } from '../../worker/turns';
 import { keepYours, keptYours } from './yoursKept';
 import { showVerdict } from './yoursStage';
 import { fail, useYours } from './yoursState';
+import type { LastPaste } from './yoursState';
+import { choiceForEdit, choiceForMore, readingOf } from './yoursTexts';
+import type { Choice, Reading } from './yoursTexts';
 
 /** `outcomes`: the finished trials of this text, by transcript. */
 const held: { study: Study | null; readonly outcomes: Map<string, readonly Outcome[]> } = {
@@ -21,55 +23,86 @@ const held: { study: Study | null; readonly outcomes: Map<string, readonly Outco
   outcomes: new Map(),
 };
 
-/** Reads a text and shows its verdict. If it says nothing, the one before stays. */
-export function read(text: string): void {
-  const topology = readTopology(text);
-  const model = 'why' in topology ? topology : modelOf(topology, answersFor(text, topology));
-  if ('why' in model)
-    return useYours.setState({
-      refusal: { text, why: model },
-      pasting: useYours.getState().pasting ?? 'new',
-    });
+function present(): Reading | null {
+  const { text, audit } = useYours.getState();
+  return audit && { text, model: audit.model };
+}
+
+const newKey = (): string => Math.random().toString(36).slice(2);
+
+function show({ text, model }: Reading, key: string, lastPaste: LastPaste | null): void {
+  const { key: before, question } = useYours.getState();
   held.outcomes.clear();
-  useYours.setState({ text, pasting: null, tab: 'losses', question: usualQuestion, open: null });
+  useYours.setState({ key, text, lastPaste, pasting: null, tab: 'losses', open: null });
+  useYours.setState({ question: key === before ? { ...question, chosen: [] } : usualQuestion });
   judge(model);
 }
 
-export const readMore = (text: string): void => read(`${useYours.getState().text.trimEnd()}\n\n${text}`);
+/** If the text says nothing, the one before stays. */
+function take({ effect, taken, other }: Choice): void {
+  const { key, pasting } = useYours.getState();
+  if ('why' in taken) return useYours.setState({ refusal: taken, pasting: pasting ?? 'new' });
+  const before = present();
+  show(taken, effect === 'replaced' ? newKey() : key, before && { effect, before, key, other });
+}
 
-/** A text that cannot stand alone, such as a table of pods, is added to the one that is judged. */
-export function readOrAdd(text: string): void {
-  const topology = readTopology(text);
-  const model = 'why' in topology ? topology : modelOf(topology);
-  const isMore = useYours.getState().audit !== null && 'why' in model && model.why === 'incomplete';
-  (isMore ? readMore : read)(text);
+/** Reads the whole text, and shows its verdict. */
+export function read(text: string): void {
+  const before = present();
+  take(before ? choiceForEdit(before, text) : { effect: 'replaced', taken: readingOf(text), other: null });
+}
+
+/** A text about the deployment that is judged is added to it. One about another deployment replaces it. */
+export function readMore(text: string): void {
+  const before = present();
+  if (before) take(choiceForMore(before, text));
+  else read(text);
+}
+
+export function undoPaste(): void {
+  const { lastPaste } = useYours.getState();
+  if (lastPaste) show(lastPaste.before, lastPaste.key, null);
+}
+
+/** Adds the text that has replaced the one before, or shows alone the one that was added. */
+export function pasteOtherWay(): void {
+  const [{ lastPaste }, now] = [useYours.getState(), present()];
+  if (!lastPaste?.other) return;
+  const isAdded = lastPaste.effect === 'replaced';
+  const key = isAdded ? lastPaste.key : newKey();
+  show(lastPaste.other, key, {
+    ...lastPaste,
+    effect: isAdded ? 'added' : 'alone',
+    other: isAdded ? now : null,
+  });
 }
 
 /** Judges the text that this tab had before a reload, unless there is a later one. The stage stays as it is. */
 export function recall(): boolean {
   const { audit, refusal } = useYours.getState();
-  const kept = audit || refusal ? null : keptYours();
-  if (!kept) return false;
-  const topology = readTopology(kept.text);
-  const model = 'why' in topology ? topology : modelOf(topology, kept.answers);
-  if ('why' in model) return false;
-  useYours.setState({ text: kept.text, pasting: null });
-  measure(auditOf(model));
+  const [kept] = audit || refusal ? [] : keptYours();
+  const reading = kept && readingOf(kept.text, () => kept.answers);
+  if (!kept || !reading || 'why' in reading) return false;
+  useYours.setState({ key: kept.key, text: kept.text, pasting: null });
+  measure(auditOf(reading.model));
+  return true;
+}
+
+/** Shows the verdict on a deployment that this tab has had. False if it is not known any more. */
+export function returnTo(key: string): boolean {
+  if (key === useYours.getState().key) {
+    paste(null);
+    showVerdict();
+    return true;
+  }
+  const kept = keptYours().find((one) => one.key === key);
+  const reading = kept && readingOf(kept.text, () => kept.answers);
+  if (!reading || 'why' in reading) return false;
+  show(reading, key, null);
   return true;
 }
 
 export { showVerdict };
-
-/** A text that adds to the one before keeps the answers that it leaves open. */
-function answersFor(text: string, topology: Topology): Answers {
-  const { audit, text: before } = useYours.getState();
-  if (!audit || !text.startsWith(before.trimEnd())) return {};
-  const model = modelOf(topology, audit.model.answers);
-  if ('why' in model) return {};
-  return Object.fromEntries(
-    Object.entries(model.answers).filter(([key]) => model.wrongAnswers.every((wrong) => wrong.key !== key)),
-  );
-}
 
 export const paste = (pasting: 'new' | 'more' | null): void => useYours.setState({ pasting, refusal: null });
 
@@ -79,6 +112,7 @@ export function answer(key: string, value: string): boolean {
   if (!before) return false;
   const model = modelOf(before.topology, { ...before.answers, [key]: value });
   if ('why' in model || model.wrongAnswers.some((wrong) => wrong.key === key)) return false;
+  useYours.setState({ lastPaste: null }); // to undo it now would lose this answer
   judge(model);
   return true;
 }
@@ -92,8 +126,8 @@ export function ask(change: Partial<Question>): void {
 export const openRow = (open: string | null): void => useYours.setState({ open });
 
 function judge(model: Model): void {
-  const { question, text } = useYours.getState();
-  useYours.setState({ isKept: keepYours({ text: withoutSecrets(text), answers: model.answers }) });
+  const { key, question, text } = useYours.getState();
+  useYours.setState({ isKept: keepYours({ key, text: withoutSecrets(text), answers: model.answers }) });
   const runs = (name: string): boolean =>
     !model.dead.includes(name) && model.config.servers.some((server) => server.name === name);
   measure(auditOf(model), { ...question, chosen: question.chosen.filter(runs) });

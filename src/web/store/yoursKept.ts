@@ -1,11 +1,14 @@
-// A person's own cluster, kept for this tab: the text without its passwords, the answers, and the address that showed it.
+// A person's own clusters, kept for this tab: the texts without their passwords, the answers, and where the history shows them.
 // Boundary: storage may be full or forbidden, and may hold anything. The first visit loads this file, so it imports no model.
 import type { Answers } from '../../analysis/audit';
 
 const TEXT = 'hashslot.yours';
 const ADDRESS = 'hashslot.yours.address';
 
+const MOST_KEPT = 10;
+
 interface Kept {
+  readonly key: string;
   readonly text: string;
   readonly answers: Answers;
 }
@@ -29,15 +32,38 @@ function read(key: string): unknown {
   }
 }
 
-export const keepYours = (kept: Kept): boolean => write(TEXT, JSON.stringify(kept));
+/** The latest first. They are here too, since storage may refuse them. */
+const held: { all?: readonly Kept[] } = {};
 
-export function keptYours(): Kept | null {
-  const { text, answers } = (read(TEXT) ?? {}) as Record<string, unknown>;
-  if (typeof text !== 'string' || typeof answers !== 'object' || answers === null) return null;
+/** False if a reload will not find it. Earlier deployments give way to it. */
+export function keepYours(kept: Kept): boolean {
+  held.all = [kept, ...keptYours().filter(({ key }) => key !== kept.key)].slice(0, MOST_KEPT);
+  return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([kept]));
+}
+
+export const keptYours = (): readonly Kept[] => held.all ?? [read(TEXT)].flat().flatMap(keptIn);
+
+function keptIn(stored: unknown): readonly Kept[] {
+  const { key, text, answers } = (stored ?? {}) as Record<string, unknown>;
+  if (typeof text !== 'string' || typeof answers !== 'object' || answers === null) return [];
   const valid = Object.entries(answers).filter(
     (entry): entry is [string, string] => typeof entry[1] === 'string',
   );
-  return { text, answers: Object.fromEntries(valid) };
+  return [{ key: String(key), text, answers: Object.fromEntries(valid) }];
+}
+
+/** The state of an entry in the browser's history that shows such a cluster: its verdict, or one of its runs. */
+export interface YoursEntry {
+  readonly yours: string;
+  readonly isRun: boolean;
+}
+
+/** By the timeline of each run that was opened for such a cluster. */
+export const yoursEntries = new WeakMap<object, YoursEntry>();
+
+export function presentEntry(): YoursEntry | null {
+  const { yours, isRun } = (history.state ?? {}) as Record<string, unknown>;
+  return typeof yours === 'string' ? { yours, isRun: isRun === true } : null;
 }
 
 const address = (): string => location.search + location.hash;

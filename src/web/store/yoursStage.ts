@@ -13,7 +13,7 @@ import { session } from './session';
 import type { Opening } from './session';
 import type { StageVerdict } from './state';
 import { frames, useStore } from './stores';
-import { keepAddress } from './yoursKept';
+import { keepAddress, yoursEntries } from './yoursKept';
 import { fail, useYours } from './yoursState';
 import type { Yours } from './yoursState';
 
@@ -81,27 +81,28 @@ const BEFORE_US = 500_000;
 /** Counts what was asked for, so that an answer that comes late opens nothing. */
 let asked = 0;
 
-/** The runs that were opened from here. */
-const ours = new WeakSet<Opening['timeline']>();
+const markAsOurs = ({ timeline }: Opening, isRun: boolean): void =>
+  void yoursEntries.set(timeline, { yours: useYours.getState().key, isRun });
 
 // Without the verdict above it, a run that lacks some of the damage would pass for the real servers.
 useStore.subscribe(({ verdict, opened }, before) => {
   if (verdict === before.verdict && opened === before.opened) return;
   const { audit } = useYours.getState();
-  const facts = audit && !verdict && opened && ours.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
+  const facts =
+    audit && !verdict && opened && yoursEntries.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
   useStore.setState({ unsimulated: facts.length > 0 ? ({ yours }) => yours.unsimulated(facts) : null });
 });
 
 function onLeave(): void {
   const world = useStore.getState().opened?.world;
-  keepAddress(world !== undefined && ours.has(world.timeline));
+  keepAddress(world !== undefined && yoursEntries.has(world.timeline));
 }
 // A browser may discard a hidden tab without a further event.
 addEventListener('visibilitychange', onLeave);
 addEventListener('pagehide', onLeave);
 
 function standStill(opening: Opening): void {
-  ours.add(opening.timeline);
+  markAsOurs(opening, false);
   useStore.setState({ playing: false });
   if (!controls.open(opening)) useStore.setState({ verdict: stageVerdictOf(useYours.getState()) });
 }
@@ -138,7 +139,7 @@ export function watch(scenario: Scenario, seed: number, beside?: Scenario): void
     const [first, other] = await Promise.all([prepare(scenario), beside ? prepare(beside) : null]);
     if (mine !== asked) return;
     useYours.setState({ isPreparing: false });
-    ours.add(first.timeline);
+    markAsOurs(first, true);
     if (runs === session.runs) controls.openAt({ playing: true, speed: 1, director: true }, first, other);
   };
   play().catch(fail);

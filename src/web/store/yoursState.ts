@@ -1,21 +1,34 @@
 // What the page knows of a person's own cluster. Boundary: data; yours.ts changes it, and yoursStage.ts shows it on the stage.
 import { create } from 'zustand';
-import type { Audit, NoModel } from '../../analysis/audit';
-import type { NoTopology } from '../../analysis/topology';
+import type { Audit } from '../../analysis/audit';
+import type { PasteEffect } from '../../i18n/yours';
 import { usualQuestion } from '../../runs/rows';
 import type { Question, Rows, Summaries } from '../../runs/rows';
+import type { Reading, Refused } from './yoursTexts';
 
 export const tabs = ['losses', 'findings', 'home'] as const;
 export type Tab = (typeof tabs)[number];
 
+/** What the latest text did, and the ways back. */
+export interface LastPaste {
+  readonly effect: PasteEffect;
+  readonly before: Reading;
+  /** Of the deployment before. */
+  readonly key: string;
+  readonly other: Reading | null;
+}
+
 export interface Yours {
+  /** Names the deployment in the browser's history. It stays when a text is added. */
+  readonly key: string;
+  readonly lastPaste: LastPaste | null;
   readonly tab: Tab;
   /** The text that is judged. */
   readonly text: string;
   /** Whether a reload will find it. */
   readonly isKept: boolean;
   /** A later text that was not taken. */
-  readonly refusal: { readonly text: string; readonly why: NoTopology | NoModel } | null;
+  readonly refusal: Refused | null;
   /** The field for the text is shown: to replace it, or to add to it. */
   readonly pasting: 'new' | 'more' | null;
   readonly audit: Audit | null;
@@ -37,6 +50,8 @@ export interface Yours {
 }
 
 export const useYours = create<Yours>()(() => ({
+  key: '',
+  lastPaste: null,
   tab: 'losses',
   text: '',
   isKept: true,

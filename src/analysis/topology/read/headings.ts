@@ -22,8 +22,11 @@ const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|cat .*)/i;
 /** What redis-cli and kubectl print between a command line and its output. */
 const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
 
+/** It stands between a heading and its output. */
+export const isAside = (text: string): boolean => isSection(text) || notice.test(text);
+
 function headingOf(text: string, above: Heading): Heading {
-  if (isSection(text) || notice.test(text)) return above;
+  if (isAside(text)) return above;
   const owner = ownerIn(text);
   const command = commands.exec(text.slice(0, LOOKED_AT))?.[0] ?? '';
   const isTitle = !isPrompt(text) || (text.startsWith('#') && !/-cli\b/.test(text));

@@ -15,27 +15,36 @@ import { readReplies } from './replies';
 import { readNoMasters } from './sentinelViews';
 import type { Finding, Taken } from './sighting';
 
+/** Lines that one reader has taken together. */
+export interface Block {
+  readonly lines: readonly Line[];
+  readonly found: readonly Finding[];
+}
+
 export function findingsIn(lines: readonly Line[]): readonly Finding[] {
-  const found: Finding[] = [];
+  const found = blocksIn(lines).flatMap((block) => block.found);
+  return withoutMasks(withLatestViews(withHeadings(found)));
+}
+
+export function blocksIn(lines: readonly Line[]): readonly Block[] {
+  const blocks: Block[] = [];
   let others: Line[] = [];
   let prompt = '';
-  const add = (findings: readonly Finding[]): void => {
-    for (const finding of findings) found.push(finding);
-  };
   const endList = (): void => {
-    if (others.length > 0) add(readReplies(others, prompt));
+    if (others.length > 0) blocks.push({ lines: others, found: readReplies(others, prompt) });
     others = [];
   };
   for (let at = 0, line = lines[at]; line; line = lines[at]) {
     const taken = line.text === '' ? null : readAt(lines, at, line);
-    if (taken) endList();
-    else others.push(line);
-    if (taken) prompt = taken.found[0]?.type === 'heading' ? line.text : '';
-    add(taken?.found ?? []);
+    if (taken) {
+      endList();
+      prompt = taken.found[0]?.type === 'heading' ? line.text : '';
+      blocks.push({ lines: lines.slice(at, taken.next), found: taken.found });
+    } else others.push(line);
     at = taken?.next ?? at + 1;
   }
   endList();
-  return withoutMasks(withLatestViews(withHeadings(found)));
+  return blocks;
 }
 
 function readAt(lines: readonly Line[], at: number, { number, text }: Line): Taken | null {

@@ -14,6 +14,8 @@ import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
 import { lessons } from '../../ui/lessons';
 import { arrive } from './opening';
 import { withoutNames } from '../../store/replay';
+import { presentEntry, yoursEntries } from '../../store/yoursKept';
+import type { YoursEntry } from '../../store/yoursKept';
 
 type Opened = State['opened'];
 
@@ -25,6 +27,7 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   const { href, search, hash } = location;
   const query = parseQuery(search);
   const link = hash.slice(1);
+  if (await followYours()) return;
   if (lessons.load && (query.lesson !== null || isLessonLink(link)))
     if (await (await later(lessons.load, sayMissing)).follow(query, link)) return;
   const arrival = isLink(hash) ? await arrive(hash.slice(1), query) : null;
@@ -36,8 +39,24 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   const { playing = true, speed = 1, director = true } = pace;
   controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   followed.opened = useStore.getState().opened;
+  if (useStore.getState().settings.panels['yours']) controls.goHome(); // its rows are about another world
   arrival?.follow();
 }
+
+/** The address has neither the names of a person's own cluster nor its verdict, but the tab has. */
+async function followYours(): Promise<boolean> {
+  const entry = presentEntry();
+  if (!entry) return false;
+  const { returnTo } = await later(() => import('../../store/yours'), sayMissing);
+  if (presentEntry()?.yours !== entry.yours) return true; // the person has gone on meanwhile
+  if (!returnTo(entry.yours)) return false;
+  controls.show('yours');
+  return true;
+}
+
+/** A pasted cluster has one entry for its verdict, and one for all its runs. */
+const isAnotherEntry = (present: YoursEntry | null, next: YoursEntry | null): boolean =>
+  present?.yours !== next?.yours || (next?.isRun === true && !present?.isRun);
 
 /** A saved run goes on where it was left; its address names the world in which it began. */
 function runStartOf({ branches, ...opening }: Opening): RunStart {
@@ -96,6 +115,8 @@ async function write(before: State): Promise<void> {
   if (presenting && !given.present) params.set('present', 'yes');
   if (given.lang !== settings.lang) params.delete('lang');
   if (given.theme !== settings.theme) params.delete('theme');
+  const { href } = location;
+  const present = presentEntry();
   let { hash } = location;
   let names = '';
   const isNew = opened && opened !== before.opened && opened !== followed.opened;
@@ -105,9 +126,12 @@ async function write(before: State): Promise<void> {
   }
   const search = [names, params.toString().replaceAll('%2F', '/')].filter((part) => part !== '').join('&');
   const address = `${location.pathname}${search && `?${search}`}${hash}`;
-  if (address === location.pathname + location.search + location.hash) return;
-  const isAnother = isNew && before.opened && isAnotherThan(before.opened, opened);
-  history[isAnother ? 'pushState' : 'replaceState'](null, '', address);
+  if (location.href !== href || presentEntry()?.yours !== present?.yours) return; // Back was pressed meanwhile
+  const next = isNew && before.opened ? (yoursEntries.get(opened.world.timeline) ?? null) : present;
+  const isOtherEntry = isAnotherEntry(present, next);
+  if (!isOtherEntry && address === location.pathname + location.search + location.hash) return;
+  const isAnother = isOtherEntry || (!next && isNew && before.opened && isAnotherThan(before.opened, opened));
+  history[isAnother ? 'pushState' : 'replaceState'](isOtherEntry ? next : present, '', address);
   isOtherAddress(); // it is known from now on
 }
 

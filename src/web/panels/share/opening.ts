@@ -87,9 +87,9 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
 
 /** What cannot be read stands in the panel with the reason. */
 async function openReport(text: string): Promise<void> {
-  const { readOrAdd, recall } = await later(() => import('../../store/yours'), sayMissing);
+  const { readMore, recall } = await later(() => import('../../store/yours'), sayMissing);
   recall();
-  readOrAdd(text);
+  readMore(text);
   controls.show('yours');
 }
 

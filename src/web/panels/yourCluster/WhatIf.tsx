@@ -8,6 +8,7 @@ import { Assumptions, Deciding } from './Assumptions';
 import { Choose } from './Choose';
 import { LossItem } from './LossItem';
 import { NowItem } from './NowItem';
+import { PasteNotice } from './PasteNotice';
 import { RestartItem } from './RestartItem';
 import { TryTimeout } from './TryTimeout';
 
@@ -68,6 +69,7 @@ export function WhatIf({ audit }: Props) {
   const fixed = losses.find(({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && stops(loss.ruling));
   return (
     <>
+      <PasteNotice />
       <p className="muted yours-small">
         {texts.from(config.servers.length, topology)} {!isKept && texts.notKept}{' '}
         <button type="button" className="term" onClick={() => paste('new')}>

@@ -72,6 +72,8 @@ export function YoursTool() {
   const column = useRef<HTMLDivElement>(null);
   const before = useRef(pasting);
   const tab = useYours((state) => state.tab);
+  const text = useYours((state) => state.text);
+  const lastPaste = useYours((state) => state.lastPaste);
   useRoom(column);
   useEffect(() => void recall(), []);
   useEffect(() => {
@@ -80,7 +82,10 @@ export function YoursTool() {
     // What had the focus is gone.
     if (before.current !== pasting) (panel?.querySelector('textarea') ?? panel)?.focus();
     before.current = pasting;
-  }, [pasting, tab]);
+  }, [pasting, tab, text]);
+  useEffect(() => {
+    if (lastPaste) column.current?.closest('.panel')?.scrollTo(0, 0);
+  }, [lastPaste]);
   return (
     <div ref={column} className="column yours">
       {audit && pasting === null ? (

@@ -1,0 +1,86 @@
+// An engineer pastes one output after the other, and nothing of it is lost.
+import type { Page } from '@playwright/test';
+import {
+  nodes,
+  otherNodes,
+  pods,
+  replicaInfo,
+  sentinels,
+  zones,
+} from '../../src/analysis/topology/testdata/later';
+import { expect, node, openPage, test } from './fixtures';
+
+const STAYS_DOWN = 'If zone europe-w-a fails, your cluster stays down';
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+const headline = (page: Page) => page.locator('.headline');
+const notice = (page: Page) => page.locator('.yours-pasted');
+
+const paste = (page: Page, text: string) =>
+  page.evaluate((pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', pasted);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, text);
+
+async function begin(page: Page): Promise<void> {
+  await openPage(page, '?autoplay=no');
+  await paste(page, [nodes, pods, zones].join('\n'));
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+}
+
+/** The address is written a moment after the picture. */
+async function withEntry(page: Page, act: () => Promise<void>): Promise<void> {
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
+  await act();
+  await expect.poll(entries).toBe(before + 1);
+}
+
+test('more about the same servers is added, and another deployment can be undone', async ({ page }) => {
+  await begin(page);
+  await press(page, /assumptions$/);
+  const timeout = page.getByRole('textbox', { name: /^cluster-node-timeout/ });
+  await timeout.fill('3000');
+  await page.keyboard.press('Enter');
+  await paste(page, replicaInfo);
+  await expect(notice(page)).toContainText('Added');
+  await paste(page, nodes);
+  await expect(notice(page)).toContainText('replaced the older output');
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await press(page, 'Show it alone');
+  await expect(headline(page)).not.toHaveText(STAYS_DOWN);
+  await press(page, 'Undo');
+
+  await page.getByRole('button', { name: 'Paste more' }).first().click();
+  await page.getByRole('textbox').fill(otherNodes);
+  await press(page, 'Add it');
+  await expect(notice(page)).toContainText('another deployment');
+  await press(page, 'Undo');
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await expect(timeout).toHaveValue('3000');
+});
+
+test('Back and Forward show each deployment with its own verdict and rows', async ({ page }) => {
+  await begin(page);
+  await expect.poll(() => page.url()).toContain('#');
+  await withEntry(page, () => press(page, 'Watch that loss'));
+  await page.goBack();
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  const first = page.url();
+  await paste(page, sentinels);
+  await expect(headline(page)).toContainText('10.5.0.11');
+  await expect.poll(() => page.url()).not.toBe(first);
+  await page.reload();
+  await expect(headline(page)).toContainText('10.5.0.11');
+  await page.goBack();
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await expect(page.locator('.yours-losses')).toContainText('Lose zone europe-w-a');
+  await page.goBack();
+  await expect(node(page, 'n1')).toBeVisible();
+  await expect(page.locator('.yours-losses')).toHaveCount(0);
+  await page.goForward();
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await page.goForward();
+  await expect(headline(page)).toContainText('10.5.0.11');
+  await expect(page.locator('.yours-losses')).toContainText('10.5.0.11');
+});

@@ -1,0 +1,73 @@
+// What a further text does to the deployment on the page: it is added, supersedes older output, or replaces everything.
+// Boundary: pure. yours.ts shows the result, and keeps the way back.
+import { modelOf, namesIn } from '../../analysis/audit';
+import type { Answers, Model, NoModel } from '../../analysis/audit';
+import { isSameDeployment, laterNames, readTopology, withLaterText } from '../../analysis/topology';
+import type { NoTopology, Topology } from '../../analysis/topology';
+import type { PasteEffect } from '../../i18n/yours';
+
+export interface Reading {
+  readonly text: string;
+  readonly model: Model;
+}
+
+export interface Refused {
+  readonly text: string;
+  readonly why: NoTopology | NoModel;
+}
+
+export interface Choice {
+  readonly effect: PasteEffect;
+  readonly taken: Reading | Refused;
+  /** The text alone if it was added, and the other way round. */
+  readonly other: Reading | null;
+}
+
+export function readingOf(
+  text: string,
+  answersFor: (topology: Topology) => Answers = () => ({}),
+): Reading | Refused {
+  const topology = readTopology(text);
+  const model = 'why' in topology ? topology : modelOf(topology, answersFor(topology));
+  return 'why' in model ? { text, why: model } : { text, model };
+}
+
+/** The answers that a later text leaves open, with the names that it gives the servers. */
+function carriedOver({ topology: earlier, answers, assumptions }: Model, topology: Topology): Answers {
+  const names = laterNames(earlier, topology);
+  const renamed = (name: string): string => names.get(name) ?? name;
+  const lists = new Set<string>(
+    assumptions.flatMap(({ key, input }) => (input.type === 'servers' ? key : [])),
+  );
+  const all = Object.entries(answers).map(([key, value]): [string, string] => [
+    key.replace(/^(host:|zone:)(.*)/, (_, what: string, name: string) => what + renamed(name)),
+    lists.has(key) ? namesIn(value).map(renamed).join() : value,
+  ]);
+  const model = modelOf(topology, Object.fromEntries(all));
+  if ('why' in model) return {};
+  return Object.fromEntries(all.filter(([key]) => model.wrongAnswers.every((wrong) => wrong.key !== key)));
+}
+
+/** For a text that arrives beside the one that is judged. */
+export function choiceForMore(before: Reading, text: string): Choice {
+  const alone = readingOf(text);
+  const join = (both: string) => readingOf(both, (topology) => carriedOver(before.model, topology));
+  if ('model' in alone && !isSameDeployment(before.model.topology, alone.model.topology)) {
+    const both = join(`${before.text.trimEnd()}\n\n${text}`);
+    return { effect: 'replaced', taken: alone, other: 'model' in both ? both : null };
+  }
+  const { text: both, hasSuperseded } = withLaterText(before.text, text);
+  const other = 'model' in alone ? alone : null;
+  return { effect: hasSuperseded ? 'updated' : 'added', taken: join(both), other };
+}
+
+/** For the text of the field that holds all of it. */
+export function choiceForEdit(before: Reading, text: string): Choice {
+  const isSame = (topology: Topology): boolean => isSameDeployment(before.model.topology, topology);
+  const taken = readingOf(text, (topology) => (isSame(topology) ? carriedOver(before.model, topology) : {}));
+  return {
+    effect: 'model' in taken && isSame(taken.model.topology) ? 'edited' : 'replaced',
+    taken,
+    other: null,
+  };
+}
