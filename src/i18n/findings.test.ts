@@ -220,3 +220,17 @@ test('"Nothing is wrong" is said only where all hosts and zones are known', () =
   );
   expect(noFindingsText(english, { hosts: false, zones: false })).toContain('hosts and zones are unknown');
 });
+
+test.each([
+  ['CONFIG GET *', 'on a server', '서버 중 1대'],
+  ['INFO server', 'on a server', '서버 중 1대'],
+  ['CLUSTER NODES', 'on a server', '서버 중 1대'],
+  ['kubectl get pods -o wide', 'in a shell', '셸'],
+  ['redis-cli --cluster check HOST:PORT', 'in a shell', '셸'],
+  ['SENTINEL masters', 'on a sentinel', '센티널 중 1대'],
+  ['SENTINEL SET shop quorum 2', 'on every sentinel', '모든 센티널'],
+])('%s is typed %s', (line, ...places) => {
+  const step = { on: null, argv: line.split(' ') };
+  expect([english.where(step), korean.where(step)]).toEqual(places);
+  expect(english.where({ ...step, on: 'cache-0' })).toBe('cache-0');
+});

@@ -5,6 +5,13 @@ import type { Fix, FixStep, Missing } from '../analysis/audit/fix';
 import type { ManagedService } from '../analysis/topology';
 import type { Finding, FindingType, Severity, Step } from '../analysis/topology/findings';
 
+/** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
+export function placeOf({ argv: [program, verb] }: Step): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
+  if (program === 'redis-cli' || program === 'kubectl') return 'shell';
+  if (program !== 'SENTINEL') return 'server';
+  return verb === 'SET' || verb === 'RESET' ? 'everySentinel' : 'sentinel';
+}
+
 export interface FindingText {
   /** One short sentence with the names of the servers. */
   readonly title: string;

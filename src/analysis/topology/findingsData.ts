@@ -8,7 +8,7 @@ export type Severity = 'down' | 'risk' | 'hint';
 
 /** A command that mends something. Steps are in order. */
 export interface Step {
-  /** A server's name. null: a shell for redis-cli, and every sentinel for SENTINEL. */
+  /** A server's name. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
   readonly on: string | null;
   /** Of a sentinel, if a text has it. */
   readonly address?: string;

@@ -1,5 +1,6 @@
 // English: what is wrong with a deployment that was pasted, what it costs, and what to do.
 // The data of each finding is described in src/analysis/topology/findingsData.ts.
+import { placeOf } from '../findings';
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../format';
 import type { Range } from '../../analysis/topology/topology';
@@ -26,6 +27,13 @@ const notServed = (slots: readonly Range[]): string =>
 const firstBringBack = (unreachable: readonly string[]): string =>
   `First bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters.`;
 
+const places = {
+  shell: 'in a shell',
+  everySentinel: 'on every sentinel',
+  sentinel: 'on a sentinel',
+  server: 'on a server',
+};
+
 export const findings: FindingTexts = {
   heading: (n) => count(n, 'finding', 'findings'),
   none: 'Nothing is wrong in what these texts show.',
@@ -33,8 +41,7 @@ export const findings: FindingTexts = {
     `No finding so far, but the ${unknown === 'both' ? 'hosts and zones' : unknown} are unknown: a master may share one with its replicas.`,
   fix,
   severities: { down: 'Failing now', risk: 'At the next fault', hint: 'Worth knowing' },
-  where: ({ on, address, argv }) =>
-    address ? `${on} (${address})` : (on ?? (argv[0] === 'redis-cli' ? 'in a shell' : 'on every sentinel')),
+  where: (step) => (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])),
   cost: 'Cost',
   rule: 'Rule',
   todo: 'What to do',

@@ -1,5 +1,6 @@
 // Korean: what is wrong with a deployment that was pasted, what it costs, and what to do.
 // The data of each finding is described in src/analysis/topology/findingsData.ts.
+import { placeOf } from '../findings';
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../format';
 import { josa } from '../josa';
@@ -20,6 +21,13 @@ const notServed = (slots: readonly Range[]): string =>
 const firstBringBack = (unreachable: readonly string[]): string =>
   `먼저 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다.`;
 
+const places = {
+  shell: '셸',
+  everySentinel: '모든 센티널',
+  sentinel: '센티널 중 1대',
+  server: '서버 중 1대',
+};
+
 export const findings: FindingTexts = {
   heading: (n) => `점검 결과 ${number(n)}건`,
   none: '입력한 내용에서 문제를 찾지 못했습니다.',
@@ -27,8 +35,7 @@ export const findings: FindingTexts = {
     `발견된 항목은 없지만 ${{ hosts: '호스트', zones: '존', both: '호스트와 존' }[unknown]} 정보가 없습니다. 마스터와 레플리카가 같은 곳에 있을 수 있습니다.`,
   fix,
   severities: { down: '현재 장애', risk: '장애 시 위험', hint: '참고' },
-  where: ({ on, address, argv }) =>
-    address ? `${on} (${address})` : (on ?? (argv[0] === 'redis-cli' ? '셸' : '모든 센티널')),
+  where: (step) => (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])),
   cost: '영향',
   rule: '원리',
   todo: '조치',
