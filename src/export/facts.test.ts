@@ -6,6 +6,7 @@ import { samples, secretsIn } from '../analysis/audit/testdata/private';
 import { summarise } from '../analysis/study/summary';
 import type { Summary } from '../analysis/study/summary';
 import { readTopology } from '../analysis/topology';
+import { read } from '../analysis/topology/testdata/reading';
 import { english } from '../i18n';
 import { withoutNames } from '../runs/hiddenRows';
 import { rowsOf, usualQuestion, wantedRuns } from '../runs/rows';
@@ -74,4 +75,11 @@ test.each(samples)('without names, the report on $file has none, and the same re
   expect(hidden.command).not.toContain('***');
   expect(results(hidden)).toEqual(results(named));
   expect(JSON.stringify(named.servers)).not.toContain('10.255.');
+});
+
+test('a report that is saved before any run has both rolling restarts, and says that they are not measured', () => {
+  const audit = auditOf(modelOf(read(nodes)) as Model);
+  const { losses } = factsOf({ audit, rows: rowsOf(audit, usualQuestion), summaries: new Map() }, english);
+  const open = { end: 'unknown', happens: 'Not measured yet.' };
+  expect(losses.filter(({ what }) => what.startsWith('Rolling restart'))).toMatchObject([open, open]);
 });

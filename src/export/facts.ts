@@ -70,13 +70,11 @@ function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonl
       basis: result.summary ? yours.basis(model, result) : yours.reason(audit, row.loss),
     };
   });
-  const restarts = rows.restarts
-    .map((row) => restartResultOf(row, summaries))
-    .filter((result) => result.summary !== null || losesData(result));
+  const restarts = rows.restarts.map((row) => restartResultOf(row, summaries));
   return [
     ...losses,
     ...restarts.map((result) => ({
-      end: endOfRestart(result),
+      end: result.summary || losesData(result) ? endOfRestart(result) : ('unknown' as const),
       what: yours.restartName(result),
       happens: yours.restartResult(result),
       basis: yours.basis(model, result),
