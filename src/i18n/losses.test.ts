@@ -3,6 +3,7 @@ import { auditOf, modelOf } from '../analysis/audit';
 import type { Answers } from '../analysis/audit';
 import { rollingRestartOf } from '../analysis/audit/scenarios';
 import { endOfRestart } from '../analysis/study/result';
+import { sentinels } from '../analysis/topology/testdata/later';
 import { id, read } from '../analysis/topology/testdata/reading';
 import { restartResultOf, rowsOf } from '../runs/rows';
 import { english, loadCatalogue } from '.';
@@ -58,4 +59,12 @@ test('a slow restart does not save a master whose replica may not fail over', ()
 test('where only some shards are restarted, one without persistence is among them', () => {
   const saves = ['3600 1', '3600 1', ''].map((save, i) => configOf(`10.0.0.${i}`, 'save', save));
   expect(rollingRestartOf(modelWith({}, ...saves), false, 1)?.emptiesMaster).toBe(true);
+});
+
+test('a server with the name of its host says that only its process is lost', () => {
+  const model = modelOf(read(sentinels));
+  const { losses } = 'why' in model ? { losses: [] } : auditOf(model);
+  expect(losses.map((loss) => english.yours.lossName(loss, 'crash', losses))).toEqual(
+    expect.arrayContaining(['Lose host 10.5.0.11', 'Lose 10.5.0.11, the server process only']),
+  );
 });

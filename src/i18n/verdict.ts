@@ -124,6 +124,15 @@ export const namesakesOf = (
   nameOf: (loss: Loss) => string,
 ): readonly Loss[] => among.filter((other) => other.of === loss.of && nameOf(other) === nameOf(loss));
 
+/** Whether it is one process with the name of a host that has a row of its own. */
+export const isNamedLikeHost = ({ of, cases }: Loss, among: readonly Loss[]): boolean =>
+  (of === 'master' || of === 'replica') &&
+  cases.length <= 2 &&
+  among.some(
+    (other) =>
+      other.of === 'host' && other.cases.some(({ domain }) => cases.some(({ names }) => names[0] === domain)),
+  );
+
 /** Whether what runs on its hosts tells it from its namesakes. */
 export const differsByRoles = ({ of, roles }: Loss, namesakes: readonly Loss[]): boolean =>
   of === 'host' && namesakes.filter((other) => other.roles.join() === roles.join()).length === 1;

@@ -4,7 +4,7 @@ import type { Audit, Fault, Loss, Model, Ruling } from '../../analysis/audit';
 import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/result';
 import type { LossResult, RestartResult } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
-import { differsByRoles, namesakesOf, roundedSeconds as seconds } from '../verdict';
+import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
 import type { LossTexts } from '../verdict';
 import { list, number } from './format';
 import { counted, few, sentences, they, toDo, whyOf } from './rulings';
@@ -28,7 +28,7 @@ function plainName(loss: Loss, fault: Fault): string {
 function lossName(loss: Loss, fault: Fault = 'crash', among: readonly Loss[] = []): string {
   const name = plainName(loss, fault);
   const namesakes = namesakesOf(loss, among, (one) => plainName(one, fault));
-  if (namesakes.length < 2) return name;
+  if (namesakes.length < 2) return isNamedLikeHost(loss, among) ? `${name}, the server process only` : name;
   if (!differsByRoles(loss, namesakes)) return `${name}, such as ${verdict.lost(loss)}`;
   const held = [...new Set(loss.roles)].map((role) =>
     counted(loss.roles.filter((one) => one === role).length, role),

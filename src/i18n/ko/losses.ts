@@ -5,7 +5,7 @@ import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/resu
 import type { LossResult, RestartResult } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import { josa } from '../josa';
-import { differsByRoles, namesakesOf, roundedSeconds as seconds } from '../verdict';
+import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
 import type { LossTexts } from '../verdict';
 import { number } from './format';
 import { few, kinds, sentences, toDo, whyOf } from './rulings';
@@ -29,7 +29,7 @@ function plainName(loss: Loss, fault: Fault): string {
 function lossName(loss: Loss, fault: Fault = 'crash', among: readonly Loss[] = []): string {
   const name = plainName(loss, fault);
   const namesakes = namesakesOf(loss, among, (one) => plainName(one, fault));
-  if (namesakes.length < 2) return name;
+  if (namesakes.length < 2) return isNamedLikeHost(loss, among) ? `${name}(서버 프로세스만)` : name;
   if (!differsByRoles(loss, namesakes)) return `${name}(예: ${verdict.lost(loss)})`;
   const held = [...new Set(loss.roles)].map(
     (role) => `${kinds[role]} ${number(loss.roles.filter((one) => one === role).length)}대`,

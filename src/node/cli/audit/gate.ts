@@ -95,7 +95,7 @@ function gapsInRules(audit: Audit, results: readonly LossResult[]): readonly Gap
   return results
     .filter(({ loss: { ruling }, summary }) => ruling.rule === 'open' && ruling.isUncertain && !summary)
     .map(({ loss }) => ({
-      text: `${yours.lossName(loss)}: only trials can tell; use --runs 5.`,
+      text: `${yours.lossName(loss, 'crash', audit.losses)}: only trials can tell; use --runs 5.`,
       isGrave: true,
     }));
 }
