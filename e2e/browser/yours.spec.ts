@@ -58,6 +58,12 @@ test('the verdict stands still on the stage until one watches the loss, and come
   await press(page, /^Lose zone c/);
   await expect(page.locator('.stage')).toContainText(/zone c\s*is\s*lost/);
 
+  await press(page, 'Watch zone c fail');
+  await expect(node(page, 'cache-4')).toHaveAttribute('data-process', 'dead');
+  await expect(node(page, 'cache-0')).toHaveAttribute('data-process', 'up');
+  await press(page, 'Back to the verdict');
+  await press(page, /^Lose zone c/);
+
   await press(page, 'Watch zone a fail');
   await expect(node(page, 'cache-0')).toHaveAttribute('data-process', 'dead');
   await expect(node(page, 'cache-2')).toHaveAttribute('data-process', 'up');
@@ -133,6 +139,8 @@ test('a partition has clients on both sides, and another timeout can be watched 
   await expect(loss(page, 'Lose cache-1')).toContainText(/With that timeout: Back after [234]\b/);
   await press(page, 'Watch both side by side');
   await expect(page.locator('[data-node="cache-1"][data-process="dead"]')).toHaveCount(2);
+  for (const time of ['15,000', '2,000'])
+    await expect(page.getByText(`cluster-node-timeout ${time} ms`).first()).toBeVisible();
 });
 
 test('nothing in it keeps people out @long', async ({ page }) => {

@@ -84,3 +84,18 @@ test('Back and Forward show each deployment with its own verdict and rows', asyn
   await expect(headline(page)).toContainText('10.5.0.11');
   await expect(page.locator('.yours-losses')).toContainText('10.5.0.11');
 });
+
+test('on a phone the zone is named in full, the way back is in sight, and a new text is read from its top', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await begin(page);
+  await expect(page.locator('.stage')).toContainText(/what if\s*zone\s*europe-w-a\s*is\s*lost/);
+  await press(page, 'Watch that loss');
+  const back = page.getByRole('button', { name: 'Back to the verdict' });
+  await expect(back).toBeInViewport({ ratio: 1 });
+  await page.locator('.panel').evaluate((panel) => panel.scrollTo(0, 100));
+  await expect(back).toBeInViewport({ ratio: 1 });
+  await paste(page, sentinels);
+  await expect(notice(page)).toBeInViewport({ ratio: 1 });
+});

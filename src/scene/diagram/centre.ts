@@ -85,21 +85,47 @@ export const clientIn = (processes: readonly string[], exchange: Exchange | null
 /** The largest circle that leaves the numbers of the slots free, in radii of the ring. */
 const widest = 0.52;
 
-/** A long line is broken in two, and the circle grows for it. */
-export function whatIfCentre({ title, line }: WhatIf, { layout, ...letters }: Drawn): CentreShape {
-  const { type, measure } = letters;
-  const { client, ring } = layout.geometry;
-  const words = line.split(' ');
-  const halves = words
+/** Each way to break the words into this many lines. */
+function breaksOf(words: readonly string[], count: number): readonly (readonly string[])[] {
+  if (count === 1) return [[words.join(' ')]];
+  return words
     .slice(1)
-    .map((_, at) => [words.slice(0, at + 1).join(' '), words.slice(at + 1).join(' ')]);
+    .flatMap((_, at) =>
+      breaksOf(words.slice(at + 1), count - 1).map((rest) => [words.slice(0, at + 1).join(' '), ...rest]),
+    );
+}
+
+/** A long line is broken in two, or in three if a name would be cut. */
+export function whatIfCentre({ title, line }: WhatIf, drawn: Drawn): CentreShape {
+  const { type, measure, layout } = drawn;
   const widthOf = (texts: readonly string[]) =>
     Math.max(...texts.map((text) => measure(text, 'plain', type.facts)));
-  const isShort = widthOf([line]) * 0.85 <= chord(client, type.title);
-  const details = (!isShort && halves.toSorted((a, b) => widthOf(a) - widthOf(b))[0]) || [line];
-  const radius = Math.max(client, Math.min(ring * widest, widthOf(details) * 0.58));
+  const isShort = widthOf([line]) * 0.85 <= chord(layout.geometry.client, type.title);
+  const ways = (isShort ? [1, 2, 3] : [2, 3, 1]).flatMap((count) =>
+    breaksOf(line.split(' '), count).toSorted((a, b) => widthOf(a) - widthOf(b)),
+  );
+  const centres = ways.map((details) => centreWith(title, details, widthOf(details), drawn));
+  const shown = ({ lines }: CentreShape): number =>
+    lines
+      .slice(1)
+      .map(({ text }) => text)
+      .join(' ')
+      .replaceAll('…', '').length;
+  return centres.reduce((best, centre) => (shown(centre) > shown(best) ? centre : best));
+}
+
+/** The circle grows for lines of this width. */
+function centreWith(
+  title: string,
+  details: readonly string[],
+  width: number,
+  { layout, ...letters }: Drawn,
+): CentreShape {
+  const { type } = letters;
+  const { client, ring } = layout.geometry;
+  const radius = Math.max(client, Math.min(ring * widest, width * 0.58));
   const drawn = { ...letters, layout: { ...layout, geometry: { ...layout.geometry, client: radius } } };
-  const gap = type.title * 1.2;
+  const gap = type.title * (details.length > 2 ? 1 : 1.2);
   const top = (-gap * details.length) / 2;
   const below = details.map((text, at) => fitted('detail', text, top + gap * (at + 1), type.facts, drawn));
   const size = Math.min(...below.map((each) => each.size));

@@ -1,5 +1,5 @@
 // A person's own cluster on the stage: standing still under its verdict, or playing one of its runs.
-import { crashOf, partitionsOf, presentOf, unsimulatedIn } from '../../analysis/audit';
+import { applies, crashOf, partitionsOf, presentOf, unsimulatedIn } from '../../analysis/audit';
 import type { Model, Scenario } from '../../analysis/audit';
 import type { Config } from '../../engine';
 import type { Instant } from '../../engine/record';
@@ -146,7 +146,7 @@ export function watch(scenario: Scenario, seed: number, beside?: Scenario): void
 }
 
 /** The row of the loss that the verdict names, and the run that shows it. */
-export function fatalRunOf({
+function fatalRunOf({
   audit,
   rows,
   summaries,
@@ -156,7 +156,16 @@ export function fatalRunOf({
   return row ? { row, seed: resultOf(row, summaries).summary?.outage.seed ?? 1 } : null;
 }
 
-/** That run, from just before its loss. */
+/** The loss that the picture shows: that of the open row, else that of the verdict. */
+export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
+  const { audit, rows, summaries, open } = yours;
+  const [row, fatal] = [rows.losses.find(({ key }) => key === open), fatalRunOf(yours)];
+  if (!audit || !row || (row.loss === fatal?.row.loss && row.fault === 'crash')) return fatal;
+  if (!applies(audit.model, row.loss.ruling)) return null;
+  return { row, seed: resultOf(row, summaries).summary?.typical ?? 1 };
+}
+
+/** The run of the verdict, from just before its loss. */
 export async function fatalOpening(): Promise<Prepared | null> {
   const yours = useYours.getState();
   const run = fatalRunOf(yours);

@@ -7,6 +7,8 @@ import { useWords } from '../../ui/words';
 import { useBranchName } from '../time/compared';
 import { worldName } from '../worlds/world';
 
+const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
+
 export function useWorldName(stores: RunStores): string {
   const words = useWords();
   const texts = words.compare;
@@ -14,6 +16,14 @@ export function useWorldName(stores: RunStores): string {
   const other = useStateOf(beside, (state) => state.run);
   const branch = useBranchName(stores === front ? 'own' : 'other');
   const variant = stores === beside && own && other ? variantBetween(own.config, other.config) : null;
+  // The timeout of a pasted deployment is any number, so each side says its own.
+  const isPasted = own && other && own.config.servers.length > 0 && other.config.servers.length > 0;
+  const timeout = isPasted && timeouts.find((name) => own.config[name] !== other.config[name]);
+  if (timeout)
+    return (
+      branch ??
+      `${timeout} ${(stores === front ? own : other).config[timeout].toLocaleString(words.language)} ms`
+    );
   return branch ?? (variant ? texts.variants[variant] : worldName(words, stores === front ? own : other));
 }
 

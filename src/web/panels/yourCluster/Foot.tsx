@@ -1,7 +1,7 @@
 // What stays in sight below the rows: the way from the verdict to its run and back, and the report.
 import type { Audit } from '../../../analysis/audit';
 import { useStore } from '../../store';
-import { fatalRunOf, scenarioOf, showVerdict, watch } from '../../store/yoursStage';
+import { scenarioOf, showVerdict, shownRunOf, watch } from '../../store/yoursStage';
 import { useYours } from '../../store/yoursState';
 import { useAttempts } from '../../ui/Failed';
 import { useWords } from '../../ui/words';
@@ -14,10 +14,10 @@ export function Foot({ audit, withReport }: { readonly audit: Audit; readonly wi
   const isJudged = useStore(({ verdict }) => verdict !== null);
   const yours = useYours();
   const { isPreparing, hasNames } = yours;
-  const { row, seed = 1 } = fatalRunOf(yours) ?? {};
+  const { row, seed = 1 } = shownRunOf(yours) ?? {};
   const play = () => row && watch(scenarioOf(audit.model, row), seed);
   return (
-    <div className="yours-foot yours-buttons">
+    <div className="yours-foot yours-buttons" data-judged={isJudged}>
       {(row || !isJudged) && (
         <button type="button" className="primary" onClick={isJudged ? play : showVerdict}>
           {row && isJudged ? texts.watchLoss(row.loss) : texts.back}
