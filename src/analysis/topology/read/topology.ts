@@ -27,7 +27,15 @@ import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
 import type { Finding, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
 import { failedConnections, symptomsOf } from './symptoms';
-import type { IgnoredFact, NoTopology, Server, Topology, UnreadLine, UnreadReason } from '../topology';
+import type {
+  IgnoredFact,
+  NoTopology,
+  Sentinel,
+  Server,
+  Topology,
+  UnreadLine,
+  UnreadReason,
+} from '../topology';
 import { chooseGroup, promotedIn } from './watched';
 import type { Group } from './watched';
 import { withReadOnly, withReportedRole } from './watchedReplica';
@@ -81,13 +89,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const partition = partitionIn(witnesses);
   const members = {
     servers: withReadOnly(partition ? withMovedPods(witnesses) : servers, master, group),
-    sentinels: sentinels.map((one, i) => {
-      const pod = sentinelPods[i];
-      const isDown = one.isDown || pod?.state === 'stopped';
-      return pod
-        ? { ...one, ip: one.ip || pod.ip, host: pod.node, zone: one.zone ?? pod.zone ?? null, isDown }
-        : one;
-    }),
+    sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
     watched: group.watched && { ...group.watched, master },
   };
   const known = {
@@ -112,6 +114,12 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   return { ...known, symptoms: [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat() };
+}
+
+function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
+  if (!pod) return one;
+  const isDown = one.isDown || pod.state === 'stopped';
+  return { ...one, ip: one.ip || pod.ip, host: pod.node, zone: one.zone ?? pod.zone ?? null, isDown };
 }
 
 function clusterStateIn(infos: readonly Info[]): Topology['clusterState'] {
