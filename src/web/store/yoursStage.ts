@@ -115,7 +115,14 @@ export function showVerdict(): void {
   useYours.setState({ isPreparing: false });
   const present = presentOf(model);
   const timeline = model.stopped.map((id) => ({ at: 0 as Instant, action: { type: 'kill', id } as const }));
-  standStill({ config: present.config, seed: 1, timeline, from: 0, preset: null });
+  standStill({
+    config: present.config,
+    seed: 1,
+    timeline,
+    setUp: timeline.map(({ at }) => at),
+    from: 0,
+    preset: null,
+  });
   if (present.lines.every((line) => line.startsWith('run '))) return;
   openingOf(present, 1).then(
     (opening) => mine === asked && useStore.getState().verdict && standStill(opening),
