@@ -137,3 +137,13 @@ test('the age of a link is that of the text, or a comment says that it is not', 
   expect(transcriptOf(linkDown(4000))).not.toContain('not from the text');
   expect(transcriptOf(linkDown(5))).toContain('not from the text');
 });
+
+test.each([linkDown(4000), nodes('master,fail')])('the details of links hold in a quiet run (%#)', (text) => {
+  const judges = claimJudges.filter(({ deployments }) => deployments.includes('cluster'));
+  const objections = new Set<string>();
+  for (const screen of screensOf(runOf(printScenario(scenarioOf(modelIn(text))))))
+    for (const one of judges.flatMap((judge) => [...judge.statements(screen)]))
+      if (one.kind.startsWith('knows:') && one.check())
+        objections.add(`${screen.look.at} ${one.text(en)}: ${one.check()}`);
+  expect([...objections]).toEqual([]);
+});

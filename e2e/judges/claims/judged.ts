@@ -7,6 +7,7 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { isAtRest } from '../../../src/scene/story/chapters/ahead';
 import { checkClaims } from '../checkClaims';
+import { tapOf } from '../randomRun';
 import type { RandomRun } from '../randomRun';
 import type { Screen } from '../screens';
 import { aheadJudge, comingOn } from './ahead';
@@ -19,9 +20,8 @@ export function runOf(transcript: string): RandomRun {
   if (isMistake(finished)) throw new Error(finished.message);
   const { config, seed, timeline: planned, end } = finished.triple;
   const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
-  const simulation = create(config, seed, {
-    listener: { note: (note) => notes.push(note), withContext: true },
-  });
+  const note = (one: Note): void => void notes.push(one);
+  const simulation = create(config, seed, { listener: { note, withContext: true } });
   function step(until: number): boolean {
     const next = planned[timeline.length];
     const stop = Math.min(until, next?.at ?? end) as Instant;
@@ -31,7 +31,7 @@ export function runOf(transcript: string): RandomRun {
     simulation.act(next.action);
     return timeline.push(next) > 0;
   }
-  return { simulation, notes, timeline, step };
+  return { simulation, notes, timeline, step, tap: tapOf(simulation, note) };
 }
 
 export function judged(...lines: string[]) {
