@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { create } from '../engine';
 import { isConfigError, parseConfig } from '../engine/config';
 import type { Config } from '../engine/config';
-import { modelOf } from '../analysis/audit';
+import { assumedSettingsOf, modelOf } from '../analysis/audit';
 import type { Model } from '../analysis/audit';
 import { sampleNamed } from '../analysis/audit/testdata/private';
 import { readTopology } from '../analysis/topology';
@@ -126,4 +126,15 @@ test('a pasted deployment keeps an empty save, and what each server has set for 
   const commands = compose.match(/command: \[.*/g) ?? [];
   expect(commands.map((line) => line.includes('"--cluster-replica-no-failover", "yes"'))).toEqual(barred);
   expect(new Set(barred).size).toBe(2);
+});
+
+test('a setting that is neither from the text nor from an answer is marked as a guess', () => {
+  const { topology } = sampleNamed('03-dead-replica.txt').model;
+  const composed = (answers = {}): string => {
+    const model = modelOf(topology, answers) as Model;
+    return composeOf(model.config, assumedSettingsOf(model)).compose;
+  };
+  const marked = /# A guess.*: cluster-node-timeout\n +"--cluster-node-timeout"/;
+  expect(composed()).toMatch(marked);
+  expect(composed({ 'cluster-node-timeout': '5000' })).not.toMatch(marked);
 });

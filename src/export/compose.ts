@@ -14,7 +14,8 @@ export interface Home {
   readonly steps: readonly string[];
 }
 
-export function composeOf(config: Config): Home {
+/** `assumed` names the settings that a pasted text did not show. */
+export function composeOf(config: Config, assumed: readonly string[] = []): Home {
   const steps = stepsOf(config);
   const servers = serversOf(config);
   const sentinels = sentinelsOf(config);
@@ -29,8 +30,20 @@ export function composeOf(config: Config): Home {
     ...(steps.length > 0 ? [builder(nameBeside(servers), steps)] : []),
     network,
   ];
-  return { compose: parts.join('\n'), files: {}, steps };
+  return { compose: withGuessesMarked(parts.join('\n'), assumed), files: {}, steps };
 }
+
+/** Puts a comment above each line that sets one of them. */
+const withGuessesMarked = (compose: string, assumed: readonly string[]): string =>
+  compose.replaceAll(/^( +).*$/gm, (line, indent: string) => {
+    const isSet = (name: string): boolean =>
+      line.includes(`"--${name}"`) ||
+      (name === 'quorum'
+        ? /sentinel monitor/i.test(line)
+        : /sentinel set/i.test(line) && line.includes(` ${name} `));
+    const names = assumed.filter(isSet).join(', ');
+    return names ? `${indent}# A guess, not from the pasted text: ${names}\n${line}` : line;
+  });
 
 const head = `# A world of Hashslot as real servers.
 # Start: docker compose up      End, and delete all data: docker compose down -v

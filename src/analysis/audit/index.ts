@@ -11,7 +11,7 @@ export { layoutOf } from './layout';
 export type { Layout } from './layout';
 export { chosenLoss, domainsOf, lossesOf } from './losses';
 export type { Loss, LossCase, Role } from './losses';
-export { modelOf } from './model';
+export { assumedSettingsOf, modelOf } from './model';
 export type { Deployment, Model, NoModel } from './model';
 export {
   crashOf,

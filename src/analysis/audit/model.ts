@@ -146,3 +146,14 @@ function assumeLoad({ servers }: Topology, gaps: Assumptions): Pick<Model, 'rate
     restartMs: assume('restart-ms', 10_000, 100, 600_000),
   };
 }
+
+const settingsBehind: Partial<Record<Assumption['key'], readonly string[]>> = {
+  persistence: ['save'],
+  'no-failover': ['cluster-replica-no-failover', 'replica-priority'],
+};
+
+/** The names of the settings, among other keys, whose values are neither from a text nor from an answer. */
+export const assumedSettingsOf = ({ assumptions }: Model): readonly string[] =>
+  assumptions
+    .filter(({ value, isAnswered }) => value !== '' && !isAnswered)
+    .flatMap(({ key }) => settingsBehind[key] ?? key);

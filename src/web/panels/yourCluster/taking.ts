@@ -1,5 +1,5 @@
 // Saves a cluster as a report, a compose.yaml or a transcript, with or without its names. Boundary: export/ writes the texts.
-import { crashOf, presentOf } from '../../../analysis/audit';
+import { assumedSettingsOf, crashOf, presentOf } from '../../../analysis/audit';
 import { composeOf } from '../../../export/compose';
 import { factsOf } from '../../../export/facts';
 import { reportOf } from '../../../export/report';
@@ -29,8 +29,10 @@ function toTake(hasNames = useYours.getState().hasNames): Judged {
   return hasNames ? { audit, rows, summaries } : withoutNames({ audit, rows, summaries }, question);
 }
 
-export const saveCompose = (): void =>
-  save('compose.yaml', 'application/yaml', composeOf(toTake().audit.model.config).compose);
+export function saveCompose(): void {
+  const { model } = toTake().audit;
+  save('compose.yaml', 'application/yaml', composeOf(model.config, assumedSettingsOf(model)).compose);
+}
 
 /** Ready for `hashslot run`: the loss of the verdict or of the first row, else the present state. */
 export function saveTranscript(): void {
