@@ -75,12 +75,8 @@ for (const [start, kind] of [
     await page.goto('about:blank');
     await page.goto(link);
     await expect(node(page, 'n1')).toBeVisible();
-    // The dialog shows the instant at which it was opened, and the run may still be on its way to that of the link.
-    await expect(async () => {
-      await page.keyboard.press('Escape');
-      await button(page, 'Share').click();
-      await expect(page.getByRole('dialog')).toContainText(`Hash ${hash}`, { timeout: 5000 });
-    }).toPass({ timeout: 25_000 });
+    await button(page, 'Share').click();
+    await expect(page.getByRole('dialog')).toContainText(`Hash ${hash}`);
   });
 
 test('with the box ticked, link and picture have the names', async ({ page }) => {

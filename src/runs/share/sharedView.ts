@@ -10,13 +10,15 @@ export interface SharedView {
   readonly selection: string | null;
   /** The open panels, by name. */
   readonly panels: readonly string[];
+  /** Instants (µs) of the actions that only bring about a pasted state. Nobody did them. */
+  readonly setUp?: readonly number[];
 }
 
 const MOST_PANELS = 20;
 
 export function readView(input: unknown): SharedView {
   const fields = (typeof input === 'object' && input !== null ? input : {}) as Record<string, unknown>;
-  const { playing, speed, director, selection, panels } = fields;
+  const { playing, speed, director, selection, panels, setUp } = fields;
   const isSpeed = typeof speed === 'number' && speed >= MIN_SPEED && speed <= MAX_SPEED;
   return {
     playing: playing === true,
@@ -28,7 +30,14 @@ export function readView(input: unknown): SharedView {
         ? selection
         : null,
     panels: Array.isArray(panels) ? panels.filter(isPanel).slice(0, MOST_PANELS) : [],
+    ...(Array.isArray(setUp) && { setUp: setUp.filter(isInstant) }),
   };
 }
+
+const isInstant = (at: unknown): at is number => Number.isSafeInteger(at);
+
+/** The part of a view that names the set-up of a run, each instant once. */
+export const setUpIn = (setUp?: readonly number[]): Pick<SharedView, 'setUp'> =>
+  setUp ? { setUp: [...new Set(setUp)] } : {};
 
 const isPanel = (name: unknown): name is string => typeof name === 'string' && /^[a-zA-Z]{1,20}$/.test(name);

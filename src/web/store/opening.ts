@@ -49,8 +49,21 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
       receive(front, message, first?.opening.preset ?? null, first?.opening.setUp);
     else if (message.run === second?.run)
       receive(beside, message, second.opening.preset, second.opening.setUp);
+    const isThere = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
+    if (message.run !== first?.run || !(isThere || message.type === 'panic')) return;
+    arrivals.run = first.run;
+    for (const resolve of arrivals.waiting.splice(0)) resolve();
   });
 }
+
+/** The last run that has reached its first instant, and who waits for the next one. */
+const arrivals = { run: 0, waiting: [] as (() => void)[] };
+
+/** Resolves when the run on the page has reached the instant at which it was opened. */
+export const arrival = (): Promise<void> =>
+  !session.front || session.front.run === arrivals.run
+    ? Promise.resolve()
+    : new Promise((resolve) => void arrivals.waiting.push(resolve));
 
 /** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
 export function open(opening: Opening): ConfigError | null {

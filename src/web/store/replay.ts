@@ -24,14 +24,14 @@ type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 type Reply<T> = Extract<FromWorker, { type: T }>;
 
 /** Opens the run, paused at an instant. Whatever ran on that engine before is closed. */
-async function openAt(engine: Remote, { config, seed, timeline }: SharedRun, from: number) {
+async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRun, from: number) {
   const stores = createRunStores(useStore.getState().settings);
   const waiting: { type: string; resolve(message: FromWorker): void; reject(error: Error): void }[] = [];
   const held = { failure: null as Error | null, isOpen: true };
   engine.listen((message) => {
     if (!held.isOpen) return;
     if (message.type === 'panic') held.failure = new Error(message.error);
-    else receive(stores, message, null);
+    else receive(stores, message, null, view.setUp);
     if (held.failure) for (const asked of waiting.splice(0)) asked.reject(held.failure);
     if (waiting[0]?.type === message.type) waiting.shift()?.resolve(message);
   });

@@ -18,6 +18,8 @@ export interface Opening {
   readonly preset: string | null;
   /** Instants of the actions that only bring about a pasted state. Nobody did them. */
   readonly setUp?: readonly number[];
+  /** Only in a world that still lacks some of its damage: what was asked of it, and waits for the whole world. */
+  readonly postponed?: Message[];
   /** All branches of a run that goes on. They replace `timeline`. */
   readonly branches?: Kept;
   /** The step of a lesson that the run shows. */
@@ -55,8 +57,24 @@ export const session: { pump: Pump | null; runs: number; front: Opened | null; b
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 
-export function send(message: Unnumbered<ToWorker>, to = session.front): void {
+export type Message = Unnumbered<ToWorker>;
+
+/** These neither move time nor change a world. */
+const passive: ReadonlySet<Message['type']> = new Set([
+  'open',
+  'close',
+  'speed',
+  'director',
+  'hash',
+  'look',
+] as const);
+
+export function send(message: Message, to = session.front): void {
   if (message.type !== 'seek') seeking.hurry();
+  if (to?.opening.postponed && !passive.has(message.type)) {
+    to.opening.postponed.push(message);
+    if (message.type !== 'pause') return;
+  }
   if (to) session.pump?.send({ ...message, run: to.run });
 }
 

@@ -9,8 +9,8 @@ import { describeMistake, isMistake, parseTranscript } from '../../runs/transcri
 import { printScenario } from '../../runs/transcript/scenario';
 import { carryOutScript } from '../../worker/background';
 import * as controls from './controls';
-import { session } from './session';
-import type { Opening } from './session';
+import { send, session } from './session';
+import type { Message, Opening } from './session';
 import type { StageVerdict } from './state';
 import { frames, useStore } from './stores';
 import { keepAddress, yoursEntries } from './yoursKept';
@@ -107,14 +107,18 @@ function standStill(opening: Opening): void {
   if (!controls.open(opening)) useStore.setState({ verdict: stageVerdictOf(useYours.getState()) });
 }
 
-/** The dead are shown at once. Other damage follows when it has been carried out. */
+/** The run that is being prepared for watching. It never fails. */
+let watching = Promise.resolve();
+
+/** The dead are shown at once. Other damage follows when it has been carried out, and until then the world does not move. */
 export function showVerdict(): void {
   const model = useYours.getState().audit?.model;
   if (!model) return;
-  const mine = ++asked;
+  asked++;
   useYours.setState({ isPreparing: false });
   const present = presentOf(model);
   const timeline = model.stopped.map((id) => ({ at: 0 as Instant, action: { type: 'kill', id } as const }));
+  const postponed: Message[] | null = present.lines.every((line) => line.startsWith('run ')) ? null : [];
   standStill({
     config: present.config,
     seed: 1,
@@ -122,12 +126,17 @@ export function showVerdict(): void {
     setUp: timeline.map(({ at }) => at),
     from: 0,
     preset: null,
+    ...(postponed && { postponed }),
   });
-  if (present.lines.every((line) => line.startsWith('run '))) return;
-  openingOf(present, 1).then(
-    (opening) => mine === asked && useStore.getState().verdict && standStill(opening),
-    fail,
-  );
+  if (postponed) completeDamage(present, postponed).catch(fail);
+}
+
+async function completeDamage(present: Scenario, postponed: readonly Message[]): Promise<void> {
+  const opening = await openingOf(present, 1);
+  await watching;
+  if (session.front?.opening.postponed !== postponed) return;
+  standStill(opening);
+  for (const message of postponed) send(message);
 }
 
 /** What is left to wait for after the last action changes nothing in the timeline. */
@@ -149,7 +158,7 @@ export function watch(scenario: Scenario, seed: number, beside?: Scenario): void
     markAsOurs(first, true);
     if (runs === session.runs) controls.openAt({ playing: true, speed: 1, director: true }, first, other);
   };
-  play().catch(fail);
+  watching = play().catch(fail);
 }
 
 /** The row of the loss that the verdict names, and the run that shows it. */

@@ -1,6 +1,7 @@
 // The link from under the verdict on a pasted cluster. Servers that stand still look calm, so it plays the loss that stops them.
 import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
+import { setUpIn } from '../../../runs/share/sharedView';
 import { startEngine } from '../../../worker/start';
 import { replayWithoutNames } from '../../store/replay';
 import { later, sayMissing } from '../../store';
@@ -22,7 +23,7 @@ async function linkedRun(
   const opening = await (await later(() => import('../../store/yoursStage'), sayMissing)).fatalOpening();
   const view = { ...present.view, selection: null, panels: ['yours'] };
   if (!opening) return { run: { ...present, view }, hasLoss: false };
-  const { config, seed, timeline, from } = opening;
+  const { config, seed, timeline, from, setUp } = opening;
   const run = {
     ...present,
     config,
@@ -30,7 +31,7 @@ async function linkedRun(
     timeline,
     at: from,
     hash: null,
-    view: { ...view, playing: true, director: true },
+    view: { ...view, ...setUpIn(setUp), playing: true, director: true },
   };
   if (isNamed) return { run, hasLoss: true };
   const engine = await startEngine();

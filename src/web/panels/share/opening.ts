@@ -9,6 +9,7 @@ import { isRefusal, limits } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { RULES, isSameRun } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
+import { setUpIn } from '../../../runs/share/sharedView';
 import { hashNamedIn } from '../../../runs/share/storedHash';
 import { beside, controls, frames, later, sayMissing, useStore } from '../../store';
 import type { Instant } from '../../../engine';
@@ -128,10 +129,12 @@ function startOf(run: SharedRun) {
   return { opening: openingOf(run), beside: other, playing: false, speed, director };
 }
 
-const openingOf = ({ config, seed, timeline, at }: SharedRun): Opening => ({
+const openingOf = ({ config, seed, timeline, at, view }: SharedRun): Opening => ({
   config,
   seed,
   timeline,
+  // Older links do not name their set-up. What happens to listed servers before any time has passed is part of it.
+  ...setUpIn(view.setUp ?? (config.servers.length > 0 && timeline[0]?.at === 0 ? [0] : undefined)),
   from: at,
   preset: presetOf(config, timeline),
 });

@@ -7,6 +7,7 @@ import { FILE_ENDING, printFile } from '../../../runs/share/file';
 import { presetNamed } from '../../../runs/share/presets';
 import { RULES } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
+import { setUpIn } from '../../../runs/share/sharedView';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, useStore } from '../../store';
 import type { RunRecord } from '../../store';
@@ -26,16 +27,19 @@ export async function currentRun(): Promise<SharedRun | null> {
   const { speed, director, selection, settings } = useStore.getState();
   const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
   const view = { playing: isPlaying(), speed, director, selection, panels };
-  const shared = ({ hash, triple: { config, seed, timeline, end: at } }: RunRecord): SharedRun => ({
+  const shared = (
+    { hash, triple: { config, seed, timeline, end: at } }: RunRecord,
+    { state }: typeof front,
+  ): SharedRun => ({
     rules: RULES,
     config,
     seed,
     timeline,
     at,
     hash,
-    view,
+    view: { ...view, ...setUpIn(state.getState().run?.setUp) },
   });
-  return { ...shared(record), ...(other && { beside: shared(other) }) };
+  return { ...shared(record, front), ...(other && { beside: shared(other, beside) }) };
 }
 
 /** Null when the run is too large for a link. */

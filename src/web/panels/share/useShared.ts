@@ -27,7 +27,10 @@ export function useShared(isNamed: boolean): Sharing {
   const [failure, fail] = useState<Error | null>(null);
   const isOwn = whole !== null && hasNames(whole.run);
   useEffect(() => {
-    currentRun().then((run) => setWhole(run && onPage(run)), fail);
+    controls
+      .arrival()
+      .then(currentRun)
+      .then((run) => setWhole(run && onPage(run)), fail);
   }, []);
   useEffect(() => {
     if (!isOwn) return;
