@@ -75,6 +75,16 @@ async function neverSyncN4(real: Deployment): Promise<void> {
   await shows(real, NODES, / connected/, 6);
 }
 
+/** The same under sentinels, and without its data. */
+async function emptyN2(real: Deployment): Promise<void> {
+  const server = real.named('n2');
+  await kill(server);
+  rmSync(join(server.folder, 'dump.rdb'), { force: true });
+  appendFileSync(join(server.folder, 'redis.conf'), 'masterauth wrong\n');
+  await start(server);
+  await shows(real, 's1 SENTINEL replicas mymaster', /"slave"\n[^]*"role-reported"[^]*"-1000"/);
+}
+
 const cluster = (more = 'replicas=1'): string =>
   `cluster masters=3 cluster-node-timeout=2000 save=no ${more}`;
 const sentinel = (more: string): string =>
@@ -116,6 +126,7 @@ export const verdictCases: readonly VerdictCase[] = [
   { name: 'the source of an open slot', ...six, damage: openSlot, paste: ['n2 CLUSTER NODES'], lose: ['n1'], ...down('openSlot') },
   { name: 'a master whose replica has never synced', ...neverSynced, world: cluster(), ...down('noReplica') },
   { name: 'the same without a limit on the age of data', ...neverSynced, world: cluster('cluster-replica-validity-factor=0'), ...back },
+  { name: 'sentinels promote a replica that has never synced', world: sentinel('replicas=1'), damage: emptyN2, paste: GROUP, lose: ['n1'], ...back, rule: 'emptyHeir' },
   { name: 'a master whose replica has priority 0', world: sentinel('replicas=1 replica-priority=0'), paste: GROUP, lose: ['n1'], ...down('noReplica') },
   {
     name: 'a master, when half of the sentinels are dead', world: sentinel('sentinels=4'), paste: GROUP,

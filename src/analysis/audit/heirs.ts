@@ -1,7 +1,10 @@
-// A failover does not ask whether a replica can take writes, so it may promote one that refuses them.
+// A failover does not ask whether a replica can take writes, so it may promote one that refuses them, or that is empty.
 // Source: SPEC E2, and sentinelSelectSlave of 7.0.15. Boundary: judge.ts says which replicas may be promoted.
+import type { Config } from '../../engine/config';
+import type { PlacedServer } from '../../engine/servers';
 import type { Refusal } from '../topology';
 import type { Health } from './health';
+import { canTakeOver, directiveOf } from './layout';
 
 /** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
 export interface Refusing {
@@ -33,4 +36,17 @@ export function judgeHeirs(
     heirs: alike.flatMap(({ unfit }) => unfit.flatMap((one) => (one.cause === cause ? one.name : []))),
     ...(!isSure && { isChance: true }),
   };
+}
+
+/**
+ * Sentinels read the -1 of a replica that has never synced as a link that has just broken, so they do not pass it over.
+ * It wins by a lower priority, or for want of another: at the same priority, the larger offset wins.
+ */
+export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Config): readonly string[] {
+  if (config.deployment !== 'sentinel') return [];
+  const rankOf = (one: PlacedServer): number => Number(directiveOf(one, config, 'replica-priority') ?? 100);
+  const best = Math.min(...replicas.filter((one) => canTakeOver(one, config)).map(rankOf));
+  return replicas
+    .filter((one) => one.unlinked === 'never' && rankOf(one) > 0 && rankOf(one) < best)
+    .map(({ name }) => name);
 }

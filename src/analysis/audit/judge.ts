@@ -1,7 +1,7 @@
 // What the rules of Redis decide about a loss. What they leave open is measured in trials.
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17. Boundary: no runs.
 import type { PlacedServer } from '../../engine/servers';
-import { judgeHeirs } from './heirs';
+import { emptyHeirsAmong, judgeHeirs } from './heirs';
 import type { Refusing } from './heirs';
 import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
@@ -39,6 +39,8 @@ export type Ruling =
       /** Its replicas that still run, and what bars each. */
       readonly barred: readonly { readonly name: string; readonly why: Barrier }[];
     }
+  /** Sentinels promote one of `heirs`, which have never synced. Service returns, without the data. */
+  | { readonly rule: 'emptyHeir'; readonly masters: Names; readonly heirs: Names }
   /** These shards are left with fewer than `need` replicas, so they refuse writes (min-replicas-to-write). */
   | { readonly rule: 'minReplicas'; readonly masters: Names; readonly need: number }
   /** Flagged `noaddr`: never marked as failed, so never replaced. */
@@ -57,7 +59,7 @@ export type Ruling =
 /** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. */
 export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced';
 
-/** Some keys cannot be written until a person acts. */
+/** Some keys cannot be written until a person acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
 
 /** The loss of these processes, beside those that are dead already. Without any, how it is now. */
@@ -148,6 +150,8 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   if (have < need && (who !== 'none' || gone.some((master) => left(master).some(isHeir))))
     return { rule: 'noMajority', voters: who, masters, have, need };
   if (overdue) return { rule: 'overdue', masters, ms: overdue.ms };
+  const heirs = emptyHeirsAmong(gone.flatMap(left), config);
+  if (heirs.length > 0) return { rule: 'emptyHeir', masters, heirs };
   const ending = gone.filter((master) => !left(master).some(isHeir));
   if (ending.length > 0) {
     const all = who !== 'masters' || config['cluster-require-full-coverage'];

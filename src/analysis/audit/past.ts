@@ -25,13 +25,16 @@ export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlink
   return { ...(unlinked !== undefined && { unlinked }), ...(isFull && { full }) };
 }
 
-function unlinkedFor({ name, linkDownSeconds }: Server, known: Known): PlacedServer['unlinked'] {
+function unlinkedFor({ name, master, linkDownSeconds }: Server, known: Known): PlacedServer['unlinked'] {
   const { deployment, health } = known;
   const limit = oldestSeconds(name, known);
   const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
-  if (!isBarred && !(health.unsynced.includes(name) && limit < Infinity)) return undefined;
-  // Sentinels read the -1 of such a replica as a link that has just broken.
-  if (health.neverSynced.includes(name) && deployment !== 'sentinel') return 'never';
+  const isBehind = health.unsynced.includes(name);
+  const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
+  if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';
+  if (!isBarred && !(isBehind && limit < Infinity)) return undefined;
+  // Sentinels would promote such a replica, so one that they have passed over needs an age.
+  if (health.neverSynced.includes(name) && !(isBarred && deployment === 'sentinel')) return 'never';
   const printed = Math.floor(linkDownSeconds ?? -1);
   const invented = Math.max(LONG_AGO_SECONDS, limit < Infinity ? 2 * limit : 0);
   return Math.min(MOST_SECONDS, printed > limit ? printed : invented);

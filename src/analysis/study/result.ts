@@ -52,6 +52,7 @@ export function lastsUntilHealed({ config }: Model, { outage: { median } }: Summ
 
 export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): End {
   if (!applies(model, ruling)) return 'unknown';
+  if (ruling.rule === 'emptyHeir') return 'lost';
   if (stops(ruling) || summary?.stuck || inside?.stuck) return 'down';
   if (fault === 'partition' && summary && lastsUntilHealed(model, summary)) return 'down';
   return ruling.rule === 'served' && !summary?.outage.worst && !summary?.lost.worst ? 'fine' : 'back';
@@ -76,6 +77,7 @@ export function extentOf(
 ): 'all' | 'slots' | 'writes' | 'someWrites' | 'someKeys' {
   switch (ruling.rule) {
     case 'noMajority':
+    case 'emptyHeir':
     case 'overdue':
     case 'unreached':
       return 'all';

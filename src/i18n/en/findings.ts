@@ -249,7 +249,7 @@ export const findings: FindingTexts = {
         masters.length > 0
           ? `${names(masters)} ${has(masters)} no other replica that can take over.`
           : 'Fewer replicas can take over when a master fails.',
-      rule: 'A replica that has never finished a copy, or has been without its master for too long, is not promoted.',
+      rule: 'A replica that has been without its master for too long is not promoted. Nor is one that has never finished a copy, except by sentinels: they promote it even if it is empty.',
       todo: `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, or client-output-buffer-limit breaks off each copy.`,
     }),
     managed: ({ service }) => ({

@@ -71,6 +71,8 @@ export function because(audit: Audit, ruling: Ruling): string {
       return sentences(noMajority(audit, ruling), abstaining(audit));
     case 'noReplica':
       return noReplica(ruling);
+    case 'emptyHeir':
+      return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')} in sync, and the ${ruling.masters.length === 1 ? 'shard' : 'shards'} of ${they(ruling.masters, 'is', 'are')} left with ${ruling.need === 1 ? 'none' : 'fewer'}.`;
     case 'overdue':
@@ -120,6 +122,8 @@ export function toDo(audit: Audit, ruling: Ruling): string {
       return ruling.barred.length > 0
         ? 'Start the lost servers again, or promote a replica by hand. It may lack recent writes.'
         : 'Start the lost servers again. Only what they saved to disk is left.';
+    case 'emptyHeir':
+      return `Set replica-priority 0 on ${few(ruling.heirs)} until the first sync has ended, and check masterauth and the network. After such a failover, copy the old master’s files before you start it again.`;
     case 'minReplicas':
       return 'Bring the replicas back, add one, or lower min-replicas-to-write.';
     case 'overdue':

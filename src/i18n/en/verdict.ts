@@ -45,6 +45,8 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
       line: `The rules allow a recovery, but ${runs} some keys could still not be written at the end.`,
     };
   }
+  if (ruling.rule === 'emptyHeir')
+    return { title: `${when}, all data can be lost`, line: whyOf(audit, loss) };
   const [what, isMany, state] = stopped(audit, ruling);
   const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
@@ -70,6 +72,11 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 }
 
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+  if (ruling.rule === 'emptyHeir')
+    return {
+      title: `${they(ruling.masters, 'is', 'are')} down, and the failover can lose all data`,
+      line: because(audit, ruling),
+    };
   const [what, isMany, state] = stopped(audit, ruling);
   const verb = restsOnGuess(audit) ? `${isMany ? 'seem' : 'seems'} to be` : isMany ? 'are' : 'is';
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;

@@ -73,6 +73,8 @@ export function because(audit: Audit, ruling: Ruling): string {
       return sentences(noMajority(audit, ruling), abstaining(audit));
     case 'noReplica':
       return noReplica(ruling);
+    case 'emptyHeir':
+      return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
       return `min-replicas-to-write 설정상 동기화된 레플리카 ${ruling.need}대가 필요한데 ${few(ruling.masters)}의 샤드에는 ${ruling.need === 1 ? '없습니다' : '부족합니다'}.`;
     case 'overdue':
@@ -122,6 +124,8 @@ export function toDo(audit: Audit, ruling: Ruling): string {
       return ruling.barred.length > 0
         ? '종료된 서버를 다시 시작하거나 레플리카를 직접 승격하세요. 레플리카에는 최근 쓰기가 없을 수 있습니다.'
         : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
+    case 'emptyHeir':
+      return `첫 동기화가 끝날 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크를 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
     case 'minReplicas':
       return '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
     case 'overdue':

@@ -46,6 +46,8 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
       line: `규칙상 복구가 가능하지만 ${runs} 끝까지 일부 키에 쓸 수 없었습니다.`,
     };
   }
+  if (ruling.rule === 'emptyHeir')
+    return { title: `${when} 데이터가 모두 유실될 수 있습니다`, line: whyOf(audit, loss) };
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
   return {
     title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
@@ -65,6 +67,11 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 }
 
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+  if (ruling.rule === 'emptyHeir')
+    return {
+      title: `${few(ruling.masters)}에 장애가 났고, 페일오버로 데이터가 모두 유실될 수 있습니다`,
+      line: because(audit, ruling),
+    };
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: `지금 ${stopped(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,

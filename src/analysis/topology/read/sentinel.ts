@@ -75,7 +75,9 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
   const link = status === undefined ? null : status === 'ok' ? 'up' : 'down';
   const priority = fields.get('slave-priority') ?? fields.get('replica-priority');
   const settings: Settings = priority === undefined ? {} : { 'replica-priority': priority };
-  const linkDownMs = link === 'down' ? toCount(fields.get('master-link-down-time')) : null;
+  const downTime = fields.get('master-link-down-time');
+  // -1000 is the -1 of a replica whose link has never been up.
+  const linkDownMs = link !== 'down' ? null : downTime === '-1000' ? -1000 : toCount(downTime);
   const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
   const found: Finding[] = [
     { type: 'source', source: 'SENTINEL replicas' },

@@ -37,7 +37,9 @@ function barred(facts: Facts, test: (replica: PlacedServer) => boolean) {
     shards.filter(({ heirs }) => heirs.some(test) && !heirs.some((one) => canTakeOver(one, model.config))),
   );
   const decides = (ruling: Ruling): boolean =>
-    ruling.rule === 'noReplica' && ruling.barred.some(({ name }) => replicas.includes(name));
+    ruling.rule === 'emptyHeir'
+      ? ruling.heirs.some((name) => replicas.includes(name))
+      : ruling.rule === 'noReplica' && ruling.barred.some(({ name }) => replicas.includes(name));
   const isRisk = masters.length > 0 || places.some(({ ruling }) => decides(ruling));
   return { replicas, masters, severity: isRisk ? 'risk' : 'hint' } as const;
 }
@@ -45,7 +47,11 @@ function barred(facts: Facts, test: (replica: PlacedServer) => boolean) {
 /** The model bars a replica that is not in sync, too, but no setting would help that one. */
 export const noFailover: Rule = (facts) => {
   const { model, isCluster } = facts;
-  const found = barred(facts, (one) => !canTakeOver(one, model.config) && !model.unsynced.includes(one.name));
+  const found = barred(
+    facts,
+    (one) =>
+      !canTakeOver(one, model.config) && !model.unsynced.includes(one.name) && one.unlinked !== 'never',
+  );
   if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
   const mend = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
   return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend }];

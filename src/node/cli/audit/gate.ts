@@ -71,7 +71,7 @@ export function gateOf(
 function failuresIn(audit: Audit, results: readonly LossResult[]): readonly string[] {
   if (isTroubledNow(audit.verdict)) return [yours.verdict(audit).title];
   return results
-    .filter((result) => endOf(audit.model, result) === 'down')
+    .filter((result) => ['down', 'lost'].includes(endOf(audit.model, result)))
     .map(({ loss, summary }) =>
       stops(loss.ruling)
         ? yours.ifLost(audit, loss)

@@ -56,7 +56,9 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
 
 function verdictIn(audit: Audit, results: readonly LossResult[]) {
   const { model, now, losses } = audit;
-  const fatal = new Map(results.filter((one) => endOf(model, one) === 'down').map((one) => [one.loss, one]));
+  const fatal = new Map(
+    results.filter((one) => ['down', 'lost'].includes(endOf(model, one))).map((one) => [one.loss, one]),
+  );
   const verdict = verdictOf(model, now, losses, (loss) => fatal.has(loss));
   const summary = verdict.type === 'fatal' ? fatal.get(verdict.loss)?.summary : null;
   const { title, line } = yours.verdict(audit, verdict, summary);

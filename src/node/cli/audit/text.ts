@@ -56,7 +56,7 @@ function lossLines({ losses }: Report): Lines {
   return [
     ...losses.flatMap(({ end, title, text, reason }) => [
       `${yours.endings[end].padEnd(width)}${title}: ${text}`,
-      ...(end === 'down' ? [' '.repeat(width) + reason] : []),
+      ...(end === 'down' || end === 'lost' ? [' '.repeat(width) + reason] : []),
     ]),
     ...(runs > 0
       ? [`Times are from ${runs} simulated ${runs === 1 ? 'crash' : 'crashes'} each. ${yours.splitVotes}`]
