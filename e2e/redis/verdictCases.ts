@@ -85,6 +85,20 @@ async function emptyN2(real: Deployment): Promise<void> {
   await shows(real, 's1 SENTINEL replicas mymaster', /"slave"\n[^]*"role-reported"[^]*"-1000"/);
 }
 
+/** It restarts without the command CONFIG. */
+async function hideConfigOnN2(real: Deployment): Promise<void> {
+  const server = real.named('n2');
+  await kill(server);
+  appendFileSync(join(server.folder, 'redis.conf'), 'rename-command CONFIG ""\n');
+  await start(server);
+  await shows(real, 'n2 INFO replication', /master_link_status:up/);
+  await shows(
+    real,
+    's1 SENTINEL replicas mymaster',
+    /"flags"\s+\d+\) "slave"[^]*"master-link-status"\s+\d+\) "ok"/,
+  );
+}
+
 const cluster = (more = 'replicas=1'): string =>
   `cluster masters=3 cluster-node-timeout=2000 save=no ${more}`;
 const sentinel = (more: string): string =>
@@ -131,6 +145,10 @@ export const verdictCases: readonly VerdictCase[] = [
   {
     name: 'a master, when half of the sentinels are dead', world: sentinel('sentinels=4'), paste: GROUP,
     damage: dead(['s3', 's4'], 's1 SENTINEL sentinels mymaster', /s_down/), lose: ['n1'], ...down('noMajority'),
+  },
+  {
+    name: 'a master whose replica has no CONFIG', world: sentinel('replicas=1'), paste: [...GROUP, 'n2 redis.conf'],
+    damage: hideConfigOnN2, lose: ['n1'], ...down('refusing'),
   },
   { name: 'a master, from SENTINEL masters alone', world: sentinel('sentinels=3'), paste: GROUP.slice(0, 1), lose: ['n1'], ...back },
   { name: 'a master and a sentinel with quorum 3, from sentinel.conf', world: sentinel('quorum=3'), paste: ['s1 sentinel.conf'], lose: ['n1', 's2'], ...down('noMajority') },

@@ -56,6 +56,8 @@ export type AssumptionKey =
   | 'unlisted'
   /** What is missing or damaged in the text changes nothing. The value is the kind of symptom that shows the gap, or `damaged`. */
   | 'complete'
+  /** The value lists settings that the model does not use, and that can stop service or a failover. They do not. */
+  | 'harmless'
   /** nodes.conf is as the cluster is now. A replica that moves to another master does not save it at once. */
   | 'saved'
   /** No slot is being moved, other than those in the text. */

@@ -57,6 +57,7 @@ export function auditOf(model: Model): Audit {
   const losses = stops(now) ? [] : lossesOf(layout);
   const usual = fatalIn(layout);
   const decides = ({ key, alternatives, isAnswered, isGuess }: Assumption): boolean => {
+    if (key === 'harmless') return true;
     if (isAnswered || alternatives.length === 0) return isGuess && !isAnswered;
     return alternatives.some((value) => {
       const other = modelOf(model.topology, { ...model.answers, [key]: value });

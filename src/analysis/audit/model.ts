@@ -13,7 +13,7 @@ import { pastOf } from './past';
 import { placesOf } from './placement';
 import { RULES_OF } from './scope';
 import { settingsOf } from './settings';
-import { assumeComplete, orphanIn } from './symptoms';
+import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
 
 /** All that the rules need. */
 export interface Deployment extends Health {
@@ -64,6 +64,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   if (replica !== undefined) return { why: 'missingMaster', replica };
   const gaps = collectAssumptions(answers);
   assumeComplete(topology, gaps);
+  assumeHarmless(topology, gaps);
   const members = membersOf(topology, gaps);
   const { deployment } = members;
   const health = healthOf(topology, members, gaps);

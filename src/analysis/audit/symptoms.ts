@@ -4,8 +4,11 @@ import type { Symptom, Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 
-/** down: a server says that it does not serve · doubt: something is wrong, but maybe not with these keys · gap: text is missing. */
-type Weight = 'down' | 'doubt' | 'gap';
+/**
+ * down: a server says that it does not serve · doubt: something is wrong, but maybe not with these keys · gap: text is missing ·
+ * assumed: it may do harm, and is assumed not to · remark: it changes no verdict.
+ */
+type Weight = 'down' | 'doubt' | 'gap' | 'assumed' | 'remark';
 
 const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   clusterDown: 'down',
@@ -27,6 +30,12 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   otherMaster: 'doubt',
   sameMaster: 'doubt',
   loneSentinels: 'doubt',
+  noEndpoint: 'down',
+  blockedCommand: 'doubt',
+  badSetting: 'doubt',
+  riskySetting: 'assumed',
+  blockedFix: 'remark',
+  loadingReplica: 'remark',
   count: 'gap',
   sameReplica: 'gap',
   missingMaster: 'gap',
@@ -48,6 +57,15 @@ export function usableSentinels({ symptoms }: Topology): number | null {
 
 export const hasNoGoodReplica = ({ symptoms, deployment }: Topology): boolean =>
   deployment === 'sentinel' && symptoms.some(({ kind }) => kind === 'noGoodReplica');
+
+/** The signs of one kind of symptom, with commas between them. */
+export const signsOf = ({ symptoms }: Topology, wanted: Symptom['kind']): string =>
+  symptoms.flatMap(({ kind, sign }) => (kind === wanted ? sign : [])).join(', ');
+
+export function assumeHarmless(topology: Topology, gaps: Assumptions): void {
+  const value = signsOf(topology, 'riskySetting');
+  if (value !== '') gaps.assume({ key: 'harmless', value });
+}
 
 /** A line that is missing or damaged may be a whole server. The value says what shows the gap. */
 export function assumeComplete(topology: Topology, gaps: Assumptions): void {

@@ -163,7 +163,8 @@ export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
  * noReplicas: fewer good replicas than min-replicas-to-write · loop: it copies its own replica ·
  * watchedReplica: the sentinels give it to clients as the master, and it is a replica · paused: as by CLIENT PAUSE ·
  * handover: a FAILOVER command waits for a replica · maxClients: no room for more connections ·
- * login: a replica that would not let in the clients of its master.
+ * login: a replica that would not let in the clients of its master ·
+ * noPromotion: a replica that refuses the commands with which sentinels promote it.
  */
 export type Refusal =
   | 'outOfMemory'
@@ -176,6 +177,7 @@ export type Refusal =
   | 'paused'
   | 'handover'
   | 'maxClients'
+  | 'noPromotion'
   | 'login';
 
 /** A sign of trouble, or of missing text, that the servers and sentinels of a topology do not show. */
@@ -201,6 +203,12 @@ export interface Symptom {
     | 'sameReplica'
     | 'promoted'
     | 'loneSentinels'
+    | 'noEndpoint'
+    | 'blockedCommand'
+    | 'badSetting'
+    | 'riskySetting'
+    | 'blockedFix'
+    | 'loadingReplica'
     | 'count'
     | 'missingMaster'
     | 'missingSelf';

@@ -59,7 +59,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].state[servers.length === 1 ? 0 : 1]}`,
-    cost: `${areMasters ? 'Writes' : 'After a failover, writes'} ${refusals[cause].error ? `are refused there with ${refusals[cause].error}` : 'hang there'}.`,
+    cost:
+      cause === 'noPromotion'
+        ? 'If the master is lost, it may stay down until a person acts.'
+        : `${areMasters ? 'Writes' : 'After a failover, writes'} ${refusals[cause].error ? `are refused there with ${refusals[cause].error}` : 'hang there'}.`,
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),

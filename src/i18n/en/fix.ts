@@ -1,6 +1,7 @@
 // English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/analysis/audit/fix/fix.ts.
 import type { Domain, Fix, Missing } from '../../analysis/audit/fix';
+import { signsOf } from '../../analysis/audit/symptoms';
 import type { FixTexts } from '../findings';
 import { count, list, number } from './format';
 
@@ -17,6 +18,10 @@ const caveat = ({ config }: Fix['after']): string =>
   config.servers.every(({ host, zone }) => host && zone)
     ? ''
     : ' Some hosts or zones are unknown, so this is no all-clear.';
+
+const blocked = (signs: string): string =>
+  signs &&
+  ` The script needs commands that are renamed or forbidden (${signs}). Run it as a user that has them, or send them by hand under their new names.`;
 
 const unlisted = ({ assumptions }: Fix['after']): string =>
   assumptions.some(({ key, isAnswered }) => (key === 'replicas' || key === 'sentinels') && !isAnswered)
@@ -73,7 +78,7 @@ export const fix: FixTexts = {
       blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
       openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',
       managed: `${after.topology.managed ?? 'The provider'} places and replaces these servers. Change them in its console.`,
-    })[outcome],
+    })[outcome] + (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
   step: (step) => {
     switch (step.type) {
       case 'failover':

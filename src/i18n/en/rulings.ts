@@ -53,6 +53,8 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
   const { state, error } = refusals[cause];
   const why = `${they(heirs ?? masters, ...state)}${error ? ` (${error})` : ''}.`;
   if (!heirs) return why;
+  if (cause === 'noPromotion')
+    return `The sentinels ${isChance ? 'may choose' : 'choose'} a replica that cannot replace ${few(masters)}: ${why}`;
   return `A replica that refuses writes ${isChance ? 'may be the one to replace' : 'replaces'} ${few(masters)}: ${why}`;
 }
 

@@ -1,5 +1,6 @@
 // English: why a server refuses writes, and the signs of trouble that a model does not explain.
 import type { Refusal, Symptom } from '../../analysis/topology';
+import { badSetting, blockedCommand, loadingReplica, noEndpoint } from './hazards';
 
 interface RefusalTexts {
   /** Follows the names of one server, or of several. */
@@ -77,6 +78,15 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     rule: 'Settings are not replicated, and clients log in to the new master as they did to the old one.',
     todo: 'Give all servers the same requirepass and protected-mode. Clients with an ACL user of their own may not be affected.',
   },
+  noPromotion: {
+    state: [
+      'refuses the commands that would promote it, because of rename-command or an ACL',
+      'refuse the commands that would promote them, because of rename-command or an ACL',
+    ],
+    error: 'EXECABORT',
+    rule: 'Sentinels send SLAVEOF, CONFIG REWRITE and CLIENT KILL in one MULTI. If one is refused, none runs, and they may choose the same replica again.',
+    todo: 'Allow these commands on every server. Or tell each sentinel their new names with sentinel rename-command, or a user that may run them with sentinel auth-user. If that is done already, paste sentinel.conf and ACL LIST.',
+  },
   loop: {
     state: [
       'copies its own replica, so there is no master',
@@ -106,6 +116,21 @@ export const effects: Partial<
   noGoodReplica: {
     ...noFailover,
     rule: 'Sentinels promote only a replica that answers, has recent data, and whose priority is not 0.',
+  },
+  blockedCommand: {
+    title: 'A blocked command may stop a failover, replication or clients',
+    cost: 'If a master is lost, it may stay down until a person acts.',
+    rule: 'Sentinels need PING, INFO, SLAVEOF, CONFIG, CLIENT, EXEC and their hello channel; replicas need PSYNC and REPLCONF; cluster clients need CLUSTER.',
+  },
+  loadingReplica: {
+    title: 'A replica may never have synced',
+    cost: 'A replica that has never synced does not replace its master.',
+    rule: 'A replica with offset 0 is called loading. That is usual only in the first seconds of a cluster.',
+  },
+  badSetting: {
+    title: 'A setting may keep others from reaching a server',
+    cost: 'Requests may fail, now or after a failover.',
+    rule: 'This setting is not simulated. The other results leave it out.',
   },
   fullMemory: {
     title: 'A server may refuse writes',
@@ -215,6 +240,16 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `The sentinels also watch ${name}, which is down`,
         `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
       ];
+    case 'loadingReplica':
+      return loadingReplica(name);
+    case 'noEndpoint':
+      return noEndpoint;
+    case 'blockedCommand':
+    case 'blockedFix':
+      return blockedCommand(sign, name);
+    case 'badSetting':
+    case 'riskySetting':
+      return badSetting(sign, name);
     case 'container':
       return container(name);
     case 'fullMemory':

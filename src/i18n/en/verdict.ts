@@ -129,6 +129,8 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
         line: because(audit, verdict.ruling),
       };
     case 'reportedDown':
+      if (verdict.symptom.kind === 'noEndpoint')
+        return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
       if (verdict.symptom.kind === 'promoted')
         return {
           title: symptomText(verdict.symptom)[0],

@@ -84,6 +84,8 @@ function assumption(one: Assumption): string {
       if (value === 'unowned')
         return '마스터 1대 분량의 슬롯이 없지만 서버 목록은 온전하다고 봅니다. 목록이 잘리지 않았는지 확인하세요.';
       return `${value === 'count' ? 'CLUSTER INFO의 노드 수가 목록과 다릅니다' : value === 'damaged' ? '손상된 줄이 있습니다' : 'CLUSTER NODES 출력에 빠진 줄이 있습니다'}. 빠진 내용은 결과에 영향을 주지 않습니다.`;
+    case 'harmless':
+      return `서비스나 페일오버를 막을 수 있지만 시뮬레이션하지 않는 항목(${value})은 문제가 없다고 봅니다.`;
     case 'saved':
       return 'nodes.conf가 저장된 뒤로 역할이나 마스터가 바뀐 서버는 없습니다.';
     case 'open-slots':

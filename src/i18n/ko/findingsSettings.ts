@@ -55,7 +55,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].title}`,
-    cost: `${areMasters ? '' : '승격되고 나면 '}쓰기가 ${refusals[cause].error ? `${refusals[cause].error} 오류로 거부됩니다` : '응답 없이 대기합니다'}.`,
+    cost:
+      cause === 'noPromotion'
+        ? '마스터에 장애가 나면 운영자가 조치할 때까지 서비스가 중단될 수 있습니다.'
+        : `${areMasters ? '' : '승격되고 나면 '}쓰기가 ${refusals[cause].error ? `${refusals[cause].error} 오류로 거부됩니다` : '응답 없이 대기합니다'}.`,
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),

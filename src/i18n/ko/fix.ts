@@ -1,6 +1,7 @@
 // Korean: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/analysis/audit/fix/fix.ts.
 import type { Domain, Fix, Missing } from '../../analysis/audit/fix';
+import { signsOf } from '../../analysis/audit/symptoms';
 import type { FixTexts } from '../findings';
 import { josa } from '../josa';
 import { list, number } from './format';
@@ -20,6 +21,10 @@ const caveat = ({ config }: Fix['after']): string =>
   config.servers.every(({ host, zone }) => host && zone)
     ? ''
     : ' 호스트나 존을 알 수 없는 서버가 있어 안전하다고 단정할 수는 없습니다.';
+
+const blocked = (signs: string): string =>
+  signs &&
+  ` 스크립트에 필요한 명령이 차단되거나 이름이 바뀌었습니다(${signs}). 권한이 있는 사용자로 실행하거나 바뀐 이름으로 직접 실행하세요.`;
 
 const unlisted = ({ assumptions }: Fix['after']): string =>
   assumptions.some(({ key, isAnswered }) => (key === 'replicas' || key === 'sentinels') && !isAnswered)
@@ -71,7 +76,7 @@ export const fix: FixTexts = {
       blocked: '필요한 명령을 아직 안전하게 실행할 수 없습니다. 서버를 먼저 준비한 뒤 다시 붙여 넣으세요.',
       openSlot: '이동 중인 슬롯이 있습니다. 이동을 끝낸 뒤 다시 붙여 넣으세요.',
       managed: `서버 배치와 교체는 ${after.topology.managed ?? '관리형'} 서비스가 담당합니다. 해당 콘솔에서 변경하세요.`,
-    })[outcome],
+    })[outcome] + (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
   step: (step) => {
     switch (step.type) {
       case 'failover':

@@ -53,7 +53,9 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
   const { state, error } = refusals[cause];
   return sentences(
     heirs !== undefined &&
-      `${few(masters)} 대신 쓰기를 받지 못하는 레플리카가 ${isChance ? '승격될 수 있습니다' : '승격됩니다'}.`,
+      (cause === 'noPromotion'
+        ? `센티널이 ${few(masters)} 대신 승격할 수 없는 레플리카를 ${isChance ? '고를 수 있습니다' : '고릅니다'}.`
+        : `${few(masters)} 대신 쓰기를 받지 못하는 레플리카가 ${isChance ? '승격될 수 있습니다' : '승격됩니다'}.`),
     `${josa(few(heirs ?? masters), '이/가')} ${state}${error ? `(${error})` : ''}.`,
   );
 }

@@ -1,5 +1,6 @@
 // Korean: why a server refuses writes, and the signs of trouble that a model does not explain.
 import type { Refusal, Symptom } from '../../analysis/topology';
+import { badSetting, blockedCommand, loadingReplica, noEndpoint } from './hazards';
 
 interface RefusalTexts {
   /** Follows the names as the subject. */
@@ -83,6 +84,13 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     rule: '설정은 복제되지 않으며, 클라이언트는 새 마스터에도 이전과 같은 방법으로 인증합니다.',
     todo: '모든 서버의 requirepass, protected-mode 값을 같게 맞추세요. 별도의 ACL 사용자로 접속하는 클라이언트는 영향이 없을 수 있습니다.',
   },
+  noPromotion: {
+    state: 'rename-command 또는 ACL 때문에 승격 명령을 거부합니다',
+    title: '승격 명령 차단(rename-command, ACL)',
+    error: 'EXECABORT',
+    rule: '센티널은 SLAVEOF, CONFIG REWRITE, CLIENT KILL 명령을 하나의 MULTI로 보냅니다. 하나라도 거부되면 모두 취소되며, 다음에도 같은 레플리카를 고를 수 있습니다.',
+    todo: '모든 서버에서 이 명령을 허용하세요. 또는 센티널마다 sentinel rename-command로 바뀐 이름을, sentinel auth-user로 권한이 있는 사용자를 지정하세요. 이미 설정했다면 sentinel.conf와 ACL LIST 출력을 붙여 넣으세요.',
+  },
   loop: {
     state: '자신의 레플리카를 복제하고 있어 마스터가 없습니다',
     title: '순환 복제로 마스터 없음',
@@ -111,6 +119,21 @@ export const effects: Partial<
   noGoodReplica: {
     ...noFailover,
     rule: '센티널은 응답이 있고 데이터가 오래되지 않았으며 우선순위가 0이 아닌 레플리카만 승격합니다.',
+  },
+  blockedCommand: {
+    title: '차단된 명령 때문에 페일오버, 복제 또는 클라이언트 요청이 실패할 수 있습니다',
+    cost: '마스터에 장애가 나면 운영자가 조치할 때까지 서비스가 중단될 수 있습니다.',
+    rule: '센티널에는 PING, INFO, SLAVEOF, CONFIG, CLIENT, EXEC 명령과 hello 채널이, 레플리카에는 PSYNC, REPLCONF 명령이, 클러스터 클라이언트에는 CLUSTER 명령이 필요합니다.',
+  },
+  loadingReplica: {
+    title: '레플리카가 한 번도 동기화되지 않았을 수 있습니다',
+    cost: '한 번도 동기화되지 않은 레플리카는 승격되지 않습니다.',
+    rule: '오프셋이 0인 레플리카는 loading으로 표시됩니다. 클러스터를 만든 직후에만 정상입니다.',
+  },
+  badSetting: {
+    title: '설정 때문에 서버에 접속하지 못할 수 있습니다',
+    cost: '지금 또는 페일오버 후에 요청이 실패할 수 있습니다.',
+    rule: '이 설정은 시뮬레이션하지 않으므로 다른 결과에는 반영되지 않았습니다.',
   },
   fullMemory: {
     title: '서버가 쓰기를 거부할 수 있습니다',
@@ -213,6 +236,16 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `센티널이 감시하는 다른 마스터(${name}) 장애`,
         `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
       ];
+    case 'loadingReplica':
+      return loadingReplica(name);
+    case 'noEndpoint':
+      return noEndpoint;
+    case 'blockedCommand':
+    case 'blockedFix':
+      return blockedCommand(sign, name);
+    case 'badSetting':
+    case 'riskySetting':
+      return badSetting(sign, name);
     case 'container':
       return container(name);
     case 'fullMemory':

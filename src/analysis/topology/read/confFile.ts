@@ -16,6 +16,13 @@ import { ownerIn } from './title';
 /** `port` and `dir` may be of any program. One of the first directives has to be Redis's own. */
 const FIRST_DIRECTIVES = 30;
 
+/** As secrets.ts leaves it. A sentence may begin with this word, too. */
+const isUser = ({ name, args }: Omit<Directive, 'line'>): boolean =>
+  name === 'user' && args.length > 1 && args.includes('***');
+
+/** Each line adds to the earlier ones, and stays a line of the value. */
+const lists: ReadonlySet<string> = new Set(['user', 'rename-command', 'loadmodule']);
+
 function directiveIn({ number: line, text }: Line): Directive | null {
   const [, word = '', rest = ''] = /^([a-zA-Z][\w.-]{0,80}) +([^\s:=].*)$/.exec(text) ?? [];
   const name = word.toLowerCase();
@@ -23,7 +30,8 @@ function directiveIn({ number: line, text }: Line): Directive | null {
   const values = (rest.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((one) => one.replace(/^(["'])(.*)\1$/, '$2'));
   const comment = values.findIndex((value, i) => i > 0 && value.startsWith('#'));
   const args = comment < 0 ? values : values.slice(0, comment);
-  const fits = name === 'sentinel' ? isSentinelOption(args) : args.length === 1 || hasSeveralValues(name);
+  const hasSeveral = hasSeveralValues(name) || isUser({ name, args });
+  const fits = name === 'sentinel' ? isSentinelOption(args) : args.length === 1 || hasSeveral;
   return fits ? { line, name, args } : null;
 }
 
@@ -37,6 +45,8 @@ function withoutValue({ number: line, text }: Line, next: Line | undefined): Dir
 
 const isTelling = ({ name, args }: Directive): boolean =>
   name === 'sentinel' ||
+  name === 'rename-command' ||
+  isUser({ name, args }) ||
   (name === 'save' && /^(?:$|\d+ \d)/.test(args.join(' '))) ||
   isRelevantParameter(name);
 const firstWord = (text = ''): string => /^[# ]*(\S*)/.exec(text)?.[1] ?? '';
@@ -83,6 +93,10 @@ function ofServer(directives: readonly Directive[]): readonly Finding[] {
     const name = usualName(directive.name);
     const value = directive.args.join(' ');
     const earlier = settings.get(name);
+    if (lists.has(name)) {
+      settings.set(name, earlier === undefined ? value : `${earlier}\n${value}`);
+      continue;
+    }
     const isAdded = name === 'save' || name === 'client-output-buffer-limit';
     if (earlier !== undefined && earlier !== value && !hasSeveralValues(name))
       found.push({ type: 'unread', line: directive.line, why: 'twice' });

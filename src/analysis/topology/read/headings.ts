@@ -55,6 +55,7 @@ export function withHeadings(findings: readonly Finding[]): readonly Finding[] {
       return [{ type: 'source', source: 'CONFIG GET' }];
     if (finding.type === 'settings')
       return [{ ...finding, owner: ownerOf(/conf/i), isFile: finding.isFile && !isReply }];
+    if (finding.type === 'unknownCommand') return [{ ...finding, owner: heading.owner }];
     if (finding.type === 'info') {
       // A second server's INFO follows without a title of its own.
       if (hasRole && finding.info.fields.has('role')) heading = none;

@@ -22,7 +22,7 @@ export function readReplies(lines: readonly Line[], prompt: string): readonly Fi
       readRole(words, at, prompt) ?? readMasterAddress(words, at, prompt) ?? readOne(words, at, isConfig);
     if (!taken && !word.isGap && word.source !== loose) {
       loose = word.source;
-      found.push(looseLine(loose));
+      found.push(looseLine(loose), ...unknownCommandIn(loose));
     }
     for (const finding of taken?.found ?? []) found.push(finding);
     at = taken?.next ?? at + 1;
@@ -34,6 +34,11 @@ function looseLine({ number: line, text }: Line): Finding {
   if (isErrorReply(text)) return { type: 'unread', line, why: 'error' };
   const why = damageIn(text) ?? (isProse(text) || ownerIn(text) ? null : 'unknown');
   return why ? { type: 'unread', line, why } : { type: 'heading', text };
+}
+
+function unknownCommandIn({ number: line, text }: Line): readonly Finding[] {
+  const command = /\bERR unknown command ['`"](\w{1,20})['`"]/.exec(text.slice(0, 500))?.[1]?.toLowerCase();
+  return command ? [{ type: 'unknownCommand', line, command, owner: null }] : [];
 }
 
 function readOne(words: readonly Word[], at: number, isConfig: boolean): Taken | null {

@@ -1,5 +1,6 @@
 // Takes passwords out of the lines before anything reads them, since what is read may be shown and shared.
 // Boundary: by the name of the setting or option in front. A password that stands alone cannot be known.
+import { publicRules } from './acl';
 import { cleanLines } from './lines';
 import type { Line } from './lines';
 import { mayBeParameter } from './replyNames';
@@ -29,8 +30,16 @@ const inline: readonly (readonly [secret: RegExp, shown: string])[] = [
     /((?:^(?=\S+ \S+(?: \S+)?$|acl)|> |-cli (?:.{0,200}? )?(?<! -[hn] ))(?:auth|acl setuser|hello \d auth) ).+/i,
     `$1${HIDDEN}`,
   ],
-  [/^((?:\d{1,6}\) )?["']?user) \S+ (?:.{0,200} )?(?:on\b|off\b|[>#~+]).*/, `$1 ${HIDDEN}`],
 ];
+
+const userLine = /^(?:\d{1,6}\) )?["']?user (\S+) ((?:.{0,200} )?(?:on\b|off\b|[>#~+]).*)/;
+
+/** A line of a file or of ACL LIST keeps only the rules that decide a failover. What selectors allow is not worked out. */
+const hideUser = (text: string): string =>
+  text.replace(userLine, (_, name: string, rules: string) => {
+    const kept = / \(/.test(rules) ? ['on', '+@all'] : publicRules(rules.replace(/["'],?$/, ''));
+    return ['user', ...(name === 'default' ? [name] : []), HIDDEN, ...kept].join(' ');
+  });
 
 /** Where an empty value has no line, the next name follows at once, with its own value beside or below it. */
 function isNextSetting(text: string, below: string): boolean {
@@ -47,7 +56,10 @@ export function hideSecrets(lines: readonly Line[]): readonly Line[] {
     isValue = !isSecret && text.length < 100 && hint.test(text) && nameAlone.test(text);
     if (isSecret) return { number, text: `${/^\d{1,6}\) /.exec(text)?.[0] ?? ''}"${HIDDEN}"` };
     if (!hint.test(text)) return line;
-    return { number, text: inline.reduce((shown, [secret, by]) => shown.replace(secret, by), text) };
+    return {
+      number,
+      text: inline.reduce((shown, [secret, by]) => shown.replace(secret, by), hideUser(text)),
+    };
   });
 }
 

@@ -31,7 +31,11 @@ export function readSentinelConf(directives: readonly Directive[]): readonly Fin
     else ignored.push({ type: 'ignored', fact: { what: 'setting', name: option } });
   }
   const watched = [...groups].flatMap(([name, group]) => findingsOf(name, group, own));
-  return [{ type: 'source', source: 'sentinel.conf' }, ...watched, ...ignored];
+  const options = directives.map(({ line, name, args }) =>
+    name === 'sentinel' ? { line, name: args[0] ?? '', args: args.slice(1) } : { line, name, args },
+  );
+  const file = { type: 'sentinelFile', directives: options } as const;
+  return [{ type: 'source', source: 'sentinel.conf' }, ...watched, ...ignored, file];
 }
 
 function placeIn({ args: [host = '', port] }: Directive): Place | null {

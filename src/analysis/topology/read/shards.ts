@@ -29,7 +29,8 @@ export function readShard(words: readonly Word[], at: number): Taken | null {
     const slots = hasSlots ? (node === owner ? (ranges ?? []) : []) : null;
     // A replica with offset 0 is called loading, also if its master has never written anything.
     const link = owner?.offset === 0 && owner.state === 'ok' ? null : node.link;
-    return { type: 'server', seen: { ...node, master, slots, link } };
+    const mayBeLoading = link !== node.link && master !== null;
+    return { type: 'server', seen: { ...node, master, slots, link, ...(mayBeLoading && { mayBeLoading }) } };
   });
   if (!ranges) found.push({ type: 'unread', line, why: 'slots' });
   return { next, found: [{ type: 'source', source: 'CLUSTER SHARDS' }, { type: 'cluster' }, ...found] };

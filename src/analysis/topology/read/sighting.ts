@@ -30,6 +30,8 @@ export interface Sighting {
   readonly heardAtMs?: number;
   /** Only in SENTINEL replicas, while the link is down. */
   readonly linkDownMs?: number;
+  /** Only in CLUSTER SHARDS: a replica is called loading, and its master has written nothing yet. */
+  readonly mayBeLoading?: true;
   readonly migrating: readonly SeenOpenSlot[];
   readonly importing: readonly SeenOpenSlot[];
   readonly offset: number | null;
@@ -123,6 +125,15 @@ export type Finding =
       readonly owner: Owner | null;
       readonly settings: Settings;
       readonly isFile: boolean;
+    }
+  /** Each is named by its option, without the word `sentinel`. */
+  | { readonly type: 'sentinelFile'; readonly directives: readonly Directive[] }
+  /** An error reply. The command is in lower case. */
+  | {
+      readonly type: 'unknownCommand';
+      readonly line: number;
+      readonly command: string;
+      readonly owner: Owner | null;
     }
   | { readonly type: 'pod'; readonly line: number; readonly pod: Pod }
   | { readonly type: 'kubeNode'; readonly node: KubeNode }

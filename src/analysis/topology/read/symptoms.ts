@@ -34,6 +34,7 @@ export const symptomsOf = (known: Known, evidence: Evidence): readonly Symptom[]
     unanswered(known, evidence),
     inPods(known, evidence),
     otherMasters(known, evidence.found),
+    loadingReplicas(known, evidence.found),
     loggedTrouble(evidence.lines),
     missingLines(known, evidence.found),
   ].flatMap((symptoms) => symptoms.slice(0, MOST_SYMPTOMS));
@@ -91,6 +92,7 @@ const errorCodes = {
   handover: 'master_failover_state',
   maxClients: 'ERR max number of clients reached',
   login: 'NOAUTH',
+  noPromotion: 'EXECABORT',
 } as const;
 
 /** Refusals of servers that no text names, and refusals that may come. A replica does not evict. */
@@ -158,6 +160,15 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
       sign: '',
       name: pod.name,
     }));
+}
+
+/** One stands for all. Its own INFO, or its master's, settles it. */
+function loadingReplicas({ servers }: Known, found: readonly Finding[]): readonly Symptom[] {
+  const unknown = new Map(servers.flatMap(({ id, name, link }) => (link === null ? [[id, name]] : [])));
+  const seen = allOf(found, 'server').find((one) => one.seen.mayBeLoading && unknown.has(one.seen.id))?.seen;
+  return seen
+    ? [{ kind: 'loadingReplica', line: seen.line, sign: '', name: unknown.get(seen.id) ?? '' }]
+    : [];
 }
 
 function otherMasters({ ignored }: Known, found: readonly Finding[]): readonly Symptom[] {

@@ -5,6 +5,7 @@ import { directoryOf } from './directory';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
 import { secondDeploymentIn } from './foreign';
+import { withHazards } from './hazards';
 import { unprovenMasters, withOneAddress } from './identity';
 import { onNodes } from './kubeNodes';
 import { cleanLines, MOST_LINES } from './lines';
@@ -113,7 +114,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
-  return { ...known, symptoms: [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat() };
+  const symptoms = [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat();
+  return withHazards({ ...known, symptoms }, { ...evidence, infos: facts.infos });
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {

@@ -103,6 +103,9 @@ export const twoMasters: Rule = (facts) => {
 
 /** No other finding says what these do, so they are listed whatever the verdict is. */
 const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
+  'blockedCommand',
+  'badSetting',
+  'loadingReplica',
   'error',
   'noQuorum',
   'noGoodReplica',
@@ -118,7 +121,12 @@ export const symptom: Rule = ({ verdict, model }) => {
     .map((one, i) =>
       i === 0 && verdict.type === 'reportedDown'
         ? { type: 'reportedDown', severity: 'down', symptom: one, mend: [] }
-        : { type: 'unexplained', severity: 'risk', symptom: one, mend: [] },
+        : {
+            type: 'unexplained',
+            severity: one.kind === 'loadingReplica' ? 'hint' : 'risk',
+            symptom: one,
+            mend: [],
+          },
     );
 };
 
@@ -133,6 +141,7 @@ const causes = [
   'noReplicas',
   'maxClients',
   'login',
+  'noPromotion',
 ] as const;
 
 /** Full memory has a rule of its own, and so have too few replicas where the model shows that. */

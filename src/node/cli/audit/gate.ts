@@ -82,10 +82,12 @@ function failuresIn(audit: Audit, results: readonly LossResult[]): readonly stri
 /** Trouble that the model does not have, and guesses that only more text can replace. */
 function gapsInEvidence(audit: Audit): readonly Gap[] {
   const guesses = audit.deciding.filter(({ isGuess, alternatives }) => isGuess && alternatives.length === 0);
-  return [
+  const grave = [
     ...(audit.verdict.type === 'unexplained' ? [yours.verdict(audit).line] : []),
     ...guesses.map((one) => `${yours.assumption(one)} That is a guess.`),
   ].map((text) => ({ text, isGrave: true }));
+  const settings = audit.deciding.filter(({ key }) => key === 'harmless');
+  return [...grave, ...settings.map((one) => ({ text: yours.assumption(one), isGrave: false }))];
 }
 
 function gapsInRules(audit: Audit, results: readonly LossResult[]): readonly Gap[] {
