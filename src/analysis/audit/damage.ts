@@ -111,6 +111,12 @@ function cutsOf(model: Model): readonly string[] {
       model.isUnreached ? cut(sentinels, all) : [],
     ),
     ...explained(
+      'A cut stands in for a replica that refuses the commands of the sentinels.',
+      model.refusing.flatMap(({ name, cause }) =>
+        cause === 'noPromotion' ? cut([name], [name, ...sentinels]) : [],
+      ),
+    ),
+    ...explained(
       'A cut stands in for TILT mode, or for not knowing the other sentinels.',
       isolatedIn(model).flatMap((name) => cut([name], sentinels)),
     ),
