@@ -65,6 +65,7 @@ test.each<readonly [string, readonly string[], string]>([
   ['the sentinels do not use the other user', [conf(RESTRICTED, ADMIN), sentinelConf()], 'noPromotion'],
   ['they use it', [conf(RESTRICTED, ADMIN, 'masteruser watcher'), sentinelConf('sentinel auth-user shop watcher')], 'calm'],
   ['the hello channel is forbidden', [conf('user default on nopass ~* resetchannels +@all')], 'unexplained: user -&__sentinel__:hello'],
+  ['the replica without CONFIG is never chosen', [watchedReplica('10.0.0.3', '10.0.0.1'), on('10.0.0.3', NO_CONFIG, 'replica-priority 0'), on('10.0.0.2', 'rename-command INFO ""')], 'unexplained: rename-command INFO'],
   ['PSYNC is removed', [conf('rename-command PSYNC ""')], 'unexplained: rename-command PSYNC'],
   ['a replica listens on loopback', [on('10.0.0.2', 'bind 127.0.0.1 -::1')], 'unexplained: bind'],
   ['it has fewer databases', [on('10.0.0.1', 'databases 32'), on('10.0.0.2', 'databases 16')], 'assumed: databases'],

@@ -157,7 +157,7 @@ export function emptiedByRestart(model: Model, layout: Layout): Names {
 const isReplaceable = (ruling: Ruling): boolean =>
   ruling.rule === 'open' ||
   ruling.rule === 'minReplicas' ||
-  ('heirs' in ruling && ruling.cause !== 'noPromotion');
+  ('heirs' in ruling && !('cause' in ruling && ruling.cause === 'noPromotion'));
 
 /**
  * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands

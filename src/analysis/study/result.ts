@@ -91,7 +91,8 @@ export function extentOf(
     case 'minReplicas':
     case 'refusing': {
       const isAll = ruling.masters.length === layout.serving.size;
-      if (ruling.rule === 'refusing' && ruling.cause === 'loading') return isAll ? 'all' : 'someKeys';
+      if (ruling.rule === 'refusing' && ['loading', 'noPromotion'].includes(ruling.cause))
+        return isAll ? 'all' : 'someKeys';
       return isAll ? 'writes' : 'someWrites';
     }
     case 'open':

@@ -203,12 +203,7 @@ export interface Symptom {
     | 'sameReplica'
     | 'promoted'
     | 'loneSentinels'
-    | 'noEndpoint'
-    | 'blockedCommand'
-    | 'badSetting'
-    | 'riskySetting'
-    | 'blockedFix'
-    | 'loadingReplica'
+    | Hazard
     | 'count'
     | 'missingMaster'
     | 'missingSelf';
@@ -219,6 +214,22 @@ export interface Symptom {
   /** The address, pod, watched master or replica that it is about; or ''. */
   readonly name: string;
 }
+
+/**
+ * noEndpoint: clients are sent to `?` · blockedCommand, blockedFix: rename-command or an ACL takes a command that other processes
+ * need, or that the fix does · badSetting: it contradicts the other texts · riskySetting: it may do harm · loadingReplica: at offset 0.
+ */
+const hazards = [
+  'noEndpoint',
+  'blockedCommand',
+  'blockedFix',
+  'badSetting',
+  'riskySetting',
+  'loadingReplica',
+] as const;
+export type Hazard = (typeof hazards)[number];
+
+export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) => hazard === kind);
 
 export type Range = readonly [first: number, last: number];
 

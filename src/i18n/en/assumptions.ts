@@ -97,7 +97,7 @@ function assumption(one: Assumption): string {
         return 'The list of servers is complete, although the slots of a whole master are missing. Was it cut off?';
       return `${value === 'count' ? 'The counts of CLUSTER INFO do not match the listed servers' : value === 'damaged' ? 'Some lines are damaged' : 'CLUSTER NODES is incomplete'}. What is missing changes nothing.`;
     case 'harmless':
-      return `The text has what can stop service or a failover, and is not simulated: ${value}. It is assumed to do no harm.`;
+      return `These can stop service or a failover, are not simulated, and are assumed to do no harm: ${value}.`;
     case 'saved':
       return 'No server has changed its role or its master since nodes.conf was saved.';
     case 'open-slots':

@@ -1,6 +1,7 @@
 // English: why a server refuses writes, and the signs of trouble that a model does not explain.
 import type { Refusal, Symptom } from '../../analysis/topology';
-import { badSetting, blockedCommand, loadingReplica, noEndpoint } from './hazards';
+import { isHazard } from '../../analysis/topology/topology';
+import { hazardEffects, hazardTexts } from './hazards';
 
 interface RefusalTexts {
   /** Follows the names of one server, or of several. */
@@ -117,21 +118,7 @@ export const effects: Partial<
     ...noFailover,
     rule: 'Sentinels promote only a replica that answers, has recent data, and whose priority is not 0.',
   },
-  blockedCommand: {
-    title: 'A blocked command may stop a failover, replication or clients',
-    cost: 'If a master is lost, it may stay down until a person acts.',
-    rule: 'Sentinels need PING, INFO, SLAVEOF, CONFIG, CLIENT, EXEC and their hello channel; replicas need PSYNC and REPLCONF; cluster clients need CLUSTER.',
-  },
-  loadingReplica: {
-    title: 'A replica may never have synced',
-    cost: 'A replica that has never synced does not replace its master.',
-    rule: 'A replica with offset 0 is called loading. That is usual only in the first seconds of a cluster.',
-  },
-  badSetting: {
-    title: 'A setting may keep others from reaching a server',
-    cost: 'Requests may fail, now or after a failover.',
-    rule: 'This setting is not simulated. The other results leave it out.',
-  },
+  ...hazardEffects,
   fullMemory: {
     title: 'A server may refuse writes',
     cost: 'When no key with a TTL is left, a master answers OOM to writes.',
@@ -189,6 +176,12 @@ const container = (name: string) =>
     'See kubectl describe pod. When all its containers run, paste new output.',
   ] as const;
 
+const loopback = (name: string) =>
+  [
+    `Clients are sent to the loopback address ${name}, while others have network addresses`,
+    'Use an address that all machines reach: in sentinel monitor, replicaof and replica-announce-ip, or in cluster-announce-ip.',
+  ] as const;
+
 const sameReplica = [
   'The texts have replicas by name and by IP address, and do not show which are the same',
   'Paste INFO server and INFO replication of each replica, with its IP address in the prompt: run_id tells them apart.',
@@ -200,6 +193,7 @@ const refusedWith = (sign: string): string =>
 
 /** What the text shows, without a full stop, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
+  if (isHazard(kind)) return hazardTexts[kind](sign, name);
   switch (kind) {
     case 'clusterDown':
     case 'slotsFailing':
@@ -213,10 +207,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'noGoodReplica':
       return noGoodReplica(sign);
     case 'loopback':
-      return [
-        `Clients are sent to the loopback address ${name}, while others have network addresses`,
-        'Use an address that all machines reach: in sentinel monitor, replicaof and replica-announce-ip, or in cluster-announce-ip.',
-      ];
+      return loopback(name);
     case 'log':
       return [`A log shows “${sign}”`, 'If that is over, paste new output of the servers without the log.'];
     case 'unplacedInfo':
@@ -240,16 +231,6 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `The sentinels also watch ${name}, which is down`,
         `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
       ];
-    case 'loadingReplica':
-      return loadingReplica(name);
-    case 'noEndpoint':
-      return noEndpoint;
-    case 'blockedCommand':
-    case 'blockedFix':
-      return blockedCommand(sign, name);
-    case 'badSetting':
-    case 'riskySetting':
-      return badSetting(sign, name);
     case 'container':
       return container(name);
     case 'fullMemory':

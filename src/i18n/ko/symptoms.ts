@@ -1,6 +1,7 @@
 // Korean: why a server refuses writes, and the signs of trouble that a model does not explain.
 import type { Refusal, Symptom } from '../../analysis/topology';
-import { badSetting, blockedCommand, loadingReplica, noEndpoint } from './hazards';
+import { isHazard } from '../../analysis/topology/topology';
+import { hazardEffects, hazardTexts } from './hazards';
 
 interface RefusalTexts {
   /** Follows the names as the subject. */
@@ -120,21 +121,7 @@ export const effects: Partial<
     ...noFailover,
     rule: '센티널은 응답이 있고 데이터가 오래되지 않았으며 우선순위가 0이 아닌 레플리카만 승격합니다.',
   },
-  blockedCommand: {
-    title: '차단된 명령 때문에 페일오버, 복제 또는 클라이언트 요청이 실패할 수 있습니다',
-    cost: '마스터에 장애가 나면 운영자가 조치할 때까지 서비스가 중단될 수 있습니다.',
-    rule: '센티널에는 PING, INFO, SLAVEOF, CONFIG, CLIENT, EXEC 명령과 hello 채널이, 레플리카에는 PSYNC, REPLCONF 명령이, 클러스터 클라이언트에는 CLUSTER 명령이 필요합니다.',
-  },
-  loadingReplica: {
-    title: '레플리카가 한 번도 동기화되지 않았을 수 있습니다',
-    cost: '한 번도 동기화되지 않은 레플리카는 승격되지 않습니다.',
-    rule: '오프셋이 0인 레플리카는 loading으로 표시됩니다. 클러스터를 만든 직후에만 정상입니다.',
-  },
-  badSetting: {
-    title: '설정 때문에 서버에 접속하지 못할 수 있습니다',
-    cost: '지금 또는 페일오버 후에 요청이 실패할 수 있습니다.',
-    rule: '이 설정은 시뮬레이션하지 않으므로 다른 결과에는 반영되지 않았습니다.',
-  },
+  ...hazardEffects,
   fullMemory: {
     title: '서버가 쓰기를 거부할 수 있습니다',
     cost: 'TTL이 있는 키가 남지 않으면 마스터가 쓰기에 OOM 오류로 응답합니다.',
@@ -199,6 +186,7 @@ const sameReplica = [
 
 /** What the text shows, as a noun phrase, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
+  if (isHazard(kind)) return hazardTexts[kind](sign, name);
   switch (kind) {
     case 'clusterDown':
     case 'slotsFailing':
@@ -236,16 +224,6 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
         `센티널이 감시하는 다른 마스터(${name}) 장애`,
         `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
       ];
-    case 'loadingReplica':
-      return loadingReplica(name);
-    case 'noEndpoint':
-      return noEndpoint;
-    case 'blockedCommand':
-    case 'blockedFix':
-      return blockedCommand(sign, name);
-    case 'badSetting':
-    case 'riskySetting':
-      return badSetting(sign, name);
     case 'container':
       return container(name);
     case 'fullMemory':

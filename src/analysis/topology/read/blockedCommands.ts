@@ -99,7 +99,8 @@ export function blockedCommands(
         name: one.server.name,
       }));
     // A master is not promoted now, but replicas whose file is not shown probably have the same.
-    const mayDecide = one.server.role === 'replica' || all.some(isSilent);
+    const mayDecide =
+      one.server.role === 'replica' ? one.settings['replica-priority'] !== '0' : all.some(isSilent);
     const login = hasMasterUser ? 'other' : isUsualLogin ? 'default' : 'unknown';
     return [
       ...(deployment === 'sentinel'

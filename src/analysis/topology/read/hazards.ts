@@ -31,6 +31,7 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
   const files = sentinelFilesIn(topology, found);
   const isWatched = deployment === 'sentinel';
   const barred = new Set(all.flatMap((one) => (isWatched && isUnpromotable(one, files) ? one.server : [])));
+  const isProven = firstChoices(all).some(({ server }) => barred.has(server));
   // A sentinel has no CONFIG either, so the reply of an unknown process proves nothing.
   const unplaced = refused
     .filter(
@@ -46,12 +47,10 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
   const symptoms = [
     ...endpoints(topology, all, evidence.lines),
     // A doubt would take the headline from the failure that is proven.
-    ...blockedCommands(deployment, all, files).filter(
-      ({ kind }) => barred.size === 0 || kind !== 'blockedCommand',
-    ),
+    ...blockedCommands(deployment, all, files).filter(({ kind }) => !isProven || kind !== 'blockedCommand'),
     ...riskyServerSettings(deployment, all),
     ...files.flatMap((file) => riskySentinelSettings(file, all)),
-    ...(isWatched && barred.size === 0 ? [...unplaced, ...abortedTransactions(topology, evidence)] : []),
+    ...(isWatched && !isProven ? [...unplaced, ...abortedTransactions(topology, evidence)] : []),
   ];
   const once = new Map(symptoms.toReversed().map((one) => [`${one.kind} ${one.sign}`, one]));
   return {
@@ -62,6 +61,20 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
       ...symptoms.filter((one) => once.get(`${one.kind} ${one.sign}`) === one),
     ],
   };
+}
+
+/** The running replicas with the lowest priority above 0. */
+function firstChoices(all: readonly Access[]): readonly Access[] {
+  const rankOf = ({ settings }: Access): number => Number(settings['replica-priority'] ?? 100);
+  const able = all.filter(
+    (one) =>
+      one.server.role === 'replica' &&
+      one.server.state === 'ok' &&
+      one.server.link !== 'down' &&
+      rankOf(one) > 0,
+  );
+  const best = Math.min(...able.map(rankOf));
+  return able.filter((one) => rankOf(one) === best);
 }
 
 /** A client that writes to a replica in a MULTI counts here, too. */
