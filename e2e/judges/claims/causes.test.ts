@@ -69,3 +69,26 @@ test('a partition of the sentinels, and the writes that a kill then loses, are e
     'no answer across the cut',
   ]);
 });
+
+describe('writes in a file that a restart does not load', () => {
+  const alone = 'standalone rate=20 reads=50% seed=7 save=no';
+  test.each([
+    ['an AOF that redis.conf does not name', alone, 'yes', 'CONFIG SET appendfsync always'],
+    ['an RDB beside a stale AOF', `${alone} appendonly=yes`, 'no', 'SAVE'],
+  ])('%s', (_, world, appendonly, command) => {
+    const before = [
+      world,
+      'run until=1s',
+      `node n1 CONFIG SET appendonly ${appendonly}`,
+      'run until=3s',
+      'workload rate=0',
+      'run until=4s',
+      `node n1 ${command}`,
+      'run until=6s',
+    ];
+    const { acknowledged, durable } = judged(...before).screen.run.simulation.ledger();
+    const { story, screen } = judged(...before, 'kill n1', 'run for=1s', 'restart n1', 'run for=1s');
+    expect(story).toContain('They were in a file that a restart does not load.');
+    expect(durable).toBeLessThanOrEqual(acknowledged - screen.run.simulation.ledger().lost);
+  });
+});

@@ -3,6 +3,7 @@
 import type { NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { isCut, isWhole } from '../kernel/paths';
+import { allFilesOf } from './copies';
 import type { Departure } from './copies';
 import { hasDeleted, holds } from './histories';
 import type { Histories } from './histories';
@@ -93,6 +94,7 @@ export interface Circumstances {
   readonly hadCompany: boolean;
   /** The other servers that run. */
   readonly others: readonly SeenServer[];
+  readonly servers: readonly SeenServer[];
 }
 
 export function circumstancesOf(world: Observed, gone: Gone): Circumstances | null {
@@ -108,20 +110,23 @@ export function circumstancesOf(world: Observed, gone: Gone): Circumstances | nu
   const hadCompany =
     gone.way === 'copied' ||
     others.some((other) => other.cluster === null || masterOf(other)?.index === at.index);
-  return { gone, at, source: source ?? null, hadCompany, others };
+  return { gone, at, source: source ?? null, hadCompany, others, servers };
 }
 
 /** W4. */
 export function whyLost(
   { apart }: Past,
   histories: Histories,
-  { gone, at, source, hadCompany, others }: Circumstances,
+  { gone, at, source, hadCompany, others, servers }: Circumstances,
   write: Write,
 ): Why {
   const side = apart.get(at.index);
   const wasApart = write.by === at.name && side !== undefined && side.from <= write.at && write.at <= side.to;
   if (wasApart && (gone.way === 'ended' || gone.way === 'copied')) return 'minority';
   if (others.some(({ server }) => hasDeleted(histories, server, write))) return 'deletedOnReplica';
+  // No copy is left, so a file that has the write is one that no start would read.
+  const hasFile = ({ server }: SeenServer): boolean =>
+    allFilesOf(server).some((file) => holds(histories, file, write));
   switch (gone.way) {
     case 'deleted':
       return 'deletedOnReplica';
@@ -130,14 +135,16 @@ export function whyLost(
     case 'reset':
       return 'reset';
     case 'disk':
-      return 'diskGone';
+      return hasFile(at) ? 'unreadFile' : 'diskGone';
     case 'ended':
+      if (servers.some(hasFile)) return 'unreadFile';
       if (hadCompany) return 'unreplicated';
       return at.server.persistence.disk.rdb === null && at.server.persistence.disk.aof === null
         ? 'memoryOnly'
         : 'unsynced';
     case 'copied':
       if (source?.name !== write.by || source.server.bootedAt <= write.at) return 'copiedOver';
+      if (hasFile(source)) return 'unreadFile';
       return source.server.persistence.restored === null ? 'emptyMaster' : 'unsynced';
   }
 }

@@ -67,6 +67,13 @@ function nextFiles({ configFile, persistence }: ServerState): readonly (RdbFile 
   return isFollowing || disk.aof === null ? [] : [disk.aof];
 }
 
+/** W4. What the files on its disk have, whether the next start would read them or not. An open AOF has what memory has. */
+export function allFilesOf({ persistence: { aof, disk } }: ServerState): readonly Extent[] {
+  return [disk.rdb, disk.orphan?.file, aof.state === 'on' ? null : disk.aof].flatMap(
+    (file) => file?.aside ?? [],
+  );
+}
+
 /** A copy with its keys. */
 export interface Store {
   readonly extent: Extent;

@@ -59,6 +59,7 @@ export const createLedger = (): Ledger => ({
     minority: 0,
     slotGone: 0,
     unsynced: 0,
+    unreadFile: 0,
     emptyMaster: 0,
     memoryOnly: 0,
     copiedOver: 0,

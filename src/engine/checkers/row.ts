@@ -7,6 +7,7 @@ export type Why =
   | 'minority'
   | 'slotGone'
   | 'unsynced'
+  | 'unreadFile'
   | 'emptyMaster'
   | 'memoryOnly'
   | 'copiedOver'

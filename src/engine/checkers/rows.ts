@@ -83,9 +83,9 @@ export function markLost({ losses }: Rows, { number }: Write, why: Why, at: numb
 
 /** W7. How much of a server's history would survive a power cut: the synced part of the file that a restart would read. */
 function durableMark(server: ServerState): Extent | null {
-  const { parameters, persistence } = server;
+  const { configFile, persistence } = server;
   const { aof, disk, loading } = persistence;
-  if (!parameters.appendonly) return disk.rdb?.aside ?? null;
+  if (!configFile.parameters.appendonly) return disk.rdb?.aside ?? null;
   if (aof.state !== 'on' || loading?.source === 'aof') return disk.aof?.aside ?? null;
   return aof.synced?.aside ?? server;
 }

@@ -6,6 +6,8 @@ const losses = {
   minority: 'Their master took them while it was cut off from others.',
   slotGone: 'Their slot went to another master without its keys.',
   unsynced: 'They were not on disk yet.',
+  unreadFile:
+    'They were in a file that a restart does not load. The appendonly in redis.conf chooses between AOF and RDB.',
   emptyMaster: 'The master came back empty, and its replica copied that.',
   memoryOnly: 'They were only in the memory of a process that ended.',
   copiedOver: 'The last server with them became a copy of one without them.',
@@ -20,6 +22,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   minority: 'Some were taken while their master was cut off from others.',
   slotGone: 'Some were in a slot that went to another master without its keys.',
   unsynced: 'Some were not on disk yet.',
+  unreadFile: 'Some were in a file that a restart does not load.',
   emptyMaster: 'Some vanished when a replica copied its empty master.',
   memoryOnly: 'Some were only in the memory of a process that ended.',
   copiedOver: 'Some were on a server that became a copy of one without them.',

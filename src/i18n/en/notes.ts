@@ -28,6 +28,7 @@ const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   minority: 'the master was cut off from others',
   slotGone: 'its slot went to another master without its keys',
   unsynced: 'it was not on disk yet',
+  unreadFile: 'it was in a file that a restart does not load',
   emptyMaster: 'the master came back empty, and its replica copied that',
   memoryOnly: 'it was only in the memory of a process that ended',
   copiedOver: 'the last server with it became a copy of one without it',

@@ -31,7 +31,7 @@ export const writes: WritesTexts = {
     elsewhere: 'Not on a running master',
     superseded: 'Overwritten or deleted since',
     lost: 'Lost',
-    durable: 'Of these, on a disk',
+    durable: 'Of these, safe on a disk',
     failed: 'Never acknowledged',
   },
   list: 'One by one',

@@ -27,7 +27,7 @@ export const writes: WritesTexts = {
     elsewhere: '실행 중인 마스터에 없음',
     superseded: '이후 덮어쓰거나 삭제함',
     lost: '유실',
-    durable: '이 중 디스크에 저장됨',
+    durable: '이 중 디스크에서 복구 가능',
     failed: 'OK를 받지 못함',
   },
   list: '쓰기 목록',

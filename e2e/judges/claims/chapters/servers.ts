@@ -7,6 +7,7 @@ import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
+import { reasonClauses } from './reasons';
 import { hasAnswered, isBack, watchedBy } from './sentinel';
 
 const isCluster = ({ run }: Evidence): boolean => run.simulation.config.deployment === 'cluster';
@@ -130,7 +131,10 @@ export const serverClaims = {
     const rows = at.run.simulation.wholeLedger().filter(({ lostAt }) => lostAt === at.chapter.at);
     const isFound = (why: (typeof reasons)[number]): boolean =>
       rows.some(({ lost }) => lost === why || (why === 'memoryOnly' && lost === 'unreplicated'));
-    return { 'the ledger has lost writes for these reasons': reasons.length > 0 && reasons.every(isFound) };
+    return {
+      'the ledger has lost writes for these reasons': reasons.length > 0 && reasons.every(isFound),
+      ...reasonClauses(at),
+    };
   },
   fault: ({ rule }, { run }) => ({
     'the rule is broken': run.simulation.violations().some((each) => each.rule === rule),
