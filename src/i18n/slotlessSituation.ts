@@ -135,6 +135,8 @@ interface OfServers {
     readonly left: number;
     readonly behind: readonly string[];
   };
+  /** Nothing else is wrong, but acknowledged writes will not last. */
+  readonly endangered: { readonly atRisk: number };
   readonly spare: About;
   readonly well: Cost & { readonly afterCut: boolean };
 }

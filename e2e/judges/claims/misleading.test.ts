@@ -118,6 +118,15 @@ test('no kill is suggested while a replica has the wrong password', () => {
   expect(suggested(`${replicas}; ${password('n2')}`)).toEqual(['Correct the masterauth of n2']);
 });
 
+test('while clients write to a replica, the writes are at risk and no kill is suggested', () => {
+  const lines = `${replicas}; node n2 CONFIG SET replica-read-only no; run for=1s; repoint n2; run for=14s`;
+  const screen = screenAfter(lines);
+  const [said] = slotlessJudge.statements(screen);
+  expect(said?.text(en)).toMatch(/^\d+ acknowledged writes are at risk/);
+  expect(said?.check()).toBeNull();
+  expect(suggested(lines)).not.toContain('Kill n1');
+});
+
 describe('the death of a master with an open slot', () => {
   const opened = (slot: number): string =>
     `${cluster}; node n2 CLUSTER SETSLOT ${slot} IMPORTING <n3>; node n3 CLUSTER SETSLOT ${slot} MIGRATING <n2>`;

@@ -28,10 +28,12 @@ const isReplaceable = (node: NodeView, context: OfferContext): boolean =>
   isReached(node, context) &&
   replicasOf(node, context).some((replica) => isReached(replica, context) && !replica.copyLoop);
 
-/** A second master, or a replica that is locked out or about to lose writes. It is no time for another fault. */
+/** A second master, or a replica that is locked out, takes the writes or is about to lose some. It is no time for another fault. */
 const isUnsettled = (node: ServerView): boolean =>
   isUp(node) &&
-  (node.claims !== null || node.relations.wrongPassword || (isReplica(node) && node.relations.hasLastCopy));
+  (node.claims !== null ||
+    node.relations.wrongPassword ||
+    (isReplica(node) && (node.relations.hasLastCopy || node.isEndpoint === true)));
 
 /** The guide's kill is its next step while it would hit a master, and nothing is broken that the guide does not expect. */
 function guidedKill(

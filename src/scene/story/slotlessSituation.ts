@@ -39,10 +39,21 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
   if (!group) return { type: 'well', afterCut: false, ...costOf(known) };
   for (const find of byUrgency) {
     const found = find(group);
-    if (found) return found;
+    if (found) return unlessEndangered(found, group);
   }
-  return calm(group);
+  return unlessEndangered(calm(group), group);
 }
+
+/** These say that all is well, and have no word for writes at risk. */
+const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
+  'alone',
+  'copied',
+  'watched',
+  'spare',
+] as const);
+
+const unlessEndangered = (situation: SlotlessSituation, { atRisk }: Group): SlotlessSituation =>
+  atRisk > 0 && idle.has(situation.type) ? { type: 'endangered', atRisk } : situation;
 
 /** The number of the last such note of a server, or 0. */
 const when = ({ notes }: Group, { name }: ServerView, ...types: readonly Note['type'][]): number =>
@@ -237,6 +248,7 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   copying: 'ink',
   serverAway: 'suspected',
   spare: 'ink',
+  endangered: 'failed',
   well: 'agreed',
   cutLine: 'ink',
   outage: 'failed',

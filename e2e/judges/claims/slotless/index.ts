@@ -38,6 +38,14 @@ const calming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'tilt',
 ] as const);
 
+/** These say that all is well. */
+const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
+  'alone',
+  'copied',
+  'watched',
+  'spare',
+] as const);
+
 /** A forecast holds if no person does anything more. It is checked at the first screen after their command has arrived. */
 function isCommandUnderWay({ run: { timeline, simulation } }: Screen): boolean {
   const sent = timeline.findLast(({ action }) => action.type === 'command');
@@ -66,6 +74,7 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
           !calming.has(said.type) ||
           serversIn(screen).every((name) => runs(screen, name)) ||
           /at risk|more may be/.test(text(en)),
+        'it is not idle while writes are at risk': screen.look.atRisk === 0 || !idle.has(said.type),
         'it says whether reads fail':
           !('readable' in said) ||
           said.readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),

@@ -214,6 +214,9 @@ export const serverClaims: Claims<ServerSituation> = {
       'it is separate': isMaster(screen, node) && serverOf(screen, node).replicas === 0,
     }),
   },
+  endangered: {
+    now: ({ atRisk }, screen) => ({ ...riskClauses(atRisk, screen), 'there are some': atRisk > 0 }),
+  },
   well: {
     now({ afterCut, ...cost }, screen) {
       const { processes } = stateOf(screen);

@@ -129,6 +129,10 @@ export const situations: SlotlessSituationTexts = {
     headline: `${node} is a new, separate server`,
     line: 'REPLICAOF makes it a replica.',
   }),
+  endangered: ({ atRisk: open }) => ({
+    headline: `${count(open, 'acknowledged write is', 'acknowledged writes are')} at risk`,
+    line: `As things stand, the master will not have ${open === 1 ? 'it' : 'them'}.`,
+  }),
   well: ({ afterCut, ...cost }) => ({
     headline: afterCut ? 'No link is cut any more' : 'All servers are back',
     line: costOf(cost, STEADY),

@@ -129,6 +129,10 @@ export const situations: SlotlessSituationTexts = {
     headline: `${josa(node, '이/가')} 별도 서버로 추가됐습니다`,
     line: 'REPLICAOF 명령으로 레플리카로 만들 수 있습니다.',
   }),
+  endangered: ({ atRisk: open }) => ({
+    headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
+    line: '이대로라면 마스터에 남지 않습니다.',
+  }),
   well: ({ afterCut, ...cost }) => ({
     headline: afterCut ? '네트워크 차단이 모두 해제됐습니다' : '모든 서버가 복귀했습니다',
     line: costOf(cost, STEADY),
