@@ -35,6 +35,13 @@ export interface Side {
 /** A list of more names than this may be incomplete, so a text names the first ones "and others". */
 export const MOST_NAMES = 4;
 
+/** Nodes whose cluster state is `fail`. The chapter has the time of the `first`, which is null if all began at once. */
+interface Refusing {
+  readonly nodes: readonly string[];
+  readonly first: string | null;
+  readonly refusesReads: boolean;
+}
+
 export type ChapterSummary =
   | {
       readonly type: 'action';
@@ -124,8 +131,8 @@ export type ChapterSummary =
       readonly master: string;
       readonly how: 'failed' | 'planned' | 'drained';
     }
-  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refusesReads: boolean }
-  | { readonly type: 'uncovered'; readonly nodes: readonly string[]; readonly refusesReads: boolean }
+  | ({ readonly type: 'minority' } & Refusing)
+  | ({ readonly type: 'uncovered' } & Refusing)
   | {
       readonly type: 'ordered';
       readonly node: string;

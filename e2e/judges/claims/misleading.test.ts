@@ -75,7 +75,11 @@ test.each<[english: string, korean: string, lines: string]>([
     '점검 사이에 너무 오래 멈춰',
     `${watched}; freeze s1; run for=3s; thaw s1; run for=1s`,
   ],
-  ['cannot reach three servers that it needs', '요청을 보낼 서버 3대', `${cluster}; cut w1 | *; run for=1s`],
+  [
+    'gets no answer from three servers that it needs',
+    '요청을 보낼 서버 3대',
+    `${cluster}; cut w1 | *; run for=1s`,
+  ],
   [
     's1: says: n1, n2, n3 down',
     'n1, n2, n3 다운으로 판단',
@@ -125,6 +129,12 @@ test('while clients write to a replica, the writes are at risk and no kill is su
   expect(said?.text(en)).toMatch(/^\d+ acknowledged writes are at risk/);
   expect(said?.check()).toBeNull();
   expect(suggested(lines)).not.toContain('Kill n1');
+});
+
+test('a master that has dropped a slot is not labelled with it', () => {
+  const said = labels.statements(screenAfter(`${cluster}; node n1 CLUSTER DELSLOTS 100; run for=6s`));
+  for (const words of [en, ko])
+    expect(said.map((each) => each.text(words)).join('\n')).not.toContain('0–5460');
 });
 
 describe('the death of a master with an open slot', () => {

@@ -51,6 +51,8 @@ export const at = (us: number): string =>
 
 const some = (names: readonly string[]): string =>
   list(names.length > MOST_NAMES ? [...names.slice(0, 3), 'others'] : names);
+const inTurn = (names: readonly string[], first: string | null): string =>
+  first === null ? some(names) : `First ${first}, then ${some(names.filter((name) => name !== first))}`;
 const sentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 const requests = (withReads: boolean): string => (withReads ? 'all reads and writes' : 'all writes');
@@ -222,12 +224,13 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ master }) => `It becomes a replica of ${master}.`,
   },
   minority: {
-    title: ({ nodes }) => `${some(nodes)} see${s(nodes)} no majority of working masters`,
+    title: ({ nodes, first }) => `${inTurn(nodes, first)} see${s(nodes)} no majority of working masters`,
     line: ({ nodes, refusesReads }) =>
       `${nodes.length === 1 ? 'It refuses' : 'They refuse'} ${requests(refusesReads)}.`,
   },
   uncovered: {
-    title: ({ nodes, refusesReads }) => `${some(nodes)} refuse${s(nodes)} ${requests(refusesReads)}`,
+    title: ({ nodes, first, refusesReads }) =>
+      `${inTurn(nodes, first)} refuse${s(nodes)} ${requests(refusesReads)}`,
     line: ({ nodes }) =>
       `As far as ${nodes.length === 1 ? 'it knows' : 'they know'}, not every slot has a working master.`,
   },

@@ -39,7 +39,7 @@ const causes: OutageTexts = {
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
   unreachable: ({ node, alsoUnreachable: more }) => [
-    `A client cannot reach ${more ? `${few(more + 1)} servers that it needs` : node}`,
+    `A client gets no answer from ${more ? `${few(more + 1)} servers that it needs` : node}`,
     'The network between them is cut.',
   ],
   retransmission: ({ node }) => [

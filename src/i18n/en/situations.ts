@@ -76,7 +76,7 @@ function missing({ nodes, partly, timeout, atRisk: open }: SituationOf<'unnotice
 }
 
 function silence({ node, how, command }: SituationOf<'suspected'>): string {
-  if (how === 'partly') return `Other masters cannot reach ${node}`;
+  if (how === 'partly') return `Other masters get no answer from ${node}`;
   if (how === 'busy') return `${node} is ${busyWith(command)} and does not answer`;
   return `${node} does not answer${how === 'isolated' ? ' the other nodes' : ''}`;
 }
@@ -183,7 +183,7 @@ export const situations: SituationTexts = {
     ),
   }),
   minority: ({ nodes, refused }) => ({
-    headline: `${names(nodes, 'masters')} cannot reach a majority`,
+    headline: `${names(nodes, 'masters')} hear from no majority`,
     line: sentences('Too few masters can agree on a failover.', refusal(refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
@@ -241,7 +241,7 @@ export const situations: SituationTexts = {
   }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${node} is a replica of ${master} now`,
-    line: `${master} had replaced it. ${cost.lost || cost.atRisk > 0 ? lossOf(cost) : `It copies what ${master} has.`}`,
+    line: `${master} had replaced it. ${cost.lost || cost.atRisk > 0 ? lossOf(cost) : `It gets its data from ${master}.`}`,
   }),
   recovered: (cost) => ({
     headline: cost.unserved > 0 ? 'All keys are served again' : 'All keys are served',
@@ -313,7 +313,7 @@ export const situations: SituationTexts = {
     headline: `${node} is a replica of ${master} now`,
     line: left
       ? `${master} seemed to have no replica left, so it came over from ${left}.`
-      : `It was told to, and copies what ${master} has.`,
+      : `It was told to follow ${master}.`,
   }),
   redirected: ({ by, to, how, learns }) =>
     how === 'ASK'

@@ -125,7 +125,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noWrites: () => ['no client writes to it', 'gets no writes'],
   barred: () => ['cut off from a client', 'writes fail'],
   blocked(node, { blocker }) {
-    if (blocker?.cause === 'clusterDown') return [slotsLine(node)];
+    if (blocker?.cause === 'clusterDown') return [node.claims === null ? slotsLine(node) : 'writes fail'];
     if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'awaits clients'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['some writes fail'];
     if (blocker?.node !== node.name && node.movesSlotsTo === null)

@@ -16,7 +16,7 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   noOwner: () => 'no node claims the slot',
   dead: (node) => `${node} is dead`,
   frozen: (node) => `${node} is frozen`,
-  unreachable: (node) => `a client cannot reach ${node}`,
+  unreachable: (node) => `a client gets no answer from ${node}`,
   retransmission: () => 'TCP has not sent them again yet',
   slowLink: (node) => `the link to ${node} is too slow`,
   oldAddress: () => 'clients use an old address',

@@ -44,6 +44,8 @@ export const at = (us: number): string =>
 const some = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
 const subject = (names: readonly string[]): string => josa(some(names), '이/가');
+const inTurn = (names: readonly string[], first: string | null): string =>
+  first === null ? subject(names) : `${first}에 이어 ${some(names.filter((name) => name !== first))}도`;
 const sentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 const refuses = (withReads: boolean): string => `모든 ${withReads ? '읽기와 ' : ''}쓰기를 거부합니다`;
@@ -196,11 +198,11 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ master }) => `${master}의 레플리카가 됩니다.`,
   },
   minority: {
-    title: ({ nodes }) => `${subject(nodes)} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
+    title: ({ nodes, first }) => `${inTurn(nodes, first)} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
     line: ({ refusesReads }) => `그래서 ${refuses(refusesReads)}.`,
   },
   uncovered: {
-    title: ({ nodes, refusesReads }) => `${subject(nodes)} ${refuses(refusesReads)}`,
+    title: ({ nodes, first, refusesReads }) => `${inTurn(nodes, first)} ${refuses(refusesReads)}`,
     line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
   },
   ordered: {

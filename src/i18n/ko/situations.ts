@@ -68,7 +68,7 @@ function missing({ timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
 }
 
 function silence({ node, how, command }: SituationOf<'suspected'>): string {
-  if (how === 'partly') return `다른 마스터가 ${josa(node, '과/와')} 통신할 수 없습니다`;
+  if (how === 'partly') return `다른 마스터가 ${node}의 응답을 받지 못합니다`;
   if (how === 'busy') return `${josa(node, '이/가')} ${work(command)} 때문에 응답하지 못합니다`;
   return `${josa(node, '이/가')} ${how === 'isolated' ? '다른 노드에 ' : ''}응답하지 않습니다`;
 }
@@ -303,7 +303,7 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
     line: left
       ? `${master}에 남은 레플리카가 없다고 판단해 ${left}에서 옮겨 왔습니다.`
-      : `명령에 따라 ${master}의 데이터를 복제합니다.`,
+      : `${josa(master, '을/를')} 복제하라는 명령을 받았습니다.`,
   }),
   redirected: ({ by, to, how, learns }) =>
     how === 'ASK'

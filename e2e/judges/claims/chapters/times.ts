@@ -19,7 +19,7 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
       return summary.step === 'done' ? by(summary.to, 'slotsAssigned') : null;
     case 'minority':
     case 'uncovered':
-      return by(summary.nodes, 'clusterDown');
+      return by(summary.first === null ? summary.nodes : [summary.first], 'clusterDown');
     case 'missed':
     case 'unreached':
       return by(summary.by, '+sdown');
@@ -40,5 +40,10 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
 
 export function isOnTime(at: Evidence): boolean {
   const isDeed = deedOf(at);
+  const { summary } = at.chapter;
+  if ((summary.type === 'minority' || summary.type === 'uncovered') && summary.first === null)
+    return summary.nodes.every((name) =>
+      at.run.notes.some((note) => note.at === at.chapter.at && note.process === name && isDeed?.(note)),
+    );
   return isDeed === null || at.run.notes.some((note) => note.at === at.chapter.at && isDeed(note));
 }

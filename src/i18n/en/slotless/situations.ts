@@ -97,7 +97,7 @@ export const situations: SlotlessSituationTexts = {
       cost.lost || cost.atRisk > 0
         ? lossOf(cost)
         : linked
-          ? `It copies what ${master} has.`
+          ? `It gets its data from ${master}.`
           : 'It is not in sync yet.',
   }),
   staleRead: ({ node }) => ({

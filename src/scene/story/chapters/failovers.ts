@@ -36,7 +36,10 @@ const election: Summarize<'election'> = (chapter, scripted) => {
 
 function clusterDown(chapter: Gathered) {
   const notes = all(chapter, 'clusterDown');
-  return { nodes: processesOf(notes), refusesReads: notes.every(({ context }) => !context?.allowsReads) };
+  const nodes = processesOf(notes);
+  const [start] = notes;
+  const first = start && nodes.length > 1 && notes.some(({ at }) => at > start.at) ? start.process : null;
+  return { nodes, first, refusesReads: notes.every(({ context }) => !context?.allowsReads) };
 }
 
 const undeletedIn = (note: Note | undefined): string | null => note?.context?.undeleted ?? null;
