@@ -4,8 +4,10 @@ import type { Instant } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { nextOffers } from '../../../src/scene/offers/next';
+import { screensOf } from '../screens';
 import { chapterJudge } from './chapters';
 import { clusterJudge } from './cluster';
+import { runOf } from './judged';
 import { labels } from './labels';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
 import { contextOf, textOf } from './offers/press';
@@ -135,6 +137,16 @@ test('a master that has dropped a slot is not labelled with it', () => {
   const said = labels.statements(screenAfter(`${cluster}; node n1 CLUSTER DELSLOTS 100; run for=6s`));
   for (const words of [en, ko])
     expect(said.map((each) => each.text(words)).join('\n')).not.toContain('0–5460');
+});
+
+test('the headline on a wrong password stays while the replicas try again', () => {
+  const headlines = new Set<string | undefined>();
+  const run = runOf(
+    'replication replicas=2 rate=100 reads=50% seed=7\nat 3s node n1 CONFIG SET requirepass x\nat 4s node n1 CLIENT KILL TYPE replica\nrun until=8s',
+  );
+  for (const screen of screensOf(run))
+    if (run.simulation.now > 4_100_000) headlines.add(slotlessJudge.statements(screen)[0]?.text(en));
+  expect([...headlines]).toEqual([expect.stringContaining('n2 has the wrong password')]);
 });
 
 describe('the death of a master with an open slot', () => {

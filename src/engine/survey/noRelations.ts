@@ -14,6 +14,7 @@ export const noRelations: Relations = {
   locked: false,
   wrongPassword: false,
   masterPassword: '',
+  syncsInVain: false,
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],

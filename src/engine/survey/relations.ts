@@ -59,7 +59,7 @@ function isLocked(process: ProcessRecord): boolean {
 /** The requirepass of its master, if its masterauth differs from it. */
 function missingPassword(run: RunState, process: ProcessRecord): string | null {
   const { master, parameters } = serverOf(process);
-  if (process.status !== 'up' || !master || master.state === 'connected' || master.state === 'transfer')
+  if (process.status !== 'up' || !master || master.state === 'connected' || master.transfer !== null)
     return null;
   const source = run.processes[listenerAt(run, master.at)];
   if (source?.status !== 'up') return null;
@@ -188,7 +188,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
     const process = processAtIndex(run, view.index);
     const first = firstAddresses.get(view.name);
     const movedFrom = first && !isSame(first, process.addresses.client) ? first : null;
-    const password = missingPassword(run, process);
+    const missing = missingPassword(run, process);
+    const password = missing !== null && serverOf(process).master?.state === 'transfer' ? null : missing;
     const relations: Relations = {
       ...noRelations,
       replaced: replaced.has(view.name),
@@ -201,6 +202,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       locked: isLocked(process),
       wrongPassword: password !== null,
       masterPassword: password ?? '',
+      syncsInVain: missing !== null && password === null,
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),
