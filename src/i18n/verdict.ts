@@ -157,3 +157,9 @@ export const emptyHeirs = ({ layout }: Audit, ruling: Audit['now']): readonly st
   ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'
     ? layout.neverSynced.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
     : [];
+
+/** Whether the order of promotion and start is the whole advice for a ruling, a part of it, or beside the point. */
+export function recoveryShare({ rule }: Audit['now']): 'whole' | 'part' | 'none' {
+  if (rule === 'open' || rule === 'noMajority' || rule === 'noReplica' || rule === 'overdue') return 'whole';
+  return rule === 'minReplicas' || rule === 'openSlot' || rule === 'unowned' ? 'part' : 'none';
+}

@@ -1,6 +1,7 @@
 // What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
 // Boundary: types only. The rules are in rules/, the words in src/i18n.
 import type { Obstacle } from '../audit/copying';
+import type { Recovery } from '../audit/recoveryData';
 import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topology';
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
@@ -54,6 +55,7 @@ export interface FindingData {
     readonly slots: readonly Range[];
     readonly replicas: Names;
     readonly why: Stuck;
+    readonly recovery?: Recovery | null;
     /** Even the best replica has never synced. */
     readonly mayBeEmpty?: true;
   };
@@ -83,7 +85,12 @@ export interface FindingData {
 
   // Masters and replicas.
   /** `neverSynced` may be empty servers, and are not among `replicas`. */
-  readonly masterDown: { readonly master: string; readonly replicas: Names; readonly neverSynced: Names };
+  readonly masterDown: {
+    readonly master: string;
+    readonly replicas: Names;
+    readonly neverSynced: Names;
+    readonly recovery?: Recovery | null;
+  };
   /** They run, and reach no majority of the masters. */
   readonly cutOff: { readonly servers: Names };
   /** Servers outside a cluster. `alone` have no replica. */

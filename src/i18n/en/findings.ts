@@ -9,6 +9,7 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
+import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string => {
   const [first] = ranges;
@@ -25,7 +26,7 @@ const sentences = (...all: readonly (string | false)[]): string =>
 const notServed = (slots: readonly Range[]): string =>
   `The keys of ${slotsOf(slots)} are refused, and by default all others are, too.`;
 const firstBringBack = (unreachable: readonly string[]): string =>
-  `First bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters.`;
+  `First bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters. Promote the replica of a dead master before you start that master, or the replica may lose its data.`;
 
 const places = {
   shell: 'in a shell',
@@ -53,7 +54,7 @@ export const findings: FindingTexts = {
     ...placementFindings,
     ...sentinelFindings,
     ...settingFindings,
-    failedMaster: ({ master, slots, replicas: [heir = ''], why, mayBeEmpty }) => ({
+    failedMaster: ({ master, slots, why, ...others }) => ({
       title: {
         noReplica: `${master} has failed, and no replica can replace it`,
         noMajority: `${master} is down, and too few masters run to replace it`,
@@ -79,17 +80,7 @@ export const findings: FindingTexts = {
         managed: 'A managed service replaces masters by rules of its own.',
         soon: 'A replica takes over within seconds, unless its data is older than cluster-replica-validity-factor allows.',
       }[why],
-      todo: mayBeEmpty
-        ? `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`
-        : {
-            noReplica: `Start ${master} or one of its replicas again, with its data. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty.`,
-            noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
-            forbidden: `This makes ${heir} the master.`,
-            oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
-            suspected: `Look again after the node timeout. If nothing has changed, check the bus port (the port + 10,000) of ${master}.`,
-            managed: 'Look again in a minute.',
-            soon: `Look again in a few seconds. If nothing has changed, this makes ${heir} the master, however old its data is.`,
-          }[why],
+      todo: failedMasterToDo({ master, slots, why, ...others }),
     }),
     cutOff: ({ servers, mend }) => ({
       title: `${names(servers)} ${does(servers)} not reach a majority of the masters`,
@@ -98,7 +89,7 @@ export const findings: FindingTexts = {
       todo:
         mend.length > 0
           ? 'Check with CLUSTER MYID that each new address is a node of this cluster. This tells the nodes where the others are now, and keeps all data. Do the same for any other node that has moved.'
-          : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
+          : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. A master without appendonly yes comes back with less than its replicas have, and they drop the rest: save their data first, with redis-cli --rdb. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
     }),
     lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty }) => ({
       title: `${master} has lost its address, but still owns ${slotsOf(slots)}`,
@@ -147,19 +138,11 @@ export const findings: FindingTexts = {
       rule: 'A replaced master stays a master until a sentinel or a person tells it REPLICAOF.',
       todo: `If they are separate deployments, paste one at a time. Otherwise compare their data first. Then send REPLICAOF to the one that you give up, probably ${alone.length === 1 ? `${names(alone)}, which has no replica` : 'the one with less data'}. It deletes its own data and copies the other’s.`,
     }),
-    masterDown: ({ master, replicas, neverSynced, mend }) => ({
-      title: `The master ${master} does not answer`,
+    masterDown: (finding) => ({
+      title: `The master ${finding.master} does not answer`,
       cost: 'If it is down for the clients, too, no write is possible until it is back or a replica has replaced it.',
       rule: 'A replica becomes the master only when sentinels or a person promote it.',
-      todo: sentences(
-        neverSynced.length > 0
-          ? `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.`
-          : `Start ${master} again.`,
-        replicas.length > 0 &&
-          (mend.length > 0
-            ? 'If the sentinels do not replace it by themselves, this tells them to, without a vote. First check from another host that it is dead: if it still runs, writes to it are lost.'
-            : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
-      ),
+      todo: masterDownToDo(finding),
     }),
     fewMasters: ({ masters }) => ({
       title:

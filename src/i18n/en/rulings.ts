@@ -1,7 +1,9 @@
 // English: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
-import { deadInLoss, emptyHeirs } from '../verdict';
+import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
+import { deadInLoss, emptyHeirs, recoveryShare } from '../verdict';
 import { list, number } from './format';
+import { checkFiles, keepStopped, promotions } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -102,7 +104,7 @@ export function whyOf(audit: Audit, loss: Loss): string {
   );
 }
 
-export function toDo(audit: Audit, ruling: Ruling): string {
+function usualToDo(audit: Audit, ruling: Ruling): string {
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
     return `Bring back the lost servers with their data. Do not promote ${few(empty)}: a replica that has never synced may be empty.`;
@@ -143,4 +145,35 @@ export function toDo(audit: Audit, ruling: Ruling): string {
     case 'refusing':
       return refusals[ruling.cause].todo;
   }
+}
+
+type Cases = readonly { readonly names: Names }[];
+const present: Cases = [{ names: [] }];
+
+/** What must come before a lost master is started. '' if no replica's data is at stake. */
+export function beforeStart({ layout }: Audit, cases = present): string {
+  const recovery = recoveryOfCases(layout, cases);
+  if (!recovery) return '';
+  return promotesFirst(recovery)
+    ? `${keepStopped(recovery)} ${promotions[recovery.promotion]}`
+    : checkFiles();
+}
+
+export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
+  const recovery = recoveryOfCases(audit.layout, cases);
+  const share = recoveryShare(ruling);
+  if (!recovery || share === 'none') return usualToDo(audit, ruling);
+  if (share === 'part' || !promotesFirst(recovery))
+    return sentences(beforeStart(audit, cases), usualToDo(audit, ruling));
+  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
+  const empty =
+    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
+  return sentences(
+    empty.length > 0 && `Do not promote ${few(empty)}: a replica that has never synced may be empty.`,
+    empty.length > 0
+      ? `${keepStopped(recovery)} Promote a replica that has synced first, where there is one. Only then bring back the lost servers with their data.`
+      : beforeStart(audit, cases),
+    barred?.length === 0 && 'A master without a running replica has only what it saved to disk.',
+    ruling.rule === 'overdue' && 'The sentinels’ logs and SENTINEL CKQUORUM tell why no failover has come.',
+  );
 }

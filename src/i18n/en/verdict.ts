@@ -7,7 +7,7 @@ import type { Symptom } from '../../analysis/topology';
 import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
-import { because, counted, few, sentences, they, toDo, whyOf } from './rulings';
+import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -179,7 +179,10 @@ export const verdict: VerdictTexts = {
   },
   remedyNow: (audit) =>
     isOwnerAway(audit)
-      ? 'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.'
+      ? sentences(
+          beforeStart(audit),
+          'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
+        )
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',

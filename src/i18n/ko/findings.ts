@@ -10,6 +10,7 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { list, number } from './format';
+import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string =>
   ranges.length === 0 ? '담당 슬롯' : `슬롯 ${rangesText(ranges, (more) => `외 ${number(more)}개 구간`)}`;
@@ -19,7 +20,7 @@ const sentences = (...all: readonly (string | false)[]): string =>
 const notServed = (slots: readonly Range[]): string =>
   `${slotsOf(slots)}의 키를 읽거나 쓸 수 없고, 기본 설정에서는 클러스터 전체가 요청을 거부합니다.`;
 const firstBringBack = (unreachable: readonly string[]): string =>
-  `먼저 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다.`;
+  `먼저 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다. 종료된 마스터에 레플리카가 있다면 데이터가 지워지지 않도록 레플리카부터 승격하세요.`;
 
 const places = {
   shell: '셸',
@@ -47,7 +48,7 @@ export const findings: FindingTexts = {
     ...placementFindings,
     ...sentinelFindings,
     ...settingFindings,
-    failedMaster: ({ master, slots, replicas: [heir = ''], why, mayBeEmpty }) => ({
+    failedMaster: ({ master, slots, why, ...others }) => ({
       title: {
         noReplica: `${master} 장애, 승격할 레플리카 없음`,
         noMajority: `${master} 장애, 마스터 과반수가 없어 페일오버 불가`,
@@ -73,17 +74,7 @@ export const findings: FindingTexts = {
         managed: '관리형 서비스는 자체 규칙으로 페일오버합니다.',
         soon: '레플리카는 보통 몇 초 안에 승격되지만, 데이터가 cluster-replica-validity-factor 기준보다 오래되면 승격되지 않습니다.',
       }[why],
-      todo: mayBeEmpty
-        ? `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`
-        : {
-            noReplica: `데이터가 남아 있는 ${master} 또는 그 레플리카를 다시 시작하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다.`,
-            noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
-            forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
-            oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
-            suspected: `cluster-node-timeout 시간이 지난 뒤 다시 확인하세요. 그대로라면 ${master}의 버스 포트가 열려 있는지 확인하세요.`,
-            managed: '1분 뒤에 다시 확인하세요.',
-            soon: `몇 초 뒤에 다시 확인하세요. 그대로라면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
-          }[why],
+      todo: failedMasterToDo({ master, slots, why, ...others }),
     }),
     cutOff: ({ servers, mend }) => ({
       title: `${names(servers)}에서 마스터 과반수와 통신 불가`,
@@ -92,7 +83,7 @@ export const findings: FindingTexts = {
       todo:
         mend.length > 0
           ? '먼저 CLUSTER MYID 명령으로 새 주소가 모두 이 클러스터의 노드인지 확인하세요. 아래 명령은 데이터를 그대로 두고 노드 주소만 갱신합니다. 주소가 바뀐 노드가 더 있으면 같은 방법으로 연결하세요.'
-          : '노드 사이의 버스 포트(포트 + 10,000) 연결을 양방향으로 확인하고, 종료된 노드는 다시 시작하세요. 주소가 바뀌었다면 한 노드에서 나머지 노드의 새 주소로 CLUSTER MEET 명령을 실행하세요.',
+          : '노드 사이의 버스 포트(포트 + 10,000) 연결을 양방향으로 확인하고, 종료된 노드는 다시 시작하세요. appendonly yes가 아닌 마스터를 시작하면 레플리카의 데이터까지 유실될 수 있으니 먼저 redis-cli --rdb로 백업하세요. 주소가 바뀌었다면 한 노드에서 나머지 노드의 새 주소로 CLUSTER MEET 명령을 실행하세요.',
     }),
     lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty }) => ({
       title: `주소를 잃은 ${josa(master, '이/가')} 아직 ${slotsOf(slots)} 담당`,
@@ -141,19 +132,11 @@ export const findings: FindingTexts = {
       rule: '페일오버로 교체된 마스터도 센티널이나 운영자가 REPLICAOF를 보낼 때까지는 계속 마스터로 동작합니다.',
       todo: `별개의 구성이라면 하나씩 붙여 넣으세요. 하나의 구성이라면 먼저 양쪽 데이터를 비교하세요. 그다음 포기할 쪽(${alone.length === 1 ? `대개 레플리카가 없는 ${names(alone)}` : '대개 데이터가 적은 쪽'})에서 REPLICAOF를 실행하세요. 그 노드의 데이터는 삭제되고 다른 마스터의 데이터로 바뀝니다.`,
     }),
-    masterDown: ({ master, replicas, neverSynced, mend }) => ({
-      title: `마스터 ${master} 응답 없음`,
+    masterDown: (finding) => ({
+      title: `마스터 ${finding.master} 응답 없음`,
       cost: '클라이언트에서도 연결되지 않는다면, 복구되거나 레플리카가 승격될 때까지 쓰기가 불가능합니다.',
       rule: '레플리카는 센티널이나 운영자가 승격해야만 마스터가 됩니다.',
-      todo: sentences(
-        neverSynced.length > 0
-          ? `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.`
-          : `${josa(master, '을/를')} 다시 시작하세요.`,
-        replicas.length > 0 &&
-          (mend.length > 0
-            ? '센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 먼저 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.'
-            : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
-      ),
+      todo: masterDownToDo(finding),
     }),
     fewMasters: ({ masters }) => ({
       title: `슬롯을 가진 마스터 ${masters.length}대뿐(${names(masters)})`,

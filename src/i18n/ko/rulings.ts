@@ -1,8 +1,10 @@
 // Korean: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
+import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
-import { deadInLoss, emptyHeirs } from '../verdict';
+import { deadInLoss, emptyHeirs, recoveryShare } from '../verdict';
 import { number } from './format';
+import { checkFiles, keepStopped, promotions } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -104,7 +106,7 @@ export function whyOf(audit: Audit, loss: Loss): string {
   );
 }
 
-export function toDo(audit: Audit, ruling: Ruling): string {
+function usualToDo(audit: Audit, ruling: Ruling): string {
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
     return `종료된 서버를 기존 데이터로 복구하세요. ${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`;
@@ -145,4 +147,38 @@ export function toDo(audit: Audit, ruling: Ruling): string {
     case 'refusing':
       return refusals[ruling.cause].todo;
   }
+}
+
+type Cases = readonly { readonly names: Names }[];
+const present: Cases = [{ names: [] }];
+
+/** What must come before a lost master is started. '' if no replica's data is at stake. */
+export function beforeStart({ layout }: Audit, cases = present): string {
+  const recovery = recoveryOfCases(layout, cases);
+  if (!recovery) return '';
+  return promotesFirst(recovery)
+    ? `${keepStopped(recovery)} ${promotions[recovery.promotion]}`
+    : checkFiles();
+}
+
+export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
+  const recovery = recoveryOfCases(audit.layout, cases);
+  const share = recoveryShare(ruling);
+  if (!recovery || share === 'none') return usualToDo(audit, ruling);
+  if (share === 'part' || !promotesFirst(recovery))
+    return sentences(beforeStart(audit, cases), usualToDo(audit, ruling));
+  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
+  const empty =
+    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
+  return sentences(
+    empty.length > 0 &&
+      `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
+    empty.length > 0
+      ? `${keepStopped(recovery)} 동기화된 레플리카가 있는 마스터는 그 레플리카부터 승격한 뒤, 종료된 서버를 기존 데이터로 복구하세요.`
+      : beforeStart(audit, cases),
+    barred?.length === 0 &&
+      '실행 중인 레플리카가 없는 마스터의 데이터는 디스크에 저장된 만큼만 남아 있습니다.',
+    ruling.rule === 'overdue' &&
+      '페일오버가 없었던 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.',
+  );
 }

@@ -8,7 +8,7 @@ import { josa } from '../josa';
 import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
-import { because, few, kinds, sentences, toDo, whyOf } from './rulings';
+import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -175,7 +175,10 @@ export const verdict: VerdictTexts = {
   },
   remedyNow: (audit) =>
     isOwnerAway(audit)
-      ? '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.'
+      ? sentences(
+          beforeStart(audit),
+          '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.',
+        )
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',

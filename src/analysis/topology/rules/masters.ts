@@ -5,6 +5,7 @@ import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
 import { areSlotsGuessed } from '../../audit/inferredSlots';
 import { canTakeOver } from '../../audit/layout';
+import { recoveryOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
 import type { Symptom } from '../topology';
 import { canElect, heirsOf, namesOf } from './rules';
@@ -40,6 +41,7 @@ export const failedMasters: Rule = (facts) =>
         type: 'failedMaster',
         severity: 'down',
         ...found,
+        recovery: recoveryOf(facts.layout, [], name),
         ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
       };
     });
@@ -67,6 +69,7 @@ export const masterDown: Rule = (facts) =>
       master: name,
       replicas: namesOf(replicas),
       neverSynced,
+      recovery: recoveryOf(facts.layout),
       mend: forceFailover(facts, replicas),
     };
     return { type: 'masterDown', severity: 'down', ...found };

@@ -1,0 +1,66 @@
+// A master that starts again before it is replaced stays the master, and its replicas drop whatever it lacks.
+// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: the words are in src/i18n.
+import type { PlacedServer } from '../../engine/servers';
+import { votesNeeded } from './judge';
+import { canTakeOver, directiveOf } from './layout';
+import type { Layout } from './layout';
+import { persistences } from './recoveryData';
+import type { Persistence, Promotion, Recovery } from './recoveryData';
+
+function persistenceOf(server: PlacedServer, { config }: Layout): Persistence {
+  if (directiveOf(server, config, 'appendonly') === 'yes') return 'aof';
+  const save = directiveOf(server, config, 'save');
+  return save === undefined ? 'unknown' : save === '' ? 'none' : 'snapshot';
+}
+
+type Shard = { readonly master: PlacedServer; readonly heirs: readonly PlacedServer[] };
+
+function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly Shard[]): Promotion {
+  const { config, voters, noAddress, stuck, overdue } = layout;
+  const votes = [...voters].filter((name) => !lost.has(name)).length;
+  const canElect = votes >= votesNeeded(layout, lost);
+  const haveHeirs = shards.every(
+    ({ master, heirs }) => !noAddress.includes(master.name) && heirs.some((one) => canTakeOver(one, config)),
+  );
+  if (config.deployment === 'cluster') return !canElect ? 'takeover' : haveHeirs ? 'automatic' : 'force';
+  if (config.deployment !== 'sentinel') return 'manual';
+  if (canElect && haveHeirs && !overdue) return 'automatic';
+  const areTooOld = shards.every(({ heirs }) =>
+    heirs.every(({ name, unlinked }) => stuck.includes(name) || (unlinked !== undefined && !overdue)),
+  );
+  if (votes === 0 || areTooOld) return 'monitor';
+  return haveHeirs || overdue ? 'sentinel' : 'priority';
+}
+
+/** After the loss of `names`, beside those that are dead; for one master, or for all. Null if a start can wipe no replica. */
+export function recoveryOf(layout: Layout, names: readonly string[] = [], only?: string): Recovery | null {
+  const { serving, replicas, neverSynced, stuck, unsynced } = layout;
+  const lost = new Set([...layout.dead, ...names]);
+  const shards = (only === undefined ? [...lost] : [only]).flatMap((name) => {
+    const master = serving.get(name);
+    const heirs = (replicas.get(name) ?? []).filter(
+      (one) => !lost.has(one.name) && !neverSynced.includes(one.name),
+    );
+    return master && heirs.length > 0 ? { master, heirs } : [];
+  });
+  const kept = new Set(shards.map(({ master }) => persistenceOf(master, layout)));
+  const persistence = persistences.find((one) => kept.has(one));
+  if (!persistence) return null;
+  const isBehind = shards.some(({ heirs }) =>
+    heirs.every(({ name }) => stuck.includes(name) || unsynced.includes(name)),
+  );
+  return { persistence, promotion: promotionOf(layout, lost, shards), isBehind };
+}
+
+/** Only a master with an append-only file may start before it is replaced, and even that one need not if a failover comes. */
+export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
+  persistence !== 'aof' || promotion === 'automatic';
+
+/** A row stands for several cases, and its advice must be safe in each. */
+export function recoveryOfCases(
+  layout: Layout,
+  cases: readonly { readonly names: readonly string[] }[],
+): Recovery | null {
+  const all = cases.flatMap(({ names }) => recoveryOf(layout, names) ?? []);
+  return persistences.flatMap((kept) => all.find(({ persistence }) => persistence === kept) ?? [])[0] ?? null;
+}

@@ -1,0 +1,104 @@
+// English: in which order to promote a replica and to start a lost master, so that the data is kept.
+import { promotesFirst } from '../../analysis/audit/recovery';
+import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
+import type { Finding } from '../../analysis/topology/findings';
+import { names } from './fix';
+
+const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+const dangers: Readonly<Record<Persistence, string>> = {
+  none: 'it has no persistence, so it would come back empty, and its replicas would delete their data, too.',
+  snapshot:
+    'it would come back with its last snapshot, and all later writes would be lost, on its replicas too.',
+  unknown:
+    'the text does not show whether it saves its data. Look for appendonly yes in its configuration: without that, it comes back empty or with an old snapshot, and its replicas delete what it lacks.',
+  aof: 'it may lack its last writes, and its replicas would then drop them, too.',
+};
+
+export function keepStopped({ persistence, isBehind }: Recovery, master = 'a lost master'): string {
+  const behind = isBehind
+    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files'}.`
+    : '';
+  return `Do not start ${master} yet, or let it restart by itself: ${dangers[persistence]}${behind}`;
+}
+
+/** Before the advice to start a master that should have an append-only file. */
+export const checkFiles = (master = 'each lost master'): string =>
+  `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
+
+const first = 'Check from another host that it is dead, then promote a replica first:';
+const forced =
+  'SENTINEL FAILOVER on a sentinel that is left, which needs no votes. Repeat it while it answers INPROG.';
+const byHand = 'REPLICAOF NO ONE on the one with the most data. Point the other replicas';
+const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
+const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
+const asReplica =
+  'Start the old master only with replicaof and the new master’s address in its configuration.';
+
+const tellSentinels =
+  'Give each sentinel the new address with SENTINEL REMOVE and SENTINEL MONITOR, and set its password and timeouts again; correct the file of a stopped one before it starts.';
+
+const startAfter = (master: string, isManual: boolean): string =>
+  isManual ? asReplica : `Start ${master} again only after it has been replaced.`;
+
+export const promotions: Readonly<Record<Promotion, string>> = {
+  automatic: 'Start the lost servers again only after the failover, to be ready for the next loss.',
+  takeover: `${first} CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one. ${whenListed}`,
+  force: `${first} CLUSTER FAILOVER FORCE on a replica of each lost master that is not replaced. ${whenListed}`,
+  sentinel: `${first} ${forced} ${whenNamed}`,
+  priority: `${first} set its replica-priority to 100, then send ${forced} ${whenNamed}`,
+  manual: `${first} ${byHand} and the clients at it. ${asReplica}`,
+  monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
+};
+
+export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
+  const { master, replicas, why, mayBeEmpty, recovery } = finding;
+  const [heir = ''] = replicas;
+  if (mayBeEmpty)
+    return `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`;
+  const usual = {
+    noReplica: `Start ${master} or one of its replicas again, with its data. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty.`,
+    noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
+    forbidden: `This makes ${heir} the master.`,
+    oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
+    suspected: `Look again after the node timeout. If nothing has changed, check the bus port (the port + 10,000) of ${master}.`,
+    managed: 'Look again in a minute.',
+    soon: `Look again in a few seconds. If nothing has changed, this makes ${heir} the master, however old its data is.`,
+  }[why];
+  if (!recovery || why === 'suspected' || why === 'managed') return usual;
+  if (!promotesFirst(recovery)) return why === 'forbidden' ? usual : sentences(checkFiles(master), usual);
+  const promote =
+    why === 'noMajority'
+      ? `The node that was asked may itself be cut off, so check from another host: if ${master} still runs somewhere, writes to it are lost. Then promote first: this makes ${heir} the master without a vote.`
+      : why === 'oldData'
+        ? `Promote first: this makes ${heir} the master, however old its data is.`
+        : usual;
+  return sentences(keepStopped(recovery, master), promote, startAfter(master, false));
+}
+
+export function masterDownToDo(finding: Finding<'masterDown'>): string {
+  const { master, replicas, neverSynced, mend, recovery } = finding;
+  const doubt =
+    neverSynced.length > 0 &&
+    `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.`;
+  const isManual = mend.length === 0;
+  const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
+  if (recovery && promotesFirst(recovery))
+    return sentences(
+      doubt,
+      keepStopped(recovery, master),
+      isManual
+        ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
+        : 'Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells them to, without a vote. Repeat it while it answers INPROG.',
+      tell,
+      startAfter(master, isManual),
+    );
+  return sentences(
+    doubt || sentences(recovery && checkFiles(master), `Start ${master} again.`),
+    replicas.length > 0 &&
+      (mend.length > 0
+        ? 'If the sentinels do not replace it by themselves, this tells them to, without a vote. First check from another host that it is dead: if it still runs, writes to it are lost.'
+        : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
+  );
+}

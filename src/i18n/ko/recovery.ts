@@ -1,0 +1,103 @@
+// Korean: in which order to promote a replica and to start a lost master, so that the data is kept.
+import { promotesFirst } from '../../analysis/audit/recovery';
+import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
+import { josa } from '../josa';
+import type { Finding } from '../../analysis/topology/findings';
+import { names } from './fix';
+
+const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+const dangers: Readonly<Record<Persistence, string>> = {
+  none: '디스크에 저장하지 않으므로 빈 상태로 시작하고, 레플리카의 데이터까지 지워집니다.',
+  snapshot: '마지막 스냅샷으로 시작하므로 그 뒤의 쓰기가 레플리카에서도 유실됩니다.',
+  unknown:
+    '입력한 내용으로는 디스크 저장 여부를 알 수 없습니다. 설정에 appendonly yes가 있는지 확인하세요. 없다면 빈 상태나 오래된 스냅샷으로 시작하고, 마스터에 없는 데이터는 레플리카에서도 지워집니다.',
+  aof: '마지막 쓰기가 빠진 채 시작하면 레플리카에서도 그 쓰기가 유실됩니다.',
+};
+
+export function keepStopped({ persistence, isBehind }: Recovery, master = '종료된 마스터'): string {
+  const behind = isBehind
+    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요.'}`
+    : '';
+  return `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. ${dangers[persistence]}${behind}`;
+}
+
+/** Before the advice to start a master that should have an append-only file. */
+export const checkFiles = (master = '종료된 마스터'): string =>
+  `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
+
+const first = '다른 호스트에서도 장애인지 확인한 뒤 레플리카부터 승격하세요.';
+const forced =
+  '남은 센티널에서 SENTINEL FAILOVER 명령을 실행하면 투표 없이 진행됩니다. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.';
+const byHand = '데이터가 가장 많은 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
+const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
+const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 뒤에만 다시 시작하세요.';
+const asReplica = '이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요.';
+
+const tellSentinels =
+  '센티널마다 SENTINEL REMOVE와 SENTINEL MONITOR 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일을 고치세요.';
+
+const startAfter = (master: string, isManual: boolean): string =>
+  isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요.`;
+
+export const promotions: Readonly<Record<Promotion, string>> = {
+  automatic: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
+  takeover: `${first} 종료된 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER TAKEOVER를 실행하면 됩니다. ${whenListed}`,
+  force: `${first} 교체되지 않은 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다. ${whenListed}`,
+  sentinel: `${first} ${forced} ${whenNamed}`,
+  priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 ${forced} ${whenNamed}`,
+  manual: `${first} ${byHand}와 클라이언트가 그 서버에 접속하게 하세요. ${asReplica}`,
+  monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
+};
+
+export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
+  const { master, replicas, why, mayBeEmpty, recovery } = finding;
+  const [heir = ''] = replicas;
+  if (mayBeEmpty)
+    return `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`;
+  const usual = {
+    noReplica: `데이터가 남아 있는 ${master} 또는 그 레플리카를 다시 시작하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다.`,
+    noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
+    forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
+    oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
+    suspected: `cluster-node-timeout 시간이 지난 뒤 다시 확인하세요. 그대로라면 ${master}의 버스 포트가 열려 있는지 확인하세요.`,
+    managed: '1분 뒤에 다시 확인하세요.',
+    soon: `몇 초 뒤에 다시 확인하세요. 그대로라면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
+  }[why];
+  if (!recovery || why === 'suspected' || why === 'managed') return usual;
+  if (!promotesFirst(recovery)) return why === 'forbidden' ? usual : sentences(checkFiles(master), usual);
+  const promote =
+    why === 'noMajority'
+      ? `조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다. 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`
+      : why === 'oldData'
+        ? `먼저 아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 데이터가 오래됐어도 승격됩니다.`
+        : usual;
+  return sentences(keepStopped(recovery, master), promote, startAfter(master, false));
+}
+
+export function masterDownToDo(finding: Finding<'masterDown'>): string {
+  const { master, replicas, neverSynced, mend, recovery } = finding;
+  const doubt =
+    neverSynced.length > 0 &&
+    `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.`;
+  const isManual = mend.length === 0;
+  const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
+  if (recovery && promotesFirst(recovery))
+    return sentences(
+      doubt,
+      keepStopped(recovery, master),
+      isManual
+        ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
+        : '다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.',
+      tell,
+      startAfter(master, isManual),
+    );
+  return sentences(
+    doubt || sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요.`),
+    replicas.length > 0 &&
+      (mend.length > 0
+        ? '센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 먼저 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.'
+        : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
+  );
+}
