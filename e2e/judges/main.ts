@@ -4,6 +4,7 @@ import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { checkRecovery } from './audit/recovery';
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
 import { checkClaims } from './checkClaims';
@@ -75,6 +76,7 @@ function verdicts(): void {
   const judges = chosenOf([
     { name: 'round-trip', check: checkRoundTrip },
     { name: 'scenarios', check: checkScenarios },
+    { name: 'recovery', check: checkRecovery },
   ]);
   const findings = judges.flatMap(({ name, check }) => {
     const counts = new Map<string, number>();

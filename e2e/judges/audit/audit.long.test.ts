@@ -1,5 +1,6 @@
 // A fixed sample of `npm run judge -- verdicts`, after the seeds of the quick tests.
 import { expect, test } from 'vitest';
+import { checkRecovery } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
@@ -16,3 +17,7 @@ test.each(Array.from({ length: 12 }, (_, index) => 19 + index))(
   'rules and trials agree with whole runs, seed %i',
   (seed) => expect(checkScenarios(seed)).toEqual([]),
 );
+
+test.each([5, 15, 25])('recovery advice brings the service back with its data, from seed %i on', (first) => {
+  for (let seed = first; seed < first + BATCH; seed++) expect(checkRecovery(seed)).toEqual([]);
+});

@@ -1,5 +1,6 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
+import { checkRecovery } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
@@ -13,4 +14,10 @@ test.each([52])('rules and trials agree with whole runs, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkScenarios(seed, counts)).toEqual([]);
   expect(counts.get('crash')).toBeGreaterThan(1);
+});
+
+test.each([1, 2, 3, 4, 92])('recovery advice brings the service back with its data, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkRecovery(seed, counts)).toEqual([]);
+  expect(counts.size).toBeGreaterThan(0);
 });

@@ -1,0 +1,134 @@
+// A person who follows advice to the letter: sentence by sentence, and a second choice only while the service is still down.
+// Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
+import type { Instant, ServerView, Simulation } from '../../../src/engine';
+import { actionOf } from '../randomRun';
+
+export interface Scene {
+  readonly simulation: Simulation;
+  /** The transcript so far. */
+  readonly lines: string[];
+}
+
+export interface Advice {
+  readonly text: string;
+  /** The commands below the text, as lines of a transcript. */
+  readonly commands: readonly string[];
+  /** The true name of a server that the text names. */
+  readonly nameOf: (word: string) => string | undefined;
+}
+
+export function wait({ simulation, lines }: Scene, seconds: number): void {
+  simulation.runUntil((simulation.now + seconds * 1_000_000) as Instant);
+  lines.push(`run for=${seconds}s`);
+}
+
+export function act({ simulation, lines }: Scene, line: string): void {
+  if (simulation.act(actionOf(line)) === null) lines.push(line);
+}
+
+export function send(scene: Scene, name: string, command: string): void {
+  act(scene, `node ${name} ${command} wait=no`);
+  wait(scene, 0.05);
+}
+
+const isUp = ({ process }: { readonly process: string }): boolean => process === 'up';
+const serversOf = ({ simulation }: Scene): readonly ServerView[] => simulation.survey().nodes;
+const sentinelsOf = ({ simulation }: Scene) => simulation.survey().sentinels;
+const placeOf = ({ address }: ServerView): string => address.replace(':', ' ');
+const leaderOf = (scene: Scene): ServerView | undefined =>
+  serversOf(scene).find((one) => isUp(one) && one.role === 'master');
+
+/** One running replica of each dead master. */
+const heirsOf = (scene: Scene): readonly ServerView[] =>
+  serversOf(scene).flatMap((master, _, all) =>
+    isUp(master) ? [] : (all.find((one) => isUp(one) && one.master === master.name) ?? []),
+  );
+
+function promoteByHand(scene: Scene): void {
+  const [heir] = heirsOf(scene);
+  if (!heir || leaderOf(scene)) return;
+  send(scene, heir.name, 'REPLICAOF NO ONE');
+  for (const { name } of serversOf(scene).filter((one) => isUp(one) && one.name !== heir.name))
+    send(scene, name, `REPLICAOF ${placeOf(heir)}`);
+}
+
+/** To edit the file of a stopped sentinel is to start it and tell it at once. */
+function repointSentinels(scene: Scene): void {
+  const leader = leaderOf(scene);
+  if (!leader) return;
+  for (const sentinel of sentinelsOf(scene)) {
+    if (!isUp(sentinel)) act(scene, `restart ${sentinel.name}`);
+    send(scene, sentinel.name, 'SENTINEL REMOVE mymaster');
+    send(scene, sentinel.name, `SENTINEL MONITOR mymaster ${placeOf(leader)} 2`);
+  }
+}
+
+function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
+  const leader = sentence.includes('replicaof') ? leaderOf(scene) : undefined;
+  const named = sentence.split(/,? /).flatMap((word) => nameOf(word) ?? []);
+  const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));
+  for (const { name } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
+    act(scene, `restart ${name}`);
+    if (leader && name.startsWith('n')) send(scene, name, `REPLICAOF ${placeOf(leader)}`);
+  }
+}
+
+const onHeirs = (scene: Scene, command: string): void => {
+  for (const { name } of heirsOf(scene)) send(scene, name, command);
+};
+
+/** A sentinel that asks for votes in vain refuses the command until it gives up. */
+function repeatFailover(scene: Scene): void {
+  const sentinel = sentinelsOf(scene).find(isUp);
+  for (let left = 10; sentinel && left > 0; left--) {
+    wait(scene, 2);
+    if (!leaderOf(scene)) send(scene, sentinel.name, 'SENTINEL FAILOVER mymaster');
+  }
+}
+
+type Deed = (scene: Scene, sentence: string, advice: Advice) => void;
+
+const deeds: readonly (readonly [RegExp, Deed])[] = [
+  [
+    /replica-priority to 100/,
+    (scene) => {
+      onHeirs(scene, 'CONFIG SET replica-priority 100');
+      wait(scene, 2);
+    },
+  ],
+  [/CLUSTER FAILOVER TAKEOVER on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER TAKEOVER')],
+  [/CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],
+  [
+    /SENTINEL FAILOVER on/,
+    (scene) => send(scene, sentinelsOf(scene).find(isUp)?.name ?? '', 'SENTINEL FAILOVER mymaster'),
+  ],
+  [/Repeat it while it answers INPROG/, repeatFailover],
+  [/REPLICAOF NO ONE/, promoteByHand],
+  [/SENTINEL MONITOR/, repointSentinels],
+  [
+    /[Tt]his (?:makes|tells)/,
+    (scene, _, { commands }) => {
+      for (const line of commands) {
+        act(scene, `${line} wait=no`);
+        wait(scene, 2);
+      }
+    },
+  ],
+  [/^(?:Then s|S)tart |[Bb]ring (?:back the lost|the lost servers|the replicas)/, start],
+];
+
+/** Longer than a failover with the timeouts of drawWorld.ts. */
+const PATIENCE_S = 12;
+
+export function follow(scene: Scene, advice: Advice): void {
+  for (const sentence of advice.text.split(/(?<=\.) /)) {
+    const fitting = deeds.filter(([words]) => words.test(sentence));
+    if (fitting.length === 0 || sentence.startsWith('Do not start')) continue;
+    const isSecondChoice = /^(?:If|Only if|Unless) /.test(sentence);
+    if (isSecondChoice || / only (?:when|after) /.test(sentence)) wait(scene, PATIENCE_S);
+    const isRepaired =
+      scene.simulation.config.deployment === 'cluster' ? heirsOf(scene).length === 0 : leaderOf(scene);
+    if (isSecondChoice && isRepaired) continue;
+    for (const [, deed] of fitting) deed(scene, sentence, advice);
+  }
+}

@@ -1,0 +1,160 @@
+// The judge of recovery advice. A world with data loses masters, and the advice on its text is followed in the order given.
+// Then it must serve, with every key that a running server still had. No replica here is behind, so no warning excuses a loss.
+// Boundary: the damage, the operator and the count of keys share no logic with src/analysis.
+import { auditOf, chosenLoss, modelOf } from '../../../src/analysis/audit';
+import type { Model } from '../../../src/analysis/audit';
+import { findingsOf } from '../../../src/analysis/topology/findings';
+import { create } from '../../../src/engine';
+import type { Config, Simulation } from '../../../src/engine';
+import { findings as words } from '../../../src/i18n/en/findings';
+import { yours } from '../../../src/i18n/en/yours';
+import { findingText } from '../../../src/i18n/findings';
+import { chanceFrom } from '../../../src/node/cli/swarm/faults';
+import type { Chance } from '../../../src/node/cli/swarm/faults';
+import { printWorld } from '../../../src/runs/transcript/world';
+import type { Finding } from '../checkClaims';
+import { oneOf } from '../randomWorld';
+import type { TrueWorld } from './damage';
+import { drawWorld } from './drawWorld';
+import { act, follow, send, wait } from './operator';
+import type { Advice, Scene } from './operator';
+import { askAll, textsOf } from './print';
+import { topologyOf } from './roundTrip';
+import { twinsOf } from './truth';
+
+const disks: readonly Config['parameters'][] = [
+  { save: '', appendonly: 'no' },
+  { save: '3600 1', appendonly: 'no' },
+  { save: '', appendonly: 'yes' },
+];
+
+/** Without min-replicas-to-write, which may refuse writes whatever is repaired. */
+function configOf(seed: number, chance: Chance): Config {
+  const config = drawWorld(seed, chance);
+  const free = ({ 'min-replicas-to-write': _, ...others }: Config['parameters']) => others;
+  return {
+    ...config,
+    parameters: { ...free(config.parameters), ...oneOf(chance, disks) },
+    servers: config.servers.map((server) => ({ ...server, parameters: free(server.parameters) })),
+  };
+}
+
+const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
+  ...scene,
+  chance,
+  stale: new Map(),
+  isFresh: false,
+  present: scene.simulation.checkpoint(),
+  survey: scene.simulation.survey(),
+});
+
+/** Half of the writes come after the last snapshot. */
+function worldWithData(seed: number): TrueWorld {
+  const chance = chanceFrom(seed);
+  const config = configOf(seed, chance);
+  const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
+  act(scene, 'workload rate=30');
+  wait(scene, 3);
+  if (config.parameters['save'] !== '')
+    for (const { name } of scene.simulation.survey().nodes) send(scene, name, 'SAVE');
+  wait(scene, 2);
+  act(scene, 'workload rate=0');
+  wait(scene, 3);
+  return frozen(scene, chance);
+}
+
+/** A master, and any of the other masters and the sentinels. */
+function lossIn({ survey, chance }: TrueWorld): readonly string[] {
+  const masters = survey.nodes.filter(({ slots }) => slots.length > 0);
+  const others = [...masters, ...survey.sentinels].filter(() => chance(2) === 0);
+  return [...new Set([oneOf(chance, masters), ...others].map(({ name }) => name))];
+}
+
+function keysIn(world: TrueWorld, role?: 'master'): ReadonlySet<string> {
+  const nodes = world.survey.nodes.filter((one) => role === undefined || one.role === role);
+  const text = askAll({ ...world, survey: { ...world.survey, nodes } }, 'KEYS *');
+  return new Set(text.match(/"[^"]+"/g));
+}
+
+function modelIn(world: TrueWorld): Model | null {
+  const whole = /^(?:CLUSTER NODES|INFO of all|SENTINEL masters, replicas, sentinels)/;
+  const [, text = ''] = [...textsOf(world)].findLast(([format]) => whole.test(format)) ?? [];
+  const topology = topologyOf(text);
+  const model = topology && modelOf(topology);
+  return model && 'config' in model ? model : null;
+}
+
+function adviceOf(world: TrueWorld, model: Model, text: string, mend: Steps = []): Advice {
+  const twins = twinsOf(world, model);
+  const nameOf = (word: string): string | undefined => twins.get(word)?.name;
+  return { text, nameOf, commands: mend.map(({ on, argv }) => `node ${nameOf(on ?? '')} ${argv.join(' ')}`) };
+}
+
+type Steps = ReturnType<typeof findingsOf>[number]['mend'];
+
+/** By the place where it is said. A what-if row is read before the loss. */
+function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[]) {
+  const said = new Map<string, readonly Advice[]>();
+  const [healthy, damaged] = [modelIn(before), modelIn(after)];
+  if (healthy) {
+    const audit = auditOf(healthy);
+    const names = [...twinsOf(before, healthy)].flatMap(([name, twin]) =>
+      lost.includes(twin.name) ? name : [],
+    );
+    const result = {
+      loss: chosenLoss(audit.layout, names),
+      fault: 'crash',
+      summary: null,
+      canLoseWrites: false,
+    } as const;
+    if (
+      names.length === lost.length &&
+      healthy.config.servers.length === before.simulation.config.servers.length
+    )
+      said.set('what-if row', [adviceOf(before, healthy, yours.remedy(audit, result))]);
+  }
+  if (damaged?.config.deployment !== after.simulation.config.deployment) return said;
+  const now = yours.remedyNow(auditOf(damaged));
+  if (now !== '') said.set('now', [adviceOf(after, damaged, now)]);
+  const found = findingsOf(damaged).filter(({ severity }) => severity === 'down');
+  if (found.length > 0)
+    said.set(
+      'findings',
+      found.map((one) => adviceOf(after, damaged, findingText(words, one).todo, one.mend)),
+    );
+  return said;
+}
+
+/** Simulated clients of plain replication keep their first address, so there one master that all others copy has to do. */
+function serves(simulation: Simulation): boolean {
+  if (simulation.config.deployment !== 'replication') return simulation.isServed();
+  const running = simulation.survey().nodes.filter(({ process }) => process === 'up');
+  const [master, ...rivals] = running.filter(({ role, linkUp }) => role === 'master' || !linkUp);
+  return master?.role === 'master' && rivals.length === 0;
+}
+
+/** `counts` gets the number of recoveries by the place of their advice. */
+export function checkRecovery(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const before = worldWithData(seed);
+  const { simulation, chance } = before;
+  const lost = lossIn(before);
+  const damage = { simulation, lines: [...before.lines] };
+  for (const name of lost) act(damage, `kill ${name}`);
+  wait(damage, oneOf(chance, [0.5, 8, 8, 25]));
+  const after = frozen(damage, chance);
+  const had = keysIn(after);
+  return [...allAdvice(before, after, lost)].flatMap(([place, all]) => {
+    simulation.restore(after.present);
+    const scene = { simulation, lines: [...after.lines] };
+    for (const advice of all) follow(scene, advice);
+    wait(scene, 20);
+    const isServed = serves(simulation);
+    const has = keysIn(frozen(scene, chance), 'master');
+    const text = all.map((advice) => advice.text).join(' ');
+    const gone = [...had].filter((key) => !has.has(key));
+    if (had.size > 0) counts.set(place, (counts.get(place) ?? 0) + 1);
+    if (isServed && gone.length === 0) return [];
+    const kind = `recovery/${place}/${gone.length > 0 ? 'keys are lost' : 'still down'}`;
+    return { kind, transcript: [`# seed ${seed}: ${text}`, ...scene.lines, ''].join('\n') };
+  });
+}
