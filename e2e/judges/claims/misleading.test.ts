@@ -22,7 +22,7 @@ const suggested = (lines: string): string[] =>
 
 test.each<[english: string, korean: string, lines: string]>([
   [
-    'n1 has stopped / It owns no slots. ',
+    '7 acknowledged writes are at risk',
     '유실',
     `${cluster}; cut n1 | n4; run for=3s; node n4 CLUSTER FAILOVER TAKEOVER; node n1 SHUTDOWN SAVE NOW; run for=5s`,
   ],
