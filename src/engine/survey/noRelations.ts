@@ -14,7 +14,6 @@ export const noRelations: Relations = {
   locked: false,
   wrongPassword: false,
   masterPassword: '',
-  syncsInVain: false,
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],

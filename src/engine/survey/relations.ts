@@ -188,8 +188,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
     const process = processAtIndex(run, view.index);
     const first = firstAddresses.get(view.name);
     const movedFrom = first && !isSame(first, process.addresses.client) ? first : null;
-    const missing = missingPassword(run, process);
-    const password = missing !== null && serverOf(process).master?.state === 'transfer' ? null : missing;
+    const password = missingPassword(run, process);
     const relations: Relations = {
       ...noRelations,
       replaced: replaced.has(view.name),
@@ -202,7 +201,6 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       locked: isLocked(process),
       wrongPassword: password !== null,
       masterPassword: password ?? '',
-      syncsInVain: missing !== null && password === null,
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),

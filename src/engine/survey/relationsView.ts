@@ -27,8 +27,6 @@ export interface Relations {
   readonly wrongPassword: boolean;
   /** With `wrongPassword`, that requirepass. */
   readonly masterPassword: string;
-  /** In place of `wrongPassword`: its PSYNC was refused, and it tries SYNC with the same password. */
-  readonly syncsInVain: boolean;
   /** It has acknowledged writes that no other master has. Not set for a cluster's master, or a promoted master's replica. */
   readonly hasLastCopy: boolean;
   /** Of a second master: it should stay instead of the one that clients use, as a rule because it has more writes. */
