@@ -28,7 +28,9 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
   const from = yours.from(model.config.servers.length, model.topology);
   return {
     title,
-    lead: [line, yours.remedyNow(audit), yours.unplaced(audit), from].filter(Boolean),
+    lead: [line, yours.remedyNow(audit), yours.unplaced(audit), yours.lossesCaveat(audit), from].filter(
+      Boolean,
+    ),
     losses: lossesOf(judged, words),
     lossNotes: [
       yours.faultHelp[rows.losses[0]?.fault ?? 'crash'],

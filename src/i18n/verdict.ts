@@ -23,6 +23,8 @@ export interface VerdictTexts {
   readonly unplaced: (audit: Audit) => string;
   /** What a person can do about the present state. '' if it serves. */
   readonly remedyNow: (audit: Audit) => string;
+  /** That the losses leave out what the verdict names. '' if they do not. */
+  readonly lossesCaveat: (audit: Audit) => string;
   /** One sentence for a person who plays on from the verdict. */
   readonly unsimulated: (facts: readonly Unsimulated[]) => string;
   /** By the rules of Redis 7.0. */
@@ -82,6 +84,10 @@ export const isOwnerAway = ({ model, now }: Audit): boolean =>
   now.rule === 'unowned' &&
   (mayHaveOwners(model) ||
     model.config.servers.some(({ name, master }) => master === null && model.dead.includes(name)));
+
+/** The verdict names trouble that the model does not have, so the losses are those of a repaired deployment. */
+export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
+  losses.length > 0 && ('symptom' in verdict || verdict.type === 'twoMasters');
 
 /** Names that are ports or ends of addresses do not read as names. */
 export const areNumbers = (names: readonly string[]): boolean => names.every((name) => /^[\d-]+$/.test(name));

@@ -4,7 +4,14 @@ import type { Audit, Loss, Ruling, Verdict } from '../../analysis/audit';
 import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
-import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
+import {
+  areNumbers,
+  fatalPairs,
+  isOwnerAway,
+  lossesOmitVerdict,
+  restsOnGuess,
+  withDataLoss,
+} from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
@@ -186,6 +193,10 @@ export const verdict: VerdictTexts = {
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',
+  lossesCaveat: (audit) =>
+    lossesOmitVerdict(audit)
+      ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'
+      : '',
   unsimulated,
   rules: `By the rules of ${RULES_OF}.`,
   lost,

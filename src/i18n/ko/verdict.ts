@@ -5,7 +5,14 @@ import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
 import { josa } from '../josa';
-import { areNumbers, fatalPairs, isOwnerAway, restsOnGuess, withDataLoss } from '../verdict';
+import {
+  areNumbers,
+  fatalPairs,
+  isOwnerAway,
+  lossesOmitVerdict,
+  restsOnGuess,
+  withDataLoss,
+} from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
@@ -182,6 +189,10 @@ export const verdict: VerdictTexts = {
       : stops(audit.now) && audit.verdict.type !== 'reportedDown'
         ? toDo(audit, audit.now)
         : '',
+  lossesCaveat: (audit) =>
+    lossesOmitVerdict(audit)
+      ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'
+      : '',
   unsimulated,
   rules: `${RULES_OF}의 규칙에 따른 결과입니다.`,
   lost,

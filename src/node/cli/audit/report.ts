@@ -66,7 +66,7 @@ function verdictIn(audit: Audit, results: readonly LossResult[]) {
   return {
     type: verdict.type,
     title,
-    text: [line, yours.remedyNow(audit), unplaced].filter(Boolean).join(' '),
+    text: [line, yours.remedyNow(audit), unplaced, yours.lossesCaveat(audit)].filter(Boolean).join(' '),
     guess: restsOnGuess(audit),
   };
 }

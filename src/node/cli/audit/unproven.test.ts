@@ -75,3 +75,10 @@ test('two masters below shell prompts are those that their sentinels name', () =
   const { verdict } = audit(sample('split-ssh'));
   expect(verdict.type === 'twoMasters' && verdict.masters).toHaveLength(2);
 });
+
+test('losses are not called harmless beside trouble that they leave out', () => {
+  const caveat =
+    'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.';
+  expect(yours.lossesCaveat(audit(`${nodes}\n(error) CLUSTERDOWN The cluster is down\n`))).toBe(caveat);
+  expect(yours.lossesCaveat(audit(nodes))).toBe('');
+});

@@ -66,6 +66,7 @@ export function WhatIf({ audit }: Props) {
   const { config, topology } = audit.model;
   const isKept = useYours((state) => state.isKept);
   const isDown = stops(audit.now);
+  const caveat = texts.lossesCaveat(audit);
   const fixed = losses.find(({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && stops(loss.ruling));
   return (
     <>
@@ -79,6 +80,7 @@ export function WhatIf({ audit }: Props) {
       <Deciding audit={audit} />
       <Assumptions audit={audit} />
       <div className="yours-rows">
+        {caveat && <p className="yours-small">{caveat}</p>}
         {!isDown && <Fault />}
         <ul className="yours-losses">
           <NowItem audit={audit} />
