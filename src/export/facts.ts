@@ -12,12 +12,14 @@ import { restartResultOf, resultOf, verdictNow } from '../runs/rows';
 import type { Judged } from '../runs/rows';
 import { RULES } from '../runs/share/rules';
 import { inventoryOf } from './inventory';
-import type { ReportAssumption, ReportData, ReportFix, ReportLoss } from './report';
+import type { ReportAssumption, ReportCommand, ReportData, ReportFix, ReportLoss } from './report';
 
 type Words = Pick<Catalogue, 'yours' | 'findings'>;
 
-export const commandLine = ({ findings }: Pick<Words, 'findings'>, step: Step): string =>
-  `${findings.where(step)}  ${step.argv.join(' ')}`;
+const commandLine = ({ findings }: Pick<Words, 'findings'>, step: Step): ReportCommand => [
+  findings.where(step),
+  step.argv.join(' '),
+];
 
 export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' | 'picture'> {
   const { audit, rows, summaries } = judged;

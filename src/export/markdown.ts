@@ -13,7 +13,8 @@ const plain = (text: string): string =>
 function code(text: string): string {
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
-  return `${fence}sh\n${text}\n${fence}`;
+  const isOfRedis = /^[A-Z]+(?: |$)/.test(text);
+  return `${fence}${isOfRedis ? '' : 'sh'}\n${text}\n${fence}`;
 }
 
 const cell = (content: string | Mark): string =>

@@ -23,7 +23,7 @@ const dataWith = (say: (text: string) => string): ReportData => ({
       cost: say('If a fails, its keys are gone.'),
       rule: say('Only a replica can take over.'),
       todo: say('Add one.'),
-      commands: [say('a  CLUSTER REPLICATE 07c3')],
+      commands: [[say('a'), say('CLUSTER REPLICATE 07c3')]],
     },
   ],
   losses: [
@@ -39,7 +39,7 @@ const dataWith = (say: (text: string) => string): ReportData => ({
   fix: {
     heading: say('The fix'),
     summary: say('One command is enough.'),
-    commands: [say('b  CLUSTER FAILOVER')],
+    commands: [[say('b'), say('CLUSTER FAILOVER')]],
     notes: [['After', say('It survives.')]],
   },
   assumptions: [{ text: say('quorum is 2.'), key: say('quorum'), ask: say('SENTINEL masters'), is: null }],
@@ -91,8 +91,10 @@ Busy servers take longer.
 
 One command is enough.
 
-\`\`\`sh
-b  CLUSTER FAILOVER
+b:
+
+\`\`\`
+CLUSTER FAILOVER
 \`\`\`
 
 **After:** It survives.
@@ -107,8 +109,10 @@ b  CLUSTER FAILOVER
 
 **What to do:** Add one.
 
-\`\`\`sh
-a  CLUSTER REPLICATE 07c3
+a:
+
+\`\`\`
+CLUSTER REPLICATE 07c3
 \`\`\`
 
 ## Assumptions
@@ -237,7 +241,7 @@ describe('any text', () => {
     /** Without fences and what is in them; every line by the signs that mean something there. */
     const shapeOf = (say: (text: string) => string) =>
       reportOf(dataWith(say), english)
-        .markdown.replaceAll(/^(`{3,})sh\n[^]*?\n\1$/gm, 'code')
+        .markdown.replaceAll(/^(`{3,})(?:sh)?\n[^]*?\n\1$/gm, 'code')
         .replaceAll(/\\[^a-z\d\s]/gi, '')
         .split('\n')
         .map(

@@ -34,10 +34,12 @@ export interface ReportData {
   readonly command: string;
 }
 
+export type ReportCommand = readonly [where: string, line: string];
+
 export interface ReportFix {
   readonly heading: string;
   readonly summary: string;
-  readonly commands: readonly string[];
+  readonly commands: readonly ReportCommand[];
   /** What each command does, the verdict after them, and what is missing. */
   readonly notes: readonly (readonly [label: string, text: string])[];
 }
@@ -56,7 +58,7 @@ export interface ReportFinding {
   readonly cost: string;
   readonly rule: string;
   readonly todo: string;
-  readonly commands: readonly string[];
+  readonly commands: readonly ReportCommand[];
 }
 
 export interface ReportLoss {
@@ -112,13 +114,16 @@ const ending: Readonly<Record<End, Tone>> = {
 const heading = (text: string): Block => ({ kind: 'heading', level: 2, text, mark: null });
 
 const paragraph = (text: string, label = ''): Block => ({ kind: 'text', label, text });
-const code = (lines: readonly string[]): readonly Block[] =>
-  lines.length > 0 ? [{ kind: 'code', text: lines.join('\n') }] : [];
+const code = (text: string): Block => ({ kind: 'code', text });
+
+/** The place stands above the block, so that the block can be copied. */
+const commandsOf = (commands: readonly ReportCommand[]): readonly Block[] =>
+  commands.flatMap(([where, line]) => [paragraph(`${where}:`), code(line)]);
 
 const fixOf = (fix: ReportFix): readonly Block[] => [
   heading(fix.heading),
   paragraph(fix.summary),
-  ...code(fix.commands),
+  ...commandsOf(fix.commands),
   ...fix.notes.map(([label, text]) => paragraph(text, label)),
 ];
 
@@ -145,7 +150,7 @@ const findingsOf = ({ findings, noFindings }: ReportData, texts: ReportTexts): r
     { kind: 'text', label: texts.cost, text: cost },
     { kind: 'text', label: texts.rule, text: rule },
     { kind: 'text', label: texts.todo, text: todo },
-    ...code(commands),
+    ...commandsOf(commands),
   ]),
 ];
 
@@ -195,6 +200,6 @@ const settingsOf = ({ settings }: ReportData, texts: ReportTexts): readonly Bloc
 const repeatOf = ({ version, command }: ReportData, texts: ReportTexts): readonly Block[] => [
   heading(texts.repeat),
   paragraph(texts.saveText),
-  ...code([command]),
+  code(command),
   paragraph(version, texts.version),
 ];
