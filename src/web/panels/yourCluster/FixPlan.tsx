@@ -10,7 +10,7 @@ import { save } from './taking';
 
 interface Props {
   readonly audit: Audit;
-  /** That of the row. */
+  /** That of the row. The headline may name a smaller one, which is shown too. */
   readonly loss: Loss;
 }
 
@@ -19,6 +19,8 @@ function Planned({ audit, loss }: Props) {
   const texts = findings.fix;
   const fix = useMemo(() => planFix(audit.model), [audit]);
   const after = useMemo(() => (fix.steps.length > 0 ? auditOf(fix.after) : null), [fix]);
+  const headline = audit.verdict.type === 'fatal' && audit.verdict.loss !== loss ? [audit.verdict.loss] : [];
+  const shown = [...headline, loss];
   const script = () => fixScript(audit.model, fix);
   return (
     <div className="yours-more">
@@ -26,9 +28,16 @@ function Planned({ audit, loss }: Props) {
       {after && (
         <dl className="yours-compared">
           <dt>{texts.before}</dt>
-          <dd>{yours.ifLost(audit, loss)}.</dd>
+          <dd>{shown.map((one) => `${yours.ifLost(audit, one)}.`).join(' ')}</dd>
           <dt>{texts.after}</dt>
-          <dd>{yours.ifLost(after, { ...loss, ruling: judge(after.layout, loss.cases[0].names) })}.</dd>
+          <dd>
+            {shown
+              .map(
+                (one) =>
+                  `${yours.ifLost(after, { ...one, ruling: judge(after.layout, one.cases[0].names) })}.`,
+              )
+              .join(' ')}
+          </dd>
         </dl>
       )}
       <Commands steps={fix.steps} notes={fix.steps.map(texts.step)} />
