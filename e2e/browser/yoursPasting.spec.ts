@@ -54,6 +54,9 @@ test('more about the same servers is added, and another deployment can be undone
   await page.getByRole('button', { name: 'Paste more' }).first().click();
   await page.getByRole('textbox').fill(otherNodes);
   await press(page, 'Add it');
+  await expect(page.getByRole('alert')).toBeVisible();
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await paste(page, otherNodes);
   await expect(notice(page)).toContainText('another deployment');
   await press(page, 'Undo');
   await expect(headline(page)).toHaveText(STAYS_DOWN);

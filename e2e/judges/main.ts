@@ -4,6 +4,7 @@ import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { checkPasting } from './audit/pasting';
 import { checkRecovery } from './audit/recovery';
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
@@ -77,6 +78,7 @@ function verdicts(): void {
     { name: 'round-trip', check: checkRoundTrip },
     { name: 'scenarios', check: checkScenarios },
     { name: 'recovery', check: checkRecovery },
+    { name: 'pasting', check: checkPasting },
   ]);
   const findings = judges.flatMap(({ name, check }) => {
     const counts = new Map<string, number>();

@@ -1,5 +1,6 @@
 // A fixed sample of `npm run judge -- verdicts`, after the seeds of the quick tests.
 import { expect, test } from 'vitest';
+import { checkPasting } from './pasting';
 import { checkRecovery } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
@@ -21,3 +22,10 @@ test.each(Array.from({ length: 12 }, (_, index) => 19 + index))(
 test.each([5, 15, 25])('recovery advice brings the service back with its data, from seed %i on', (first) => {
   for (let seed = first; seed < first + BATCH; seed++) expect(checkRecovery(seed)).toEqual([]);
 });
+
+test.each([2, 12, 22])(
+  'texts that are pasted one by one say what they say together, from seed %i on',
+  (first) => {
+    for (let seed = first; seed < first + BATCH; seed++) expect(checkPasting(seed)).toEqual([]);
+  },
+);

@@ -1,5 +1,6 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
+import { checkPasting } from './pasting';
 import { checkRecovery } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
@@ -20,4 +21,10 @@ test.each([1, 2, 3, 4, 92])('recovery advice brings the service back with its da
   const counts = new Map<string, number>();
   expect(checkRecovery(seed, counts)).toEqual([]);
   expect(counts.size).toBeGreaterThan(0);
+});
+
+test.each([1, 4])('texts that are pasted one by one say what they say together, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkPasting(seed, counts)).toEqual([]);
+  expect(counts.get('two instants')).toBeGreaterThan(0);
 });

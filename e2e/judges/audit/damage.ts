@@ -159,6 +159,23 @@ export function trueWorld(seed: number): TrueWorld {
   return { ...world, isFresh, present: simulation.checkpoint(), survey: simulation.survey() };
 }
 
+/** The same deployment after a repair, the death of a master, or both. It takes over the simulation. */
+export function laterWorld(before: TrueWorld): TrueWorld {
+  const { simulation, chance, survey } = before;
+  const world = { ...before, lines: [...before.lines] };
+  simulation.restore(before.present);
+  const repair: Damage = () => {
+    act(world, 'heal');
+    for (const { name, process } of [...survey.nodes, ...survey.sentinels])
+      if (process !== 'up') act(world, `restart ${name}`);
+  };
+  for (const change of oneOf(chance, [[repair], [stop(isServing)], [repair, failOverAndReturn]])) {
+    change(world);
+    wait(world, SETTLE_MS);
+  }
+  return { ...world, isFresh: false, present: simulation.checkpoint(), survey: simulation.survey() };
+}
+
 export type Ending = 'goes on' | 'comes back' | 'stays down';
 
 /** Longer than a replica takes to be missed, and a spare one to move. */

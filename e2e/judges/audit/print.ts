@@ -23,7 +23,7 @@ function notesAfter({ simulation, present }: TrueWorld, action: Action, last: No
   return isDone() ? notes : [];
 }
 
-function ask(world: TrueWorld, { name, address }: Process, line: string): string {
+export function ask(world: TrueWorld, { name, address }: Process, line: string): string {
   const argv = line.split(' ');
   const note = notesAfter(world, { type: 'command', id: name, argv }, 'reply').find(
     (one) => one.type === 'reply',
@@ -105,4 +105,18 @@ export function textsOf(world: TrueWorld): ReadonlyMap<string, string> {
       return text === '' ? [] : [[format + suffix, `${text}\n${more}`]];
     }),
   );
+}
+
+/** Single outputs, as a person pastes them one at a time. The lists are those of up to two servers, or of one sentinel. */
+export function outputsOf(world: TrueWorld): readonly string[] {
+  const servers = serversOf(world);
+  const isCluster = world.simulation.config.deployment === 'cluster';
+  const asked = isCluster ? servers.slice(-2) : runningIn(world.survey.sentinels).slice(0, 1);
+  const lines = isCluster
+    ? ['CLUSTER NODES', 'CLUSTER INFO']
+    : ['SENTINEL masters', 'SENTINEL replicas mymaster', 'SENTINEL sentinels mymaster'];
+  return [
+    ...asked.flatMap((one) => lines.map((line) => ask(world, one, line))),
+    ...servers.slice(isCluster ? -3 : 0).map((server) => ask(world, server, 'INFO replication')),
+  ].filter((text) => text !== '');
 }

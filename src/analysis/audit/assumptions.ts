@@ -60,6 +60,10 @@ export type AssumptionKey =
   | 'harmless'
   /** nodes.conf is as the cluster is now. A replica that moves to another master does not save it at once. */
   | 'saved'
+  /** Outputs that were pasted before the latest text still hold. The value names them. */
+  | 'earlier'
+  /** Pods that have got new addresses since their table was pasted are still on the same nodes. */
+  | 'moved-pods'
   /** No slot is being moved, other than those in the text. */
   | 'open-slots'
   /** The format has no config epochs, or equal ones, so they are numbered. */
@@ -84,6 +88,8 @@ export interface Assumption {
   readonly isAnswered: boolean;
   /** The text shows that something is wrong here, or leaves out servers, and no usual value stands in for the facts. */
   readonly isGuess: boolean;
+  /** The output that was asked for is there, and does not tell. */
+  readonly isUntold?: true;
   /** Other likely values. If one of them changes the verdict, the gap decides it. */
   readonly alternatives: readonly string[];
   /** The command whose output fills the gap. `on` is null for any server, or for a shell. */

@@ -7,6 +7,7 @@ import { sentinelName } from './members';
 import type { Members } from './members';
 import { abstainingIn, sentinelHealthOf } from './sentinelHealth';
 import type { SentinelHealth } from './sentinelHealth';
+import { isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
 import { hasNoGoodReplica, usableSentinels } from './symptoms';
 
 type Names = readonly string[];
@@ -58,6 +59,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const tooOld = unlinked.filter((replica) => isTooOld(replica, topology));
   const unsure = doubtful.filter((replica) => !tooOld.includes(replica));
   const guessed = unsure.filter((replica) => unlinked.includes(replica));
+  const untold = [...guessed, ...unsure].find((replica) => !isLinkKnown(replica));
   return {
     stopped,
     dead: [...dead],
@@ -75,7 +77,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
       value: namesOf(unlinked).join(),
       isGuess: guessed.length > 0,
       alternatives: [namesOf(guessed.length > 0 ? tooOld : doubtful).join()],
-      ask: unsure.length > 0 ? command('INFO replication', (guessed[0] ?? unsure[0])?.name) : null,
+      ask: untold ? command('INFO replication', untold.name) : null,
     }),
     refusing: refusingIn(
       topology,
@@ -109,26 +111,6 @@ function refusingIn(topology: Topology, running: readonly Server[], gaps: Assump
   );
 }
 
-const PING_PERIOD_MS = 10_000;
-
-/** E2, and the like rule of sentinels. A link that has been down for less time may be back before it matters. */
-function isTooOld({ link, linkDownSeconds, settings }: Server, topology: Topology): boolean {
-  if (link !== 'down' || linkDownSeconds === null) return false;
-  const setting = (name: string, usual: number): number =>
-    Number(settings[name] ?? topology.settings[name] ?? usual);
-  const limitMs =
-    topology.deployment === 'cluster'
-      ? setting('cluster-node-timeout', 15_000) * setting('cluster-replica-validity-factor', 10)
-      : 10 * (topology.watched?.downAfterMs ?? 30_000);
-  return linkDownSeconds * 1000 > limitMs + PING_PERIOD_MS;
-}
-
-/** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */
-function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boolean {
-  if (!watched?.downForMs || watched.downAfterMs === null) return false;
-  return 1000 * (linkDownSeconds ?? 0) > 10 * watched.downAfterMs + watched.downForMs;
-}
-
 function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<string> {
   const { servers, sentinels, deployment } = members;
   const suspected = namesOf(servers.filter(({ state }) => state === 'fail?' || state === 'unreachable'));
@@ -141,7 +123,7 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
   const watched = topology.watched?.name ?? 'NAME';
   const question = {
     cluster: command('CLUSTER NODES'),
-    sentinel: command(`SENTINEL replicas ${watched}`),
+    sentinel: command(unknown[0] === servers[0]?.name ? 'SENTINEL masters' : `SENTINEL replicas ${watched}`),
     replication: command('INFO replication', unknown[0]),
   };
   const doubtful = [...unknown, ...unheard];
@@ -179,41 +161,6 @@ function isSeenRunning({ role, port, offset }: Server, topology: Topology): bool
   if (topology.deployment === 'cluster') return hasAny(topology, 'CLUSTER NODES');
   const hasFlags = hasAny(topology, role === 'master' ? 'SENTINEL masters' : 'SENTINEL replicas');
   return offset !== null || (port !== 0 && hasFlags);
-}
-
-/**
- * In a cluster, an election follows a FAIL within a second or two. A text is hardly taken just then, so it is likelier that none
- * can succeed. Before the FAIL, the text says nothing about the age of the data.
- */
-function stuckIn(
-  { servers, deployment }: Members,
-  dead: ReadonlySet<string>,
-  gaps: Assumptions,
-  topology: Topology,
-): Names {
-  const isCluster = deployment === 'cluster';
-  const serving = isCluster ? servers.filter(({ slots }) => slots.length > 0) : servers.slice(0, 1);
-  const gone = new Map(serving.filter(({ name }) => dead.has(name)).map((one) => [one.name, one.state]));
-  if (deployment === 'replication' || (isCluster && 2 * gone.size >= serving.length)) return [];
-  const heirs = servers.filter(
-    ({ name, master, settings }) =>
-      gone.has(master ?? '') &&
-      !dead.has(name) &&
-      (isCluster ? settings['cluster-replica-no-failover'] !== 'yes' : settings['replica-priority'] !== '0'),
-  );
-  const overdue = heirs.filter(
-    (heir) =>
-      hasNoGoodReplica(topology) ||
-      isPassedOver(heir, topology) ||
-      (isCluster && gone.get(heir.master ?? '') === 'fail'),
-  );
-  return gaps.assumeServers({
-    key: 'stuck',
-    names: namesOf(heirs),
-    value: namesOf(overdue).join(),
-    isGuess: overdue.length > 0,
-    ask: command('INFO replication', (overdue[0] ?? heirs[0])?.name),
-  });
 }
 
 /** A node lists only its own open slots. A slot that migrates is taken to be imported, too, since redis-cli begins with that. */

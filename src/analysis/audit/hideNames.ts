@@ -69,6 +69,7 @@ export function hideNames(
     managed,
     ignored: hideIgnored(topology, hiding),
     ...(topology.areSentinelsHeard && { areSentinelsHeard: true }),
+    ...(topology.earlier && { earlier: topology.earlier }),
     read: topology.read,
     unread: topology.unread.map(({ line, why }) => ({ line, why, text: HIDDEN })),
   };

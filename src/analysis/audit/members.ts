@@ -169,7 +169,9 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
     );
   const listed = others.filter((server) => server.master === master.name).length;
   const isWhole = read.includes('SENTINEL replicas') || master.offset !== null;
-  const counted = Math.max(listed, watched?.replicas ?? 0);
+  // After a failover, the replicas that an older reply counts follow another master.
+  const moved = topology.earlier?.doubted.length ? others.length - listed : 0;
+  const counted = Math.max(listed, (watched?.replicas ?? 0) - moved);
   const isOpen =
     master.refusal !== 'watchedReplica' &&
     !promotionIn(topology) &&

@@ -5,6 +5,7 @@ import type { Config, ConfigError } from '../../engine';
 import type { IgnoredFact, SourceName, Topology } from '../topology';
 import { collectAssumptions, command } from './assumptions';
 import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
+import { assumeEarlier } from './earlier';
 import { healthOf } from './health';
 import type { Health } from './health';
 import { membersOf, sentinelName } from './members';
@@ -65,6 +66,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   const gaps = collectAssumptions(answers);
   assumeComplete(topology, gaps);
   assumeHarmless(topology, gaps);
+  assumeEarlier(topology, gaps);
   const members = membersOf(topology, gaps);
   const { deployment } = members;
   const health = healthOf(topology, members, gaps);

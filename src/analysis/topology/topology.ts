@@ -38,6 +38,7 @@ export interface Topology {
   readonly partition?: Partition;
   /** Each sentinel has answered, or CKQUORUM counts them all as usable. */
   readonly areSentinelsHeard?: true;
+  readonly earlier?: Earlier;
   readonly symptoms: readonly Symptom[];
   /** The provider that runs these servers, if names, ports or fields show one. */
   readonly managed: ManagedService | null;
@@ -47,6 +48,17 @@ export interface Topology {
   readonly read: readonly SourceName[];
   /** The first thousand. */
   readonly unread: readonly UnreadLine[];
+}
+
+/** The outputs that were pasted before the latest text, and still count. */
+export interface Earlier {
+  readonly sources: readonly SourceName[];
+  /** Those from before a change that tell of roles or health. */
+  readonly doubted: readonly SourceName[];
+  /** Those of them of which there is a later output too, from another server. */
+  readonly renewed: readonly SourceName[];
+  /** A later output has another address for a pod than its table. */
+  readonly hasMovedPods: boolean;
 }
 
 /** Nodes of a cluster run, and do not reach each other. */

@@ -14,7 +14,7 @@ import { keepYours, keptYours } from './yoursKept';
 import { showVerdict } from './yoursStage';
 import { fail, useYours } from './yoursState';
 import type { LastPaste } from './yoursState';
-import { choiceForEdit, choiceForMore, readingOf } from './yoursTexts';
+import { choiceForEdit, choiceForPaste, readingOf } from './yoursTexts';
 import type { Choice, Reading } from './yoursTexts';
 
 /** `outcomes`: the finished trials of this text, by transcript. */
@@ -53,11 +53,11 @@ export function read(text: string): void {
 }
 
 /** A text about the deployment that is judged is added to it. One about another deployment replaces it. */
-export function readMore(text: string): void {
-  const before = present();
-  if (before) take(choiceForMore(before, text));
-  else read(text);
-}
+export const readMore = (text: string): void =>
+  take(choiceForPaste(present() ?? useYours.getState().refusal, text));
+
+/** For "Add it", which replaces nothing. */
+export const add = (text: string): void => take(choiceForPaste(present(), text, true));
 
 export function undoPaste(): void {
   const { lastPaste } = useYours.getState();

@@ -49,16 +49,26 @@ function carriedOver({ topology: earlier, answers, assumptions }: Model, topolog
 }
 
 /** For a text that arrives beside the one that is judged. */
-export function choiceForMore(before: Reading, text: string): Choice {
+function choiceForMore(before: Reading, text: string, mustAdd: boolean): Choice {
   const alone = readingOf(text);
   const join = (both: string) => readingOf(both, (topology) => carriedOver(before.model, topology));
   if ('model' in alone && !isSameDeployment(before.model.topology, alone.model.topology)) {
     const both = join(`${before.text.trimEnd()}\n\n${text}`);
+    if (mustAdd) return { effect: 'added', taken: both, other: alone };
     return { effect: 'replaced', taken: alone, other: 'model' in both ? both : null };
   }
   const { text: both, hasSuperseded } = withLaterText(before.text, text);
   const other = 'model' in alone ? alone : null;
   return { effect: hasSuperseded ? 'updated' : 'added', taken: join(both), other };
+}
+
+/** `before` may be a text that waits for more, such as a table of pods. With `mustAdd`, another deployment replaces nothing. */
+export function choiceForPaste(before: Reading | Refused | null, text: string, mustAdd = false): Choice {
+  if (before && 'model' in before) return choiceForMore(before, text, mustAdd);
+  const isWaiting = before?.why.why === 'incomplete' && !before.why.isAlone;
+  const both = isWaiting ? readingOf(withLaterText(before.text, text).text) : null;
+  const fits = both && ('model' in both || both.why.why === 'incomplete');
+  return { effect: 'replaced', taken: fits ? both : readingOf(text), other: null };
 }
 
 /** For the text of the field that holds all of it. */

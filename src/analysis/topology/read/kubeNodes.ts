@@ -33,7 +33,7 @@ export function readKubeNodes(lines: readonly Line[], at: number): Taken | null 
   for (let node = nodeIn(lines[next]?.text ?? '', head); node; node = nodeIn(lines[++next]?.text ?? '', head))
     nodes.push(node);
   if (nodes.length === 0) return null;
-  const found = nodes.map((node) => ({ type: 'kubeNode', node }) as const);
+  const found = nodes.map((node) => ({ type: 'kubeNode', line: lines[at]?.number ?? 0, node }) as const);
   return { next, found: [{ type: 'source', source: 'kubectl get nodes' }, ...found] };
 }
 

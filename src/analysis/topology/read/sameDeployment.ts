@@ -13,7 +13,26 @@ const idsOf = ({ servers }: Topology): readonly string[] => servers.flatMap(({ i
 const addressesOf = ({ ip, hostname, port }: Member): readonly string[] =>
   [ip, hostname ?? ''].filter((host) => host !== '').map((host) => `${host.toLowerCase()} ${port}`);
 
-/** True also if the later text does not show whose it is. */
+const hasAddress = (one: Member): boolean => hasIp(one) || hasName(one);
+
+/** A master and one of its replicas. A text with less may show another part of the same group. */
+const showsGroup = ({ servers }: Topology): boolean =>
+  ['master', 'replica'].every((role) => servers.some((one) => one.role === role && hasAddress(one)));
+
+/** Whether texts without a common address would have one, if they were about the same servers. */
+function mustOverlap(earlier: Topology, later: Topology): boolean {
+  if (earlier.deployment === 'cluster' || later.deployment === 'cluster')
+    return [earlier, later].every(
+      ({ servers }) => servers.some(hasAddress) && servers.every(({ state }) => state !== 'noaddr'),
+    );
+  if (earlier.watched && later.watched && earlier.watched.name !== later.watched.name) return true;
+  const knowsSentinels = ({ sentinels }: Topology): boolean => sentinels.length > 1 && sentinels.every(hasIp);
+  return (
+    (showsGroup(earlier) && showsGroup(later)) || (knowsSentinels(earlier) && later.sentinels.some(hasIp))
+  );
+}
+
+/** False only if the texts prove it. */
 export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   const kinds = new Set([earlier.deployment, later.deployment]);
   if (kinds.has('cluster') && kinds.has('sentinel')) return false;
@@ -25,10 +44,13 @@ export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   const remote = all.filter((one) => hasIp(one) || hasName(one));
   const addresses = new Set(old.flatMap(addressesOf));
   if ((remote.length > 0 ? remote : all).flatMap(addressesOf).some((one) => addresses.has(one))) return true;
-  const pods = new Set(earlier.servers.flatMap(({ name, host }) => (host === null ? [] : name)));
-  if (remote.some(({ hostname }) => hostname && pods.has(firstLabel(hostname)))) return true;
-  if (later.deployment !== 'replication' && (kinds.has('cluster') || remote.length === 0)) return false;
-  return ![hasIp, hasName].some((has) => remote.some(has) && old.some(has));
+  const labels = new Set(old.flatMap(({ name, hostname }) => [name, hostname && firstLabel(hostname)]));
+  if (remote.some(({ hostname }) => hostname && labels.has(firstLabel(hostname)))) return true;
+  // On one machine, ports tell groups apart.
+  if (!old.some(hasAddress) && remote.length === 0)
+    return ![earlier, later].every(({ servers }) => servers.filter(({ ip }) => ip !== '').length > 1);
+  const isComparable = [hasIp, hasName].some((has) => remote.some(has) && old.some(has));
+  return !isComparable || !mustOverlap(earlier, later);
 }
 
 /** The later name of each server by its earlier one. A table of pods, for one, gives them other names. */

@@ -136,7 +136,7 @@ export type Finding =
       readonly owner: Owner | null;
     }
   | { readonly type: 'pod'; readonly line: number; readonly pod: Pod }
-  | { readonly type: 'kubeNode'; readonly node: KubeNode }
+  | { readonly type: 'kubeNode'; readonly line: number; readonly node: KubeNode }
   /** A prompt, a title or a sentence. headings.ts leaves of it the host that is `named`. */
   | { readonly type: 'heading'; readonly text: string }
   | { readonly type: 'named'; readonly host: string }

@@ -1,9 +1,12 @@
 // Adds a later text to an earlier one about the same deployment, and takes out the outputs that it outdates.
 // Boundary: text in, text out. Within one text the order of outputs says little; between two pastes it is known.
+import { changesIn } from './changes';
 import { viewsIn } from './clusterViews';
+import type { View } from './clusterViews';
 import { isAside } from './headings';
 import { cleanLines } from './lines';
 import type { Line } from './lines';
+import { CHANGED, isBreak, isLasting, LATER, withoutEmptyParts } from './pastes';
 import { blocksIn } from './scan';
 import type { Block } from './scan';
 import { allOf, isLocal } from './sighting';
@@ -54,7 +57,7 @@ function outputsIn(text: string): readonly Output[] {
   return outputs;
 }
 
-const foundIn = (outputs: readonly Output[]): readonly Finding[] => outputs.flatMap(({ found }) => found);
+const foundIn = (outputs: readonly Block[]): readonly Finding[] => outputs.flatMap(({ found }) => found);
 
 const textOf = (outputs: readonly Output[]): string =>
   outputs
@@ -67,10 +70,17 @@ const slotsIn = (found: readonly Finding[]): number =>
     0,
   );
 
-/** One of two nodes suspects the other. Both views are needed to tell a partition from a death. */
+/** A script asks one node after the other within this time. */
+const SAME_INSTANT_MS = 3000;
+
+const clockOf = (views: readonly View[]): number =>
+  views.flatMap(({ nodes }) => nodes).reduce((most, { heardAtMs = 0 }) => Math.max(most, heardAtMs), 0);
+
+/** The view of another node at the same instant. Or one suspects the other, and both are needed to tell a partition from a death. */
 function isSecondOpinion(earlier: readonly Finding[], later: readonly Finding[]): boolean {
   const [before, after] = [viewsIn(earlier), viewsIn(later)];
   if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
+  if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
   const views = [...before, ...after];
   const asked = new Set(views.map(({ own }) => own.id));
   return views.some(({ nodes }) => nodes.some(({ id, state }) => state === 'fail?' && asked.has(id)));
@@ -121,7 +131,7 @@ function isOutdated(old: Output, source: SourceName, later: readonly Output[]): 
     return names.size > 0 && namesIn(old.found).every((name) => names.has(name));
   }
   const infos = allOf(old.found, 'info');
-  if (infos.length === 0) return old.owner !== '' && own.length > 0;
+  if (infos.length === 0) return !source.startsWith('kubectl') && old.owner !== '' && own.length > 0;
   return infos.every(({ info }) =>
     alike.some((one) =>
       allOf(one.found, 'info').some((next) =>
@@ -161,18 +171,42 @@ function contradicted(
     [...now].some(([address, state]) => (states.get(address) ?? state) !== state);
   if (outdated.length === 0 || !differs(statesIn(textOf(outdated)))) return [];
   return others.filter((one) => {
-    if (one.sources.some((source) => source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source)))
-      return false;
+    if (one.sources.some(isLasting)) return false;
     const isSummary = one.sources.every((source) => source === 'CLUSTER INFO');
     return isSummary || differs(statesIn(`${textOf([one])}\n\n${later}`));
   });
 }
 
-/** A table of pods may list only some, so it outdates rows. */
-function outdatedPodLines({ found, lines }: Output, names: ReadonlySet<string>): readonly number[] {
-  const pods = allOf(found, 'pod');
-  const again = pods.filter(({ pod }) => names.has(pod.name)).map(({ line }) => line);
-  return again.length > 0 && again.length === pods.length ? lines.map(({ number }) => number) : again;
+const rowsIn = (found: readonly Finding[]): readonly string[] => [
+  ...allOf(found, 'pod').map(({ pod }) => pod.name),
+  ...allOf(found, 'kubeNode').map(({ node }) => node.name),
+];
+
+/** A table may list only some pods or nodes, so it outdates rows. One without hosts or zones leaves those that have them. */
+function outdatedRows({ found, lines }: Output, later: readonly Finding[]): readonly number[] {
+  const placedIn = (all: readonly Finding[]) =>
+    new Set(
+      rowsIn(
+        all.filter((one) => (one.type === 'pod' ? one.pod.node : one.type === 'kubeNode' && one.node.zone)),
+      ),
+    );
+  const [names, placed, wasPlaced] = [new Set(rowsIn(later)), placedIn(later), placedIn(found)];
+  const rows = rowsIn(found);
+  const isOutdatedRow = (name: string): boolean => (wasPlaced.has(name) ? placed : names).has(name);
+  const numbers = lines.map(({ number }) => number);
+  if (rows.length > 0 && rows.every(isOutdatedRow)) return numbers;
+  return numbers.slice(numbers.length - rows.length).filter((_, at) => isOutdatedRow(rows[at] ?? ''));
+}
+
+/** The outputs that a later one of their kind replaces, and with them those that contradict it. */
+function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
+  const added = outputsIn(later);
+  const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
+  const others = old.filter((one) => !outdated.includes(one));
+  const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
+  const isOvertaken = outdated.some(hasOtherRoles);
+  const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
+  return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
 }
 
 /** `hasSuperseded`: something of the earlier text has been taken out. */
@@ -180,29 +214,27 @@ export function withLaterText(
   earlier: string,
   later: string,
 ): { readonly text: string; readonly hasSuperseded: boolean } {
-  const [old, added] = [outputsIn(earlier), outputsIn(later)];
-  const pods = new Set(allOf(foundIn(added), 'pod').map(({ pod }) => pod.name));
-  const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
-  const gone = new Set(outdated);
-  for (const one of contradicted(
-    outdated,
-    old.filter((other) => !gone.has(other)),
-    later,
-  ))
-    gone.add(one);
+  const all = earlier.split(earlier.includes('\n') ? '\n' : '\r');
+  const both = blocksIn(cleanLines([...all, '', LATER, later].join('\n')) ?? []);
+  const { hasChanged, otherRoles } = changesIn(foundIn(both), all.length + 1);
+  const [old, added] = [outputsIn(earlier), foundIn(outputsIn(later))];
+  const gone = goneOf(old, later, new Set(otherRoles));
   const numbers = new Set([
     ...[...gone].flatMap(({ lines }) => lines.map(({ number }) => number)),
-    ...old.flatMap((one) => outdatedPodLines(one, pods)),
+    ...old.flatMap((one) => outdatedRows(one, added)),
   ]);
   const staying = old.filter(({ lines }) => lines.some(({ number }) => !numbers.has(number)));
   const headings = new Set(staying.map(({ heading }) => heading));
   for (const { heading } of old)
-    if (!headings.has(heading)) for (const { number } of heading?.lines ?? []) numbers.add(number);
+    if (!headings.has(heading))
+      for (const { number, text } of heading?.lines ?? []) if (!isBreak(text)) numbers.add(number);
   // One line may hold several outputs.
   for (const one of old)
-    if (!gone.has(one) && !one.sources.includes('kubectl get pods'))
+    if (!gone.has(one) && rowsIn(one.found).length === 0)
       for (const { number } of one.lines) numbers.delete(number);
-  const kept = earlier.split(earlier.includes('\n') ? '\n' : '\r').filter((_, at) => !numbers.has(at + 1));
-  const rest = kept.join('\n').trimEnd();
-  return { text: rest === '' ? later : `${rest}\n\n${later}`, hasSuperseded: numbers.size > 0 };
+  const kept = all.filter((_, at) => !numbers.has(at + 1));
+  const rest = withoutEmptyParts([...kept, '', hasChanged ? CHANGED : LATER])
+    .join('\n')
+    .trimEnd();
+  return { text: rest === '' ? later : `${rest}\n${later}`, hasSuperseded: numbers.size > 0 };
 }

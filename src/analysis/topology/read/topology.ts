@@ -16,6 +16,7 @@ import { merge } from './merge';
 import type { Merged } from './merge';
 import { withInfos } from './owners';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
+import { earlierIn, withLaterHealth } from './pastes';
 import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
 import type { FindPod } from './placement';
 import { withRefusals } from './refusals';
@@ -52,7 +53,7 @@ export function readTopology(text: string): Topology | NoTopology {
   const clean = cleanLines(text);
   if (!clean) return { why: 'tooLong', limit: MOST_LINES };
   const lines = hideSecrets(clean);
-  const found = findingsIn(lines);
+  const found = withLaterHealth(findingsIn(lines), lines);
   const line = otherClusterIn(found);
   if (line !== undefined) return { why: 'twoClusters', line };
   if (found.some(({ type }) => type === 'source')) return topologyOf(found, lines);
@@ -115,7 +116,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   const symptoms = [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat();
-  return withHazards({ ...known, symptoms }, { ...evidence, infos: facts.infos });
+  return withHazards({ ...known, ...earlierIn(found, lines), symptoms }, { ...evidence, infos: facts.infos });
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {

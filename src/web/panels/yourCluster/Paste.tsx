@@ -4,7 +4,7 @@ import type { FormEvent } from 'react';
 import type { NoModel } from '../../../analysis/audit';
 import type { NoTopology } from '../../../analysis/topology';
 import type { YoursTexts } from '../../../i18n';
-import { paste, read, readMore } from '../../store/yours';
+import { add, paste, read } from '../../store/yours';
 import { useYours } from '../../store/yoursState';
 import { isNotText, readText } from '../../../runs/transcript';
 import { Commands } from './Commands';
@@ -72,7 +72,7 @@ export function Paste({ texts, isMore }: Props) {
   const [{ text, shown }, setText] = useState(() => fieldOf(isMore ? '' : (refused?.text ?? before)));
   const show = (wanted: string) => {
     setText(fieldOf(wanted));
-    (isMore ? readMore : read)(wanted);
+    (isMore ? add : read)(wanted);
   };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
