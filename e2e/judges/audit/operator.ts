@@ -69,7 +69,10 @@ function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
   const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));
   for (const { name } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
     act(scene, `restart ${name}`);
-    if (leader && name.startsWith('n')) send(scene, name, `REPLICAOF ${placeOf(leader)}`);
+    if (!leader || !name.startsWith('n')) continue;
+    // The command stands for a line of its configuration, and a server that loads its data refuses it.
+    wait(scene, 2);
+    send(scene, name, `REPLICAOF ${placeOf(leader)}`);
   }
 }
 

@@ -1,5 +1,5 @@
 // The judge of recovery advice. A world with data loses masters, and the advice on its text is followed in the order given.
-// Then it must serve, with every key that a running server still had. No replica here is behind, so no warning excuses a loss.
+// Then it must serve, with every key that a running server still had. Only a warning that fits the damage excuses a loss.
 // Boundary: the damage, the operator and the count of keys share no logic with src/analysis.
 import { auditOf, chosenLoss, modelOf } from '../../../src/analysis/audit';
 import type { Model } from '../../../src/analysis/audit';
@@ -139,7 +139,8 @@ export function checkRecovery(seed: number, counts = new Map<string, number>()):
   const { simulation, chance } = before;
   const lost = lossIn(before);
   const damage = { simulation, lines: [...before.lines] };
-  for (const name of lost) act(damage, `kill ${name}`);
+  const fault = oneOf(chance, ['kill', 'kill', 'unplug']);
+  for (const name of lost) act(damage, `${fault} ${name}`);
   wait(damage, oneOf(chance, [0.5, 8, 8, 25]));
   const after = frozen(damage, chance);
   const had = keysIn(after);
@@ -151,7 +152,8 @@ export function checkRecovery(seed: number, counts = new Map<string, number>()):
     const isServed = serves(simulation);
     const has = keysIn(frozen(scene, chance), 'master');
     const text = all.map((advice) => advice.text).join(' ');
-    const gone = [...had].filter((key) => !has.has(key));
+    const isWarned = fault === 'unplug' && text.includes('After a power cut, its last writes are lost');
+    const gone = isWarned ? [] : [...had].filter((key) => !has.has(key));
     if (had.size > 0) counts.set(place, (counts.get(place) ?? 0) + 1);
     if (isServed && gone.length === 0) return [];
     const kind = `recovery/${place}/${gone.length > 0 ? 'keys are lost' : 'still down'}`;
