@@ -30,6 +30,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   otherMaster: 'doubt',
   sameMaster: 'doubt',
   loneSentinels: 'doubt',
+  loneNode: 'doubt',
   noEndpoint: 'down',
   blockedCommand: 'doubt',
   badSetting: 'doubt',

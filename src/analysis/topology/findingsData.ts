@@ -137,7 +137,7 @@ export interface FindingData {
   readonly leftover: { readonly servers: Names };
   /** Addresses at which a running server and a failed id without slots are listed. */
   readonly oldId: { readonly servers: Names };
-  readonly emptyMaster: { readonly master: string; readonly runs: boolean };
+  readonly emptyMaster: { readonly master: string; readonly runs: boolean; readonly isAlone?: true };
 
   // Settings.
   readonly fewerThanMinReplicas: {

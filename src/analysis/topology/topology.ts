@@ -215,6 +215,7 @@ export interface Symptom {
     | 'sameReplica'
     | 'promoted'
     | 'loneSentinels'
+    | 'loneNode'
     | Hazard
     | 'count'
     | 'missingMaster'

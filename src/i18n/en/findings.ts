@@ -214,17 +214,19 @@ export const findings: FindingTexts = {
       rule: 'A server has a new id after CLUSTER RESET HARD or without its nodes.conf, and the others keep the old one.',
       todo: 'This removes the old id from every node.',
     }),
-    emptyMaster: ({ master, runs, mend }) => ({
+    emptyMaster: ({ master, runs, mend, isAlone }) => ({
       title: runs ? `${master} is a master without slots` : `${master} does not run, and has no slots`,
       cost: runs ? 'It has no keys and no vote, and protects no data.' : 'Its successor may lack a replica.',
       rule: runs
         ? 'Only masters with slots vote.'
         : 'A replaced master becomes a replica of its successor when it starts again.',
-      todo: !runs
-        ? `Start ${master} again, or remove it with CLUSTER FORGET on every node.`
-        : mend.length > 0
-          ? 'If you do not mean to give it slots, this makes it a replica.'
-          : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',
+      todo: isAlone
+        ? 'If it belongs to this cluster, this joins it. Wait after CLUSTER MEET until its CLUSTER NODES lists the others.'
+        : !runs
+          ? `Start ${master} again, or remove it with CLUSTER FORGET on every node.`
+          : mend.length > 0
+            ? 'If you do not mean to give it slots, this makes it a replica.'
+            : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',
     }),
     unsynced: ({ replicas, masters }) => ({
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,

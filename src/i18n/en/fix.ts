@@ -57,6 +57,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;
+    case 'reset':
+      return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
     case 'repair':
       return `Bring back ${names(what.names)} first, which may be enough: servers that are down or not in sync are not counted.`;
   }
@@ -68,12 +70,15 @@ export const fix: FixTexts = {
   before: 'Before',
   after: 'After',
   script: 'Save the script',
-  summary: ({ outcome, steps, after }) =>
+  summary: ({ outcome, steps, after, missing: lacks }) =>
     ({
       needless: `No single server, known host or known zone stops it, so there is nothing to move.${caveat(after)}`,
       complete: `After ${commands(steps.length)}, no single server, known host or known zone stops it.${caveat(after)}`,
       partial: `After ${commands(steps.length)}, fewer losses stop it. The others need more servers.${unlisted(after)}`,
-      impossible: `No failover or move of a replica is enough. It needs more servers.${unlisted(after)}`,
+      impossible:
+        lacks.length === 1 && lacks[0]?.type === 'reset'
+          ? 'Sentinels that are down still count. No server has to be added.'
+          : `No failover or move of a replica is enough. It needs more servers.${unlisted(after)}`,
       down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
       blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
       openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',

@@ -124,6 +124,11 @@ export const effects: Partial<
     cost: 'When no key with a TTL is left, a master answers OOM to writes.',
     rule: 'A volatile policy evicts only keys with a TTL.',
   },
+  loneNode: {
+    title: 'A node runs alone, outside your cluster',
+    cost: 'It protects no data, and clients that connect to it get CLUSTERDOWN.',
+    rule: 'A node that starts without its nodes.conf knows no other node. Its cluster_state is about itself alone.',
+  },
   loopback: {
     title: 'Clients on other machines may not reach every server',
     cost: 'A client on another machine connects to its own machine instead, now or after a failover.',
@@ -135,6 +140,12 @@ const promoted = (name: string) =>
   [
     `${name} is a master already, and the sentinels do not follow it`,
     `Ask the sentinels again, since a failover may have come between the texts. If they still name the old master, force no failover: it can demote ${name} and lose its writes. Check that ${name} has the data. Then, on each sentinel, run SENTINEL REMOVE and SENTINEL MONITOR with its address, and set the password and timeouts again; correct the file of a stopped sentinel before it starts. Start the old master only with replicaof and that address in its configuration.`,
+  ] as const;
+
+const loneNode = (name: string) =>
+  [
+    `${name || 'One node'} knows no other node and has no slots, as after the loss of its nodes.conf`,
+    'If it belongs to this cluster, send it CLUSTER MEET with the address of another node. Once it lists the others, send it CLUSTER REPLICATE with the id of a master.',
   ] as const;
 
 const loneSentinels = [
@@ -241,6 +252,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return sameMaster;
     case 'promoted':
       return promoted(name);
+    case 'loneNode':
+      return loneNode(name);
     case 'loneSentinels':
       return loneSentinels;
     case 'missingMaster':

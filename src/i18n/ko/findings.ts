@@ -208,7 +208,7 @@ export const findings: FindingTexts = {
       rule: 'CLUSTER RESET HARD를 실행하거나 nodes.conf가 사라지면 노드 ID가 바뀌며, 다른 노드에는 이전 ID가 남습니다.',
       todo: '아래 명령으로 모든 노드에서 이전 ID를 제거하세요.',
     }),
-    emptyMaster: ({ master, runs, mend }) => ({
+    emptyMaster: ({ master, runs, mend, isAlone }) => ({
       title: runs ? `마스터 ${master}에 슬롯 없음` : `${master} 응답 없음, 슬롯 없음`,
       cost: runs
         ? '키도 투표권도 없고, 다른 마스터의 데이터를 복제하지도 않습니다.'
@@ -216,11 +216,13 @@ export const findings: FindingTexts = {
       rule: runs
         ? '슬롯을 가진 마스터만 투표합니다.'
         : '페일오버로 교체된 마스터는 다시 시작하면 새 마스터의 레플리카가 됩니다.',
-      todo: !runs
-        ? `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`
-        : mend.length > 0
-          ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
-          : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',
+      todo: isAlone
+        ? '이 클러스터의 노드라면 아래 명령으로 합류시키세요. CLUSTER MEET 뒤에는 CLUSTER NODES에 다른 노드가 나타날 때까지 기다리세요.'
+        : !runs
+          ? `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`
+          : mend.length > 0
+            ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
+            : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',
     }),
     unsynced: ({ replicas, masters }) => ({
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,

@@ -55,6 +55,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${josa(what.replica, '이/가')} ${josa(what.master, '을/를')} 복제해야 합니다. ${obstacles[what.why]}`;
+    case 'reset':
+      return `종료된 센티널(${names(what.names)})도 과반수 계산에 포함되므로 복구하세요. 더 이상 쓰지 않는다면 실행 중인 센티널마다 30초 간격으로 SENTINEL RESET ${what.watched} 명령을 실행하세요.`;
     case 'repair':
       return `먼저 ${josa(names(what.names), '을/를')} 복구하면 해결될 수도 있습니다. 종료됐거나 동기화되지 않은 서버는 계산에서 제외했습니다.`;
   }
@@ -66,12 +68,15 @@ export const fix: FixTexts = {
   before: '적용 전',
   after: '적용 후',
   script: '스크립트 저장',
-  summary: ({ outcome, steps, after }) =>
+  summary: ({ outcome, steps, after, missing: lacks }) =>
     ({
       needless: `서버 한 대나 확인된 호스트, 존 하나를 잃어도 중단되지 않으므로 옮길 서버가 없습니다.${caveat(after)}`,
       complete: `명령 ${number(steps.length)}개를 실행하면 서버 한 대나 확인된 호스트, 존 하나를 잃어도 중단되지 않습니다.${caveat(after)}`,
       partial: `명령 ${number(steps.length)}개로 중단되는 경우를 줄일 수 있습니다. 나머지는 서버를 추가해야 합니다.${unlisted(after)}`,
-      impossible: `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. 서버를 추가해야 합니다.${unlisted(after)}`,
+      impossible:
+        lacks.length === 1 && lacks[0]?.type === 'reset'
+          ? '종료된 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.'
+          : `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. 서버를 추가해야 합니다.${unlisted(after)}`,
       down: '현재 이상이 있습니다. 점검 결과에 따라 먼저 복구한 뒤 다시 붙여 넣으세요.',
       blocked: '필요한 명령을 아직 안전하게 실행할 수 없습니다. 서버를 먼저 준비한 뒤 다시 붙여 넣으세요.',
       openSlot: '이동 중인 슬롯이 있습니다. 이동을 끝낸 뒤 다시 붙여 넣으세요.',

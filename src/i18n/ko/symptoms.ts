@@ -127,6 +127,11 @@ export const effects: Partial<
     cost: 'TTL이 있는 키가 남지 않으면 마스터가 쓰기에 OOM 오류로 응답합니다.',
     rule: 'volatile 정책은 TTL이 있는 키만 축출합니다.',
   },
+  loneNode: {
+    title: '클러스터에 속하지 않은 노드가 있습니다',
+    cost: '이 노드는 데이터를 보호하지 않으며, 여기에 접속한 클라이언트는 CLUSTERDOWN 오류를 받습니다.',
+    rule: 'nodes.conf 없이 시작한 노드는 다른 노드를 모릅니다. 이 노드의 cluster_state는 클러스터의 상태가 아닙니다.',
+  },
   loopback: {
     title: '다른 호스트의 클라이언트가 일부 서버에 접속하지 못할 수 있습니다',
     cost: '다른 호스트의 클라이언트는 지금 또는 페일오버 후에 자기 호스트로 접속하게 됩니다.',
@@ -144,6 +149,12 @@ const sameMaster = [
   '마스터가 여러 이름이나 주소로 나오지만 같은 서버인지 확인 불가',
   '아직 아무것도 바꾸지 마세요. 각 주소의 INFO server, INFO replication 출력을 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
 ] as const;
+
+const loneNode = (name: string) =>
+  [
+    `${name || '노드 하나'}에 다른 노드 정보와 슬롯이 없습니다. nodes.conf를 잃었을 수 있습니다`,
+    '이 클러스터의 노드라면 그 노드에서 다른 노드의 주소로 CLUSTER MEET 명령을 실행하세요. 다른 노드가 목록에 나타나면 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.',
+  ] as const;
 
 const loneSentinels = [
   '센티널이 서로를 인식하지 못하고 쿼럼이 1이어서 각자 다른 레플리카를 승격할 위험',
@@ -234,6 +245,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return sameMaster;
     case 'promoted':
       return promoted(name);
+    case 'loneNode':
+      return loneNode(name);
     case 'loneSentinels':
       return loneSentinels;
     case 'missingMaster':

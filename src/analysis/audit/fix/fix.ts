@@ -70,5 +70,7 @@ export type Missing =
     }
   /** The plan needs this copy, and it would fail. */
   | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
+  /** These sentinels are dead, and count towards the majority until the others forget them. */
+  | { readonly type: 'reset'; readonly names: Names; readonly watched: string }
   /** Not used, because they are down or not in sync. They may be the servers that are missing. */
   | { readonly type: 'repair'; readonly names: Names };

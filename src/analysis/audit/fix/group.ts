@@ -103,7 +103,7 @@ function prefer({ config, replicas, dead }: Layout, next: PlacedServer): readonl
   ];
 }
 
-export function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[] {
+function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[] {
   const { config, voters, dead } = layout;
   const servers = usableIn(layout);
   const [master] = servers;
@@ -124,4 +124,29 @@ export function missingInGroup(layout: Layout, { around }: Domains): readonly Mi
   // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
   const more = voters.size === 0 ? FEWEST_SENTINELS : voters.size - 2 * left.length + 1;
   return more > 0 ? [...replicas, { type: 'sentinel', count: more, outside: placesIn(home) }] : replicas;
+}
+
+/**
+ * A sentinel that is reset learns the replicas from the master again, so it loses all that the master does not list now. One or two
+ * that miss most others may themselves be cut off, and would then be a majority of their own.
+ */
+export function mayReset({ topology, dead, unsynced, abstaining }: Model, { voters }: Layout): boolean {
+  const running = [...voters].filter((name) => !dead.includes(name)).length;
+  return (
+    topology.servers.every(({ name, state }) => state === 'ok' && !dead.includes(name)) &&
+    unsynced.length + abstaining.length === 0 &&
+    running >= Math.min(majorityOf(voters.size), FEWEST_SENTINELS)
+  );
+}
+
+/** Where enough sentinels run, dead ones that still count are forgotten before any is added. */
+export function missingAfterReset(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+  const missing = missingInGroup(layout, domains);
+  const names = layout.dead.filter((name) => layout.voters.has(name));
+  const voters = new Set([...layout.voters].filter((name) => !names.includes(name)));
+  const isWorthIt =
+    names.length > 0 && voters.size >= FEWEST_SENTINELS && missing.some(({ type }) => type === 'sentinel');
+  if (!isWorthIt || !mayReset(model, layout)) return missing;
+  const watched = model.topology.watched?.name ?? '<name>';
+  return [{ type: 'reset', names, watched }, ...missingInGroup({ ...layout, voters }, domains)];
 }

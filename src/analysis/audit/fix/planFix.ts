@@ -12,7 +12,7 @@ import { failingCopies } from './copies';
 import { failureDomains, fatalDomains } from './domains';
 import type { Domains, FailureDomain } from './domains';
 import type { Fix, FixStep, Missing } from './fix';
-import { groupPlans, missingInGroup } from './group';
+import { groupPlans, missingAfterReset } from './group';
 import { unusableIn } from './shards';
 
 interface Plan {
@@ -111,7 +111,7 @@ function missingIn(model: Model, layout: Layout, domains: Domains): readonly Mis
   const missing =
     model.config.deployment === 'cluster'
       ? missingInCluster(model, layout, domains)
-      : missingInGroup(layout, domains);
+      : missingAfterReset(model, layout, domains);
   const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
   const lacksServers = missing.some(({ type }) => type !== 'sentinel');
   const names = [...unusableIn(layout)].filter((name) =>

@@ -1,9 +1,11 @@
 // Signs of trouble that the servers of a topology do not show: error replies, counts that disagree, pods that do not run.
 // Boundary: what a server's state already tells is no symptom. audit/symptoms.ts says what each kind does to the verdict.
+import { viewsIn } from './clusterViews';
 import type { Locate } from './directory';
 import { errorReplies, loggedTrouble } from './errors';
 import { isOfMaster, refusalIn } from './infoFacts';
 import type { Line } from './lines';
+import { isOfLoneNode, loneNodesIn } from './loneNodes';
 import { keyspaceJoiner, mayEvictNothing } from './memory';
 import { setOf } from './placement';
 import { allOf, isLocal, toCount } from './sighting';
@@ -25,9 +27,12 @@ export interface Evidence {
   readonly locate: Locate;
 }
 
-export const symptomsOf = (known: Known, evidence: Evidence): readonly Symptom[] =>
-  [
-    allOf(evidence.found, 'info').flatMap(({ info }) => inClusterInfo(info, known)),
+export function symptomsOf(known: Known, evidence: Evidence): readonly Symptom[] {
+  const infos = allOf(evidence.found, 'info').map(({ info }) => info);
+  const lone = loneNodesIn(viewsIn(evidence.found), infos, known.servers);
+  return [
+    infos.flatMap((info) => inClusterInfo(info, known, lone.length)),
+    lone,
     errorReplies(evidence.lines, known.watched),
     loopbacks(known, evidence.found),
     inMemoryAndDisk(known, evidence),
@@ -38,8 +43,11 @@ export const symptomsOf = (known: Known, evidence: Evidence): readonly Symptom[]
     loggedTrouble(evidence.lines),
     missingLines(known, evidence.found),
   ].flatMap((symptoms) => symptoms.slice(0, MOST_SYMPTOMS));
+}
 
-function inClusterInfo({ line, fields }: Info, { servers, read }: Known): readonly Symptom[] {
+function inClusterInfo(info: Info, { servers, read }: Known, lone: number): readonly Symptom[] {
+  if (isOfLoneNode(info, servers)) return [];
+  const { line, fields } = info;
   const owners = servers.filter(({ slots }) => slots.length > 0);
   const isUnflagged = owners.every(({ state }) => state === 'ok');
   const differs = (name: string, listed: number): boolean => {
@@ -51,7 +59,11 @@ function inClusterInfo({ line, fields }: Info, { servers, read }: Known): readon
     ['clusterDown', 'cluster_state', (name) => fields.get(name) === 'fail'],
     ['slotsFailing', 'cluster_slots_fail', isFailing],
     ['slotsFailing', 'cluster_slots_pfail', isFailing],
-    ['count', 'cluster_known_nodes', (name) => differs(name, servers.length)],
+    [
+      'count',
+      'cluster_known_nodes',
+      (name) => differs(name, servers.length) && differs(name, servers.length - lone),
+    ],
     ['count', 'cluster_size', (name) => differs(name, owners.length)],
   ];
   return checks

@@ -12,6 +12,7 @@ import { cleanLines, MOST_LINES } from './lines';
 import type { Line } from './lines';
 import { withMissingLinks } from './links';
 import { managedBy } from './managed';
+import { isOfLoneNode } from './loneNodes';
 import { merge } from './merge';
 import type { Merged } from './merge';
 import { withInfos } from './owners';
@@ -98,7 +99,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     deployment: deploymentOf(found),
     ...withViews(members, found, group, merged),
     settings: facts.shared,
-    clusterState: clusterStateIn(infos),
+    clusterState: clusterStateIn(infos, servers),
     ...(partition && { partition }),
     ...(areAllHeard(lines, group, sentinels.length) && { areSentinelsHeard: true as const }),
     managed: managedBy(found, merged.servers),
@@ -125,8 +126,10 @@ function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
   return { ...one, ip: one.ip || pod.ip, host: pod.node, zone: one.zone ?? pod.zone ?? null, isDown };
 }
 
-function clusterStateIn(infos: readonly Info[]): Topology['clusterState'] {
-  const states = new Set(infos.map(({ fields }) => fields.get('cluster_state')));
+function clusterStateIn(infos: readonly Info[], servers: readonly Server[]): Topology['clusterState'] {
+  const states = new Set(
+    infos.map((info) => !isOfLoneNode(info, servers) && info.fields.get('cluster_state')),
+  );
   return (['fail', 'ok'] as const).find((state) => states.has(state)) ?? null;
 }
 

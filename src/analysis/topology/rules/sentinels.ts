@@ -1,6 +1,6 @@
 // Rules about sentinels: enough of them must run, agree that a master is down, and elect a leader.
 // Source: src/engine/SPEC.md (Q6, Q7): a leader needs a majority of all known sentinels, dead ones included, and the quorum.
-import { majorityOf } from '../../audit/fix/group';
+import { majorityOf, mayReset } from '../../audit/fix/group';
 import { sentinelAddress, sentinelName } from '../../audit/members';
 import type { Step } from '../findingsData';
 import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
@@ -43,28 +43,15 @@ export const noSentinels: Rule = (facts) =>
 const labelOf = ({ model }: Facts, name: string): string =>
   sentinelAddress(model.topology, name).address ?? name;
 
-/**
- * A sentinel that is reset learns the replicas from the master again, so it loses all that the master does not list now. One that
- * misses most others may itself be cut off, and would then be a majority of its own.
- */
-function mayReset({ model, layout: { voters }, verdict, runs, reported }: Facts): boolean {
-  return (
-    (verdict.type === 'survives' || verdict.type === 'fatal') &&
-    [...reported.values()].every(({ name, state }) => state === 'ok' && runs(name)) &&
-    model.unsynced.length + model.abstaining.length === 0 &&
-    [...voters].filter(runs).length >= majorityOf(voters.size)
-  );
-}
-
 export const sentinelDown: Rule = (facts) => {
-  const { model, layout, runs, isCluster } = facts;
+  const { model, layout, runs, isCluster, verdict } = facts;
   const all = isCluster ? [] : [...layout.voters];
   const dead = all.filter((name) => !runs(name) && !model.abstaining.includes(name));
   if (dead.length === 0) return [];
   const { watched } = model.topology;
   const running = all.filter(runs);
   const mend =
-    watched && mayReset(facts)
+    watched && (verdict.type === 'survives' || verdict.type === 'fatal') && mayReset(model, layout)
       ? running.map((on) => ({ on, argv: ['SENTINEL', 'RESET', watched.name] }))
       : [];
   const sentinels = dead.map((name) => labelOf(facts, name));

@@ -1,6 +1,6 @@
 // Rules about single servers that the others miss, suspect or only half know. No keys are without service because of them.
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
-import type { Finding } from '../findingsData';
+import type { Finding, Step } from '../findingsData';
 import type { Server } from '../topology';
 import { employ } from './replicas';
 import { heirsOf, namesOf, toCluster } from './rules';
@@ -54,10 +54,24 @@ export const leftovers: Rule = (facts) =>
     return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], mend }];
   });
 
+function meet({ layout, reported, runs }: Facts, on: string): readonly Step[] {
+  const door = [...layout.serving.keys()]
+    .filter(runs)
+    .map((name) => reported.get(name))
+    .find((one) => one?.ip);
+  if (!door) return [];
+  const ports = [door.port, door.busPort].filter((port) => port !== null).map(String);
+  return [{ on, argv: ['CLUSTER', 'MEET', door.ip, ...ports] }];
+}
+
 export const emptyMasters: Rule = (facts) =>
   namesOf(facts.isCluster ? facts.model.config.servers : []).flatMap((master): readonly Finding[] => {
     const server = facts.reported.get(master);
     if (server?.role !== 'master' || server.slots.length > 0 || facts.layout.serving.has(master)) return [];
-    const found = { master, runs: facts.runs(master), mend: employ(facts, master) };
+    const isAlone = facts.model.topology.symptoms.some(
+      ({ kind, name }) => kind === 'loneNode' && name === master,
+    );
+    const mend = [...(isAlone ? meet(facts, master) : []), ...employ(facts, master)];
+    const found = { master, runs: facts.runs(master), mend, ...(isAlone && { isAlone }) };
     return [{ type: 'emptyMaster', severity: 'hint', ...found }];
   });
