@@ -70,8 +70,8 @@ function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
   for (const { name } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
     act(scene, `restart ${name}`);
     if (!leader || !name.startsWith('n')) continue;
-    // The command stands for a line of its configuration, and a server that loads its data refuses it.
-    wait(scene, 2);
+    // REPLICAOF stands for a line of its configuration. The first command after a power cut only finds the old connection dead.
+    send(scene, name, 'PING');
     send(scene, name, `REPLICAOF ${placeOf(leader)}`);
   }
 }
@@ -83,7 +83,8 @@ const onHeirs = (scene: Scene, command: string): void => {
 /** A sentinel that asks for votes in vain refuses the command until it gives up. */
 function repeatFailover(scene: Scene): void {
   const sentinel = sentinelsOf(scene).find(isUp);
-  for (let left = 10; sentinel && left > 0; left--) {
+  if (!sentinel) return;
+  for (let left = 10; left > 0; left--) {
     wait(scene, 2);
     if (!leaderOf(scene)) send(scene, sentinel.name, 'SENTINEL FAILOVER mymaster');
   }

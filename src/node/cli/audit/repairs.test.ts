@@ -26,7 +26,11 @@ test.each([
   ['no persistence', dead, /^Do not start .* come back empty/],
   ['snapshots', dead.replace(/^save\n\n/m, 'save\n3600 1\n'), /^Do not start .* last snapshot/],
   ['unknown settings', dead.replace(/^save\n\n/m, ''), /^Do not start .* Look for appendonly yes/],
-  ['an append-only file', dead.replace('appendonly\nno', 'appendonly\nyes'), /^Check that .* has its files/],
+  [
+    'an append-only file',
+    dead.replace('appendonly\nno', 'appendonly\nyes').replaceAll('aof_enabled:0', 'aof_enabled:1'),
+    /^Check that .* has its files/,
+  ],
 ])('before a master with %s is started, the advice says what is at stake', (_, text, warning) => {
   const made = audit(text);
   expect(yours.remedyNow(made)).toMatch(warning);
