@@ -72,6 +72,7 @@ function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
     if (!leader || !name.startsWith('n')) continue;
     // REPLICAOF stands for a line of its configuration. The first command after a power cut only finds the old connection dead.
     send(scene, name, 'PING');
+    wait(scene, PATIENCE_S);
     send(scene, name, `REPLICAOF ${placeOf(leader)}`);
   }
 }
