@@ -126,8 +126,9 @@ function ofTwoInstants(
     return 'more servers than exist';
   const named = model.assumptions.find(({ key }) => key === 'earlier');
   if (verdictIn(model) === verdictIn(alone) || named?.isGuess) return null;
-  // Later texts need not show a change. If they show trouble that still lasts, a calm verdict must at least be a guess.
-  const isTooCalm = serves(model) && !serves(alone) && !(all && serves(all));
+  // Later texts need not show a change. If they show new trouble that still lasts, a calm verdict must at least be a guess.
+  const isNew = earlier.map((text) => together([text])).every((one) => !one || serves(one));
+  const isTooCalm = serves(model) && !serves(alone) && isNew && !(all && serves(all));
   return named && !isTooCalm ? null : `${verdictIn(model)} after older texts, ${verdictIn(alone)} alone`;
 }
 
