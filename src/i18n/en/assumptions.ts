@@ -53,14 +53,31 @@ const usual: Partial<Record<Assumption['key'], string>> = {
   'no-failover': 'Replicas may be promoted unless the text says otherwise.',
 };
 
-function assumption(one: Assumption): string {
-  const { key, value, names } = one;
+/** What a text that has been pasted leaves open. */
+function leftOpen(one: Assumption): string | null {
+  const { key, value } = one;
   if (key === 'down' && one.isGuess && value === '')
     return one.ask?.argv[0] === 'SENTINEL'
       ? 'The sentinels run. This output counts dead ones, too.'
       : 'The servers run. This output can look the same while the cluster is down.';
   if (one.isUntold && !one.isAnswered)
     return `${few(namesIn(value))} cannot take over. INFO does not tell why: the link has not been down for long enough, so a setting or the network may be the cause.`;
+  switch (key) {
+    case 'earlier':
+      return one.isGuess
+        ? `The older output of ${value} still holds, although a later text shows a change.`
+        : `What you pasted earlier (${value}) still holds, unless a later text says otherwise.`;
+    case 'moved-pods':
+      return 'Pods have new IP addresses, so the output of kubectl get pods is out of date. They are still on the same hosts.';
+    default:
+      return null;
+  }
+}
+
+function assumption(one: Assumption): string {
+  const { key, value, names } = one;
+  const open = leftOpen(one);
+  if (open !== null) return open;
   const verbs = states[key];
   if (verbs) return (value === '' && names.length > 2 && usual[key]) || split(one, ...verbs);
   switch (key) {
@@ -102,12 +119,6 @@ function assumption(one: Assumption): string {
       return `These can stop service or a failover, are not simulated, and are assumed to do no harm: ${value}.`;
     case 'saved':
       return 'No server has changed its role or its master since nodes.conf was saved.';
-    case 'earlier':
-      return one.isGuess
-        ? `The older output of ${value} still holds, although a later text shows a change.`
-        : `What you pasted earlier (${value}) still holds, unless a later text says otherwise.`;
-    case 'moved-pods':
-      return 'Pods have new IP addresses, so the output of kubectl get pods is out of date. They are still on the same hosts.';
     case 'open-slots':
       return 'No slot is being moved, other than those in the text.';
     case 'epochs':

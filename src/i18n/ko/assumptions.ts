@@ -40,14 +40,31 @@ const usual: Partial<Record<Assumption['key'], string>> = {
   'no-failover': '따로 표시가 없는 레플리카는 승격 대상입니다.',
 };
 
-function assumption(one: Assumption): string {
-  const { key, value, names } = one;
+/** What a text that has been pasted leaves open. */
+function leftOpen(one: Assumption): string | null {
+  const { key, value } = one;
   if (key === 'down' && one.isGuess && value === '')
     return one.ask?.argv[0] === 'SENTINEL'
       ? '센티널은 실행 중입니다. 이 출력의 센티널 수에는 종료된 센티널도 포함됩니다.'
       : '서버는 실행 중입니다. 이 출력은 클러스터가 중단돼도 똑같이 보일 수 있습니다.';
   if (one.isUntold && !one.isAnswered)
     return `${about(namesIn(value), '승격할 수 없습니다')} 연결이 끊긴 시간이 짧아 INFO로는 이유를 알 수 없습니다. 설정이나 네트워크가 원인일 수 있습니다.`;
+  switch (key) {
+    case 'earlier':
+      return one.isGuess
+        ? `나중에 붙여 넣은 내용에서 상태가 바뀌었지만 이전 ${value} 출력도 아직 유효하다고 봅니다.`
+        : `앞서 붙여 넣은 ${value} 출력은 나중 내용과 어긋나지 않는 한 아직 유효합니다.`;
+    case 'moved-pods':
+      return '파드의 IP 주소가 바뀌어 kubectl get pods 출력이 최신이 아닙니다. 파드는 같은 호스트에 있다고 봅니다.';
+    default:
+      return null;
+  }
+}
+
+function assumption(one: Assumption): string {
+  const { key, value, names } = one;
+  const open = leftOpen(one);
+  if (open !== null) return open;
   const forAll = value === '' && names.length > 2 && usual[key];
   if (forAll) return forAll;
   const state = states[key];
@@ -90,12 +107,6 @@ function assumption(one: Assumption): string {
       return `서비스나 페일오버를 막을 수 있지만 시뮬레이션하지 않는 항목(${value})은 문제가 없다고 봅니다.`;
     case 'saved':
       return 'nodes.conf가 저장된 뒤로 역할이나 마스터가 바뀐 서버는 없습니다.';
-    case 'earlier':
-      return one.isGuess
-        ? `나중에 붙여 넣은 내용에서 상태가 바뀌었지만 이전 ${value} 출력도 아직 유효하다고 봅니다.`
-        : `앞서 붙여 넣은 ${value} 출력은 나중 내용과 어긋나지 않는 한 아직 유효합니다.`;
-    case 'moved-pods':
-      return '파드의 IP 주소가 바뀌어 kubectl get pods 출력이 최신이 아닙니다. 파드는 같은 호스트에 있다고 봅니다.';
     case 'open-slots':
       return '붙여 넣은 내용 외에 이동 중인 슬롯은 없습니다.';
     case 'epochs':
