@@ -23,7 +23,7 @@ test.each([1, 2, 3, 4, 92])('recovery advice brings the service back with its da
   expect(counts.size).toBeGreaterThan(0);
 });
 
-test.each([1, 4])('texts that are pasted one by one say what they say together, seed %i', (seed) => {
+test.each([1, 4, 60])('texts that are pasted one by one say what they say together, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkPasting(seed, counts)).toEqual([]);
   expect(counts.get('two instants')).toBeGreaterThan(0);

@@ -151,3 +151,9 @@ test('the INFO of a replica that has not taken over explains it, or is said not 
   expect(downFor(95)).toMatchObject({ deciding: [{ isUntold: true }], asked: ['CONFIG GET *'] });
   expect(downFor(2).verdict).toBe('failingOver');
 });
+
+test('a newer INFO that contradicts the list of nodes asks for a new one, and does not take it out', () => {
+  const { servers, asked } = oneByOne(nodes, replicaInfo, replicaInfo.replace('10.42.0.1', '10.42.0.2'));
+  expect(servers).toHaveLength(6);
+  expect(asked).toContain('CLUSTER NODES');
+});

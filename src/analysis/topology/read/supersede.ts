@@ -198,11 +198,15 @@ function outdatedRows({ found, lines }: Output, later: readonly Finding[]): read
   return numbers.slice(numbers.length - rows.length).filter((_, at) => isOutdatedRow(rows[at] ?? ''));
 }
 
+const isList = ({ sources }: Output): boolean =>
+  sources.some((source) => clusterLists.has(source) || source.startsWith('SENTINEL'));
+
 /** The outputs that a later one of their kind replaces, and with them those that contradict it. */
 function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
   const added = outputsIn(later);
   const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
-  const others = old.filter((one) => !outdated.includes(one));
+  // The INFO of one server cannot stand in for a list of all.
+  const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
   const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
   const isOvertaken = outdated.some(hasOtherRoles);
   const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
