@@ -100,7 +100,6 @@ test.each([
     'cut n1 | n4; node n4 CLUSTER FAILOVER',
     /^The manual failover has timed out/,
   ],
-  ['a key that was never set', 'node n1 GET foo', /n3 owns the key's slot/],
   ['no memory', 'node n1 CONFIG SET maxmemory 1', /^n1 is out of memory .* Writes fail for some keys/],
   [
     'too few replicas after a failover',
@@ -116,6 +115,10 @@ test.each([
   ],
 ])('%s', (_, lines, last) => {
   expect(told(`${world()}; ${lines}; run for=6s`).at(-1)).toMatch(last);
+});
+
+test('a key that was never set', () => {
+  expect(told(`${world()}; node n1 GET foo; run for=4s`).at(-1)).toMatch(/n3 owns the key's slot/);
 });
 
 test('a replica that may not stand is told before any node suspects the master', () => {
