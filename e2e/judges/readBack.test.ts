@@ -4,7 +4,7 @@ import { create } from '../../src/engine';
 import type { Config, Instant, Note } from '../../src/engine';
 import { actionOf } from './randomRun';
 import { wrongFigures, wrongSum } from './readBack';
-import { linesOf, worldOf } from './readBackRun';
+import { linesOf, pushesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
 const plain = { deployment: 'replication', replicas: 2 } as const;
@@ -85,6 +85,41 @@ test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
   '[W3] [W11] a key that differs from what was acknowledged is counted, seed %i',
   (seed) => {
     const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => linesOf(seed, run));
+    expect(wrong, transcript).toEqual([]);
+  },
+);
+
+const push = (...elements: string[]): string[] => elements.map((each) => `client c1 RPUSH {b}q ${each}`);
+const crash = ['kill n1', 'restart n1'];
+const wait = (steps: number): string[] => Array.from({ length: steps }, () => 'node n2 PING');
+const takenOverEmpty = [
+  ...push('a', 'b'),
+  ...wait(2),
+  'freeze n1',
+  'kill n4',
+  ...wait(5),
+  'restart n4',
+  ...wait(5),
+  'node n4 CLUSTER FAILOVER FORCE',
+  ...wait(5),
+  'client c2 RPUSH {b}q c',
+];
+
+test.each<[string, Partial<Config>, string[]]>([
+  ['a crash', alone, [...push('a', 'b', 'c'), ...crash]],
+  ['a snapshot', alone, [...push('a', 'b'), 'node n1 SAVE', ...push('c', 'd', 'e'), ...crash]],
+  ['an empty master', { ...alone, ...plain }, [...push('a', 'b', 'c'), ...crash]],
+  ['a shard is taken over empty', { 'cluster-node-timeout': 1000 }, takenOverEmpty],
+  ['its old master returns', { 'cluster-node-timeout': 1000 }, [...takenOverEmpty, ...wait(3), 'thaw n1']],
+])('[W5] each missing element is counted: %s', (_name, config, lines) => {
+  const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
+  expect(wrong, transcript).toEqual([]);
+});
+
+test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
+  '[W5] each missing element is counted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));
     expect(wrong, transcript).toEqual([]);
   },
 );

@@ -84,3 +84,13 @@ export function* linesOf(seed: number, simulation: Simulation): Generator<string
     else yield* drawEvent(chance, simulation, value);
   }
 }
+
+/** The same run, in which each write is replaced by two pushes of new elements through a client. */
+export function* pushesOf(seed: number, simulation: Simulation): Generator<string> {
+  const chance = chanceFrom(seed);
+  let element = 0;
+  for (const line of linesOf(seed, simulation)) {
+    if (!/^\w+ \w+ (M?SET|DEL|GETDEL|PEXPIREAT|FLUSHALL|RENAME)\b/.test(line)) yield line;
+    else for (const key of [KEYS[0], oneOf(chance, KEYS)]) yield `client c1 RPUSH ${key} e${++element}`;
+  }
+}

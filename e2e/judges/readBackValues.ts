@@ -55,24 +55,52 @@ function expectAfter(
   }
 }
 
-/** Undefined if no master answers with a value or nil. */
-function read(fork: Simulation, notes: Note[], key: string): Value | undefined {
+/** Undefined if no master answers. */
+function ask(fork: Simulation, notes: Note[], argv: string[]) {
   notes.length = 0;
-  fork.act({ type: 'command', id: 'c9', argv: ['GET', key] });
+  fork.act({ type: 'command', id: 'c9', argv });
   pass(fork, STEP);
   const note = notes.find((each) => each.type === 'reply');
-  if (!fork.survey().nodes.some(({ name, role }) => name === note?.from && role === 'master'))
-    return undefined;
-  return note?.reply.type === 'null' ? null : note?.reply.type === 'bulk' ? note.reply.value : undefined;
+  const isMaster = fork.survey().nodes.some(({ name, role }) => name === note?.from && role === 'master');
+  return isMaster ? note?.reply : undefined;
 }
 
-function wrongAtRest(simulation: Simulation, keys: Expectations, repairs: readonly Action[]): string[] {
+/** Undefined if no master answers with a value or nil. */
+function read(fork: Simulation, notes: Note[], key: string): Value | undefined {
+  const reply = ask(fork, notes, ['GET', key]);
+  return reply?.type === 'null' ? null : reply?.type === 'bulk' ? reply.value : undefined;
+}
+
+function atRest(simulation: Simulation, repairs: readonly Action[]) {
   const notes: Note[] = [];
   const listener = { note: (note: Note) => void notes.push(note) };
   const fork = create(simulation.config, simulation.seed, { listener });
   fork.restore(simulation.checkpoint());
   for (const action of repairs) fork.act(action);
   pass(fork, SETTLING);
+  return { fork, notes };
+}
+
+/** By key: the elements that were pushed and acknowledged. No two are alike. */
+type Lists = Map<string, string[]>;
+
+/** Where all writes are pushes, each element that is missing is one write that is lost or at risk. */
+function wrongElements(simulation: Simulation, lists: Lists, repairs: readonly Action[]): string[] {
+  const { fork, notes } = atRest(simulation, repairs);
+  const { writesLost, writesAtRisk } = fork.survey().totals;
+  let missing = 0;
+  for (const [key, elements] of lists) {
+    const reply = ask(fork, notes, ['LRANGE', key, '0', '-1']);
+    if (reply?.type !== 'array') return [];
+    const found = JSON.stringify(reply);
+    missing += elements.filter((element) => !found.includes(`"${element}"`)).length;
+  }
+  if (missing === writesLost + writesAtRisk) return [];
+  return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} elements are missing`];
+}
+
+function wrongAtRest(simulation: Simulation, keys: Expectations, repairs: readonly Action[]): string[] {
+  const { fork, notes } = atRest(simulation, repairs);
   const { writesLost, writesAtRisk } = fork.survey().totals;
   const found = [...keys].map(([key, expected]) => ({ key, value: read(fork, notes, key), ...expected }));
   const said = `${repairs.length > 0 ? 'after repairs, ' : ''}${writesLost} lost and ${writesAtRisk} at risk`;
@@ -93,6 +121,7 @@ export function wrongValues(
 ): { readonly wrong: string[]; readonly transcript: string } {
   const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
+  const lists: Lists = new Map();
   const idOf = (_: string, name: string): string =>
     simulation.survey().nodes.find((node) => node.name === name)?.id ?? '';
   pass(simulation, 2 * STEP);
@@ -106,10 +135,15 @@ export function wrongValues(
     const isAnswered = (): boolean => notes.some(({ type }) => type === 'reply');
     for (let waited = 0; waited < SETTLING && !isAnswered(); waited += STEP) pass(simulation, STEP);
     expectAfter(keys, action.argv, notes, simulation);
+    const [name, key = '', element = ''] = action.argv;
+    if (name === 'RPUSH' && notes.some(({ type }) => type === 'writeAcknowledged'))
+      lists.set(key, [...(lists.get(key) ?? []), element]);
   }
   const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
   const repairs = ['heal', ...dead.map(({ name }) => `restart ${name}`)].map(actionOf);
-  const wrong = [[], repairs].flatMap((each) => wrongAtRest(simulation, keys, each));
+  const wrong = [[], repairs].flatMap((each) =>
+    lists.size > 0 ? wrongElements(simulation, lists, each) : wrongAtRest(simulation, keys, each),
+  );
   const transcript = copyRun(
     { config: simulation.config, seed, timeline, end: simulation.now },
     `seed ${seed}`,

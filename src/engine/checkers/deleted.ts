@@ -26,15 +26,17 @@ interface Given {
 
 export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (write: Write) => boolean {
   const { taken, circumstances } = given;
-  const newest = new Map(taken.map((write) => [placeOf(write), write]));
+  const replacedBy = new Map(
+    taken.filter(({ adds }) => !adds).map((write) => [placeOf(write), write.number]),
+  );
   const data = dataOf(given);
   const nowMs = unixMsIn(world);
   const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
     if (isDeletion(write)) return !isUndone(write);
-    const isNewest = newest.get(placeOf(write)) === write;
+    const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > write.number;
     if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
-      return !isNewest && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
+      return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
     const hasExpired = write.expiresAt !== null && write.expiresAt <= nowMs;
     return !hasExpired || !isUndone(write);
   };

@@ -2,6 +2,7 @@
 // Boundary: reads only, on request. The ledger is searched only if the server's history is ahead of the others, or apart.
 import type { ServerState } from '../server/state';
 import { extentsOf, storesOf } from './copies';
+import { allEarlier } from './earlier';
 import { holds, reaches } from './histories';
 import type { Ledger } from './ledger';
 import { hasRemoved } from './undone';
@@ -9,12 +10,12 @@ import type { Write } from './write';
 
 /** How many acknowledged writes both servers have, and how many more the first has than the second. */
 export function compareWrites(
-  { histories, pending, last }: Ledger,
+  { histories, pending, last, earlier }: Ledger,
   server: ServerState,
   other: ServerState,
 ): { readonly shared: number; readonly surplus: number } {
   const writesOf = (extents: ReturnType<typeof extentsOf>): readonly Write[] =>
-    [...pending, ...last.values()].filter((write) =>
+    [...pending, ...last.values(), ...allEarlier(earlier)].filter((write) =>
       extents.some((extent) => holds(histories, extent, write)),
     );
   const [own, theirs] = [writesOf(extentsOf(server)), new Set(writesOf(extentsOf(other)))];
@@ -23,7 +24,7 @@ export function compareWrites(
 
 /** It has a write, in memory or on its disk, that none of `others` has. */
 export function hasLastCopy(
-  { histories, pending, last, deletions }: Ledger,
+  { histories, pending, last, deletions, earlier }: Ledger,
   server: ServerState,
   others: readonly ServerState[],
 ): boolean {
@@ -35,7 +36,7 @@ export function hasLastCopy(
   const isOnlyHere = (write: Write): boolean =>
     own.some((extent) => holds(histories, extent, write)) &&
     !theirs.some((extent) => holds(histories, extent, write));
-  if (pending.some(isOnlyHere)) return true;
+  if (pending.some(isOnlyHere) || allEarlier(earlier).some(isOnlyHere)) return true;
   for (const write of last.values()) if (isOnlyHere(write)) return true;
   const older = others.flatMap(storesOf);
   for (const write of deletions.values())

@@ -8,9 +8,11 @@ import type { WriteAside } from '../server/messages';
 import { isLocalMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
+import { addEarlier, allEarlier, createEarlier, dropEarlier, foldEarlier } from './earlier';
+import type { Earlier } from './earlier';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
-import { createHistories, holds } from './histories';
+import { createHistories, holds, includes } from './histories';
 import type { Histories } from './histories';
 import type { Past } from './causes';
 import { addRow, createRows } from './rows';
@@ -40,6 +42,7 @@ export interface Ledger {
   isShaken: boolean;
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
+  readonly earlier: Earlier;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: Map<string, Handed>;
   /** By number: writes that no server has, but that are still under way, and the note to make if they do not arrive. */
@@ -48,7 +51,7 @@ export interface Ledger {
 
 type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
-/** W5. If there are more, the oldest are kept only as the last write of their key. */
+/** W5. If there are more, the oldest are settled unseen. */
 const MOST_PENDING = 10_000;
 
 export const createLedger = (): Ledger => ({
@@ -77,6 +80,7 @@ export const createLedger = (): Ledger => ({
   deletionsLeft: 0,
   isShaken: false,
   last: new Map(),
+  earlier: createEarlier(),
   handed: new Map(),
   adrift: new Map(),
 });
@@ -98,17 +102,26 @@ interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
 /** W1. An acknowledgement has reached its client. Returns the write for each of its keys; the first is its row. */
 export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
   ledger.acknowledged += 1;
-  const writes = changesOf(acknowledged.write).map((change) => writeOf(ledger, world, acknowledged, change));
+  const writes = changesOf(acknowledged.write).map((change, i): Write => {
+    const write = writeOf(ledger, world, acknowledged, change);
+    return i === 0 ? write : { ...write, isFurther: true };
+  });
   addRow(ledger, world, writes[0] as Write);
   for (const write of writes) ledger.pending.push(write);
   while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
+  foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
   return writes;
 }
 
-/** The last change of each key, beginning with the key that the write is known by. */
+/** The last change of each key, beginning with the key that the write is known by. It adds only if all of them do. */
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
-  return changes ? [...new Map([named, ...changes].map((each) => [placeOf(each), each])).values()] : [named];
+  if (!changes) return [named];
+  const replaced = new Set(changes.filter(({ adds }) => !adds).map(placeOf));
+  const last = new Map([named, ...changes].map((each) => [placeOf(each), each]));
+  return [...last].map(([place, each]) =>
+    replaced.has(place) ? { db: each.db, key: each.key, leaves: each.leaves } : each,
+  );
 }
 
 function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
@@ -138,8 +151,12 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
   };
   if (leaves !== 'value') return { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
-  return !entry && (!master || isInMemory(ledger, master, write)) ? { ...write, leaves: 'gone' } : write;
+  return !entry && (!master || isInMemory(ledger, master, write))
+    ? { ...write, leaves: 'gone' }
+    : withAdds(write, change);
 }
+
+const withAdds = (write: Write, { adds }: Change): Write => (adds ? { ...write, adds } : write);
 
 export function isInMemory({ histories }: Ledger, { server }: SeenServer, write: Write): boolean {
   const memory = memoryOf(server);
@@ -157,11 +174,29 @@ export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Wr
 const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefined =>
   last.get(place) ?? deletions.get(place);
 
-/** W5. Every server concerned has the write, so earlier writes of its key no longer matter. */
+/** The server that took `write` had `other` by then. A replica's own writes have no place in a history to tell by. */
+const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
+  isLocalMark(write) ||
+  isLocalMark(other) ||
+  isAmong(ledger, { ...NOTHING, replid: write.replid, offset: write.offset, unheard: write.unheard }, other);
+
+/** W5. `later` has replaced the whole value, on a server that had `write`. Two replies may overtake each other. */
+const supersedes = (ledger: Ledger, later: Write, write: Write): boolean =>
+  later.number > write.number &&
+  !later.adds &&
+  (hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later)));
+
+/** W5. Every server concerned has the write, so the writes that it supersedes no longer matter. */
 function settle(ledger: Ledger, write: Write): void {
-  const { last, deletions } = ledger;
+  const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
-  if ((settledAt(ledger, place)?.number ?? 0) > write.number) return;
+  const settled = settledAt(ledger, place);
+  if (!write.adds) dropEarlier(earlier, place, (each) => supersedes(ledger, write, each));
+  if (settled) {
+    const [older, newer] = settled.number > write.number ? [write, settled] : [settled, write];
+    if (older.leaves === undefined && !supersedes(ledger, newer, older)) addEarlier(earlier, older);
+    if (newer === settled) return;
+  }
   if (write.leaves === undefined) last.set(place, write);
   else last.delete(place);
   if (isDeletion(write)) deletions.set(place, write);
@@ -180,15 +215,39 @@ export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
   };
 }
 
+/** W5. Whether a known write supersedes it. */
+export function isSupersededIn(ledger: Ledger): (write: Write) => boolean {
+  let waiting: ReadonlyMap<string, readonly Write[]> | undefined;
+  return (write) => {
+    waiting ??= byPlace(ledger.pending.filter(({ adds }) => !adds));
+    const place = placeOf(write);
+    const isLater = (other?: Write): boolean => other !== undefined && supersedes(ledger, other, write);
+    return isLater(settledAt(ledger, place)) || waiting.get(place)?.findLast(isLater) !== undefined;
+  };
+}
+
+function byPlace(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+  const places = new Map<string, Write[]>();
+  for (const write of writes) {
+    const known = places.get(placeOf(write));
+    if (known) known.push(write);
+    else places.set(placeOf(write), [write]);
+  }
+  return places;
+}
+
+const inOrder = (writes: Write[]): Write[] => writes.sort((a, b) => a.number - b.number);
+
 /** The last write of each existing key. */
-export function latestIn(ledger: Ledger): Write[] {
-  const latest = new Map(watchedIn(ledger).map((write) => [placeOf(write), write]));
+export function latestIn({ pending, last, deletions }: Ledger): Write[] {
+  const writes = inOrder([...last.values(), ...deletions.values(), ...pending]);
+  const latest = new Map(writes.map((write) => [placeOf(write), write]));
   return [...latest.values()].filter(({ leaves }) => leaves === undefined);
 }
 
 /** W5. Every write that can still be lost, in the order of acknowledgement. */
-export const watchedIn = ({ pending, last, deletions }: Ledger): Write[] =>
-  [...last.values(), ...deletions.values(), ...pending].sort((a, b) => a.number - b.number);
+export const watchedIn = ({ pending, last, deletions, earlier }: Ledger): Write[] =>
+  inOrder([...last.values(), ...deletions.values(), ...allEarlier(earlier), ...pending]);
 
 /** Stops watching writes that are lost, or were deleted on purpose. */
 export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
@@ -196,6 +255,8 @@ export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   const nameOf = (write: Write): string => `${write.number} ${placeOf(write)}`;
   const names = new Set(writes.map(nameOf));
   ledger.pending = ledger.pending.filter((write) => !names.has(nameOf(write)));
+  for (const place of new Set(writes.map(placeOf)))
+    dropEarlier(ledger.earlier, place, (write) => names.has(nameOf(write)));
   for (const write of writes) {
     const place = placeOf(write);
     for (const settled of [ledger.last, ledger.deletions])
@@ -212,9 +273,12 @@ export function handOver({ handed }: Ledger, to: Handed): void {
 export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);
-  // A key that has come back, although it was deleted, does not take the deletion along.
-  const moved = (write: Write): Write =>
-    isDeletion(write) && !isInMemory(ledger, from, write) ? write : { ...write, by, offset, replid, unheard };
+  // The key takes along only the writes that its old owner had: not a deletion, if the key has come back.
+  const isTaken = (write: Write): boolean =>
+    isDeletion(write) ? isInMemory(ledger, from, write) : includes(ledger.histories, from.server, write);
+  const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
+  const earlier = ledger.earlier.writes.get(place);
+  if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));
   ledger.handed.delete(place);
   ledger.pending = ledger.pending.map((write) => (placeOf(write) === place ? moved(write) : write));
   for (const settled of [ledger.last, ledger.deletions]) {

@@ -6,7 +6,7 @@ import { extentsOf } from './copies';
 import { holds } from './histories';
 import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
-import { markLost } from './rows';
+import { loseFolded, markLost } from './rows';
 import { wasDeleted } from './deleted';
 import type { Memories } from './deleted';
 import { underWay } from './underWay';
@@ -85,12 +85,22 @@ function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], s
     ledger,
     certain.map(({ write }) => write),
   );
+  const counted = new Set<Write>();
   for (const { write, process, why, causes } of certain) {
-    if (ledger.rows.losses.has(write.number)) continue; // two servers that ended at once both had it
-    const { by, key, offset } = write;
-    ledger.lost += 1;
-    ledger.lostBy[why] += 1;
-    markLost(ledger.rows, write, why, world.now);
-    say(process, { type: 'writeLost', by, key, offset, why, causes });
+    if (counted.has(write)) continue; // two servers that ended at once both had it
+    counted.add(write);
+    const { by, key, offset, number, folded = 0 } = write;
+    if (!ledger.rows.losses.has(number)) {
+      count(ledger, why, 1);
+      markLost(ledger.rows, write, why, world.now);
+      say(process, { type: 'writeLost', by, key, offset, why, causes });
+    }
+    count(ledger, why, folded);
+    loseFolded(ledger.rows, folded);
   }
+}
+
+function count(ledger: Ledger, why: LostWrite['why'], writes: number): void {
+  ledger.lost += writes;
+  ledger.lostBy[why] += writes;
 }

@@ -5,8 +5,9 @@ import type { RunState } from '../kernel/state';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { storesOf } from './copies';
 import type { Store } from './copies';
+import { allEarlier } from './earlier';
 import { lasting } from './fates';
-import { isAmong, isLatestIn } from './ledger';
+import { isAmong, isLatestIn, isSupersededIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
 import { survivors } from './survivors';
@@ -60,12 +61,17 @@ function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]):
 }
 
 /** A write of several keys counts once. */
-function countAll({ pending, last, deletions, rows }: Ledger, isAtRisk: (write: Write) => boolean): number {
+function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
+  const { pending, last, deletions, earlier, rows } = ledger;
+  let folded = 0;
   const numbers = new Set<number>();
-  for (const writes of [pending, last.values(), deletions.values()])
-    for (const write of writes)
-      if (isAtRisk(write) && !rows.losses.has(write.number)) numbers.add(write.number);
-  return numbers.size;
+  for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier)])
+    for (const write of writes) {
+      if (!isAtRisk(write)) continue;
+      if (!rows.losses.has(write.number)) numbers.add(write.number);
+      folded += write.folded ?? 0;
+    }
+  return numbers.size + folded;
 }
 
 function riskInCalm(ledger: Ledger, world: Observed): (write: Write) => boolean {
@@ -88,6 +94,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   const stopsOf = servers[0]?.cluster ? stopsIn(world, keeping, shownBy) : () => onlyStop;
   const nowMs = unixMsIn(world);
   const isLatest = isLatestIn(ledger);
+  const isSuperseded = isSupersededIn(ledger);
   const hold = (stores: readonly Store[], write: Write): boolean =>
     stores.some(({ extent }) => isAmong(ledger, extent, write));
   const haveKey = (stores: readonly Store[], write: Write): boolean =>
@@ -105,7 +112,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
     const isDoomed = hold(shown, write) && !hold(kept, write);
-    return isDoomed ? isStored(shown, write) : isLatest(write) && isLeftOver(write);
+    return isDoomed ? isStored(shown, write) : !isSuperseded(write) && isLeftOver(write);
   };
 }
 

@@ -4,6 +4,8 @@ import type { Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { packBlock, unpackWrite } from './block';
 import type { Block } from './block';
+import { findEarlier } from './earlier';
+import type { Earlier } from './earlier';
 import type { Histories } from './histories';
 import { includes } from './histories';
 import { contains } from './copies';
@@ -38,6 +40,7 @@ export interface Kept {
   readonly rows: Rows;
   readonly histories: Histories;
   readonly last: ReadonlyMap<string, Write>;
+  readonly earlier: Earlier;
   readonly pending: readonly Write[];
 }
 
@@ -77,8 +80,21 @@ export function addRow(kept: Kept, world: Observed, write: Write): void {
 
 const writesOf = (block: Block): Write[] => block.keys.map((_, i) => unpackWrite(block, i));
 
-export function markLost({ losses }: Rows, { number }: Write, why: Why, at: number): void {
-  losses.set(number, { immutable: true, why, at });
+export function markLost(rows: Rows, { number }: Write, why: Why, at: number): void {
+  rows.losses.set(number, { immutable: true, why, at });
+  if (number <= rows.foldedRows) loseFolded(rows, 1);
+}
+
+/** W8. Writes whose rows have been dropped are lost. Where they were counted is forgotten, so the least safe places give way. */
+export function loseFolded({ folded }: Rows, writes: number): void {
+  let [left, alive] = [writes, 0];
+  for (const place of ['elsewhere', 'masterOnly', 'someReplicas', 'everywhere', 'superseded'] as const) {
+    const taken = Math.min(left, folded[place]);
+    folded[place] -= taken;
+    left -= taken;
+    alive += folded[place];
+  }
+  folded.durable = Math.min(folded.durable, alive);
 }
 
 /** W7. How much of a server's history would survive a power cut: the synced part of the file that a restart would read. */
@@ -92,7 +108,7 @@ function durableMark(server: ServerState): Extent | null {
 
 /** Finds out where a write is. */
 interface Lookup {
-  /** W6. The place of a write in its history. For the last write of a key that has moved, its place at the new owner. */
+  /** W6. The place of a write in its history. For a watched write of a key that has moved, its place at the new owner. */
   markOf(write: Write): Mark;
   has(seen: SeenServer, mark: Mark): boolean;
   keeps(seen: SeenServer, mark: Mark): boolean;
@@ -103,7 +119,7 @@ interface Lookup {
   groupOf(write: Write): readonly SeenServer[];
 }
 
-function lookup({ histories, last, pending }: Kept, world: Observed, master?: SeenServer): Lookup {
+function lookup({ histories, last, earlier, pending }: Kept, world: Observed, master?: SeenServer): Lookup {
   const servers = serversOf(world);
   const owners = ownersIn(world);
   const masterOf = mastersIn(servers);
@@ -122,10 +138,11 @@ function lookup({ histories, last, pending }: Kept, world: Observed, master?: Se
     servers,
     isWatched: (write) =>
       last.get(placeOf(write))?.number === write.number ||
+      findEarlier(earlier, write) !== undefined ||
       (waiting ??= new Set(pending.map(({ number }) => number))).has(write.number),
     markOf: (write) => {
       const latest = last.get(placeOf(write));
-      return latest?.number === write.number ? latest : write;
+      return latest?.number === write.number ? latest : (findEarlier(earlier, write) ?? write);
     },
     has: (seen, mark) => seen.status !== 'dead' && contains(histories, seen.server, mark),
     keeps: (seen, mark) => {

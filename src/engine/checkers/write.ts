@@ -24,6 +24,12 @@ export interface Write extends Mark {
   readonly version: number | null;
   /** Left out if it gave its key a value. `gone`: it did, but the key had gone when the reply arrived. */
   readonly leaves?: 'nothing' | 'noKeys' | 'gone';
+  /** W5. It has changed only a part of the value, so it supersedes no earlier write. */
+  readonly adds?: true;
+  /** This is not the first key of its write. */
+  readonly isFurther?: true;
+  /** W5. How many older writes of its key share its fate, and are only counted. */
+  readonly folded?: number;
 }
 
 export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>

@@ -21,7 +21,7 @@ export interface Request extends Message {
 export interface WriteAside extends Mark {
   readonly db: number;
   readonly key: string;
-  /** Left out if it has only given that key a value. */
+  /** Left out if it has only given that key a whole new value. */
   readonly changes?: readonly Change[];
 }
 

@@ -330,7 +330,7 @@ export const summaries: ChapterTexts['summaries'] = {
       const write = `${before > 0 ? 'more ' : ''}acknowledged write`;
       return `${count(writes, `${write} is`, `${write}s are`)} lost`;
     },
-    line: ({ reasons }) => whyLost(reasons),
+    line: ({ reasons, writes }) => whyLost(reasons, writes),
   },
   moved: {
     title({ from, to, step }) {

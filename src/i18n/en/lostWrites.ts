@@ -16,6 +16,22 @@ const losses = {
   reset: 'The last server that had them was reset.',
 } as const;
 
+/** The same, for one write. */
+const singleLosses: Readonly<Record<LossReason, string>> = {
+  ...losses,
+  unreplicated: 'The master had said OK, but no running replica had it yet.',
+  minority: 'Its master took it while cut off from others.',
+  slotGone: 'Its slot went to another master without its keys.',
+  unsynced: 'It was not on disk yet.',
+  unreadFile:
+    'It was in a file that a restart does not load. The appendonly in redis.conf chooses between AOF and RDB.',
+  memoryOnly: 'It was only in the memory of a process that ended.',
+  copiedOver: 'The last server with it became a copy of one without it.',
+  diskGone: 'Its last copy was removed from a disk.',
+  deletedOnReplica: 'It had been deleted on a writable replica, and no other copy is left.',
+  reset: 'The last server that had it was reset.',
+};
+
 /** The same, for one reason among several. */
 const partialLosses: Readonly<Record<LossReason, string>> = {
   unreplicated: 'Some had not reached a running replica yet.',
@@ -31,5 +47,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   reset: 'Some were only on a server that was reset.',
 };
 
-export const whyLost = (reasons: readonly LossReason[]): string =>
-  reasons.map((why) => (reasons.length > 1 ? partialLosses : losses)[why]).join(' ');
+export function whyLost(reasons: readonly LossReason[], writes: number): string {
+  const whole = writes === 1 ? singleLosses : losses;
+  return reasons.map((why) => (reasons.length > 1 ? partialLosses : whole)[why]).join(' ');
+}

@@ -1,6 +1,6 @@
 // GET and SET, and the function with which all commands on strings write a value.
 // Source: t_string.c; SPEC C8. Errors are in Redis's words.
-import { setKey, storeValue } from '../keyspace/changes';
+import { setKey, replaceValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
@@ -48,7 +48,7 @@ export function write(call: ServerCall, { name, key, value, options }: Write): R
   if (get && before !== null && typeof before.value !== 'string') return WRONGTYPE;
   const answer = get ? bulk(textOf(before?.value)) : null;
   if (condition !== null && (condition === 'NX') === (before !== null)) return answer ?? NIL;
-  if (keepTtl) storeValue(call, key, value);
+  if (keepTtl) replaceValue(call, key, value);
   else setKey(call, key, value, expiresAt === null ? null : Number(expiresAt));
   notify(call, '$', 'set', key);
   if (expiresAt !== null) notify(call, 'g', 'expire', key);

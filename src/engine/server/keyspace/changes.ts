@@ -28,7 +28,12 @@ export function storeValue(
   encoding: StringEncoding = null,
 ): void {
   if (value === null) deleteKey(scope, key);
-  else write(scope, { key, value, expiresAt: 'keep', encoding });
+  else write(scope, { key, value, expiresAt: 'keep', encoding }, 'part');
+}
+
+/** Creates or overwrites a key, and keeps its expiry. */
+export function replaceValue(scope: Scope, key: string, value: Value): void {
+  write(scope, { key, value, expiresAt: 'keep', encoding: null });
 }
 
 /** Stores the entry of another key or database, with its expiry and encoding. */
@@ -38,7 +43,7 @@ export function putKey(scope: Scope, key: string, { value, expiresAt, encoding }
 
 /** Changes the expiry of a key. Null removes it. */
 export function setExpire(scope: Scope, entry: Entry, expiresAt: number | null): void {
-  write(scope, { ...entry, expiresAt });
+  write(scope, { ...entry, expiresAt }, 'part');
 }
 
 /** Returns whether the key existed. */
@@ -81,10 +86,11 @@ export function swapDatabases(server: ServerState, a: number, b: number): void {
   for (const db of [a, b]) touchAwaitedKeys(server, db);
 }
 
-function write(scope: Scope, written: Written): void {
+function write(scope: Scope, written: Written, what: 'whole' | 'part' = 'whole'): void {
   const { server } = scope.process;
   const isNew = putEntry(databaseOf(scope), written, server.lruClock);
-  scope.changes?.push({ db: scope.client.db, key: written.key, leaves: 'value' });
+  const change: Change = { db: scope.client.db, key: written.key, leaves: 'value' };
+  scope.changes?.push(what === 'part' && !isNew ? { ...change, adds: true } : change);
   if (isNew) notify(scope, 'n', 'new', written.key);
   touchKey(server, scope.client.db, written.key);
 }

@@ -18,6 +18,8 @@ export interface Change {
   readonly db: number;
   readonly key: string;
   readonly leaves: 'value' | 'nothing' | 'noKeys';
+  /** It has changed a part of a value that was there, or its expiry. */
+  readonly adds?: true;
 }
 
 /** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */

@@ -1,0 +1,85 @@
+// Settled writes that are not the last of their key, but can still be lost: later ones have added to them, or were made
+// without them. Source: SPEC W5. Boundary: keeps and folds them; ledger.ts decides which write supersedes which.
+import type { Extent } from '../server/persistence/shapes';
+import { allFilesOf, extentsOf } from './copies';
+import { holds } from './histories';
+import type { Histories } from './histories';
+import { serversOf } from './world';
+import type { Observed } from './world';
+import { placeOf } from './write';
+import type { Write } from './write';
+
+export interface Earlier {
+  /** By database and key, in the order of acknowledgement. */
+  readonly writes: Map<string, Write[]>;
+  /** How many have been added since they were last folded. */
+  added: number;
+}
+
+export const createEarlier = (): Earlier => ({ writes: new Map(), added: 0 });
+
+export const allEarlier = ({ writes }: Earlier): Write[] => [...writes.values()].flat();
+
+export function addEarlier(earlier: Earlier, write: Write): void {
+  const place = placeOf(write);
+  const writes = earlier.writes.get(place) ?? [];
+  writes.splice(positionOf(writes, write.number), 0, write);
+  earlier.writes.set(place, writes);
+  earlier.added += 1;
+}
+
+export function dropEarlier({ writes }: Earlier, place: string, isOver: (write: Write) => boolean): void {
+  const left = writes.get(place)?.filter((write) => !isOver(write));
+  if (left?.length) writes.set(place, left);
+  else if (left) writes.delete(place);
+}
+
+/** The write of that row, if it is among them. */
+export function findEarlier(earlier: Earlier, row: Write): Write | undefined {
+  const writes = earlier.writes.get(placeOf(row));
+  const found = writes?.[positionOf(writes, row.number)];
+  return found?.number === row.number ? found : undefined;
+}
+
+/** How many of the writes have a lower number. */
+function positionOf(writes: readonly Write[], number: number): number {
+  let [low, high] = [0, writes.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((writes[middle] as Write).number < number) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** W5. So many are added between two foldings, or one for each key if that is more. */
+const FOLD_AFTER = 10_000;
+
+/** W5. Up to that number, neighbours that the same copies hold become one write with a count. */
+export function foldEarlier(earlier: Earlier, histories: Histories, world: Observed, upTo: number): void {
+  if (earlier.added < Math.max(FOLD_AFTER, earlier.writes.size)) return;
+  earlier.added = 0;
+  const extents = everyExtentIn(world);
+  const areTogether = (one: Write, other: Write): boolean =>
+    extents.every((extent) => holds(histories, extent, one) === holds(histories, extent, other));
+  for (const [place, writes] of earlier.writes) {
+    const left: Write[] = [];
+    for (const write of writes) {
+      const before = left.at(-1);
+      if (before === undefined || write.number > upTo || !areTogether(before, write)) left.push(write);
+      else left[left.length - 1] = { ...write, folded: countOf(before) + (write.folded ?? 0) };
+    }
+    earlier.writes.set(place, left);
+  }
+}
+
+/** A write of several keys is counted with its first. */
+const countOf = ({ folded = 0, isFurther }: Write): number => folded + (isFurther ? 0 : 1);
+
+/** Also the files that are being written, and what a loss of power would leave. */
+const everyExtentIn = (world: Observed): readonly Extent[] =>
+  serversOf(world).flatMap(({ server }) => {
+    const { aof, child } = server.persistence;
+    const coming = [child?.file, aof.synced].flatMap((file) => file?.aside ?? []);
+    return [...extentsOf(server), ...allFilesOf(server), ...coming];
+  });
