@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../src/engine';
 import { randomRun, transcriptOf } from './randomRun';
 import { wrongFigures, wrongSum } from './readBack';
-import { linesOf, worldOf } from './readBackRun';
+import { linesOf, pushesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
 const sample = Array.from({ length: 64 }, (_, index) => index + Number(process.env.FIRST_SEED ?? 1));
@@ -31,6 +31,14 @@ test.each(Array.from({ length: 600 }, (_, index) => index + Number(process.env.F
   '[W3] [W11] a key that differs from what was acknowledged is counted, seed %i',
   (seed) => {
     const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => linesOf(seed, run));
+    expect(wrong, transcript).toEqual([]);
+  },
+);
+
+test.each(Array.from({ length: 200 }, (_, index) => index + Number(process.env.FIRST_SEED ?? 25)))(
+  '[W5] each missing element is counted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));
     expect(wrong, transcript).toEqual([]);
   },
 );
