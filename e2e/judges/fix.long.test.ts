@@ -13,6 +13,7 @@ import {
   layouts,
   withMinReplicas,
 } from '../../src/analysis/audit/fix/testdata/placements';
+import { modelIn } from '../../src/analysis/topology/testdata/findingsIn';
 import { create } from '../../src/engine';
 import type { Simulation } from '../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
@@ -160,6 +161,24 @@ describe('in the simulation, the steps give the planned layout, and it survives 
       .map(({ layout }) => planned(layout, clusterIn(layout, { ...quick, ...withMinReplicas(1) })))
       .filter(hasSteps);
     expect(plans.length).toBeGreaterThan(3);
+    for (const { label, model, fix } of plans.slice(0, 4)) expectToWork(label, model, fix);
+  });
+  test('of masters with sentinels, where one server has a min-replicas-to-write of its own', () => {
+    const plans = sample(fc.tuple(groupLayouts, fc.nat(2), fc.constantFrom('1', '2')), 300)
+      .filter(([[layout]]) => !layout.includes('~'))
+      .map(([[layout, quorum], asking, value]) => {
+        const { topology } = groupIn(layout, quorum);
+        const servers = topology.servers.map((one, index) => ({
+          ...one,
+          settings: { ...one.settings, 'min-replicas-to-write': index === asking ? value : '0' },
+        }));
+        return planned(
+          `${layout}, quorum ${quorum}, ${value} on ${asking}`,
+          modelIn({ ...topology, servers }),
+        );
+      })
+      .filter(({ fix }) => hasSteps({ fix }) && fix.outcome === 'complete');
+    expect(plans.length).toBeGreaterThan(1);
     for (const { label, model, fix } of plans.slice(0, 4)) expectToWork(label, model, fix);
   });
   test('of masters with sentinels', () => {

@@ -38,6 +38,8 @@ export interface FixTexts {
   readonly missing: (missing: Missing) => string;
   /** Below the steps, if `pausesMigration`. */
   readonly migration: string;
+  /** In place of the summary of a needless fix, where trials have made a loss fatal. */
+  readonly byTrials: string;
   /** Above the losses in `fatal`. */
   readonly stillFatal: string;
 }

@@ -96,6 +96,38 @@ describe('the replica that would be promoted', () => {
   });
 });
 
+describe('min-replicas-to-write 2 on one of three servers', () => {
+  const asking = (n: number, more = {}) =>
+    audited(
+      ...watching({ 'num-slaves': 2 }),
+      listed('10.0.0.2'),
+      listed('10.0.0.3', more),
+      ...[1, 2, 3].map((i) => config(i, 'min-replicas-to-write', i === n ? '2' : '0')),
+    );
+
+  test('may make the loss of the master fatal if a replica has it', () => {
+    const { title, line, model } = asking(2);
+    expect(title).toMatch(/fails, writes may be refused$/);
+    expect(line).toContain('10.0.0.2 has min-replicas-to-write 2 and may be promoted');
+    expect(findingsOf(model)).toMatchObject([
+      { type: 'noSpareReplica', severity: 'risk', heirs: ['10.0.0.2'] },
+    ]);
+    expect(planFix(model).outcome).toBe('impossible');
+  });
+
+  test('goes by the replica that the sentinels prefer', () => {
+    expect(asking(2, { 'slave-priority': 10 }).ifLost.rule).toBe('open');
+    expect(asking(3, { 'slave-priority': 10 }).line).toContain(
+      '10.0.0.3 has min-replicas-to-write 2 and would',
+    );
+  });
+
+  test('is not dropped by a failover of the fix if the master has it', () => {
+    const fix = planFix(asking(1, { 'slave-priority': 10 }).model);
+    expect(fix).toMatchObject({ outcome: 'blocked', missing: [{ type: 'minReplicas', from: 2, to: 0 }] });
+  });
+});
+
 describe('a running master', () => {
   test.each([
     ['paused_actions:write', 'CLIENT UNPAUSE'],

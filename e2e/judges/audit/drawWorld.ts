@@ -43,7 +43,7 @@ function ownSettings(chance: Chance, isCluster: boolean): Config['parameters'] {
   return {
     ...(chance(8) === 0 &&
       (isCluster ? { 'cluster-replica-no-failover': 'yes' } : { 'replica-priority': '0' })),
-    ...(chance(25) === 0 && { 'min-replicas-to-write': '1' }),
+    ...(chance(25) === 0 && { 'min-replicas-to-write': oneOf(chance, ['1', '2']) }),
   };
 }
 

@@ -15,6 +15,15 @@ export interface Refusing {
   readonly isChance?: true;
 }
 
+/** The replicas of which one is promoted. Sentinels take one with the lowest priority. */
+export function firstChoices(replicas: readonly PlacedServer[], config: Config): readonly PlacedServer[] {
+  const rankOf = (replica: PlacedServer): number =>
+    config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
+  const able = replicas.filter((replica) => canTakeOver(replica, config));
+  const best = Math.min(...able.map(rankOf));
+  return able.filter((replica) => rankOf(replica) === best);
+}
+
 /** Null if every candidate would take writes. Trials cannot tell who wins, since the text has no offsets of that moment. */
 export function judgeHeirs(
   refusing: Health['refusing'],

@@ -1,7 +1,7 @@
 // What the rules of Redis decide about a loss. What they leave open is measured in trials.
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17. Boundary: no runs.
 import type { PlacedServer } from '../../engine/servers';
-import { emptyHeirsAmong, judgeHeirs } from './heirs';
+import { emptyHeirsAmong, firstChoices, judgeHeirs } from './heirs';
 import type { Refusing } from './heirs';
 import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
@@ -19,7 +19,7 @@ export type Ruling =
       readonly slots: number;
       /** The same for losses that go the same way. */
       readonly kind: string;
-      /** min-replicas-to-write is met only if the right replica is elected or moves, so it may also stay down. */
+      /** min-replicas-to-write is met only if a spare replica moves, so it may also stay down. */
       readonly isUncertain?: true;
     }
   /** A master is lost, and `have` of the `need` voters are left. `none`: plain replication, which has no failover. */
@@ -42,7 +42,15 @@ export type Ruling =
   /** Sentinels promote one of `heirs`, which have never synced. Service returns, without the data. */
   | { readonly rule: 'emptyHeir'; readonly masters: Names; readonly heirs: Names }
   /** These shards are left with fewer than `need` replicas, so they refuse writes (min-replicas-to-write). */
-  | { readonly rule: 'minReplicas'; readonly masters: Names; readonly need: number }
+  | {
+      readonly rule: 'minReplicas';
+      readonly masters: Names;
+      readonly need: number;
+      /** The replicas that ask for so many, where the lost master or another candidate does not. */
+      readonly heirs?: Names;
+      /** A replica that takes writes may be promoted instead. */
+      readonly isChance?: true;
+    }
   /** Flagged `noaddr`: never marked as failed, so never replaced. */
   | { readonly rule: 'noAddress'; readonly masters: Names; readonly slots: number }
   /** The rules allow a failover, and none has come in `ms`. */
@@ -82,7 +90,7 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   const writes = judgeWrites(layout, lost, ruling);
   const refusing = layout.refusing.filter(({ name }) => layout.written.has(name) && !lost.has(name));
   const cause = refusing[0]?.cause;
-  if (!cause && layout.refusing.length > 0 && !stops(writes))
+  if (!cause && layout.refusing.length > 0 && (!stops(writes) || 'isChance' in writes))
     return judgeHeirs(layout.refusing, candidatesIn(layout, lost)) ?? writes;
   if (!cause || (cause === 'noReplicas' && stops(writes))) return writes;
   return {
@@ -104,19 +112,14 @@ function judgePartition({ partition, serving }: Layout): Ruling | null {
 const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string): readonly PlacedServer[] =>
   (replicas.get(master) ?? []).filter(({ name }) => !lost.has(name));
 
-/** For each lost master, the replicas of which one is promoted. Sentinels take one with the lowest priority. */
-function candidatesIn(layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] {
-  const { config, serving } = layout;
-  const rankOf = (replica: PlacedServer): number =>
-    config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
-  return [...lost]
-    .filter((name) => serving.has(name))
-    .map((master) => {
-      const able = leftOf(layout, lost, master).filter((replica) => canTakeOver(replica, config));
-      const best = Math.min(...able.map(rankOf));
-      return [master, able.filter((replica) => rankOf(replica) === best).map(({ name }) => name)];
-    });
-}
+/** For each lost master, the replicas of which one is promoted. */
+const candidatesIn = (layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] =>
+  [...lost]
+    .filter((name) => layout.serving.has(name))
+    .map((master) => [
+      master,
+      firstChoices(leftOf(layout, lost, master), layout.config).map(({ name }) => name),
+    ]);
 
 /** Q6. Each sentinel goes by its own quorum, so the lowest one that is left decides. */
 export function votesNeeded({ need, quorums }: Layout, lost: ReadonlySet<string>): number {
@@ -169,7 +172,7 @@ function barrierOf({ config, stuck, unsynced, neverSynced }: Layout, name: strin
   return config.deployment === 'cluster' ? 'noFailover' : 'priority';
 }
 
-/** R17. A shard that has a master may still have too few replicas. If that depends on who is elected, trials decide. */
+/** R17. A shard that has a master may still have too few replicas. If that depends on a spare one that moves, trials decide. */
 function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
   const { config, serving, written, masterOf, unsynced } = layout;
   const affected = new Set([...layout.short, ...[...lost].map((name) => masterOf.get(name) ?? name)]);
@@ -178,7 +181,7 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
     if (!master) return [];
     const replicas = leftOf(layout, lost, name);
     const isReplaced = lost.has(name);
-    const candidates = isReplaced ? replicas.filter((replica) => canTakeOver(replica, config)) : [master];
+    const candidates = isReplaced ? firstChoices(replicas, config) : [master];
     const count = (next: PlacedServer): number =>
       isReplaced
         ? replicas.length - 1 + leftOf(layout, lost, next.name).length
@@ -188,19 +191,28 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
     // S24. A spare replica moves only to a master with slots that has had one.
     const isOrphaned =
       replicas.length === Number(isReplaced) && layout.replicas.has(name) && serving.has(name);
-    return short.length > 0 ? [{ name, need, isOrphaned, isSure: short.length === candidates.length }] : [];
+    const isSure = short.length === candidates.length;
+    const asking = short.filter((next) => minReplicasOf(next, config) === need).map((next) => next.name);
+    const heirs = !isSure || need > minReplicasOf(master, config) ? asking : [];
+    return short.length > 0 ? [{ name, need, isOrphaned, isSure, heirs }] : [];
   });
   if (shards.length === 0) return ruling;
   const mayGetSpare = shards.some(({ need }) => need === 1) && donorsIn(layout, lost).length > 0;
   const sure = shards.filter(
     ({ need, isSure, isOrphaned }) => isSure && !(mayGetSpare && isOrphaned && need === 1),
   );
-  if (sure.length > 0)
+  const worst = sure.length > 0 ? sure : shards.filter(({ isSure }) => !isSure);
+  if (worst.length > 0) {
+    const need = Math.max(...worst.map((shard) => shard.need));
+    const heirs = worst.flatMap((shard) => (shard.need === need ? shard.heirs : []));
     return {
       rule: 'minReplicas',
-      masters: sure.map(({ name }) => name),
-      need: Math.max(...sure.map(({ need }) => need)),
+      masters: worst.map(({ name }) => name),
+      need,
+      ...(heirs.length > 0 && { heirs }),
+      ...(sure.length === 0 && { isChance: true }),
     };
+  }
   const open = ruling.rule === 'open' ? ruling : { masters: [], slots: 0, kind: '' };
   return { ...open, rule: 'open', kind: `${open.kind} short ${shards.length}`, isUncertain: true };
 }

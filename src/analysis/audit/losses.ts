@@ -117,6 +117,8 @@ function kindOf(ruling: Ruling): string {
       return `noReplica ${ruling.masters.length} ${[...new Set(ruling.barred.map(({ why }) => why))].join()}`;
     case 'refusing':
       return `refusing ${ruling.masters.length} ${ruling.cause} ${ruling.isChance}`;
+    case 'minReplicas':
+      return `minReplicas ${ruling.masters.length} ${ruling.heirs !== undefined} ${ruling.isChance}`;
     default:
       return `${ruling.rule} ${ruling.masters.length}`;
   }

@@ -145,7 +145,8 @@ export interface FindingData {
     readonly needed: number;
     readonly running: number;
   };
-  readonly noSpareReplica: { readonly masters: Names; readonly needed: number };
+  /** `heirs`: these replicas ask for `needed`, and their masters for fewer. */
+  readonly noSpareReplica: { readonly masters: Names; readonly needed: number; readonly heirs?: Names };
   readonly noPersistence: object;
   readonly eviction: { readonly policy: string };
   readonly nodeTimeout: { readonly ms: number };

@@ -90,11 +90,17 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'A master accepts writes only while that many replicas have answered within min-replicas-max-lag.',
     todo: `Start or add replicas. Until then, this accepts writes with ${running === 0 ? 'no replica' : count(running, 'replica', 'replicas')}. ${restart}`,
   }),
-  noSpareReplica: ({ masters, needed }) => ({
-    title: `${names(masters)} ${has(masters)} only as many replicas as min-replicas-to-write asks for (${needed})`,
-    cost: 'If the master or a replica is lost, writes there are refused with NOREPLICAS until another replica is ready.',
-    rule: 'A promoted replica needs that many replicas, too, so a failover does not bring writes back.',
-    todo: `Add a replica to each of them. Or lower the setting, at a higher risk of lost writes. ${restart}`,
+  noSpareReplica: ({ masters, needed, heirs }) => ({
+    title: heirs
+      ? `${names(heirs)} ${has(heirs)} min-replicas-to-write ${needed}, and would have too few replicas once promoted`
+      : `${names(masters)} ${has(masters)} only as many replicas as min-replicas-to-write asks for (${needed})`,
+    cost: heirs
+      ? `If such a replica replaces ${names(masters)}, writes there are refused with NOREPLICAS until another replica is ready.`
+      : 'If the master or a replica is lost, writes there are refused with NOREPLICAS until another replica is ready.',
+    rule: heirs
+      ? 'Each server goes by its own value, and a failover does not look at it.'
+      : 'A promoted replica needs that many replicas, too, so a failover does not bring writes back.',
+    todo: `Add a replica to ${heirs ? names(masters) : 'each of them'}. Or lower the setting, at a higher risk of lost writes. ${restart}`,
   }),
   noPersistence: () => ({
     title: 'Nothing is written to disk: appendonly is no, and save is empty',

@@ -57,6 +57,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;
+    case 'minReplicas':
+      return `${what.heir} would replace ${what.master}, and min-replicas-to-write would drop from ${what.from} to ${what.to}. Give both the value that you want first.`;
     case 'reset':
       return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
     case 'repair':
@@ -103,5 +105,7 @@ export const fix: FixTexts = {
   missing,
   migration:
     'Replica migration can undo a move. The script turns it off until all nodes agree; by hand, raise cluster-migration-barrier meanwhile.',
+  byTrials:
+    'Trials show a loss that stops it, although the rules allow a recovery. No commands are planned for that: see the findings.',
   stillFatal: 'These losses still stop it',
 };

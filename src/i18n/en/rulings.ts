@@ -78,6 +78,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
+      if (ruling.heirs)
+        return `${they(ruling.heirs, 'has', 'have')} min-replicas-to-write ${ruling.need} and ${ruling.isChance ? 'may' : 'would'} be promoted, with too few replicas left to take writes (NOREPLICAS).`;
       return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')} in sync, and the ${ruling.masters.length === 1 ? 'shard' : 'shards'} of ${they(ruling.masters, 'is', 'are')} left with ${ruling.need === 1 ? 'none' : 'fewer'}.`;
     case 'overdue':
       return `The sentinels have flagged ${few(ruling.masters)} as down for ${number(Math.round(ruling.ms / 1000))} s. A failover takes seconds, so this one is stuck.`;

@@ -86,10 +86,16 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'min-replicas-max-lag 안에 응답한 레플리카 수가 설정값 이상이어야 마스터가 쓰기를 받습니다.',
     todo: `레플리카를 시작하거나 추가하세요. 그때까지는 아래 명령으로 ${running === 0 ? '레플리카 없이도' : `레플리카 ${running}대로도`} 쓰기를 받을 수 있습니다. ${restart}`,
   }),
-  noSpareReplica: ({ masters, needed }) => ({
-    title: `${names(masters)}의 레플리카 수에 여유가 없음(min-replicas-to-write ${needed})`,
-    cost: '마스터나 레플리카가 하나라도 종료되면, 다른 레플리카가 준비될 때까지 쓰기가 NOREPLICAS 오류로 거부됩니다.',
-    rule: '승격된 레플리카에도 같은 수의 레플리카가 필요하므로, 페일오버만으로는 쓰기가 복구되지 않습니다.',
+  noSpareReplica: ({ masters, needed, heirs }) => ({
+    title: heirs
+      ? `${names(heirs)} 승격 시 레플리카 부족(min-replicas-to-write ${needed})`
+      : `${names(masters)}의 레플리카 수에 여유가 없음(min-replicas-to-write ${needed})`,
+    cost: heirs
+      ? `${names(masters)} 대신 이 레플리카가 승격되면, 다른 레플리카가 준비될 때까지 쓰기가 NOREPLICAS 오류로 거부됩니다.`
+      : '마스터나 레플리카가 하나라도 종료되면, 다른 레플리카가 준비될 때까지 쓰기가 NOREPLICAS 오류로 거부됩니다.',
+    rule: heirs
+      ? '서버마다 자신의 설정값을 따르며, 페일오버는 이 값을 확인하지 않습니다.'
+      : '승격된 레플리카에도 같은 수의 레플리카가 필요하므로, 페일오버만으로는 쓰기가 복구되지 않습니다.',
     todo: `마스터마다 레플리카를 추가하세요. 설정값을 낮출 수도 있지만 쓰기 유실 위험이 커집니다. ${restart}`,
   }),
   noPersistence: () => ({

@@ -55,6 +55,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${josa(what.replica, '이/가')} ${josa(what.master, '을/를')} 복제해야 합니다. ${obstacles[what.why]}`;
+    case 'minReplicas':
+      return `${what.master} 대신 ${josa(what.heir, '을/를')} 승격하면 min-replicas-to-write 값이 ${what.from}대에서 ${what.to}대로 낮아집니다. 먼저 두 서버의 값을 원하는 값으로 맞추세요.`;
     case 'reset':
       return `종료된 센티널(${names(what.names)})도 과반수 계산에 포함되므로 복구하세요. 더 이상 쓰지 않는다면 실행 중인 센티널마다 30초 간격으로 SENTINEL RESET ${what.watched} 명령을 실행하세요.`;
     case 'repair':
@@ -101,5 +103,7 @@ export const fix: FixTexts = {
   missing,
   migration:
     '레플리카 자동 이동 때문에 배치가 되돌아갈 수 있습니다. 스크립트는 모든 노드에 반영될 때까지 이 기능을 끕니다. 직접 실행한다면 그동안 cluster-migration-barrier 값을 높이세요.',
+  byTrials:
+    '규칙상으로는 복구될 수 있지만 시뮬레이션에서는 중단되는 경우가 있습니다. 이 경우의 명령은 제안하지 않으니 점검 결과를 확인하세요.',
   stillFatal: '적용 후에도 중단되는 경우',
 };

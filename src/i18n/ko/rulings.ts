@@ -80,6 +80,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
+      if (ruling.heirs)
+        return `min-replicas-to-write 값이 ${ruling.need}인 ${josa(few(ruling.heirs), '이/가')} ${ruling.isChance ? '승격될 수 있습니다' : '승격됩니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
       return `min-replicas-to-write 설정상 동기화된 레플리카 ${ruling.need}대가 필요한데 ${few(ruling.masters)}의 샤드에는 ${ruling.need === 1 ? '없습니다' : '부족합니다'}.`;
     case 'overdue':
       return `센티널이 ${josa(few(ruling.masters), '을/를')} 장애로 판단한 지 ${number(Math.round(ruling.ms / 1000))}초가 지났습니다. 몇 초면 끝날 페일오버가 진행되지 않고 있습니다.`;

@@ -11,7 +11,7 @@ export interface Fix {
   /**
    * needless: no single loss stops it. complete: none does after the steps. partial: fewer do. impossible: no command helps.
    * Nothing is planned for the others: down (keys are not served now), openSlot (a slot is being moved), managed,
-   * blocked (the steps that would help make a server copy a master that it cannot).
+   * blocked (the steps that would help make a server copy a master that it cannot, or lower a master's min-replicas-to-write).
    */
   readonly outcome:
     'needless' | 'complete' | 'partial' | 'impossible' | 'down' | 'openSlot' | 'managed' | 'blocked';
@@ -70,6 +70,14 @@ export type Missing =
     }
   /** The plan needs this copy, and it would fail. */
   | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
+  /** The plan promotes `heir`, whose min-replicas-to-write is lower than that of `master`. */
+  | {
+      readonly type: 'minReplicas';
+      readonly heir: string;
+      readonly master: string;
+      readonly from: number;
+      readonly to: number;
+    }
   /** These sentinels are dead, and count towards the majority until the others forget them. */
   | { readonly type: 'reset'; readonly names: Names; readonly watched: string }
   /** Not used, because they are down or not in sync. They may be the servers that are missing. */

@@ -2,7 +2,7 @@
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
 import { verdictOf } from '../audit';
 import { judge, stops } from '../judge';
-import { directiveOf, layoutOf } from '../layout';
+import { directiveOf, layoutOf, minReplicasOf } from '../layout';
 import type { Layout } from '../layout';
 import { singleLossesOf } from '../losses';
 import type { Model } from '../model';
@@ -42,8 +42,8 @@ export function planFix(model: Model): Fix {
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
   if (today.fatal.size === 0) return { ...nothing, outcome: 'needless' };
   const wanted = bestPlan(today, layout, domains, () => true);
-  const failing = failingCopies(model, wanted.steps);
-  const isSafe = (steps: readonly FixStep[]): boolean => failingCopies(model, steps).length === 0;
+  const failing = obstaclesTo(model, wanted.steps);
+  const isSafe = (steps: readonly FixStep[]): boolean => obstaclesTo(model, steps).length === 0;
   const { steps, after, fatal } = failing.length > 0 ? bestPlan(today, layout, domains, isSafe) : wanted;
   if (fatal.size > wanted.fatal.size)
     return { ...nothing, outcome: 'blocked', fatal: fatalLosses(layout), missing: failing };
@@ -56,6 +56,18 @@ export function planFix(model: Model): Fix {
     fatal: fatalLosses(left),
     missing: missingIn(after, left, domains),
   };
+}
+
+/** Copies that would fail, and failovers that would drop a master's protection against lost writes. */
+function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const needs = new Map(model.config.servers.map((one) => [one.name, minReplicasOf(one, model.config)]));
+  const weakening = steps.flatMap((step): readonly Missing[] => {
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
+    const heir = step.type === 'failover' ? step.on : step.to;
+    const [from, to] = [needs.get(step.master) ?? 0, needs.get(heir) ?? 0];
+    return to < from ? [{ type: 'minReplicas', heir, master: step.master, from, to }] : [];
+  });
+  return [...failingCopies(model, steps), ...weakening];
 }
 
 const fatalLosses = (layout: Layout): Fix['fatal'] =>

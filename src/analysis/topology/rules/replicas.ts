@@ -89,12 +89,16 @@ export const fewerThanMinReplicas: Rule = (facts) => {
 };
 
 /** Only a hint where a spare replica of another master may move over. */
-export const noSpareReplica: Rule = (facts) => {
+export const noSpareReplica: Rule = (facts) => [...tightShards(facts, false), ...tightShards(facts, true)];
+
+/** `isOfHeirs`: a replica asks for more than its master does. */
+function tightShards(facts: Facts, isOfHeirs: boolean): readonly Finding[] {
   const { model, layout } = facts;
   const tight = mastersOf(facts).flatMap((master) => {
     const members = [master, ...inSync(facts, master.name)];
     const needed = Math.max(...members.map((one) => minReplicasOf(one, model.config)));
     const spare = members.length - 2;
+    if (needed > minReplicasOf(master, model.config) !== isOfHeirs) return [];
     return needed > Math.max(spare, 0) && spare >= 0 && !isShort(facts, master)
       ? [{ name: master.name, members, needed, spare }]
       : [];
@@ -106,8 +110,12 @@ export const noSpareReplica: Rule = (facts) => {
   );
   const needed = Math.max(...tight.map((shard) => shard.needed));
   const mend = lowerMinReplicas(facts, masters, Math.min(...tight.map(({ spare }) => spare)));
-  return [{ type: 'noSpareReplica', severity: stops ? 'risk' : 'hint', masters, needed, mend }];
-};
+  const heirs = namesOf(
+    tight.flatMap(({ members }) => members).filter((one) => minReplicasOf(one, model.config) === needed),
+  );
+  const found = { masters, needed, mend, ...(isOfHeirs && { heirs }) };
+  return [{ type: 'noSpareReplica', severity: stops ? 'risk' : 'hint', ...found }];
+}
 
 export const unfitReplicas: Rule = (facts) =>
   facts.model.topology.servers.flatMap((replica): readonly Finding[] => {

@@ -46,7 +46,10 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
     servers: serversOf(model),
     losses: results.map((result) => lossOf(audit, result)),
     findings: findingsOf(model).map(findingOf),
-    fix: fixOf(fix),
+    fix: fixOf(
+      fix,
+      results.some((one) => one.loss.of !== 'pair' && isFatal(model, one)),
+    ),
     assumptions: model.assumptions.map((one) => assumptionOf(audit, one)),
     ignored: model.ignored.map(({ what, name }) => ({ what, name })),
     unread: topology.unread.map(({ line, why }) => ({ place: reported.placeOf(line), why })),
@@ -54,11 +57,12 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
   };
 }
 
+const isFatal = (model: Model, result: LossResult): boolean =>
+  ['down', 'lost'].includes(endOf(model, result));
+
 function verdictIn(audit: Audit, results: readonly LossResult[]) {
   const { model, now, losses } = audit;
-  const fatal = new Map(
-    results.filter((one) => ['down', 'lost'].includes(endOf(model, one))).map((one) => [one.loss, one]),
-  );
+  const fatal = new Map(results.filter((one) => isFatal(model, one)).map((one) => [one.loss, one]));
   const verdict = verdictOf(model, now, losses, (loss) => fatal.has(loss));
   const summary = verdict.type === 'fatal' ? fatal.get(verdict.loss)?.summary : null;
   const { title, line } = yours.verdict(audit, verdict, summary);
@@ -110,9 +114,12 @@ function findingOf(finding: Finding) {
   return { type, severity, title, text: cost, todo, commands: mend.map(commandOf) };
 }
 
-const fixOf = (fix: Fix) => ({
+const fixOf = (fix: Fix, hasFatalLoss: boolean) => ({
   outcome: fix.outcome,
-  text: [words.fix.summary(fix), ...(fix.pausesMigration ? [words.fix.migration] : [])].join(' '),
+  text: [
+    fix.outcome === 'needless' && hasFatalLoss ? words.fix.byTrials : words.fix.summary(fix),
+    ...(fix.pausesMigration ? [words.fix.migration] : []),
+  ].join(' '),
   commands: fix.steps.map((step) => ({ ...commandOf(step), text: words.fix.step(step) })),
   stillFatal: fix.fatal.map((loss) => yours.lossName(loss, 'crash', fix.fatal)),
   missing: fix.missing.map(words.fix.missing),
