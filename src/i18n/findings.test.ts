@@ -41,6 +41,8 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   ],
   cutOff: [{ servers: ['n1'] }, { servers: ['n1', 'n2'] }],
   lostAddress: [
+    { master: 'n1', slots, replicas: [], holders: ['n4'] },
+    { master: 'n1', slots, replicas: [], holders: ['n4', 'n5'] },
     { master: 'n1', slots, replicas: [] },
     { master: 'n1', slots: many, replicas: ['n4'] },
   ],
@@ -106,6 +108,7 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   noSentinels: [{ master: 'n1' }],
   podDown: [{ servers: ['n1'] }, { servers: five }],
   suspected: [{ servers: ['n1'] }, { servers: five }],
+  unconnected: [{ servers: ['n1'] }, { servers: ['n1', 'n4'] }],
   replicaDown: [{ replicas: ['n4'] }, { replicas: five }],
   handshake: [{ servers: ['n7'] }, { servers: five }],
   leftover: [{ servers: ['n7'] }, { servers: five }],
@@ -118,6 +121,7 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
     { masters: five, needed: 1, running: 0 },
   ],
   noSpareReplica: [
+    { masters: ['n1'], needed: 2, heirs: ['n4'] },
     { masters: ['n1'], needed: 2 },
     { masters: five, needed: 1 },
   ],

@@ -2,6 +2,8 @@
 // The page, the report and `hashslot audit` say the same ones.
 import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
+import { keyHoldersOf } from '../analysis/audit/keyHolders';
+import { sentinelName } from '../analysis/audit/members';
 import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, Verdict } from '../analysis/audit';
 import type { End, LossResult, RestartResult } from '../analysis/study/result';
 import type { Summary } from '../analysis/study/summary';
@@ -163,6 +165,24 @@ export const emptyHeirs = ({ layout }: Audit, ruling: Audit['now']): readonly st
   ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'
     ? layout.neverSynced.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
     : [];
+
+/** One of these masters has no running replica. */
+export const lacksHeir = ({ layout }: Audit, masters: readonly string[]): boolean =>
+  masters.some((master) =>
+    (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)),
+  );
+
+/** The servers that run alone with keys of those masters that have no running replica. */
+export const holdersIn = (audit: Audit, masters: readonly string[]): readonly string[] =>
+  masters
+    .filter((master) => lacksHeir(audit, [master]))
+    .flatMap((master) => keyHoldersOf(audit.model.topology, master).map(({ name }) => name));
+
+/** The sentinels that flag the running master as down, if the texts tell which. */
+export const missingMaster = ({ model }: Audit): readonly string[] =>
+  model.topology.sentinels.flatMap(({ missesMaster, ip, port }, index) =>
+    missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
+  );
 
 /** Whether the order of promotion and start is the whole advice for a ruling, a part of it, or beside the point. */
 export function recoveryShare({ rule }: Audit['now']): 'whole' | 'part' | 'none' {

@@ -147,7 +147,7 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
       isGuess: unusable.length + unheard.length > 0 || (deployment === 'cluster' && !showsOutage(topology)),
       alternatives: unusable.length > 0 ? [''] : doubtful.length > 0 ? [doubtful.join()] : [],
       ...(unheard.length > 0 && { ask: command(`SENTINEL sentinels ${watched}`) }),
-      ...(unknown.length > 0 && unusable.length === 0 && { ask: question[deployment] }),
+      ...(unknown.length > 0 && unusable.length + unheard.length === 0 && { ask: question[deployment] }),
     }),
   ]);
 }

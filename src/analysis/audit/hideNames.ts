@@ -145,6 +145,7 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
   quorum: sentinel.quorum,
   downAfterMs: sentinel.downAfterMs,
   abstains: sentinel.abstains,
+  missesMaster: sentinel.missesMaster,
 });
 
 /** Settings that are left out here are listed too. Of fields and settings, only the names that Redis gave them stay. */

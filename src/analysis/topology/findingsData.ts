@@ -65,6 +65,8 @@ export interface FindingData {
     readonly slots: readonly Range[];
     readonly replicas: Names;
     readonly mayBeEmpty?: true;
+    /** No replica runs, and these servers run alone with keys of the slots. */
+    readonly holders?: Names;
   };
   /** redis-cli fixes slots only while all masters answer: `unreachable` do not. */
   readonly unownedSlots: { readonly slots: readonly Range[]; readonly unreachable: Names };
@@ -131,6 +133,8 @@ export interface FindingData {
   // Single servers.
   readonly podDown: { readonly servers: Names };
   readonly suspected: { readonly servers: Names };
+  /** redis-cli could not connect to their client ports. */
+  readonly unconnected: { readonly servers: Names };
   readonly replicaDown: { readonly replicas: Names };
   readonly handshake: { readonly servers: Names };
   /** Known to the others, but without address and slots. */

@@ -260,6 +260,8 @@ export interface Sentinel extends Placement {
   readonly quorum?: number;
   readonly downAfterMs?: number;
   readonly abstains?: Abstention;
+  /** By its own reply, it flags the running master as down. Only if the texts tell whose each such reply is. */
+  readonly missesMaster?: true;
 }
 
 /**

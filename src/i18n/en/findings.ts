@@ -9,7 +9,7 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
-import { failedMasterToDo, masterDownToDo } from './recovery';
+import { failedMasterToDo, masterDownToDo, withoutHeir } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string => {
   const [first] = ranges;
@@ -91,13 +91,13 @@ export const findings: FindingTexts = {
           ? 'Check with CLUSTER MYID that each new address is a node of this cluster. This tells the nodes where the others are now, and keeps all data. Do the same for any other node that has moved.'
           : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. A master without appendonly yes comes back with less than its replicas have, and they drop the rest: save their data first, with redis-cli --rdb. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
     }),
-    lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty }) => ({
+    lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty, holders }) => ({
       title: `${master} has lost its address, but still owns ${slotsOf(slots)}`,
       cost: 'No key in these slots can be read or written, although CLUSTER INFO says ok.',
       rule: 'A server has a new id after CLUSTER RESET HARD or without its nodes.conf, and the old id never counts as failed.',
       todo:
         heir === undefined
-          ? 'No running replica has the data. Remove the old id with CLUSTER FORGET on every node, then give the slots to other masters with redis-cli --cluster fix.'
+          ? withoutHeir(holders, mend.length > 0)
           : mayBeEmpty
             ? `Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty. Look for the data of ${master} on its disk or in a backup first.`
             : mend.length > 0
@@ -113,7 +113,7 @@ export const findings: FindingTexts = {
           ? firstBringBack(unreachable)
           : mend.length === 0
             ? 'This text may not show their owner. Add CLUSTER NODES from other running nodes before you assign any slot.'
-            : 'Check that CLUSTER NODES on another node says the same. If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none. It also closes open slots.',
+            : 'Check that CLUSTER NODES on another node says the same. If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none: keys on a server outside the cluster are given up. It also closes open slots.',
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${list(masters)} both claim ${slotsOf(slots)}`,
@@ -195,6 +195,12 @@ export const findings: FindingTexts = {
       cost: `If a majority of the masters agrees, ${names(servers)} will count as failed.`,
       rule: 'A server has failed when a majority of the masters suspects it. One alone may only have a broken link.',
       todo: 'Look again after the node timeout. If nothing has changed, check the bus port (the port + 10,000) between them.',
+    }),
+    unconnected: ({ servers }) => ({
+      title: `redis-cli could not connect to ${names(servers)}`,
+      cost: 'The text does not tell the role or the slots of such a server.',
+      rule: 'redis-cli --cluster check lists only the servers that it reaches.',
+      todo: 'Check that each one runs, and that its client port is open. CLUSTER NODES on a running node shows roles and slots.',
     }),
     replicaDown: ({ replicas }) => ({
       title: `${names(replicas)} ${does(replicas)} not answer`,

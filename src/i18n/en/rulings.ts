@@ -1,9 +1,9 @@
 // English: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
-import { deadInLoss, emptyHeirs, recoveryShare } from '../verdict';
+import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
-import { checkFiles, keepStopped, promotions } from './recovery';
+import { checkFiles, keepStopped, promotions, withoutHeir } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -84,7 +84,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'overdue':
       return `The sentinels have flagged ${few(ruling.masters)} as down for ${number(Math.round(ruling.ms / 1000))} s. A failover takes seconds, so this one is stuck.`;
     case 'unreached':
-      return 'Its own INFO shows that it runs, but they flag it as down. Clients that ask them may find no master, and no failover can be relied on.';
+      return `Its own INFO shows that it runs, but ${missingMaster(audit).length > 0 ? they(missingMaster(audit), 'flags', 'flag') : 'they flag'} it as down. Clients that ask them may find no master, and no failover can be relied on.`;
     case 'cutOff':
       return `${they(ruling.masters, 'reaches no majority of the masters and refuses', 'reach no majority of the masters and refuse')} requests. ${audit.layout.partition?.addresses.length ? 'The nodes run, but seem to look for each other at old addresses.' : 'Nodes that run do not reach each other.'}`;
     case 'noAddress':
@@ -139,9 +139,11 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return 'If addresses have changed, send CLUSTER MEET with the new ones. Otherwise open the bus port between the nodes. Force no failover.';
     case 'noAddress':
-      return 'Force a failover on a replica, or give the slots to another master.';
+      return lacksHeir(audit, ruling.masters)
+        ? withoutHeir(holdersIn(audit, ruling.masters))
+        : 'Force a failover on a replica.';
     case 'unowned':
-      return 'Give the slots to a master: redis-cli --cluster fix.';
+      return 'Give the slots to a master: redis-cli --cluster fix. Their keys on a server outside the cluster are then given up.';
     case 'openSlot':
       return `Close the move on ${ruling.other} with CLUSTER SETSLOT, or with redis-cli --cluster fix.`;
     case 'refusing':

@@ -2,9 +2,9 @@
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
-import { deadInLoss, emptyHeirs, recoveryShare } from '../verdict';
+import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
-import { checkFiles, keepStopped, promotions } from './recovery';
+import { checkFiles, keepStopped, promotions, withoutHeir } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -86,7 +86,10 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'overdue':
       return `센티널이 ${josa(few(ruling.masters), '을/를')} 장애로 판단한 지 ${number(Math.round(ruling.ms / 1000))}초가 지났습니다. 몇 초면 끝날 페일오버가 진행되지 않고 있습니다.`;
     case 'unreached':
-      return 'INFO 출력으로 보아 마스터는 실행 중인데 센티널은 장애로 판단합니다. 센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.';
+      return sentences(
+        'INFO 출력으로 보아 마스터는 실행 중인데 센티널은 장애로 판단합니다. 센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',
+        missingMaster(audit).length > 0 && `장애로 판단한 센티널은 ${few(missingMaster(audit))}입니다.`,
+      );
     case 'cutOff':
       return `${josa(few(ruling.masters), '이/가')} 마스터 과반수와 통신할 수 없어 요청을 거부합니다. ${audit.layout.partition?.addresses.length ? '노드는 실행 중이지만 서로 이전 주소로 연결을 시도하는 것으로 보입니다.' : '실행 중인 노드끼리 통신하지 못하고 있습니다.'}`;
     case 'noAddress':
@@ -141,9 +144,11 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
     case 'noAddress':
-      return '레플리카에서 강제로 페일오버하거나 슬롯을 다른 마스터에 할당하세요.';
+      return lacksHeir(audit, ruling.masters)
+        ? withoutHeir(holdersIn(audit, ruling.masters))
+        : '레플리카에서 강제로 페일오버하세요.';
     case 'unowned':
-      return 'redis-cli --cluster fix로 슬롯을 마스터에 할당하세요.';
+      return 'redis-cli --cluster fix로 슬롯을 마스터에 할당하세요. 클러스터 밖의 서버에 남은 키는 포기하게 됩니다.';
     case 'openSlot':
       return `${ruling.other}에서 CLUSTER SETSLOT이나 redis-cli --cluster fix로 슬롯 이동을 끝내세요.`;
     case 'refusing':

@@ -57,11 +57,28 @@ export function configuredIn(
 
 const ofOneMaster = /^(?:monitor|auth-|rename-command|client-reconfig-script|master-reboot|primary-reboot)/;
 
+/** The master's name is hidden with the password. One of the lines is for this master if each has one, or if the sentinels reach it. */
+function hasOwnPassword(
+  file: readonly Directive[],
+  watched: Members['watched'],
+  found: readonly Finding[],
+): boolean {
+  const count = (option: string): number => file.filter(({ name }) => name === option).length;
+  const replies = allOf(found, 'watched').filter(
+    (one) => one.self === null && one.watched.name === watched?.name,
+  );
+  const isReached =
+    replies.length > 0 && !watched?.isUnreached && replies.every(({ downForMs }) => !downForMs);
+  return isReached || count('auth-pass') >= count('monitor');
+}
+
 /** For each sentinel.conf, its directives without those about other masters, and without the master's name. */
 export const sentinelFilesIn = ({ watched }: Members, found: readonly Finding[]) =>
   allOf(found, 'sentinelFile').map(({ directives }) =>
     directives.flatMap(({ line, name, args }): readonly Directive[] => {
       if (!ofOneMaster.test(name)) return [{ line, name, args }];
+      if (name === 'auth-pass')
+        return hasOwnPassword(directives, watched, found) ? [{ line, name, args }] : [];
       return !watched || args[0] === watched.name ? [{ line, name, args: args.slice(1) }] : [];
     }),
   );

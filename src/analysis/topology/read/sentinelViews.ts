@@ -48,6 +48,7 @@ export function withViews(read: Views, found: readonly Finding[], group: Group, 
     .filter((one) => masterIn(one) === watched.master)
     .reduce((most, one) => Math.max(most, one.downForMs ?? 0), 0);
   const isUnreached = isMasterUnreached(read, merged);
+  const missing = isUnreached ? group.watches.filter((one) => one.downForMs).map(whose) : [];
   const runs = ({ name, master, link }: Server): boolean =>
     name === watched.master || (master === watched.master && link === 'up');
   return {
@@ -61,6 +62,7 @@ export function withViews(read: Views, found: readonly Finding[], group: Group, 
         ...(quorum !== undefined && { quorum }),
         ...(downAfterMs !== undefined && { downAfterMs }),
         ...(abstains && { abstains }),
+        ...(missing.includes(index) && !missing.includes(-1) && { missesMaster: true }),
       };
     }),
     watched: {

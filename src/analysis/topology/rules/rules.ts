@@ -107,3 +107,14 @@ export function configure(facts: Facts, name: string, value: string, servers?: N
     ? toCluster(facts, 'call', ...argv)
     : chosen.map((on) => ({ on, argv }));
 }
+
+/** Joins a lone node to a running master. */
+export function meet({ layout, reported, runs }: Facts, on: string): readonly Step[] {
+  const door = [...layout.serving.keys()]
+    .filter((name) => name !== on && runs(name))
+    .map((name) => reported.get(name))
+    .find((one) => one?.ip);
+  if (!door) return [];
+  const ports = [door.port, door.busPort].filter((port) => port !== null).map(String);
+  return [{ on, argv: ['CLUSTER', 'MEET', door.ip, ...ports] }];
+}

@@ -1,9 +1,9 @@
 // Rules about single servers that the others miss, suspect or only half know. No keys are without service because of them.
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
-import type { Finding, Step } from '../findingsData';
+import type { Finding } from '../findingsData';
 import type { Server } from '../topology';
 import { employ } from './replicas';
-import { heirsOf, namesOf, toCluster } from './rules';
+import { heirsOf, meet, namesOf, toCluster } from './rules';
 import type { Facts, Rule } from './rules';
 
 /** Those that the model has left out. */
@@ -12,13 +12,21 @@ const straysOf = ({ model, reported }: Facts): readonly Server[] =>
 
 const isSuspect = (server?: Server): boolean => server?.state === 'fail?' || server?.state === 'unreachable';
 
+/** redis-cli --cluster check could not connect to it, and so prints neither its role nor its slots. */
+const isUnconnected = ({ model, reported }: Facts, name: string): boolean =>
+  reported.get(name)?.state === 'unreachable' && model.topology.read.includes('cluster check');
+
 /** One node holds them down. A master that counts as dead has a finding of its own. */
-export const suspected: Rule = ({ model, layout, reported, runs, isCluster }) => {
+export const suspected: Rule = (facts) => {
+  const { model, layout, reported, runs, isCluster } = facts;
   const servers = namesOf(isCluster ? model.config.servers : []).filter(
     (name) => isSuspect(reported.get(name)) && (runs(name) || !layout.serving.has(name)),
   );
   const asked = servers.filter((name) => !reported.get(name)?.isPodDown);
-  return asked.length === 0 ? [] : [{ type: 'suspected', severity: 'hint', servers: asked, mend: [] }];
+  return (['suspected', 'unconnected'] as const).flatMap((type): readonly Finding[] => {
+    const some = asked.filter((name) => isUnconnected(facts, name) === (type === 'unconnected'));
+    return some.length === 0 ? [] : [{ type, severity: 'hint', servers: some, mend: [] }];
+  });
 };
 
 export const podsDown: Rule = ({ model }) => {
@@ -45,7 +53,10 @@ export const handshakes: Rule = ({ model }) => {
 export const leftovers: Rule = (facts) =>
   (['leftover', 'oldId'] as const).flatMap((type): readonly Finding[] => {
     const strays = straysOf(facts).filter(
-      ({ state }) => state !== 'handshake' && (state === 'noaddr') === (type === 'leftover'),
+      ({ name, state }) =>
+        state !== 'handshake' &&
+        !isUnconnected(facts, name) &&
+        (state === 'noaddr') === (type === 'leftover'),
     );
     const mend = strays.flatMap(({ id }) =>
       id === null ? [] : toCluster(facts, 'call', 'CLUSTER', 'FORGET', id),
@@ -54,20 +65,11 @@ export const leftovers: Rule = (facts) =>
     return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], mend }];
   });
 
-function meet({ layout, reported, runs }: Facts, on: string): readonly Step[] {
-  const door = [...layout.serving.keys()]
-    .filter(runs)
-    .map((name) => reported.get(name))
-    .find((one) => one?.ip);
-  if (!door) return [];
-  const ports = [door.port, door.busPort].filter((port) => port !== null).map(String);
-  return [{ on, argv: ['CLUSTER', 'MEET', door.ip, ...ports] }];
-}
-
 export const emptyMasters: Rule = (facts) =>
   namesOf(facts.isCluster ? facts.model.config.servers : []).flatMap((master): readonly Finding[] => {
     const server = facts.reported.get(master);
     if (server?.role !== 'master' || server.slots.length > 0 || facts.layout.serving.has(master)) return [];
+    if (isUnconnected(facts, master)) return [];
     const isAlone = facts.model.topology.symptoms.some(
       ({ kind, name }) => kind === 'loneNode' && name === master,
     );

@@ -24,7 +24,7 @@ function Planned({ audit, loss }: Props) {
   const script = () => fixScript(audit.model, fix);
   return (
     <div className="yours-more">
-      <p>{fix.outcome === 'needless' && loss.of !== 'pair' ? texts.byTrials : texts.summary(fix)}</p>
+      <p>{texts.summary(fix)}</p>
       {after && (
         <dl className="yours-compared">
           <dt>{texts.before}</dt>
