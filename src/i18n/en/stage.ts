@@ -123,7 +123,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   someWrites: () => ['takes some writes'],
   allWrites: () => ['takes all writes'],
   noWrites: () => ['no client writes to it', 'gets no writes'],
-  barred: () => ['cut off from a client', 'writes fail'],
+  barred: () => ['cut off from a client', 'client cut off'],
   blocked(node, { blocker }) {
     if (blocker?.cause === 'clusterDown') return [node.claims === null ? slotsLine(node) : 'writes fail'];
     if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'awaits clients'];

@@ -131,7 +131,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   someWrites: () => ['일부 쓰기 처리'],
   allWrites: () => ['모든 쓰기 처리'],
   noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
-  barred: () => ['클라이언트와 단절', '쓰기 실패'],
+  barred: () => ['클라이언트와 단절', '클라이언트 단절'],
   blocked(node, { blocker }) {
     if (blocker?.cause === 'clusterDown') return [node.claims === null ? slotsLine(node) : '쓰기 실패'];
     if (blocker?.cause === 'oldAddress') return ['클라이언트는 이전 주소 사용', '클라이언트 대기'];

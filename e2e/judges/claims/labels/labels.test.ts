@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
+import { statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
 import type { Screen } from '../../screens';
 import { labels } from '.';
 import { allMoved, cluster, full, named, noReplicas, replicas, screenAfter, watched } from './screenAfter';
@@ -141,4 +142,13 @@ test('the judge rejects "cut off" at one cut link', () => {
   expect(findings({ look: screenAfter(`${cluster}; cut n1 | *`).look, run })).toContain(
     'it is not true that it is cut off',
   );
+});
+
+test('a master that a client cannot reach is not said to refuse writes, even in the short label', () => {
+  const { look } = screenAfter(`${replicas}; cut n1 | w1; run for=2s`);
+  const [master] = look.nodes;
+  if (!master) throw new Error('no master');
+  const status = statusOf(master, master, null, statusContextOf(look, 'replication'));
+  expect(en.slotless.stage.state(master, status)).toEqual(['cut off from a client', 'client cut off']);
+  expect(ko.slotless.stage.state(master, status)).toEqual(['클라이언트와 단절', '클라이언트 단절']);
 });
