@@ -20,7 +20,7 @@ export function keepStopped({ persistence, isBehind }: Recovery, master = 'a los
   const behind = isBehind
     ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files'}.`
     : '';
-  return `Do not start ${master} yet, or let it restart by itself: ${dangers[persistence]}${behind}`;
+  return `Do not start ${master} yet, and do not let it restart by itself: ${dangers[persistence]}${behind}`;
 }
 
 /** Before the advice to start a master that should have an append-only file. */
