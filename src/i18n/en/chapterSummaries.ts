@@ -134,8 +134,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   loaded: {
     title: ({ node, keys }) => `${node} has ${count(keys, 'key', 'keys')} again`,
-    line: ({ from }) =>
-      from === 'rdb' ? 'It read them from its RDB file.' : 'It read them from its append-only file.',
+    line: ({ from }) => (from === 'rdb' ? 'It has read its RDB file.' : 'It has read its append-only file.'),
   },
   ended: {
     title: ({ node, how }) => (how === 'crash' ? `${node} crashed` : `${node} shut down`),

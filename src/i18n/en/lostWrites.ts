@@ -7,7 +7,7 @@ const losses = {
   slotGone: 'Their slot went to another master without its keys.',
   unsynced: 'They were not on disk yet.',
   unreadFile:
-    'They were in a file that a restart does not load. The appendonly in redis.conf chooses between AOF and RDB.',
+    'They were in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
   emptyMaster: 'The master came back empty, and its replica copied that.',
   memoryOnly: 'They were only in the memory of a process that ended.',
   copiedOver: 'The last server with them became a copy of one without them.',
@@ -24,7 +24,7 @@ const singleLosses: Readonly<Record<LossReason, string>> = {
   slotGone: 'Its slot went to another master without its keys.',
   unsynced: 'It was not on disk yet.',
   unreadFile:
-    'It was in a file that a restart does not load. The appendonly in redis.conf chooses between AOF and RDB.',
+    'It was in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
   memoryOnly: 'It was only in the memory of a process that ended.',
   copiedOver: 'The last server with it became a copy of one without it.',
   diskGone: 'Its last copy was removed from a disk.',
