@@ -144,11 +144,14 @@ test('the judge rejects "cut off" at one cut link', () => {
   );
 });
 
-test('a master that a client cannot reach is not said to refuse writes, even in the short label', () => {
-  const { look } = screenAfter(`${replicas}; cut n1 | w1; run for=2s`);
-  const [master] = look.nodes;
-  if (!master) throw new Error('no master');
-  const status = statusOf(master, master, null, statusContextOf(look, 'replication'));
+test('a new master that a client cannot reach is not said to refuse writes, even in the short label', () => {
+  const { look } = screenAfter(
+    `${watched}; cut n1 w1 | n2 n3 s1 s2 s3; node n1 CONFIG SET min-replicas-to-write 3; run for=10s`,
+  );
+  const world = statusContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] }, 'sentinel');
+  const master = look.nodes.find(({ name, role }) => role === 'master' && name !== 'n1');
+  if (!master) throw new Error('no new master');
+  const status = statusOf(master, master, null, world);
   expect(en.slotless.stage.state(master, status)).toEqual(['cut off from a client', 'client cut off']);
   expect(ko.slotless.stage.state(master, status)).toEqual(['클라이언트와 단절', '클라이언트 단절']);
 });
