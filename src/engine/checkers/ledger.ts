@@ -118,10 +118,13 @@ function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
   if (!changes) return [named];
   const replaced = new Set(changes.filter(({ adds }) => !adds).map(placeOf));
+  const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
   const last = new Map([named, ...changes].map((each) => [placeOf(each), each]));
-  return [...last].map(([place, each]) =>
-    replaced.has(place) ? { db: each.db, key: each.key, leaves: each.leaves } : each,
-  );
+  return [...last].map(([place, each]) => {
+    const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
+    if (whole.has(place)) return plain;
+    return replaced.has(place) ? { ...plain, creates: true } : each;
+  });
 }
 
 function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
@@ -156,7 +159,10 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
     : withAdds(write, change);
 }
 
-const withAdds = (write: Write, { adds }: Change): Write => (adds ? { ...write, adds } : write);
+function withAdds(write: Write, { adds, creates }: Change): Write {
+  if (adds) return { ...write, adds };
+  return creates ? { ...write, creates } : write;
+}
 
 export function isInMemory({ histories }: Ledger, { server }: SeenServer, write: Write): boolean {
   const memory = memoryOf(server);
@@ -215,13 +221,17 @@ export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
   };
 }
 
-/** W5. Whether a known write supersedes it. */
-export function isSupersededIn(ledger: Ledger): (write: Write) => boolean {
+const overwrites = (later: Write, write: Write): boolean =>
+  later.number > write.number && !later.adds && !later.creates;
+
+/** W11. Whether a known write supersedes it, or would have left the same value with or without it. */
+export function isOutdatedIn(ledger: Ledger): (write: Write) => boolean {
   let waiting: ReadonlyMap<string, readonly Write[]> | undefined;
   return (write) => {
     waiting ??= byPlace(ledger.pending.filter(({ adds }) => !adds));
     const place = placeOf(write);
-    const isLater = (other?: Write): boolean => other !== undefined && supersedes(ledger, other, write);
+    const isLater = (other?: Write): boolean =>
+      other !== undefined && (supersedes(ledger, other, write) || overwrites(other, write));
     return isLater(settledAt(ledger, place)) || waiting.get(place)?.findLast(isLater) !== undefined;
   };
 }

@@ -7,7 +7,7 @@ import { storesOf } from './copies';
 import type { Store } from './copies';
 import { allEarlier } from './earlier';
 import { lasting } from './fates';
-import { isAmong, isLatestIn, isSupersededIn } from './ledger';
+import { isAmong, isLatestIn, isOutdatedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
 import { survivors } from './survivors';
@@ -94,7 +94,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   const stopsOf = servers[0]?.cluster ? stopsIn(world, keeping, shownBy) : () => onlyStop;
   const nowMs = unixMsIn(world);
   const isLatest = isLatestIn(ledger);
-  const isSuperseded = isSupersededIn(ledger);
+  const isOutdated = isOutdatedIn(ledger);
   const hold = (stores: readonly Store[], write: Write): boolean =>
     stores.some(({ extent }) => isAmong(ledger, extent, write));
   const haveKey = (stores: readonly Store[], write: Write): boolean =>
@@ -112,7 +112,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
     const isDoomed = hold(shown, write) && !hold(kept, write);
-    return isDoomed ? isStored(shown, write) : !isSuperseded(write) && isLeftOver(write);
+    return isDoomed ? isStored(shown, write) : !isOutdated(write) && isLeftOver(write);
   };
 }
 

@@ -26,6 +26,8 @@ export interface Write extends Mark {
   readonly leaves?: 'nothing' | 'noKeys' | 'gone';
   /** W5. It has changed only a part of the value, so it supersedes no earlier write. */
   readonly adds?: true;
+  /** W11. It would have added to a value, but found none. */
+  readonly creates?: true;
   /** This is not the first key of its write. */
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */

@@ -182,7 +182,8 @@ function writeOf({ replid, offset, unheard }: Mark, call: Call<ServerProcess>, k
   const { changes, client } = call;
   const write = { db: client.db, key, replid, offset, unheard };
   const isPlain = changes.every(
-    (each) => each.leaves === 'value' && !each.adds && each.key === key && each.db === client.db,
+    (each) =>
+      each.leaves === 'value' && !each.adds && !each.creates && each.key === key && each.db === client.db,
   );
   return isPlain ? write : { ...write, changes };
 }

@@ -90,7 +90,8 @@ function write(scope: Scope, written: Written, what: 'whole' | 'part' = 'whole')
   const { server } = scope.process;
   const isNew = putEntry(databaseOf(scope), written, server.lruClock);
   const change: Change = { db: scope.client.db, key: written.key, leaves: 'value' };
-  scope.changes?.push(what === 'part' && !isNew ? { ...change, adds: true } : change);
+  if (what === 'whole') scope.changes?.push(change);
+  else scope.changes?.push(isNew ? { ...change, creates: true } : { ...change, adds: true });
   if (isNew) notify(scope, 'n', 'new', written.key);
   touchKey(server, scope.client.db, written.key);
 }

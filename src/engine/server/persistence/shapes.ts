@@ -20,6 +20,8 @@ export interface Change {
   readonly leaves: 'value' | 'nothing' | 'noKeys';
   /** It has changed a part of a value that was there, or its expiry. */
   readonly adds?: true;
+  /** It would have added to a value, but found none. */
+  readonly creates?: true;
 }
 
 /** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */
