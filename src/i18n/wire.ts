@@ -34,7 +34,7 @@ export function replyText(reply: Reply): string {
     case 'boolean':
       return `(${reply.value})`;
     case 'verbatim':
-      return shorten(JSON.stringify(readable(reply.text)));
+      return shorten(readable(reply.text).trim().replace(/\s+/g, ' '));
     case 'documents':
       return shorten(`(${reply.names.join(', ')})`);
     case 'help':
