@@ -14,22 +14,20 @@ const scrollerOf = (story: HTMLElement): Element | undefined =>
 
 /**
  * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
- * above all the first suggestion stay in sight.
+ * above all the first two buttons stay in sight.
  */
 function hiddenOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST)?.getBoundingClientRect();
   if (!latest) return 0;
-  const [acts, act] = ['.next-acts', '.next-acts > button'].map((part) =>
-    story.querySelector(part)?.getBoundingClientRect(),
+  const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
+    (part) => story.querySelector(part)?.getBoundingClientRect(),
   );
   const { top, bottom } = scroller.getBoundingClientRect();
   const tabs = story.closest('.panels')?.querySelector('.tabs')?.getBoundingClientRect(); // they may cover the story
   const [floor, ceiling] = [bottom - AIR, Math.max(top, tabs?.bottom ?? top)];
   const toTitle = latest.top - ceiling;
-  const hidden = Math.min(
-    (acts ?? latest).bottom - floor,
-    Math.max(toTitle, act ? act.bottom - floor : toTitle),
-  );
+  const toButtons = first ? Math.min((second ?? first).bottom - floor, first.top - ceiling) : toTitle;
+  const hidden = Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
   return hidden <= 0 ? hidden : toWholeChapter(story, ceiling, hidden);
 }
 
