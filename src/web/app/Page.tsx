@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
-import { controls, useStore } from '../store';
+import { controls, homeOf, useStore } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Header } from './Header';
@@ -36,6 +36,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const panel = useShownPanel();
+  const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = useStore(({ settings }) => settings.panelWidth);
   useKeys(
     useMemo(
@@ -47,6 +48,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
     <div
       className="page"
       data-beside={panel}
+      data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
       data-presenting={presenting}
       style={width === null ? {} : ({ '--chosen': `${width}px` } as CSSProperties)}
     >
