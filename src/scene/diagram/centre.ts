@@ -9,6 +9,8 @@ import { shortened } from './type';
 const least = 9;
 /** A circle below this radius has room for one word. */
 const tiny = 24;
+/** Below this radius, too little is left of a line that is cut. */
+const small = 34;
 
 const seeksMaster = /^(SENTINEL) get-master-addr-by-name.*/i;
 
@@ -136,19 +138,40 @@ function centreWith(
   return { idle: false, tone: 'quiet', radius, lines };
 }
 
+/** One word alone. A small circle grows for it. */
+function wordCentre(
+  word: string,
+  largest: number,
+  { layout, ...letters }: Drawn,
+): Pick<CentreShape, 'lines' | 'radius'> {
+  const { client, ring } = layout.geometry;
+  const needed = Math.hypot(letters.measure(word, 'mono', least) / chord(1, 0), largest * 0.4);
+  const radius = Math.max(client, Math.min(ring * widest, needed));
+  const drawn = { ...letters, layout: { ...layout, geometry: { ...layout.geometry, client: radius } } };
+  return { ...(radius > client && { radius }), lines: [fitted('command', word, 0, largest, drawn)] };
+}
+
+function requestLines(text: string, detail: string, drawn: Drawn): CentreLine[] {
+  const { type } = drawn;
+  if (detail === '') return commandLines(text, 0, drawn, false);
+  const lines = commandLines(text, type.title * -0.65, drawn, true);
+  const below = Math.max(...lines.map(({ y }) => y)) + type.title * 1.35;
+  return [...lines, fitted('detail', detail, below, type.facts, drawn)];
+}
+
+const isWhole = ({ text }: CentreLine): boolean => !/\S…$/.test(text);
+
 export function centreOf(exchange: Exchange | null, drawn: Drawn): CentreShape {
   const { layout, texts, type } = drawn;
   const radius = layout.geometry.client;
-  if (!exchange)
-    return { idle: true, tone: 'quiet', lines: [fitted('command', texts.idle, 0, type.facts, drawn)] };
+  if (!exchange) return { idle: true, tone: 'quiet', ...wordCentre(texts.idle, type.facts, drawn) };
   const text = exchange.text
     .replace(seeksMaster, '$1') // the quiet line says what it asks
     .replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
   const { text: detail, tone } = detailOf(exchange, texts);
-  if (radius < tiny)
-    return { idle: false, tone, lines: [fitted('command', text.split(' ')[0] ?? '', 0, type.title, drawn)] };
-  if (detail === '') return { idle: false, tone, lines: commandLines(text, 0, drawn, false) };
-  const lines = commandLines(text, type.title * -0.65, drawn, true);
-  const below = Math.max(...lines.map(({ y }) => y)) + type.title * 1.35;
-  return { idle: false, tone, lines: [...lines, fitted('detail', detail, below, type.facts, drawn)] };
+  if (radius >= small) return { idle: false, tone, lines: requestLines(text, detail, drawn) };
+  const [verb = ''] = text.split(' ');
+  const wordings = radius < tiny ? [] : detail === '' ? [text] : [text, verb];
+  const lines = wordings.map((each) => requestLines(each, detail, drawn)).find((all) => all.every(isWhole));
+  return { idle: false, tone, ...(lines ? { lines } : wordCentre(verb, type.title, drawn)) };
 }
