@@ -140,3 +140,16 @@ export function placeLabels(
     }),
   );
 }
+
+/** A place has room for the longest label. Words that need less stand in the part of it that is nearest to the node. */
+export function nearest(
+  { anchor, beside, x, box }: Label,
+  seat: Circle,
+  { width, height }: Pick<Space, 'width' | 'height'>,
+): Pick<Label, 'anchor' | 'x' | 'y'> {
+  const y = Math.min(Math.max(seat.y, box.top + height / 2), box.bottom - height / 2);
+  if (beside) return { anchor, y, x: seat.x + (anchor === 'start' ? 1 : -1) * (seat.r + gapOf(seat.r)) };
+  const isStacked = box.left < seat.x && seat.x < box.right;
+  if (!isStacked || width > box.right - box.left) return { anchor, x, y };
+  return { anchor: 'middle', y, x: Math.min(Math.max(seat.x, box.left + width / 2), box.right - width / 2) };
+}

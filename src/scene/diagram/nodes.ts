@@ -2,7 +2,7 @@
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
 import { metricsOf } from './metrics';
 import { bandHue } from './hues';
-import { gapOf } from './labels';
+import { nearest } from './labels';
 import type { Label } from './labels';
 import { dotsFrom } from './layout';
 import type { Layout } from './layout';
@@ -53,11 +53,12 @@ interface Said {
 function labelOf(
   name: string,
   seat: Seat,
-  { anchor, beside, x, y, extent, lines }: Label,
+  place: Label,
   { status, role: standing, state: said }: Said,
   request: Marked,
 ): NodeLabel | null {
   const { type, measure } = request;
+  const { extent, lines } = place;
   const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
   const own = isLong(name) ? shownName(name) : null;
   const roles = captionOf(seat, request) ? standing : [...standing.map((role) => `${name} · ${role}`), name];
@@ -68,10 +69,12 @@ function labelOf(
   const first: Line[] = role === undefined ? [] : [{ text: role, tone: 'ink' }];
   const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf(status) }];
   const shown = lines > 1 ? [...first, ...second] : isUsual(status) || second.length === 0 ? first : second;
-  const side = anchor === 'start' ? 1 : -1;
-  return shown.length === 0
-    ? null
-    : { anchor, y, lines: shown, x: beside ? seat.x + side * (seat.r + gapOf(seat.r)) : x };
+  if (shown.length === 0) return null;
+  const widths = shown.map(({ text }, at) =>
+    at === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts),
+  );
+  const size = { width: Math.max(...widths), height: shown.length * type.line };
+  return { ...nearest(place, seat, size), lines: shown };
 }
 
 /** Size of the letters inside a node, in radii: larger in small nodes, smaller for long names. */

@@ -71,8 +71,10 @@ function covered(box: Box, name: string, places: Places): number {
   let sum = onRing(box, places) * prices.ring + shared(box, client) * prices.label;
   for (const [other, seat] of places.seats)
     if (other !== name) sum += shared(box, withCrown(seat)) * prices.node;
-  for (const [other, label] of places.labels)
-    if (other !== name) sum += shared(box, label.box) * prices.label;
+  for (const [other, label] of places.labels) {
+    const area = other === name ? 0 : shared(box, label.box);
+    if (area > 0) sum += elsewhere + area * prices.label; // one covered letter is worth another place
+  }
   return sum;
 }
 
