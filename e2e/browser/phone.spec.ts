@@ -1,0 +1,57 @@
+// A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
+import type { Page } from '@playwright/test';
+import { expect, node, openPage, test } from './fixtures';
+
+test.use({ viewport: { width: 390, height: 720 } });
+
+/** Px between a node and the nearest label. */
+const gapToLabel = (page: Page, name: string): Promise<number> =>
+  node(page, name).evaluate((element) => {
+    const own = (element.querySelector('text') ?? element).getBoundingClientRect();
+    const [x, y] = [own.x + own.width / 2, own.y + own.height / 2];
+    const gaps = [...document.querySelectorAll('.hs-label')].map((label) => {
+      const { left, right, top, bottom } = label.getBoundingClientRect();
+      return Math.hypot(Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0));
+    });
+    return Math.min(...gaps);
+  });
+
+for (const lang of ['en', 'ko']) {
+  test(`a long suggestion leaves room for the second button: ${lang}`, async ({ page }) => {
+    await openPage(page, `?scenario=split-brain-limited&t=18s&autoplay=no&lang=${lang}`);
+    const buttons = page.locator('.next-acts button');
+    await expect(buttons.first()).toContainText('(');
+    for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
+  });
+
+  test(`the answers to a question and the goal of a task begin in sight: ${lang}`, async ({ page }) => {
+    await openPage(page, `?lesson=lost&step=3&lang=${lang}`);
+    await expect(page.locator('.question label').first()).toBeInViewport({ ratio: 1 });
+    await openPage(page, `?lesson=lost&step=5&lang=${lang}`);
+    await expect(page.locator('.goal li').first()).toBeInViewport({ ratio: 1 });
+    await expect(node(page, 'n4')).toContainText('n4'); // the ring is still large enough for names
+  });
+
+  test(`the label of a sentinel stands near it: ${lang}`, async ({ page }) => {
+    await openPage(page, `?scenario=sentinel&autoplay=no&lang=${lang}`);
+    await expect(page.locator('.hs-label')).toHaveCount(6);
+    for (const name of ['s1', 's2', 's3']) expect(await gapToLabel(page, name), name).toBeLessThan(36);
+    const kill = page.locator('.scene').getByRole('button', { name: /^(Kill n1|n1 강제 종료)$/ });
+    const covered = await kill.evaluate((button) => {
+      const { left, right, top, bottom } = button.getBoundingClientRect();
+      return [...document.querySelectorAll('.hs-label')].filter((label) => {
+        const box = label.getBoundingClientRect();
+        return box.left < right && left < box.right && box.top < bottom && top < box.bottom;
+      }).length;
+    });
+    expect(covered, 'labels under the red button').toBe(0);
+  });
+
+  test(`two worlds have whole words in their centres: ${lang}`, async ({ page }) => {
+    const centres = page.locator('.hs-client');
+    await openPage(page, `?scenario=sentinel&compare=three-masters&autoplay=no&lang=${lang}`);
+    await expect(centres).toHaveText([/^GET[^…]*$/, /^GET[^…]*$/]);
+    await openPage(page, `?scenario=three-masters&compare=guarded&t=0s&autoplay=no&lang=${lang}`);
+    await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);
+  });
+}
