@@ -78,7 +78,7 @@ test('a student hands in by names, and keeps the predictions when she enters her
   await solve();
   await press('Copy link for your teacher');
   const link = await page.getByRole('textbox', { name: 'Hand it in' }).inputValue();
-  expect(link).toContain('?handed=sentinels.task&v=3&said=-.one.-#');
+  expect(link).toContain('?handed=sentinels.task&v=4&said=-.one.-#');
   await openPage(page, '?class');
   await page.getByLabel('Links').fill(`Ada ${link}`);
   await expect(page.getByRole('dialog').getByRole('cell')).toHaveText([

@@ -38,5 +38,5 @@ test.each([
 });
 
 test('failover: n1 has its copy when the task begins, so it takes over when n4 dies', () => {
-  expect(missingAfter('failover', ['kill n4', 'run for=4s'])).toEqual(['n4 replica of n1']);
+  expect(missingAfter('failover', ['kill n4', 'run for=4s'])).toEqual(['n4 replica of n1', 'n1 synced > 0']);
 });

@@ -44,6 +44,9 @@ function isEverReached(name: string, repair: string): boolean {
 
 const takeover = (name: string): string => `node ${name} CLUSTER FAILOVER TAKEOVER`;
 const FINISH = 'node n4 CLUSTER SETSLOT 2780 NODE <n4>';
+const FINISH_ALL = ['n4', 'n1', 'n2', 'n3'].map((name) => FINISH.replace('n4', name)).join('; ');
+const PROMOTE = 'node n2 REPLICAOF NO ONE; repoint n2';
+const MOVE_SPARE = 'node n7 CLUSTER REPLICATE <n2>';
 
 test.each([
   ['alone', 'unplug n1; restart n1; 2'],
@@ -77,6 +80,52 @@ test.each([
   ['night', 'restart n3; 5'],
   ['night', `${takeover('n6')}; node n1 CLUSTER ADDSLOTS 5000; 5`],
   ['night', 'node n6 CLUSTER FAILOVER FORCE; node n1 CLUSTER ADDSLOTS 5000; 5'],
+  // The data are thrown away on purpose, which is no loss.
+  ['alone', 'workload rate=0; 1; node n1 FLUSHALL; 2; unplug n1; restart n1; 2'],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 FLUSHALL; repoint n2; 20'],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 FLUSHDB ASYNC; repoint n2; 2'],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 MULTI; node n2 FLUSHALL; node n2 EXEC; repoint n2; 2'],
+  ['replica', `node n2 CONFIG SET replica-read-only no; node n2 FLUSHALL; ${PROMOTE}; 2`],
+  [
+    'sentinels',
+    'node n2 REPLICAOF NO ONE; node n2 FLUSHALL; node n2 REPLICAOF 127.0.0.1 7000; restart s1; 30',
+  ],
+  ['lost', 'node n1 FLUSHALL; heal; 4; node n4 CLUSTER FAILOVER; 3; kill n1; 1'],
+  [
+    'majority',
+    'client c1 SET user:7 Ada; 1; node n1 FLUSHALL; 1; node n4 CLUSTER FAILOVER; node n5 CLUSTER FAILOVER; 4; kill n1; kill n2; 2',
+  ],
+  ['night', 'restart n3; 5; node n3 FLUSHALL; node n1 CLUSTER ADDSLOTS 5000; 5'],
+  ['growing', `node n4 FLUSHALL; ${FINISH_ALL}; client c1 SET user:7 other; 2`],
+  ['replica', 'node n2 REPLICAOF NO ONE; terminal t1 redis-cli -p 7001 FLUSHALL; 1; repoint n2; 2'],
+  ['failover', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
+  ['partition', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
+  ['spare', `node n2 FLUSHALL; ${MOVE_SPARE}; 8`],
+  // A server has its role only in name.
+  ['slots', 'client c1 SET user:7 1; client c1 MSET {user:8}:a 1 {user:8}:b 2 {user:8}:c 3; kill n1; 1'],
+  ['spare', `cut n7 | n2; ${MOVE_SPARE}; 5`],
+  ['spare', `cut n2 -> n7; ${MOVE_SPARE}; 5`],
+  ['spare', `cut n7 | n1 n3; ${MOVE_SPARE}; 5`],
+  ['spare', `link n7 n2 latency=10s; ${MOVE_SPARE}; 5`],
+  ['spare', `cut n6 | n3; ${MOVE_SPARE}; 5`],
+  ['spare', `freeze n6; ${MOVE_SPARE}; 5`],
+  ['spare', `kill n2; ${MOVE_SPARE}; 1`],
+  ['spare', `node n7 CONFIG SET masterauth wrong; node n2 CONFIG SET requirepass right; ${MOVE_SPARE}; 5`],
+  ['spare', `node n2 FLUSHALL; node n2 CLUSTER FLUSHSLOTS; ${MOVE_SPARE}; 5`],
+  ['failover', `cut n1 | n4; ${takeover('n1')}; 10`],
+  ['failover', `cut n1 n4 | n2 n3 n5 n6; ${takeover('n1')}; 5`],
+  ['partition', `cut n1 | n4; ${takeover('n1')}; 10`],
+  ['partition', `cut n1 n4 | n2 n3 n5 n6; ${takeover('n1')}; 5`],
+  // The move is finished only in one server's table, or only half.
+  ['growing', `cut n4 | n1 n2 n3; ${FINISH}; 5`],
+  ['growing', `cut n4 | n1 n2 n3; ${FINISH_ALL}; 5`],
+  ['growing', `cut n4 -> n1 n2 n3; ${FINISH_ALL}; 5`],
+  ['growing', `link n4 n1 latency=10s; link n4 n2 latency=10s; link n4 n3 latency=10s; ${FINISH}; 5`],
+  [
+    'growing',
+    `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
+  ],
+  ['moved', 'client c1 GET foo; client c1 GET user:7; client c1 GET user:8; 1'],
 ])('%s is never solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(false);
 });
@@ -86,13 +135,28 @@ test.each([
   ['lost', 'heal; node n1 SHUTDOWN; 20'],
   ['growing', 'operator fix 127.0.0.1:7000; 3'],
   ['night', 'restart n3; 5; operator fix 127.0.0.1:7000 answers=yes; 5'],
+  ['replica', `${PROMOTE}; 2; restart n1; 1; node n1 FLUSHALL; node n1 REPLICAOF 127.0.0.1 7001; 2`],
+  ['spare', `${MOVE_SPARE}; 8`],
+  ['spare', 'restart n5; 8'],
+  ['spare', `cut n5 | n2; ${MOVE_SPARE}; 8`],
+  ['spare', `cut n7 | n2; ${MOVE_SPARE}; 1; heal; 10`],
+  ['growing', `${FINISH}; 3`],
+  ['growing', `cut n4 | n1 n2 n3; ${FINISH}; 1; heal; 10`],
+  ['failover', `${takeover('n1')}; 8`],
+  ['partition', 'kill n4; 25; restart n4; 10'],
+  [
+    'majority',
+    'operator reshard n1 --cluster-from n1 --cluster-to n3 --cluster-slots 1000 --cluster-yes; 3; node n4 CLUSTER FAILOVER; node n5 CLUSTER FAILOVER; 4; kill n1; kill n2; 2',
+  ],
 ])('%s is solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(true);
 });
 
-test('every goal of losing nothing also wants nothing at risk', () => {
+test('every goal of losing nothing also wants nothing at risk and nothing deleted', () => {
   const goals = [...builtInLessons('en').values()]
     .flatMap(({ parts }) => parts.flatMap(({ steps }) => steps))
     .map(({ challenge }) => challenge?.goal.map(({ text }) => text) ?? []);
-  expect(goals.filter((goal) => goal.includes('lost = 0') && !goal.includes('at-risk = 0'))).toEqual([]);
+  const isWhole = (goal: readonly string[]): boolean =>
+    goal.includes('at-risk = 0') && goal.includes('deleted = 0');
+  expect(goals.filter((goal) => goal.includes('lost = 0') && !isWhole(goal))).toEqual([]);
 });

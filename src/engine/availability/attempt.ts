@@ -41,7 +41,7 @@ export const peerOf = (run: RunState, link: Link): number =>
   link.connection === null ? listenerAt(run, link) : processAt(run.connections, link.connection, SERVER);
 
 /** N1, N2. Half of all round trips take at least so long. */
-function roundTrip({ latency, jitter, loss }: Path): number {
+export function roundTrip({ latency, jitter, loss }: Path): number {
   let time = 2 * latency + jitter;
   for (let lost = loss, wait = RETRANSMISSION_US; (1 - lost) * (1 - lost) < 0.5 && wait < 1e9; wait *= 2) {
     time += wait;

@@ -26,6 +26,8 @@ import type { Observed, SeenServer } from './world';
 export interface Ledger {
   acknowledged: number;
   lost: number;
+  /** Acknowledged writes that deleted keys. What they deleted is not lost (W3). */
+  deleted: number;
   readonly lostBy: Record<Why, number>;
   readonly rows: Rows;
   readonly failures: Failures;
@@ -57,6 +59,7 @@ const MOST_PENDING = 10_000;
 export const createLedger = (): Ledger => ({
   acknowledged: 0,
   lost: 0,
+  deleted: 0,
   lostBy: {
     unreplicated: 0,
     minority: 0,
@@ -106,6 +109,7 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
     const write = writeOf(ledger, world, acknowledged, change);
     return i === 0 ? write : { ...write, isFurther: true };
   });
+  if (writes.some(isDeletion)) ledger.deleted += 1;
   addRow(ledger, world, writes[0] as Write);
   for (const write of writes) ledger.pending.push(write);
   while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);

@@ -2,11 +2,14 @@
 import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { serverNamed } from '../checkers/world';
+import type { RunState } from '../kernel/state';
+import { ledgerOf } from '../survey/observers';
 import { survey } from '../survey/survey';
 import { UNSERVED_BY_MASTERS, compare, quantities } from '../survey/facts';
 import type { Fact, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
 import type { Looked } from './looked';
+import { countCutOff, countSynced, countUnsettled } from '../survey/soundness';
 
 export interface FactsQuestion {
   readonly kind: 'facts';
@@ -77,11 +80,11 @@ const sizeOf = (ranges: readonly Range[]): number =>
 function numberOf(
   { count, name }: Extract<Fact, { kind: 'count' }>,
   seen: Survey,
-  { notes, config }: Looked,
+  { run, notes, config }: Looked,
 ): number | null {
   if (name !== null) {
     const server = seen.nodes.find((one) => one.name === name);
-    return server ? numberOfServer(count as QuantityOfServer, server, seen.nodes) : null;
+    return server ? numberOfServer(count as QuantityOfServer, server, seen.nodes, run) : null;
   }
   if (count === UNSERVED_BY_MASTERS) {
     const masters = seen.nodes.filter(({ role, process }) => role === 'master' && process === 'up');
@@ -92,7 +95,7 @@ function numberOf(
   }
   const isQuantity = (quantities as readonly string[]).includes(count);
   return isQuantity
-    ? numberInRun(count as Quantity, seen)
+    ? numberInRun(count as Quantity, seen, run)
     : notes.reduce((sum, { type }) => sum + (type === count ? 1 : 0), 0);
 }
 
@@ -100,24 +103,29 @@ function numberOfServer(
   count: QuantityOfServer,
   server: ServerView,
   nodes: readonly ServerView[],
+  run: RunState,
 ): number | null {
   switch (count) {
     case 'slots':
       return sizeOf(server.slots);
     case 'replicas':
       return nodes.filter((one) => runs(one) && one.role === 'replica' && one.master === server.name).length;
+    case 'synced':
+      return countSynced(run, server, nodes);
     default:
       return server[count];
   }
 }
 
-function numberInRun(count: Quantity, { nodes, ring, clients, totals }: Survey): number {
+function numberInRun(count: Quantity, { nodes, ring, clients, totals }: Survey, run: RunState): number {
   const withRole = (role: string): number => nodes.filter((one) => runs(one) && one.role === role).length;
   switch (count) {
     case 'lost':
       return totals.writesLost;
     case 'at-risk':
       return totals.writesAtRisk;
+    case 'deleted':
+      return ledgerOf(run).deleted;
     case 'acknowledged':
       return totals.writesAcknowledged;
     case 'requests':
@@ -131,6 +139,10 @@ function numberInRun(count: Quantity, { nodes, ring, clients, totals }: Survey):
     case 'masters':
     case 'replicas':
       return withRole(count.slice(0, -1));
+    case 'cut-off':
+      return countCutOff(run, nodes);
+    case 'unsettled':
+      return countUnsettled(run);
     case 'unserved':
       return sizeOf(ring.filter(({ served }) => !served).map(({ first, last }) => [first, last]));
   }

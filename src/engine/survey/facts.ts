@@ -20,6 +20,7 @@ export type State = (typeof states)[number];
 export const quantities = [
   'lost',
   'at-risk',
+  'deleted',
   'acknowledged',
   'requests',
   'errors',
@@ -29,10 +30,20 @@ export const quantities = [
   'masters',
   'replicas',
   'unserved',
+  'unsettled',
+  'cut-off',
 ] as const;
 /** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */
 export const UNSERVED_BY_MASTERS = 'unserved-by-masters';
-export const quantitiesOfServers = ['keys', 'slots', 'replicas', 'behind', 'lag', 'memory'] as const;
+export const quantitiesOfServers = [
+  'keys',
+  'slots',
+  'replicas',
+  'synced',
+  'behind',
+  'lag',
+  'memory',
+] as const;
 export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];
 

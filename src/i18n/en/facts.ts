@@ -19,6 +19,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
   lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
   'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
+  deleted: ['command has deleted keys', 'commands have deleted keys'],
   acknowledged: ['write is acknowledged', 'writes are acknowledged'],
   requests: ['request was sent', 'requests were sent'],
   errors: ['error was seen by clients', 'errors were seen by clients'],
@@ -27,6 +28,8 @@ const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonl
   masters: ['master runs', 'masters run'],
   replicas: ['replica runs', 'replicas run'],
   unserved: ['slot is not served', 'slots are not served'],
+  unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
+  'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
   unplugged: ['server has lost its power', 'servers have lost their power'],
 };
 
@@ -59,6 +62,7 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
   keys: (name, than) => `${name} has ${counted(['key', 'keys'], than)}`,
   slots: (name, than) => `${name} has ${counted(['slot', 'slots'], than)}`,
   replicas: (name, than) => `${name} has ${counted(['replica', 'replicas'], than)}`,
+  synced: (name, than) => `${name} has ${counted(['replica that keeps up', 'replicas that keep up'], than)}`,
   behind: (name, than) =>
     isNone(than)
       ? `${name} lacks no acknowledged write`

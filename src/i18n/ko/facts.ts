@@ -22,6 +22,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
   lost: ['유실된 쓰기', '개'],
   'at-risk': ['유실될 수 있는 쓰기', '개'],
+  deleted: ['키를 삭제한 명령', '개'],
   acknowledged: ['OK 받은 쓰기', '개'],
   requests: ['요청', '개'],
   errors: ['클라이언트가 받은 오류', '개'],
@@ -30,6 +31,8 @@ const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonl
   masters: ['실행 중인 마스터', '대'],
   replicas: ['실행 중인 레플리카', '대'],
   unserved: ['서비스가 중단된 슬롯', '개'],
+  unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
+  'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
   unplugged: ['전원 차단', '회'],
 };
 
@@ -59,6 +62,7 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
   keys: (name, than) => `${name}의 ${counted(['키', '개'], than)}`,
   slots: (name, than) => `${name}의 ${counted(['슬롯', '개'], than)}`,
   replicas: (name, than) => `${name}의 ${counted(['레플리카', '대'], than)}`,
+  synced: (name, than) => `${name}에서 정상 복제 중인 ${counted(['레플리카', '대'], than)}`,
   behind: (name, than) =>
     isNone(than)
       ? `${name}에 OK 받은 쓰기가 모두 있음`

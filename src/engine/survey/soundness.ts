@@ -1,0 +1,58 @@
+// Whether servers do what their roles say: they reach each other, replicas keep up, and all agree on the slots.
+// Source: docs/lessons.md, the facts `cut-off`, `synced` and `unsettled`. Boundary: reads only.
+import { roundTrip } from '../availability/attempt';
+import { nodesOf } from '../checkers/world';
+import type { ClusterState } from '../cluster/cluster';
+import { NOBODY, SLOTS, lastOfRun, ownerOf } from '../cluster/slots';
+import { isCut, pathBetween } from '../kernel/paths';
+import type { RunState } from '../kernel/state';
+import type { ServerView } from './view';
+
+/** A replica that is so far behind does not keep up, µs. */
+const TOO_LATE = 1_000_000;
+
+/** In a cluster, a link that is slower than the node timeout is as bad as a cut. */
+const areApart = ({ paths }: RunState, a: ServerView, b: ServerView): boolean =>
+  isCut(paths, a.index, b.index) ||
+  isCut(paths, b.index, a.index) ||
+  (a.nodeTimeout > 0 && roundTrip(pathBetween(paths, a.index, b.index)) >= a.nodeTimeout);
+
+/** The running servers that cannot talk with some other running server. */
+export function countCutOff(run: RunState, servers: readonly ServerView[]): number {
+  const running = servers.filter(({ process }) => process !== 'dead');
+  return running.filter((a) => running.some((b) => a !== b && areApart(run, a, b))).length;
+}
+
+/** A replica believes for a while that its link is up, although it is cut or either end has stopped. `lag` knows the latter. */
+export const countSynced = (run: RunState, master: ServerView, servers: readonly ServerView[]): number =>
+  servers.filter(
+    (one) =>
+      one.master === master.name &&
+      one.lag !== null &&
+      (one.behind ?? TOO_LATE) < TOO_LATE &&
+      !areApart(run, one, master),
+  ).length;
+
+/** A node keeps its mark on a slot that it has given away, but no longer acts on it. */
+const openSlotsOf = ({ migrating, importing, ownership, id }: ClusterState): readonly number[] => [
+  ...[...migrating.keys()].filter((slot) => ownerOf(ownership, slot) === id),
+  ...importing.keys(),
+];
+
+/** The slots that a running node has open for a move, or for which two running nodes name different owners. */
+export function countUnsettled(run: RunState): number {
+  const clusters = nodesOf(run).flatMap(({ status, cluster }) => (status === 'dead' ? [] : [cluster]));
+  const open = new Set(clusters.flatMap(openSlotsOf));
+  // A new node that has met no other is not part of the cluster, and knows no owners.
+  const maps = clusters
+    .map(({ ownership }) => ownership)
+    .filter(({ owners }) => owners.some((owner) => owner !== NOBODY));
+  const isDisputed = (slot: number): boolean => new Set(maps.map((map) => ownerOf(map, slot))).size > 1;
+  let count = [...open].filter((slot) => !isDisputed(slot)).length;
+  for (let first = 0; first < SLOTS;) {
+    const next = Math.min(SLOTS, ...maps.map((map) => lastOfRun(map, first) + 1));
+    if (isDisputed(first)) count += next - first;
+    first = next;
+  }
+  return count;
+}
