@@ -63,3 +63,12 @@ test('a text that is pasted beside all fields is opened if it is one, and its od
   await expect(page.locator('[data-node]')).toHaveCount(3);
   await expect(page.locator('.notice')).toContainText('Line 3 sends “# write” as a part of the command');
 });
+
+test('a long key and the answer to INFO stay inside the story, without escapes', async ({ page }) => {
+  const lines = ['standalone', `node n1 SET ${'k'.repeat(50)} 1`, 'node n1 INFO commandstats', 'run for=1s'];
+  await openWhole(page);
+  await drop(page, 'info.txt', Buffer.from(lines.join('\n')));
+  const story = page.locator('.chapters');
+  await expect(story).toContainText('Answer: # Commandstats cmdstat_set');
+  expect(await story.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
+});

@@ -69,17 +69,3 @@ test('two worlds on a laptop both have labels', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
   await expect(page.locator('.hs-label')).toHaveCount(12);
 });
-
-test('a long key and the answer to INFO stay inside the story, without escapes', async ({ page }) => {
-  await openPage(page, '?scenario=alone&autoplay=no');
-  await openTool(page, 'Terminal');
-  for (const command of [`SET ${'k'.repeat(50)} 1`, 'INFO commandstats']) {
-    await page.locator('.terminal-field input').fill(command);
-    await page.keyboard.press('Enter');
-  }
-  await expect(page.locator('.terminal-log')).toContainText('cmdstat_set');
-  await page.getByRole('button', { name: 'Close', exact: true }).click();
-  await expect(page.locator('.chapters')).toContainText('Answer: # Commandstats cmdstat_set');
-  const overflow = await page.locator('.chapters').evaluate((list) => list.scrollWidth - list.clientWidth);
-  expect(overflow).toBe(0);
-});
