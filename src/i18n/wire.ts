@@ -18,7 +18,10 @@ export function replyText(reply: Reply): string {
     case 'integer':
       return `(integer) ${reply.value}`;
     case 'bulk':
-      return reply.value === null ? '(nil)' : shorten(JSON.stringify(readable(reply.value)));
+      if (reply.value === null) return '(nil)';
+      return reply.value.endsWith('\n')
+        ? reportText(reply.value)
+        : shorten(JSON.stringify(readable(reply.value)));
     case 'array':
       if (reply.items === null) return '(nil)';
       return itemsText(reply.items, 'array');
@@ -34,13 +37,16 @@ export function replyText(reply: Reply): string {
     case 'boolean':
       return `(${reply.value})`;
     case 'verbatim':
-      return shorten(readable(reply.text).trim().replace(/\s+/g, ' '));
+      return reportText(reply.text);
     case 'documents':
       return shorten(`(${reply.names.join(', ')})`);
     case 'help':
       return `(${reply.command.toUpperCase()} HELP)`;
   }
 }
+
+/** INFO, CLUSTER NODES and the like have no quotes or escapes. In RESP2 they are bulk strings that end with a line break. */
+const reportText = (bytes: string): string => shorten(readable(bytes).trim().replace(/\s+/g, ' '));
 
 const itemsText = (items: readonly Reply[], kind: string): string =>
   items.length === 0 ? `(empty ${kind})` : shorten(items.map(replyText).join(' '));
