@@ -133,6 +133,8 @@ export type ChapterSummary =
     }
   | ({ readonly type: 'minority' } & Refusing)
   | ({ readonly type: 'uncovered' } & Refusing)
+  /** Masters that saw no majority, and went on refusing after clients had followed a failover. */
+  | { readonly type: 'resumed'; readonly nodes: readonly string[] }
   | {
       readonly type: 'ordered';
       readonly node: string;

@@ -213,6 +213,10 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const { server, cluster } = stateOf(run, process) as NodeState;
     return { masters: cluster.size, allowsReads: server.parameters['cluster-allow-reads-when-down'] };
   },
+  clusterUp(run, note) {
+    const { table, id } = clusterOf(run, note);
+    return { isMaster: isVoter(table, id) };
+  },
   fullResync(run, { process, master }) {
     const before = copyLoopsOf(run).get(process);
     return { attempt: before?.master === master ? before.attempts + 1 : 1 };

@@ -233,6 +233,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ nodes }) =>
       `As far as ${nodes.length === 1 ? 'it knows' : 'they know'}, not every slot has a working master.`,
   },
+  resumed: {
+    title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
+    line: () => 'A master that saw no majority waits a while before it serves again.',
+  },
   ordered: {
     title: ({ node, master }) => `${node} is told to take over from ${master}`,
     line: ({ how, timedOut }) => (timedOut ? 'It did not manage in time, and stays a replica.' : orders[how]),
@@ -244,6 +248,8 @@ export const summaries: ChapterTexts['summaries'] = {
         : `${some(by)} get${s(by)} ${symptom === 'error' ? 'only errors' : 'no answer'} from ${node}`,
     line({ node, by, symptom, needsOthers }) {
       if (symptom === 'isReplica') return `${node} should be the master, but says that it is a replica.`;
+      if (symptom === 'error')
+        return `${node} answers PING with an error. A sentinel counts that as down, too.`;
       if (symptom === 'pausedAll') return `${node} has paused all commands, also PING.`;
       if (symptom === 'pausedWrites')
         return `${node} has paused writes. That holds back a sentinel's PUBLISH, and its PINGs wait behind it.`;

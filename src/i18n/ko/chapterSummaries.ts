@@ -205,6 +205,10 @@ export const summaries: ChapterTexts['summaries'] = {
     title: ({ nodes, first, refusesReads }) => `${inTurn(nodes, first)} ${refuses(refusesReads)}`,
     line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
   },
+  resumed: {
+    title: ({ nodes }) => `${subject(nodes)} CLUSTERDOWN 상태에서 벗어났습니다`,
+    line: () => '과반수와 통신하지 못했던 마스터는 잠시 기다린 뒤 요청을 다시 처리합니다.',
+  },
   ordered: {
     title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
     line: ({ how, timedOut }) => (timedOut ? '시한 안에 끝내지 못해 레플리카로 남습니다.' : orders[how]),
@@ -214,6 +218,8 @@ export const summaries: ChapterTexts['summaries'] = {
       `${subject(by)} ${node}${symptom === 'error' ? '에서 오류 응답만 받습니다' : symptom === 'isReplica' ? ' 상태를 다운으로 판단했습니다' : ' 무응답을 감지했습니다'}`,
     line({ node, symptom, needsOthers }) {
       if (symptom === 'isReplica') return `마스터여야 할 ${josa(node, '이/가')} 레플리카라고 응답합니다.`;
+      if (symptom === 'error')
+        return `${josa(node, '이/가')} PING에 오류로 응답합니다. 센티널은 이 경우도 다운으로 판단합니다.`;
       if (symptom === 'pausedAll')
         return `${josa(node, '이/가')} PING을 포함한 모든 명령을 보류하고 있습니다.`;
       if (symptom === 'pausedWrites')

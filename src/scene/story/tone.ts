@@ -18,6 +18,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   added: 'quiet',
   suspected: 'suspected',
   heardAgain: 'agreed',
+  resumed: 'agreed',
   failed: 'failed',
   election: 'asking',
   standsNot: 'failed',

@@ -207,6 +207,12 @@ export const clusterClaims = {
       );
     }),
   }),
+  resumed: ({ nodes }, at, before) => ({
+    'their state is ok': added(nodes, before?.nodes).every((name) => clusterOf(at, name).state === 'ok'),
+    'they saw no majority': added(nodes, before?.nodes).every(
+      (name) => notesOf(at, 'clusterDown').findLast(({ process }) => process === name)?.why === 'minority',
+    ),
+  }),
   uncovered: ({ nodes, refusesReads }, at, before) => ({
     'they refuse': added(nodes, before?.nodes).every((name) => refuses(at, name, refusesReads)),
     'a slot lacks a master in their tables': added(nodes, before?.nodes).every((name) => {

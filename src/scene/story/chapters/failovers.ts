@@ -49,6 +49,7 @@ export const failovers = {
   election,
   minority: clusterDown,
   uncovered: clusterDown,
+  resumed: ({ notes }) => ({ nodes: processesOf(notes) }),
   promoted: promotion,
   master: promotion,
   suspected(chapter) {

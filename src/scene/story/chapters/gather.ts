@@ -95,6 +95,8 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
         those(note.about, ...doubts)(chapter) ||
         ((isWait(chapter) || those(note.process, 'election')(chapter)) &&
           chapter.notes[0].context?.master === note.about);
+    case 'clusterDown':
+      return ({ type }) => type === 'resumed';
     case 'clusterUp':
       return ({ type }) => type === 'minority' || type === 'uncovered';
     case 'electionRefused':

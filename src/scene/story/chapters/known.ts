@@ -10,6 +10,8 @@ export interface Known {
   readonly stopped: Set<string>;
   /** Cut off from more than half of all nodes. */
   readonly isolated: Set<string>;
+  /** Their cluster state last became `fail` for lack of a majority. */
+  readonly outnumbered: Set<string>;
   /** The story has told that others suspect them. */
   readonly doubted: Set<string>;
   /** Declared failed, and stopped ever since. */
@@ -30,6 +32,7 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   open: new Map(),
   stopped: new Set(),
   isolated: new Set(),
+  outnumbered: new Set(),
   doubted: new Set(),
   declared: new Set(),
   successors: new Set(),
@@ -63,10 +66,16 @@ function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readon
   return (isMost(to) ? from : isMost(from) ? to : []).filter(hasSeat);
 }
 
+function learnMajority(outnumbered: Set<string>, note: Note): void {
+  if (note.type === 'clusterDown' && note.why === 'minority') outnumbered.add(note.process);
+  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
+}
+
 export function learn(
-  { stopped, isolated, doubted, declared, successors, replaced, asked, byHand }: Known,
+  { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand }: Known,
   note: Note,
 ): void {
+  learnMajority(outnumbered, note);
   switch (note.type) {
     case 'killed':
     case 'unplugged':

@@ -84,6 +84,13 @@ function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, kno
   return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
 }
 
+/** "Clients follow" reads as the end of an outage. A master that refuses for longer gets a chapter for its own end. */
+function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choice {
+  if (context?.isMaster && known.outnumbered.has(process) && latest(known, 'followed'))
+    return opens('resumed');
+  return [joins('uncovered'), joins('minority'), into(latest(known, 'promoted'))];
+}
+
 /** The replicas of a master wait together. The chapter goes to the first that asks for votes. */
 const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
 
@@ -172,7 +179,7 @@ const places: Places = {
   updateSent: (note) => joins('promoted', note.owner),
   demoted: (note) => begins('replaced', note.process),
   clusterDown: downPlace,
-  clusterUp: (_, known) => [joins('uncovered'), joins('minority'), into(latest(known, 'promoted'))],
+  clusterUp: upPlace,
   manualFailoverStarted: (note) => begins('ordered', note.process),
   writesPaused: (note) => joins('ordered', note.for),
   manualFailoverReady: (note) => joins('ordered', note.process),
