@@ -41,8 +41,12 @@ interface OfSentinels {
   /** `ready`: nothing stands in the way of a failover. */
   readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
   readonly unwatched: About;
-  /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. */
-  readonly unnoticed: Missed & { readonly away: Away | null; readonly timeout: number | null };
+  /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. `tilt`: all are in TILT. */
+  readonly unnoticed: Missed & {
+    readonly away: Away | null;
+    readonly timeout: number | null;
+    readonly tilt: boolean;
+  };
   readonly sdown: Missed & Count;
   /** It answers so many other sentinels, and no quorum of `need` comes together. */
   readonly noQuorum: About & {

@@ -10,6 +10,9 @@ import { outageOf } from './outage';
 const watching = ({ sentinels }: Group): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);
 
+const areAllTilted = (group: Group): boolean =>
+  watching(group).length > 0 && watching(group).every(({ tilt }) => tilt);
+
 /** Null unless enough sentinels miss the master, or one of them replaces it. */
 export function failover(group: Group): SlotlessSituation | null {
   const { master, served, readable } = group;
@@ -28,7 +31,8 @@ export function failover(group: Group): SlotlessSituation | null {
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
   const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
   if (never) return ignored(group) ?? never;
-  if (isEarly && !(step === 'sdown' && delay)) return missed(group, outlook);
+  const waits = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
+  if (isEarly && !waits) return missed(group, outlook);
   if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
   const sure = watching(group).filter(({ verdicts }) =>
     verdicts.some((one) => one.about === node && one.odown),
@@ -71,7 +75,15 @@ function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelO
   if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
   const severed = cuts.flatMap(({ from, to }) => (from.includes(node) ? to : to.includes(node) ? from : []));
   const isAway = !isUp(master) || (by === null && missedBy.every((name) => severed.includes(name)));
-  return { type: 'unnoticed', node, by, away: isAway ? awayOf(master, notes) : null, timeout, atRisk };
+  return {
+    type: 'unnoticed',
+    node,
+    by,
+    away: isAway ? awayOf(master, notes) : null,
+    timeout,
+    tilt: areAllTilted(group),
+    atRisk,
+  };
 }
 
 function irreplaceable(

@@ -7,7 +7,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { sentinelClaims } from './sentinels';
 import { serverClaims } from './servers';
-import { runs, serversIn } from './truth';
+import { runs, sentinelsIn, serversIn } from './truth';
 import type { Claim, Claims } from './truth';
 
 const claims: Claims<SlotlessSituation> = { ...serverClaims, ...sentinelClaims };
@@ -74,6 +74,9 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
           !calming.has(said.type) ||
           serversIn(screen).every((name) => runs(screen, name)) ||
           /at risk|more may be/.test(text(en)),
+        'it tells of TILT if that keeps all sentinels from noticing':
+          said.type !== 'unnoticed' ||
+          said.tilt === (sentinelsIn(screen).length > 0 && sentinelsIn(screen).every(({ tilt }) => tilt)),
         'it is not idle while writes are at risk': screen.look.atRisk === 0 || !idle.has(said.type),
         'it says whether reads fail':
           !('readable' in said) ||

@@ -43,14 +43,14 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: `No sentinel watches ${node}`,
     line: 'If it dies, no replica takes over by itself.',
   }),
-  unnoticed: ({ node, by, away, timeout, atRisk: open }) => ({
+  unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
     headline:
       away === 'cutOff'
         ? `${node} is cut off from the sentinels`
         : away
           ? isAway([node], away)
           : silence(node, by),
-    line: `The sentinels have not noticed yet. ${open > 0 ? atRisk(open) : timeout === null ? '' : `After ${waiting(timeout)} without an answer they call it down.`}`.trim(),
+    line: `${tilt ? 'The sentinels are in TILT mode: for now they call no server down.' : 'The sentinels have not noticed yet.'} ${open > 0 ? atRisk(open) : timeout === null ? '' : `After ${waiting(timeout)} without an answer they call it down.`}`.trim(),
   }),
   sdown: ({ node, by, have, need, atRisk: open }) => ({
     headline: silence(node, by),

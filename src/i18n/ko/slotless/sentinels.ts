@@ -42,14 +42,14 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: `${josa(node, '을/를')} 감시하는 센티널이 없습니다`,
     line: '마스터가 종료돼도 레플리카가 자동으로 승격되지 않습니다.',
   }),
-  unnoticed: ({ node, by, away, timeout, atRisk: open }) => ({
+  unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
     headline:
       away === 'cutOff'
         ? `${josa(node, '이/가')} 센티널과 단절됐습니다`
         : away
           ? isAway([node], away)
           : silence(node, by),
-    line: `센티널이 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : timeout === null ? '' : `${waiting(timeout)} 넘게 응답이 없으면 다운으로 판단합니다.`}`.trim(),
+    line: `${tilt ? '센티널이 TILT 모드여서 당분간 다운 판정을 하지 않습니다.' : '센티널이 아직 감지하지 못했습니다.'} ${open > 0 ? atRisk(open) : timeout === null ? '' : `${waiting(timeout)} 넘게 응답이 없으면 다운으로 판단합니다.`}`.trim(),
   }),
   sdown: ({ node, by, have, need, atRisk: open }) => ({
     headline: silence(node, by),
