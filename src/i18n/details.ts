@@ -34,7 +34,12 @@ export interface DetailsTexts {
     readonly message: (summary: MessageSummary) => string;
     readonly link: (a: string, b: string, cut: 'none' | 'oneWay' | 'both') => string;
     readonly client: (name: string, requests: number, errors: number) => string;
-    readonly slots: (range: string, owner: string | null, blocker: Blocker | null) => string;
+    readonly slots: (
+      range: string,
+      owner: string | null,
+      blocker: Blocker | null,
+      readsFail?: boolean,
+    ) => string;
   };
   /** Names of the facts about a node. */
   readonly facts: {

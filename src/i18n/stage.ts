@@ -62,6 +62,8 @@ export interface Status extends NodeMetrics, Omit<WatchStatus, 'kind'> {
   readonly doubt: Doubt | null;
   /** Why writes to its slots fail, or to some of them. */
   readonly blocker: Blocker | null;
+  /** Reads fail there, too. */
+  readonly readsFail?: boolean;
 }
 
 export interface NodeMetrics {
@@ -147,6 +149,9 @@ export const seconds = (us: number): string =>
   us < 950_000 ? tenths(us) : String(Math.round(us / 1_000_000));
 /** A write takes up to this long to reach a replica, µs. */
 export const isStale = (behind: number | null): behind is number => behind !== null && behind >= 50_000;
+
+/** A replica without a link and without keys lacks everything: the age of the oldest write would say nothing. */
+export const hasCopiedNothing = ({ linkUp, keys }: ServerView): boolean => !linkUp && keys === 0;
 
 export const percentOf = (share: number): string => `${Math.floor(share * 100)} %`;
 

@@ -7,7 +7,7 @@ import { nextOffers } from '../../../src/scene/offers/next';
 import { screensOf } from '../screens';
 import { chapterJudge } from './chapters';
 import { clusterJudge } from './cluster';
-import { runOf } from './judged';
+import { judged, runOf } from './judged';
 import { labels } from './labels';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
 import { contextOf, textOf } from './offers/press';
@@ -87,6 +87,24 @@ test.each<[english: string, korean: string, lines: string]>([
     'n1, n2, n3 다운으로 판단',
     `${watched}; kill n2; kill n1; kill n3; run for=2.9s`,
   ],
+  ['n1: reads and writes fail', '읽기·쓰기 실패', `${cluster}; node n1 CLUSTER DELSLOTS 5; run for=6s`],
+  [
+    'n1: writes fail',
+    'n1: 쓰기 실패',
+    `${cluster}; node n1 CONFIG SET cluster-allow-reads-when-down yes; node n1 CLUSTER DELSLOTS 5; run for=6s`,
+  ],
+  [
+    'n1 is dead / The sentinels are in TILT mode',
+    'TILT 모드여서',
+    `${watched}; freeze s1; freeze s2; freeze s3; kill n1; run for=3s; thaw s1; thaw s2; thaw s3; run for=9s`,
+  ],
+  [
+    'A sentinel in TILT only watches',
+    'TILT 모드의',
+    `${watched}; freeze s1; freeze s2; run for=3s; thaw s1; thaw s2; run for=1s; kill n1; run for=1s`,
+  ],
+  ['n4: lacks some writes', '쓰기 누락', `${cluster}; kill n4; cut n1 | n4; restart n4; run for=1s`],
+  ['n2: lacks some writes', '쓰기 누락', `${replicas}; kill n2; freeze n1; restart n2 disk=no; run for=1s`],
   ['n3 does not follow it yet. 14 acknowledged writes are at risk.', '14개가 유실될 수', onDisk],
   [
     'n2 goes on without a replica. 14 acknowledged writes are at risk.',
@@ -118,6 +136,18 @@ test('no label blames a new master for clients that write elsewhere', () => {
     .filter(({ role }) => role === 'master')
     .flatMap((node) => [en, ko].map(({ slotless }) => slotless.stage.state(node, status).at(-1)));
   expect(shortest).toEqual(['awaits clients', '클라이언트 대기']);
+});
+
+test('a chapter ends an outage that outlasts the failover', () => {
+  const { story } = judged(...`${cluster}; cut n1 | n2; kill n3; run for=8s`.split('; '));
+  expect(story).toMatch(/Clients follow.*\nn1 and n2 no longer answer CLUSTERDOWN.*$/);
+});
+
+test('a master that answers with errors is not said to be silent', () => {
+  const lines = `${watched}; node n1 CONFIG SET requirepass x; node n1 CLIENT KILL TYPE normal; run for=3s`;
+  const said = chapterJudge.statements(screenAfter(lines)).filter(({ kind }) => kind === 'missed');
+  expect(said[0]?.text(en)).toMatch(/only errors from n1 \/ n1 answers PING with an error/);
+  expect(said[0]?.text(ko)).not.toContain('PONG');
 });
 
 test('no kill is suggested while a replica has the wrong password', () => {

@@ -124,13 +124,15 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   allWrites: () => ['takes all writes'],
   noWrites: () => ['no client writes to it', 'gets no writes'],
   barred: () => ['cut off from a client', 'client cut off'],
-  blocked(node, { blocker }) {
-    if (blocker?.cause === 'clusterDown') return [node.claims === null ? slotsLine(node) : 'writes fail'];
+  blocked(node, { blocker, readsFail }) {
+    const failing = readsFail ? ['reads and writes fail', 'requests fail'] : ['writes fail'];
+    if (blocker?.cause === 'clusterDown') return node.claims === null ? [slotsLine(node)] : failing;
     if (blocker?.cause === 'oldAddress') return ['clients use an old address', 'awaits clients'];
-    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['some writes fail'];
+    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop')
+      return [readsFail ? 'some requests fail' : 'some writes fail'];
     if (blocker?.node !== node.name && node.movesSlotsTo === null)
       return ['a client has not found it', 'awaits clients'];
-    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), 'writes fail'];
+    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), ...failing];
   },
   serves: (node) => [slotsLine(node), slotsCounted(node)],
   empty: () => ['no slots'],

@@ -29,8 +29,8 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   maxClients: (node) => `${node} has too many clients`,
 };
 
-const failing = (blocker: Blocker | null): string =>
-  `writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
+const failing = (blocker: Blocker | null, readsFail = false): string =>
+  `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
@@ -73,7 +73,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} is the master`,
   noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
   barred: ({ name }) => `${name} is a master, but a client is cut off from it`,
-  blocked: ({ name }, { blocker }) => `${name} is a master, but ${failing(blocker)}`,
+  blocked: ({ name }, { blocker, readsFail }) => `${name} is a master, but ${failing(blocker, readsFail)}`,
   serves: (node) =>
     `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,
@@ -107,8 +107,8 @@ const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> =
 export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
   server: (node, status) => servers[status.kind](node, status),
   sentinel: (node, status) => sentinels[status.kind](node, status),
-  slots: (range, owner, blocker) =>
+  slots: (range, owner, blocker, readsFail) =>
     owner === null
       ? `No node owns ${namedSlots(range)}`
-      : `${owner} owns ${namedSlots(range)}${blocker ? `, but ${failing(blocker)}` : ''}`,
+      : `${owner} owns ${namedSlots(range)}${blocker ? `, but ${failing(blocker, readsFail)}` : ''}`,
 };

@@ -132,13 +132,15 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   allWrites: () => ['모든 쓰기 처리'],
   noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
   barred: () => ['클라이언트와 단절', '클라이언트 단절'],
-  blocked(node, { blocker }) {
-    if (blocker?.cause === 'clusterDown') return [node.claims === null ? slotsLine(node) : '쓰기 실패'];
+  blocked(node, { blocker, readsFail }) {
+    const failing = readsFail ? ['읽기·쓰기 실패', '요청 실패'] : ['쓰기 실패'];
+    if (blocker?.cause === 'clusterDown') return node.claims === null ? [slotsLine(node)] : failing;
     if (blocker?.cause === 'oldAddress') return ['클라이언트는 이전 주소 사용', '클라이언트 대기'];
-    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop') return ['일부 쓰기 실패'];
+    if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop')
+      return [readsFail ? '일부 요청 실패' : '일부 쓰기 실패'];
     if (blocker?.node !== node.name && node.movesSlotsTo === null)
       return ['클라이언트가 아직 찾지 못함', '클라이언트 대기'];
-    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), '쓰기 실패'];
+    return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), ...failing];
   },
   serves: (node) => [slotsLine(node), `슬롯 ${number(countSlots(node))}개`],
   empty: () => ['슬롯 없음'],

@@ -8,7 +8,7 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   loading: (node) => `${node} 데이터 로딩 중`,
   diskStalled: (node) => `${node} 디스크 정지`,
   busy: (node) => `${node} 긴 작업 중`,
-  paused: (node) => `${node} 쓰기 보류 중`,
+  paused: (node) => `${node} 요청 보류 중`,
   overloaded: (node) => `${node} 과부하`,
   outOfMemory: (node) => `${node} 메모리 부족`,
   noReplicas: (node) => `${node} 레플리카 부족`,
@@ -28,8 +28,8 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   maxClients: (node) => `${node} 연결 수 초과`,
 };
 
-const failing = (blocker: Blocker | null): string =>
-  `쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
+const failing = (blocker: Blocker | null, readsFail = false): string =>
+  `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
@@ -67,7 +67,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} · 마스터`,
   noWrites: ({ name }) => `${name} · 마스터지만 처리하는 쓰기 없음`,
   barred: ({ name }) => `${name} · 마스터지만 클라이언트와 단절됨`,
-  blocked: ({ name }, { blocker }) => `${name} · 마스터지만 ${failing(blocker)}`,
+  blocked: ({ name }, { blocker, readsFail }) => `${name} · 마스터지만 ${failing(blocker, readsFail)}`,
   serves: (node) => `${node.name} · 슬롯 ${slotsOf(node)} 담당`,
   empty: ({ name }) => `${name} · 담당 슬롯 없음`,
   stranger: ({ name }) => `${name} · 클러스터에 참여하지 않음`,
@@ -101,6 +101,6 @@ const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> =
 export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
   server: (node, status) => servers[status.kind](node, status),
   sentinel: (node, status) => sentinels[status.kind](node, status),
-  slots: (range, owner, blocker) =>
-    `슬롯 ${range} · ${owner === null ? '담당 노드 없음' : `${owner} 담당${blocker ? `, ${failing(blocker)}` : ''}`}`,
+  slots: (range, owner, blocker, readsFail) =>
+    `슬롯 ${range} · ${owner === null ? '담당 노드 없음' : `${owner} 담당${blocker ? `, ${failing(blocker, readsFail)}` : ''}`}`,
 };

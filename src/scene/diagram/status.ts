@@ -1,6 +1,6 @@
 // What to say of a node: its role, the one thing that matters now, and how many suspect it.
 // Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
-import { isStale } from '../../i18n/stage';
+import { hasCopiedNothing, isStale } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../run';
 import { cutTest, divisionOf } from './cuts';
 import { isServer } from './servers';
@@ -143,7 +143,8 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   // With writes that the new master lacks, it is as much ahead as behind.
   const hasDiverged = node.relations.hasLastCopy && master.relations.replaced;
   // Under a dead master it falls no further behind: the writes that it lacks only get older.
-  if (isStale(behind) && !hasDiverged) return master.process === 'dead' ? 'lacksWrites' : 'behind';
+  if (isStale(behind) && !hasDiverged)
+    return master.process === 'dead' || hasCopiedNothing(node) ? 'lacksWrites' : 'behind';
   if (isCut) return 'linkCut';
   const hasMaster =
     master.role === 'master' || [...world.nodes.values()].some(({ role }) => role === 'master');
@@ -172,11 +173,12 @@ export function statusOf(
   doubt: Doubt | null,
   world: StatusContext,
 ): Status {
-  const blocker = world.segments.get(node.name)?.find(({ served }) => !served)?.blocker ?? null;
+  const { blocker = null, readBlocker } = world.segments.get(node.name)?.find(({ served }) => !served) ?? {};
   const kind = kindOf(node, { offset, lag, behind, doubt, blocker }, world);
   const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
   const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
-  return { offset, lag, behind, doubt, blocker, kind, others };
+  const age = hasCopiedNothing(node) ? null : behind;
+  return { offset, lag, behind: age, doubt, blocker, readsFail: readBlocker !== undefined, kind, others };
 }
 
 /** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */

@@ -32,6 +32,7 @@ export interface Stretch {
   readonly slots: Range;
   readonly owner: string | null;
   readonly blocker: Blocker | null;
+  readonly readsFail: boolean;
   readonly replicas: readonly string[];
   /** In the owner's memory; null if no owner has any, or they are not counted yet. */
   readonly keys: number | null;
@@ -59,6 +60,7 @@ export function stretchOf(
     slots,
     owner,
     blocker: segment?.blocker ?? null,
+    readsFail: segment?.readBlocker !== undefined,
     replicas: nodes.flatMap((node) =>
       node.role === 'replica' && owner !== null && node.master === owner ? node.name : [],
     ),

@@ -67,7 +67,7 @@ function isCause({ cause, node }: Blocker, truth: Truth, screen: Screen): boolea
 }
 
 function ofStretch(
-  { slots, owner, blocker, replicas, keys }: Stretch,
+  { slots, owner, blocker, readsFail, replicas, keys }: Stretch,
   truth: Truth,
   screen: Screen,
 ): Statement {
@@ -98,7 +98,7 @@ function ofStretch(
   return {
     kind: owner === null ? 'slots:unowned' : blocker ? 'slots:failing' : 'slots:served',
     text: ({ details }) =>
-      `${details.says.slots(rangesText([slots]), owner, blocker)} (${replicas.join()}; ${keys})`,
+      `${details.says.slots(rangesText([slots]), owner, blocker, readsFail)} (${replicas.join()}; ${keys})`,
     check: () =>
       firstFalse(
         truth.slotted

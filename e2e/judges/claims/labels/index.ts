@@ -1,6 +1,8 @@
 // The judge of what the stage and the details say of each node: its two lines, its first sentence, its accessible name.
 import type { NodeView, SentinelView, ServerView } from '../../../../src/engine/survey/view';
 import type { Catalogue } from '../../../../src/i18n';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { catalogue as ko } from '../../../../src/i18n/ko';
 import {
   doubtOf,
   noMetrics,
@@ -19,6 +21,7 @@ import { accusers, states } from './servers';
 import { isCutOff, standings } from './shared';
 import { truthOf } from './truth';
 import type { Truth } from './truth';
+import { wordingClauses } from './wordings';
 
 /** What an accessible name says besides role and state. */
 function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
@@ -47,6 +50,8 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
   ];
   const said = { name, node, status, screen };
   const check = () => firstFalse(states[status.kind](said, truth));
+  const wordings = [en, ko].map((words) => stage(words).state(node, status));
+  const checkWordings = () => firstFalse(wordingClauses(name, wordings, screen, truth));
   return [
     {
       kind: `role:${standing}`,
@@ -58,8 +63,8 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
       text: (words) => `${name}: ${stage(words).state(node, status)[0] ?? ''}`,
       // The whole ledger is too slow to read at every screen.
       ...(status.kind === 'behind' || status.kind === 'lacksWrites'
-        ? { check: () => null, checkInFork: check }
-        : { check }),
+        ? { check: checkWordings, checkInFork: check }
+        : { check: () => check() ?? checkWordings() }),
     },
     {
       kind: plain.kind,
@@ -72,6 +77,7 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
 
 function ofSentinel(node: SentinelView, screen: Screen, world: StatusContext, truth: Truth): Statement {
   const status = watchOf(node, world);
+  const wordings = [en, ko].map(({ slotless }) => slotless.stage.sentinel?.state(node, status) ?? []);
   return {
     kind: `sentinel:${status.kind}`,
     text: ({ slotless, details }) =>
@@ -80,6 +86,7 @@ function ofSentinel(node: SentinelView, screen: Screen, world: StatusContext, tr
       firstFalse({
         ...watchKinds[status.kind]({ name: node.name, node, status, screen }, truth),
         ...spoken(node, world, truth),
+        ...wordingClauses(node.name, wordings, screen, truth),
       }),
   };
 }

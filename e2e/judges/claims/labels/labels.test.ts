@@ -27,7 +27,7 @@ test.each<[what: string, lines: string, said: string[]]>([
       'n4: candidate',
       'n4 asks for votes: it has 0 of 2',
       'n2: slots 5461–10922',
-      'n2 is a master, but writes fail: n2 answers CLUSTERDOWN',
+      'n2 is a master, but reads and writes fail: n2 answers CLUSTERDOWN',
     ],
   ],
   [

@@ -13,11 +13,11 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
   const ring = useRunState((state) => state.ring);
   const nodes = useRunState((state) => state.nodes);
   const map = useLook({ kind: 'slots' });
-  const { slots: range, owner, blocker, replicas, keys } = stretchOf(slots, { ring, nodes }, map);
+  const { slots: range, owner, blocker, readsFail, replicas, keys } = stretchOf(slots, { ring, nodes }, map);
   const [first, last] = range;
   return (
     <>
-      <h2>{says.slots(rangesText([range]), owner, blocker)}</h2>
+      <h2>{says.slots(rangesText([range]), owner, blocker, readsFail)}</h2>
       <div className="details-actions">
         {owner !== null && (
           <button type="button" onClick={() => controls.select(owner)}>

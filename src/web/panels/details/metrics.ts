@@ -1,5 +1,6 @@
 // Figures of a node that change with every frame, read from the frame's packed numbers.
 import { tenths } from '../../../i18n';
+import { hasCopiedNothing } from '../../../i18n/stage';
 import type { Catalogue, DetailsTexts } from '../../../i18n';
 import type { NodeView, Latest, ServerView } from '../../store';
 import { METRIC_STRIDE } from '../../../worker/protocol';
@@ -35,7 +36,8 @@ export function lagText(
 ): string {
   const bytes = lagIn(latest, node);
   const behind = behindIn(latest, node);
-  if (behind > 0 && hasDeadMaster(latest, node)) return facts.lacksWrites;
+  const isEmpty = node.role === 'replica' && hasCopiedNothing(node);
+  if (behind > 0 && (isEmpty || hasDeadMaster(latest, node))) return facts.lacksWrites;
   const parts = [
     ...(Number.isNaN(bytes) ? [] : [facts.bytes(number(bytes))]),
     ...(Number.isNaN(behind) ? [] : [facts.behind(tenths(behind))]),
