@@ -90,6 +90,9 @@ test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
 );
 
 const push = (...elements: string[]): string[] => elements.map((each) => `client c1 RPUSH {b}q ${each}`);
+const renamed = [...push('a', 'b', 'c'), 'client c1 RENAME {b}q {b}r'];
+const renamedTwice = [...renamed, 'client c1 RPUSH {b}r d', 'client c1 RENAME {b}r {b}s'];
+const promotion = ['kill n1', 'node n2 REPLICAOF NO ONE', 'repoint n2'];
 const crash = ['kill n1', 'restart n1'];
 const wait = (steps: number): string[] => Array.from({ length: steps }, () => 'node n2 PING');
 const takenOverEmpty = [
@@ -109,6 +112,21 @@ test.each<[string, Partial<Config>, string[]]>([
   ['a crash', alone, [...push('a', 'b', 'c'), ...crash]],
   ['a snapshot', alone, [...push('a', 'b'), 'node n1 SAVE', ...push('c', 'd', 'e'), ...crash]],
   ['an empty master', { ...alone, ...plain }, [...push('a', 'b', 'c'), ...crash]],
+  ['a renamed list in a crash', alone, [...renamed, ...wait(3), ...crash]],
+  ['a list that is renamed twice', alone, [...renamedTwice, ...crash]],
+  [
+    'a snapshot between two renamings',
+    alone,
+    [...renamed, 'node n1 SAVE', ...renamedTwice.slice(4), ...crash],
+  ],
+  ['a snapshot before a renaming', alone, [...push('x'), 'node n1 SAVE', ...renamed, ...crash]],
+  ['a renamed list in a promotion', { ...alone, ...plain }, ['cut n1 | n2 n3', ...renamed, ...promotion]],
+  ['a renamed list in a failover', { 'cluster-node-timeout': 1000 }, ['cut n1 | n4', ...renamed, 'kill n1']],
+  [
+    'a renamed list on a frozen master',
+    { 'cluster-node-timeout': 1000 },
+    ['cut n1 | n4', ...renamedTwice, 'freeze n1'],
+  ],
   ['a shard is taken over empty', { 'cluster-node-timeout': 1000 }, takenOverEmpty],
   ['its old master returns', { 'cluster-node-timeout': 1000 }, [...takenOverEmpty, ...wait(3), 'thaw n1']],
 ])('[W5] each missing element is counted: %s', (_name, config, lines) => {

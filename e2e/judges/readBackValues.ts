@@ -84,19 +84,34 @@ function atRest(simulation: Simulation, repairs: readonly Action[]) {
 /** By key: the elements that were pushed and acknowledged. No two are alike. */
 type Lists = Map<string, string[]>;
 
-/** Where all writes are pushes, each element that is missing is one write that is lost or at risk. */
-function wrongElements(simulation: Simulation, lists: Lists, repairs: readonly Action[]): string[] {
+/** The old and the new name of a list. Each name is given once, and nothing is pushed to a list under its old name. */
+type Renaming = readonly [string, string];
+
+/** Each element that is missing is one write that is lost or at risk, and so is each renaming that has not lasted. */
+function wrongElements(
+  simulation: Simulation,
+  { lists, renamings }: { readonly lists: Lists; readonly renamings: readonly Renaming[] },
+  repairs: readonly Action[],
+): string[] {
   const { fork, notes } = atRest(simulation, repairs);
   const { writesLost, writesAtRisk } = fork.survey().totals;
-  let missing = 0;
-  for (const [key, elements] of lists) {
+  const found = new Map<string, string>();
+  for (const key of new Set([...lists.keys(), ...renamings.flat()])) {
     const reply = ask(fork, notes, ['LRANGE', key, '0', '-1']);
     if (reply?.type !== 'array') return [];
-    const found = JSON.stringify(reply);
-    missing += elements.filter((element) => !found.includes(`"${element}"`)).length;
+    if (reply.items?.length) found.set(key, JSON.stringify(reply));
   }
+  const namesFrom = (key: string): string[] => [
+    key,
+    ...renamings.flatMap(([from, to]) => (from === key ? namesFrom(to) : [])),
+  ];
+  const isFound = (key: string, text: string): boolean =>
+    namesFrom(key).some((name) => found.get(name)?.includes(text));
+  let missing = renamings.filter(([, to]) => !isFound(to, '')).length;
+  for (const [key, elements] of lists)
+    missing += elements.filter((element) => !isFound(key, `"${element}"`)).length;
   if (missing === writesLost + writesAtRisk) return [];
-  return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} elements are missing`];
+  return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} writes are missing`];
 }
 
 function wrongAtRest(simulation: Simulation, keys: Expectations, repairs: readonly Action[]): string[] {
@@ -121,7 +136,7 @@ export function wrongValues(
 ): { readonly wrong: string[]; readonly transcript: string } {
   const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
-  const lists: Lists = new Map();
+  const [lists, renamings]: [Lists, Renaming[]] = [new Map(), []];
   const idOf = (_: string, name: string): string =>
     simulation.survey().nodes.find((node) => node.name === name)?.id ?? '';
   pass(simulation, 2 * STEP);
@@ -136,13 +151,16 @@ export function wrongValues(
     for (let waited = 0; waited < SETTLING && !isAnswered(); waited += STEP) pass(simulation, STEP);
     expectAfter(keys, action.argv, notes, simulation);
     const [name, key = '', element = ''] = action.argv;
-    if (name === 'RPUSH' && notes.some(({ type }) => type === 'writeAcknowledged'))
-      lists.set(key, [...(lists.get(key) ?? []), element]);
+    if (!notes.some(({ type }) => type === 'writeAcknowledged')) continue;
+    if (name === 'RPUSH') lists.set(key, [...(lists.get(key) ?? []), element]);
+    if (name === 'RENAME') renamings.push([key, element]);
   }
   const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
   const repairs = ['heal', ...dead.map(({ name }) => `restart ${name}`)].map(actionOf);
   const wrong = [[], repairs].flatMap((each) =>
-    lists.size > 0 ? wrongElements(simulation, lists, each) : wrongAtRest(simulation, keys, each),
+    lists.size > 0
+      ? wrongElements(simulation, { lists, renamings }, each)
+      : wrongAtRest(simulation, keys, each),
   );
   const transcript = copyRun(
     { config: simulation.config, seed, timeline, end: simulation.now },

@@ -9,7 +9,7 @@ import type { Ledger } from './ledger';
 import { hasKey, hasRemoved, unixMsIn } from './undone';
 import { ownersIn, serversOf } from './world';
 import type { Observed } from './world';
-import { isDeletion, placeOf } from './write';
+import { isDeletion, placeOf, rankOf } from './write';
 import type { Write } from './write';
 
 /**
@@ -27,14 +27,16 @@ interface Given {
 export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (write: Write) => boolean {
   const { taken, circumstances } = given;
   const replacedBy = new Map(
-    taken.filter(({ adds }) => !adds).map((write) => [placeOf(write), write.number]),
+    taken
+      .filter(({ adds, movedBy }) => !adds && movedBy === undefined)
+      .map((write) => [placeOf(write), write.number]),
   );
   const data = dataOf(given);
   const nowMs = unixMsIn(world);
   const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
     if (isDeletion(write)) return !isUndone(write);
-    const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > write.number;
+    const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write);
     if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
       return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
     const hasExpired = write.expiresAt !== null && write.expiresAt <= nowMs;

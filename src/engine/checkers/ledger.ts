@@ -15,10 +15,11 @@ import type { Failures } from './failures';
 import { createHistories, holds, includes } from './histories';
 import type { Histories } from './histories';
 import type { Past } from './causes';
+import { followRenamings } from './renamed';
 import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
-import { isDeletion, placeOf } from './write';
+import { isDeletion, placeOf, rankOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
 import type { Observed, SeenServer } from './world';
@@ -110,7 +111,11 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
     return i === 0 ? write : { ...write, isFurther: true };
   });
   if (writes.some(isDeletion)) ledger.deleted += 1;
-  addRow(ledger, world, writes[0] as Write);
+  const row = writes[0] as Write;
+  const { changes } = acknowledged.write;
+  addRow(ledger, world, row);
+  if (changes && !isLocalMark(row))
+    followRenamings(ledger, changes, (other) => hasFollowed(ledger, row, other));
   for (const write of writes) ledger.pending.push(write);
   while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
@@ -192,7 +197,7 @@ const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
 
 /** W5. `later` has replaced the whole value, on a server that had `write`. Two replies may overtake each other. */
 const supersedes = (ledger: Ledger, later: Write, write: Write): boolean =>
-  later.number > write.number &&
+  later.number > rankOf(write) &&
   !later.adds &&
   (hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later)));
 
@@ -226,7 +231,7 @@ export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
 }
 
 const overwrites = (later: Write, write: Write): boolean =>
-  later.number > write.number && !later.adds && !later.creates;
+  later.number > rankOf(write) && !later.adds && !later.creates;
 
 /** W11. Whether a known write supersedes it, or would have left the same value with or without it. */
 export function isOutdatedIn(ledger: Ledger): (write: Write) => boolean {
@@ -269,8 +274,13 @@ export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   const nameOf = (write: Write): string => `${write.number} ${placeOf(write)}`;
   const names = new Set(writes.map(nameOf));
   ledger.pending = ledger.pending.filter((write) => !names.has(nameOf(write)));
+  // What a renaming has brought to its key goes with it.
   for (const place of new Set(writes.map(placeOf)))
-    dropEarlier(ledger.earlier, place, (write) => names.has(nameOf(write)));
+    dropEarlier(
+      ledger.earlier,
+      place,
+      (write) => names.has(nameOf(write)) || names.has(`${rankOf(write)} ${place}`),
+    );
   for (const write of writes) {
     const place = placeOf(write);
     for (const settled of [ledger.last, ledger.deletions])

@@ -4,7 +4,7 @@ import type { Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { packBlock, unpackWrite } from './block';
 import type { Block } from './block';
-import { findEarlier } from './earlier';
+import { allEarlier, findEarlier } from './earlier';
 import type { Earlier } from './earlier';
 import type { Histories } from './histories';
 import { includes } from './histories';
@@ -133,13 +133,14 @@ function lookup({ histories, last, earlier, pending }: Kept, world: Observed, ma
     groups.set(owner.index, group);
     return group;
   };
+  const renamed = (): Write[] => allEarlier(earlier).filter(({ movedBy }) => movedBy !== undefined);
   let waiting: ReadonlySet<number> | undefined;
   return {
     servers,
     isWatched: (write) =>
       last.get(placeOf(write))?.number === write.number ||
       findEarlier(earlier, write) !== undefined ||
-      (waiting ??= new Set(pending.map(({ number }) => number))).has(write.number),
+      (waiting ??= new Set([...pending, ...renamed()].map(({ number }) => number))).has(write.number),
     markOf: (write) => {
       const latest = last.get(placeOf(write));
       return latest?.number === write.number ? latest : (findEarlier(earlier, write) ?? write);

@@ -29,7 +29,10 @@ test.each([
   [['RPUSH a 1', 'SAVE', 'LPOP a'], ['a unsynced']],
   [['SET a 1', 'SAVE', 'PEXPIRE a 10'], ['a unsynced']],
   [['SET b 1', 'SAVE', 'DEL a b'], ['b unsynced']],
-  [['SET a 1', 'MOVE a 1'], ['a memoryOnly']],
+  [
+    ['SET a 1', 'MOVE a 1'],
+    ['a memoryOnly', 'a memoryOnly'],
+  ],
   [['SET a 1', 'SAVE', 'DEL a', 'SAVE'], []],
   [['SAVE', 'MSET a 1 b 1', 'DEL a b'], []],
 ])('[W3] a crash after %j loses %j', (lines, lost) => {

@@ -32,7 +32,12 @@ export interface Write extends Mark {
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */
   readonly folded?: number;
+  /** W5. The number of the RENAME or MOVE that has brought its value to this key. */
+  readonly movedBy?: number;
 }
+
+/** W5. Its place in the order of the writes to its key. */
+export const rankOf = ({ number, movedBy }: Write): number => movedBy ?? number;
 
 export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
   leaves === 'nothing' || leaves === 'noKeys';

@@ -96,7 +96,7 @@ const rename =
     if (other !== null && onlyNew) return integer(0);
     deleteKey(call, to);
     putKey(call, to, entry);
-    deleteKey(call, from);
+    deleteKey(call, from, { db: call.client.db, key: to });
     notify(call, 'g', 'rename_from', from);
     notify(call, 'g', 'rename_to', to);
     propagateChange(call);
@@ -154,7 +154,7 @@ function move(call: ServerCall): Reply {
   const entry = lookupKeyWrite(call, key);
   if (entry === null) return integer(0);
   const moved = transfer(call, { entry, to: key, event: 'move_to', db, replace: false });
-  if (moved === ONE) deleteKey(call, key);
+  if (moved === ONE) deleteKey(call, key, { db, key });
   return moved;
 }
 

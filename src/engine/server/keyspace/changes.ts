@@ -46,10 +46,11 @@ export function setExpire(scope: Scope, entry: Entry, expiresAt: number | null):
   write(scope, { ...entry, expiresAt }, 'part');
 }
 
-/** Returns whether the key existed. */
-export function deleteKey(scope: Scope, key: string): boolean {
+/** Returns whether the key existed. `to` tells the ledger where its value has moved. */
+export function deleteKey(scope: Scope, key: string, to?: Change['to']): boolean {
   if (!removeEntry(databaseOf(scope), key)) return false;
-  scope.changes?.push({ db: scope.client.db, key, leaves: 'nothing' });
+  const change: Change = { db: scope.client.db, key, leaves: 'nothing' };
+  scope.changes?.push(to ? { ...change, to } : change);
   touchKey(scope.process.server, scope.client.db, key);
   return true;
 }

@@ -22,6 +22,8 @@ export interface Change {
   readonly adds?: true;
   /** It would have added to a value, but found none. */
   readonly creates?: true;
+  /** The key is deleted because its value has moved there. */
+  readonly to?: Pick<Change, 'db' | 'key'>;
 }
 
 /** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */
