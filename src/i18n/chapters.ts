@@ -22,6 +22,8 @@ export interface Opening {
 
 /** What a person, chaos or the preset did to processes. */
 export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
+/** How redis-cli --cluster fix has ended. */
+export type FixOutcome = 'finished' | 'failed';
 export type By = 'you' | 'chaos' | 'world';
 
 /** One side of a cut. */
@@ -68,7 +70,7 @@ export type ChapterSummary =
   | { readonly type: 'healed'; readonly by: By; readonly isWhole: boolean }
   | { readonly type: 'repointed'; readonly node: string }
   /** Any other action: the text of its note is used. */
-  | { readonly type: 'did' }
+  | { readonly type: 'did'; readonly outcome: FixOutcome | null }
   | {
       readonly type: 'condition';
       readonly node: string;
@@ -285,6 +287,7 @@ export interface ChapterTexts {
       readonly line?: (summary: SummaryOf<K>) => string;
     };
   };
+  readonly fixOutcomes: Readonly<Record<FixOutcome, string>>;
   readonly ahead: Readonly<Record<Ahead, string>>;
   readonly never: Readonly<
     Record<Never['why'], (never: Never) => { readonly title: string; readonly line: string }>

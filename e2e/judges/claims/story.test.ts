@@ -316,6 +316,12 @@ test.each([
   expect(judged(...lonely, interruption, 'run for=5s').story).toContain('s1 asked to lead');
 });
 
+test('the chapter of redis-cli --cluster fix ends with its outcome', () => {
+  const fix = ['operator fix n1', 'run for=1s'];
+  expect(judged(cluster, ...fix).story).toContain('--cluster fix / redis-cli has finished');
+  expect(judged(cluster, 'kill n1', ...fix).story).toContain('--cluster fix / redis-cli could not repair');
+});
+
 describe('the judges reject', () => {
   test('a chapter that names the wrong nodes', () => {
     const { screen } = judged(cluster, 'cut n1 | n2', 'run for=5s');

@@ -5,6 +5,10 @@ import { at, summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
   summaries,
+  fixOutcomes: {
+    finished: 'redis-cli has finished its checks and repairs.',
+    failed: 'redis-cli could not repair the cluster.',
+  },
   ahead: {
     killMaster: 'You kill a master',
     killReplica: 'You kill a replica',

@@ -117,8 +117,14 @@ export const actionClaims = {
     'it is new and empty':
       actionsAt(at).some(({ type }) => type === 'add') && keyCount(serverOf(at, node)) === 0,
   }),
-  did(_, at) {
+  did({ outcome }, at) {
     const [note] = at.chapter.notes;
+    if (note && outcome)
+      return {
+        'redis-cli has ended like that': notesOf(at, 'operatorDone').some(
+          ({ ok, causes }) => causes.includes(note.n) && ok === (outcome === 'finished'),
+        ),
+      };
     if (!note || isAction(note))
       return { 'it was their doing': isBy(at, note && 'by' in note ? 'chaos' : 'you') };
     const { failover, master } = serverOf(at, note.process);

@@ -157,12 +157,20 @@ function add(chapters: Gathered[], note: Note, place: Place, known: Known): bool
   return true;
 }
 
+/** The end of redis-cli --cluster fix is told with its command, also if it ends the chapter of a move. */
+function addOutcome(chapters: readonly Gathered[], end: Note): void {
+  const isItsCommand = ({ type, notes: [first] }: Gathered): boolean =>
+    type === 'did' && first.type === 'command' && first.argv.includes('fix') && end.causes.includes(first.n);
+  chapters.findLast(isItsCommand)?.notes.push(end);
+}
+
 export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
   const known = beginning(scripted);
   const chapters: Gathered[] = [];
   for (const note of notes) {
     if (isSetUp(known, note)) known.setUp.add(note.n);
     else placesOf(note, known).some((place) => add(chapters, note, place, known));
+    if (note.type === 'operatorDone') addOutcome(chapters, note);
     learn(known, note);
     const ends = endedBy(note);
     if (!ends) continue;

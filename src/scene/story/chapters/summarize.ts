@@ -122,7 +122,10 @@ const summarizers: Summarizers<NotedType> = {
   asked,
   redirected,
   followed,
-  did: () => ({}),
+  did: (chapter) => {
+    const [end] = all(chapter, 'operatorDone');
+    return { outcome: end ? (end.ok ? 'finished' : 'failed') : null };
+  },
   loaded: (chapter) => {
     const note = all(chapter, 'loaded')[0];
     return note && note.keys > 0 ? { node: note.process, from: note.from, keys: note.keys } : null;

@@ -13,7 +13,10 @@ export interface ChapterText {
 /** The table has texts for each type of chapter, but the compiler cannot follow that. */
 export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogue): ChapterText {
   if (summary.type === 'did')
-    return { title: note ? words.whole(whoOf(words, note), plain(noteText(words, note))) : '', line: '' };
+    return {
+      title: note ? words.whole(whoOf(words, note), plain(noteText(words, note))) : '',
+      line: summary.outcome ? words.chapters.fixOutcomes[summary.outcome] : '',
+    };
   const { summaries } = words.chapters;
   const { title, line } = summaries[summary.type] as {
     readonly title: (of: ChapterSummary) => string;
