@@ -14,6 +14,8 @@ test.each([
   ['a replica that its new master does not know as one yet', 30_245],
   ['a promoted master that hands over while the old one runs', 1958],
   ['a stale replica beside two that copy each other', 1892],
+  ['a replica with the last copy while clients use a new, empty server', 5012],
+  ['a replica that has not noticed that its master is back empty', 5053],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });

@@ -13,8 +13,8 @@ import { serverAt } from './world';
 import type { Observed } from './world';
 
 export interface UnderWay {
-  /** What replicas will have when they have read it. */
-  readonly extents: readonly Extent[];
+  /** By process index: what replicas will have when they have read it. */
+  readonly extents: ReadonlyMap<number, Extent>;
   readonly keys: ReadonlySet<string>;
 }
 
@@ -38,7 +38,7 @@ export function underWay(world: Observed): UnderWay {
       if (extent !== null) extents.set(to, extent);
     }
   }
-  return { extents: [...extents.values()], keys };
+  return { extents, keys };
 }
 
 /** The point from which a replica's stream continues. Null if a full copy has not arrived yet. */

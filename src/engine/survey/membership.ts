@@ -3,14 +3,15 @@
 import { nodeAt, nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
 import { clock, myMaster } from '../cluster/cluster';
-import { deadlines } from '../cluster/election';
-import { NOBODY, eachRun } from '../cluster/slots';
+import { dataAge, deadlines, oldestData } from '../cluster/election';
+import { NOBODY, eachRun, ownerOf } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
 import { addressOf, isMaster, knows, masterOf } from '../cluster/table';
 import type { Members } from '../cluster/table';
 import type { Address } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
+import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import type { NodeView, Relations, Range, ServerView } from './view';
 
 const MOST_NAMED = 16;
@@ -72,6 +73,40 @@ function isNewReplica(
   );
 }
 
+/** E2. Its data are too old for an election, and a copy from its master could arrive before that master's FAIL is cleared. */
+function standsOnceCopied(
+  { node, cluster, server }: SeenNode,
+  master: SeenNode | undefined,
+  now: Instant,
+): boolean {
+  const failedAt = master && cluster.table.failedAt.get(master.cluster.id);
+  if (!master || failedAt === undefined) return false;
+  // A master that starts from its append-only file has a new history, so it has to send a full copy.
+  const {
+    appendonly,
+    'repl-diskless-sync': isDiskless,
+    'repl-diskless-sync-delay': delay,
+  } = master.server.configFile.parameters;
+  const copiedAt = clock(now) + (appendonly && isDiskless ? 1000 * delay : 0);
+  return (
+    copiedAt - failedAt <= 2 * server.parameters['cluster-node-timeout'] &&
+    dataAge(node, { now }) > oldestData(node)
+  );
+}
+
+const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
+  (slotEntries(databaseAt(server.dataset, 0), slot)?.length ?? 0) > 0;
+
+/** S6. A master drops the keys of a slot that it loses, and its replicas keep theirs. */
+function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
+  const { id, migrating, ownership } = source.cluster;
+  const isLeft = (slot: number): boolean =>
+    ownerOf(ownership, slot) !== id &&
+    !hasKeysIn(source, slot) &&
+    nodes.some((one) => myMaster(one.cluster) === id && hasKeysIn(one, slot));
+  return migrating.size > 0 && [...migrating.keys()].every(isLeft);
+}
+
 export function membershipIn(
   run: RunState,
   views: readonly ServerView[],
@@ -86,7 +121,8 @@ export function membershipIn(
   const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
   const lost = new Map<Members, number[]>();
   return ({ index }, movedFrom) => {
-    const { node, cluster } = nodeAt(run, index) as SeenNode;
+    const seen = nodeAt(run, index) as SeenNode;
+    const { node, cluster } = seen;
     const { id, table, ownership, election } = cluster;
     const hasOldAddress = ({ status, cluster: peer }: SeenNode): boolean =>
       status === 'up' &&
@@ -113,6 +149,8 @@ export function membershipIn(
       listsLostMaster: lostIds.some((one) => isMaster(table, one)),
       migrating: [...cluster.migrating.keys()],
       importing: [...cluster.importing.keys()],
+      hasLeftKeys: hasLeftKeys(seen, nodes),
+      standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||

@@ -17,6 +17,7 @@ export const noRelations: Relations = {
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],
+  awaitsWrites: false,
   hasNoPriority: false,
   startsAsReplicaOf: null,
   pausesOnlyWrites: false,
@@ -32,6 +33,8 @@ export const noRelations: Relations = {
   freeSlots: [],
   migrating: [],
   importing: [],
+  hasLeftKeys: false,
+  standsOnceCopied: false,
   agrees: true,
   mustWait: false,
 };

@@ -19,7 +19,7 @@ import { selectReplica } from '../sentinel/select';
 import { countClients } from '../server/clients/client';
 import { pausedNow } from '../server/clients/pause';
 import type { Request } from '../server/messages';
-import { lackedWritesIn } from './holdings';
+import { awaitedWritesIn, lackedWritesIn } from './holdings';
 import { membershipIn } from './membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
@@ -183,7 +183,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
   );
   const inDeployment = monitorOf(run).isCluster ? membershipIn(run, survey.nodes) : groupIn(run);
   const keepsLastCopy = lastCopiesIn(run, survey);
-  const lackedWrites = lackedWritesIn(run, survey);
+  const awaited = awaitedWritesIn(run);
+  const lackedWrites = lackedWritesIn(run, survey, awaited);
   function related<View extends NodeView>(view: View): View {
     const process = processAtIndex(run, view.index);
     const first = firstAddresses.get(view.name);
@@ -204,6 +205,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),
+      awaitsWrites: awaited.has(view.index),
       hasNoPriority: serverOf(process).parameters['replica-priority'] === 0,
       startsAsReplicaOf: masterAtStart(run, process),
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',

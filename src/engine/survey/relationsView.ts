@@ -33,6 +33,8 @@ export interface Relations {
   readonly outweighsEndpoint: boolean;
   /** The servers of its shard that have acknowledged writes that it lacks. A replica that keeps up always names its master. */
   readonly lacksWritesOf: readonly string[];
+  /** Acknowledged writes that their master no longer has are on their way to it. It drops them if it leaves that master. */
+  readonly awaitsWrites: boolean;
   /** Its replica-priority is 0, so no sentinel promotes it. */
   readonly hasNoPriority: boolean;
   /** Of a dead server: the master that its redis.conf names. */
@@ -61,6 +63,10 @@ export interface Relations {
   readonly freeSlots: readonly Range[];
   readonly migrating: readonly number[];
   readonly importing: readonly number[];
+  /** It has lost each slot that it migrates before the keys had moved. Only its replicas still have these keys. */
+  readonly hasLeftKeys: boolean;
+  /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
+  readonly standsOnceCopied: boolean;
   /** Its table gives every slot to the owner that the ring shows. */
   readonly agrees: boolean;
   /** E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election. */

@@ -82,11 +82,12 @@ function forgottenMasters(context: OfferContext): readonly Offer[] {
     .flatMap((node) => followings(node, context).filter(({ whom }) => whom === master.name));
 }
 
-/** `redis-cli --cluster fix` finishes a migration that was interrupted. */
+const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: ServerView): boolean =>
+  importing.length > 0 || (migrating.length > 0 && !hasLeftKeys);
+
+/** `redis-cli --cluster fix` finishes a migration that was interrupted. It does not look for keys on replicas. */
 const slotFixes = (context: OfferContext): readonly Offer[] =>
-  context.servers.some(
-    (node) => isUp(node) && node.relations.migrating.length + node.relations.importing.length > 0,
-  )
+  context.servers.some((node) => isUp(node) && isHalfMoved(node))
     ? cluster(context).filter(({ kind }) => kind === 'repair')
     : [];
 

@@ -18,10 +18,16 @@ interface Danger {
   readonly master: ServerView;
 }
 
+/** Its master has lost power and is back with fewer writes. It has not noticed yet that the link is gone. */
+function hasStaleLink(node: ServerView, context: OfferContext): boolean {
+  const master = node.linkUp && node.relations.outlivedMaster && serverNamed(context, node.master);
+  return !!master && isUp(master) && lacksWritesOf(master, node);
+}
+
 /** In each shard, the replica with the most data comes first. Once a master is replaced, a replica cannot take over from it. */
 const dangersIn = (context: OfferContext): readonly Danger[] =>
   context.servers
-    .filter((node) => isReplica(node) && node.relations.hasLastCopy)
+    .filter((node) => isReplica(node) && (node.relations.hasLastCopy || hasStaleLink(node, context)))
     .toSorted((a, b) => a.shard - b.shard || Number(isUp(b)) - Number(isUp(a)) || b.offset - a.offset)
     .flatMap((keeper) => {
       const master = serverNamed(context, keeper.master);
@@ -58,7 +64,7 @@ const pressing = (context: OfferContext): readonly Danger[] =>
     ({ keeper, master }) =>
       isUp(keeper) &&
       keeper.relations.outlivedMaster &&
-      !keeper.linkUp &&
+      (!keeper.linkUp || hasStaleLink(keeper, context)) &&
       isUp(master) &&
       isMaster(master) &&
       !context.isApart(keeper.name, master.name),

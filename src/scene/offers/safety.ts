@@ -128,13 +128,16 @@ const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext)
   (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
   shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
 
-/** It returns as a failed master of a cluster. Its first copy lets an empty replica stand for election while it takes writes. */
+/** It returns as a failed master of a cluster. Its first copy lets an empty or stale replica stand for election while it takes writes. */
 const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   hasSlots(node) &&
   node.failed &&
   node.process === 'dead' &&
-  replicasOf(node, context).some((one) => isUp(one) && one.keys === 0 && !one.relations.outlivedMaster);
+  replicasOf(node, context).some(
+    (one) =>
+      isUp(one) && (one.relations.standsOnceCopied || (one.keys === 0 && !one.relations.outlivedMaster)),
+  );
 
 /** Sentinels name a replica as the master, or a master that lacks the writes of another. Roles are about to change. */
 function areSentinelsAstray(context: OfferContext): boolean {
@@ -184,8 +187,11 @@ const reunites: Proof = (offer, context) => {
   );
 };
 
+/** A replica that leaves its master drops what is still on its way from there. */
+const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
+
 const leads = (node: ServerView, context: OfferContext): boolean =>
-  keepsAll({ winners: [node], losers: shardOf(node, context) });
+  mayLeave(node) && keepsAll({ winners: [node], losers: shardOf(node, context) });
 
 /** A master that hands over waits until its replica has everything. */
 const isHandover = ({ actions: [first] }: Offer): boolean =>
@@ -240,13 +246,20 @@ const reboots = about(
     reunites(offer, context),
 );
 
+/** Clients write to a master other than its own, which lacks its writes. Only one of the two can stay. */
+const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
+  servers.some(
+    (one) =>
+      one.isEndpoint && isUp(one) && isMaster(one) && one.name !== node.master && lacksWritesOf(one, node),
+  );
+
 const always: Proof = () => true;
 
 /** An offer of any other kind is never known to be safe. */
 const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   kill: always,
   freeze: always,
-  detach: always,
+  detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: always,
   meet: always,
   restart: reunites,
@@ -272,7 +285,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   moveBack: reboots,
   follow: about((node, context, { whom }) => {
     const master = serverNamed(context, whom);
-    return master !== undefined && keepsAll({ winners: [master], losers: [node] });
+    return master !== undefined && mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
   }),
   replace: about((node, context) =>
     context.sentinels.every(({ relations }) =>

@@ -17,6 +17,10 @@ const onDisk =
 const guarded = `${watched} min-replicas-to-write=1 min-replicas-max-lag=2; run until=3s; cut n1 s1 w1 | n2 n3 s2 s3; run until=15s`;
 const reshard =
   'operator reshard n1 --cluster-from c71957a991ac1b385d46148b20e4acf74f4107a4 --cluster-to c4206ef87cd140989fea59b46825cb07722acc28 --cluster-slots 1000 --cluster-yes';
+const inFlight =
+  'replication replicas=2 rate=100 reads=50% seed=7; run until=2s; link n1 n2 latency=3s; link n1 n3 latency=3s; run until=8s; kill n1';
+const takenEarly =
+  'cluster rate=0; run until=1s; client c1 SET foo bar; node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>; node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>; node n2 CLUSTER SETSLOT 12182 NODE <n2>; run for=5s';
 const warned = (name: string): string => `${name} (may lose acknowledged writes)`;
 
 test.each<[what: string, lines: string, suggested: string[]]>([
@@ -25,6 +29,12 @@ test.each<[what: string, lines: string, suggested: string[]]>([
     onDisk,
     ['Bring n1 back', warned('Make n2 the master')],
   ],
+  [
+    'the last writes of a dead master are on their way',
+    `${inFlight}; run for=1s`,
+    [warned('Make n2 the master'), warned('Bring n1 back')],
+  ],
+  ['these writes have arrived', `${inFlight}; run for=3.1s`, ['Make n2 the master', warned('Bring n1 back')]],
   [
     'a replaced master refuses writes',
     guarded,
@@ -68,6 +78,26 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
   ).toEqual([]);
+});
+
+test('redis-cli --cluster fix is not suggested for a key that only a replica of the old owner has', () => {
+  const kindsAfter = (lines: string) =>
+    nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(({ kind }) => kind);
+  const fixed = screenAfter(`${takenEarly}; operator fix n1; run for=5s`);
+  expect(fixed.run.simulation.survey().totals.writesAtRisk).toBe(1);
+  expect(kindsAfter(takenEarly)).not.toContain('repair');
+  expect(kindsAfter(takenEarly.replace('SET foo', 'SET other'))).toContain('repair');
+});
+
+test('a failed master that returns is replaced while it takes writes, once its restarted replica has a copy', () => {
+  const stale =
+    'cluster cluster-node-timeout=3000 rate=300 reads=0% appendonly=yes repl-diskless-sync-delay=0 cluster-require-full-coverage=no latency=10ms seed=7; run until=2s; kill n4; run for=1s; kill n1; restart n4; run for=5s';
+  const restart = made('restart', { who: 'n1' }, actionOf('restart n1'));
+  const isSafeAfter = (lines: string) => isSafe(restart, contextOf(screenAfter(lines).run.simulation));
+  const { notes } = screenAfter(`${stale}; restart n1; run for=5s`).run;
+  expect(notes.some(({ type, process }) => type === 'demoted' && process === 'n1')).toBe(true);
+  expect(isSafeAfter(stale)).toBe(false);
+  expect(isSafeAfter(`${stale}; run for=7s`)).toBe(true);
 });
 
 test('the step to come is the restart of a master whose disk has more than its replica', () => {
