@@ -47,7 +47,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   ],
   [
     'the replica in a cluster lacks what its dead master has logged',
-    'cluster rate=100 appendonly=yes; run until=3s; kill n4; run for=5s; node n1 SHUTDOWN; run for=1s; restart n4; run until=20s',
+    'cluster rate=100 appendonly=yes; run until=3s; kill n4; run for=5s; node n1 SHUTDOWN; run for=1s; restart n4; run until=23s',
     ['Bring n1 back', warned('Make n4 the master')],
   ],
   [
