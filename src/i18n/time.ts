@@ -1,5 +1,6 @@
 // The shape of a language's texts for time: the track, its marks, branches, saved runs.
-// Boundary: the panel that shows a kind of mark finds out whether it has a text.
+// Boundary: types only.
+import type { Saying } from '../worker/marks';
 
 type Step = 'note' | 'message' | 'cron';
 
@@ -7,9 +8,7 @@ export interface TimeTexts {
   readonly timeline: string;
   /** The playhead's position; `mark` is what happened there. */
   readonly value: (at: string, end: string, mark: string) => string;
-  readonly marks: Readonly<
-    Record<'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted', (who: string) => string>
-  >;
+  readonly marks: Readonly<Record<Saying, (who: string) => string>>;
   readonly you: (act: string) => string;
   readonly unserved: string;
   readonly undo: string;

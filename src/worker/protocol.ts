@@ -9,6 +9,7 @@ import type { Outcome } from '../analysis/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientView, Cut, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
+import type { Saying } from './marks';
 
 export type RunNumber = number;
 
@@ -228,6 +229,8 @@ export interface Strip {
     /** The note behind the mark and the process that it is about; 0 and '' for an action that is no fault, or that lies ahead. */
     readonly n: number;
     readonly who: string;
+    /** Absent where there is no note. */
+    readonly says?: Saying;
   }[];
   readonly unserved: readonly (readonly [from: number, to: number])[];
   /** The last stretch has not ended where the known time ends. */

@@ -29,7 +29,7 @@ export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
   '+failover-state-send-slaveof-noone': { hold: 0, maxShown: 0 },
   '+failover-state-wait-promotion': { hold: 600, from: 1 / 1000 },
   '+promoted-slave': { hold: 1200, from: 0.02 },
-  '+failover-state-reconf-slaves': { hold: 0, maxShown: 0 },
+  '+failover-state-reconf-slaves': { hold: 0 },
   '+slave-reconf-sent': { hold: 600, from: 0.01, maxShown: SOME },
   '+slave-reconf-inprog': passing,
   '+slave-reconf-done': short,

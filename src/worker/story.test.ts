@@ -121,7 +121,7 @@ describe('the strip', () => {
     expect(printStrip(strip, [])).toMatchObject({ unserved: [[200, 300]], open: true });
     paint(strip, { outages: [[200, 400]], since: null }, 400);
     expect(printStrip(strip, [])).toEqual({
-      marks: [{ at: 250, kind: 'pfail', n: 1, who: 'n2' }],
+      marks: [{ at: 250, kind: 'pfail', n: 1, who: 'n2', says: 'suspected' }],
       unserved: [[200, 400]],
       open: false,
       actions: [],

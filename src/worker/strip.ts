@@ -2,6 +2,7 @@
 // running again over known time adds nothing. Pure.
 import type { Service } from '../engine';
 import type { Action, Note, TimedAction } from '../engine/record';
+import { sayingOf, shapes } from './marks';
 import type { Strip } from './protocol';
 
 type Mark = Strip['marks'][number];
@@ -30,34 +31,15 @@ export const createStrip = (): StripLog => ({
   grown: false,
 });
 
-const markOf: Partial<Record<Note['type'], Mark['kind']>> = {
-  killed: 'fault',
-  unplugged: 'fault',
-  exited: 'fault',
-  frozen: 'fault',
-  cut: 'fault',
-  restarted: 'mended',
-  thawed: 'mended',
-  healed: 'mended',
-  pfail: 'pfail',
-  fail: 'fail',
-  electionStarted: 'election',
-  promoted: 'promoted',
-  becameMaster: 'promoted',
-  '+sdown': 'pfail',
-  '+odown': 'fail',
-  '+try-failover': 'election',
-};
-
 /** True when the note is a turning point. */
 export function markNote(strip: StripLog, note: Note): boolean {
   if (note.n <= strip.lastNote) return false;
   strip.lastNote = note.n;
-  const kind = markOf[note.type];
-  const who = whoIn(note);
-  if (note.type === 'fail' && note.by === 'message') return false; // the node was told of the failure, and decided nothing
-  if (!kind || !isNews(strip.marks, { kind, who, by: note.process })) return false;
-  strip.marks.push({ at: note.at, kind, n: note.n, who });
+  const says = sayingOf(note);
+  if (says === null) return false;
+  const [kind, who] = [shapes[says], whoIn(note)];
+  if (!isNews(strip.marks, { kind, who, by: note.process })) return false;
+  strip.marks.push({ at: note.at, kind, n: note.n, who, says });
   strip.changed = true;
   return true;
 }

@@ -8,6 +8,7 @@ import { clusterJudge } from './cluster';
 import { outlookJudge } from './cluster/outlook';
 import { details } from './details';
 import { labels } from './labels';
+import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
 import { slotlessJudge } from './slotless';
@@ -24,4 +25,5 @@ export const claimJudges: readonly ClaimJudge[] = [
   chapterJudge,
   aheadJudge,
   offers,
+  marks,
 ];

@@ -77,6 +77,8 @@ function ofReplica(name: string, looked: Looked): readonly Condition[] {
   const seen = nodeNamed(run, name);
   if (!seen || iAmMaster(seen.cluster) || myMaster(seen.cluster) === NOBODY) return [];
   if (seen.status !== 'up') return [{ what: 'runs', met: false, status: seen.status }];
+  // E11. A manual failover needs no failed master, and data of any age will do.
+  if (seen.cluster.attempt !== null) return seen.cluster.attempt.canStart ? attempt(seen, looked) : [];
   const standing = mayStand(seen, run);
   return standing.every(({ met }) => met) ? [...standing, ...attempt(seen, looked)] : standing;
 }

@@ -15,6 +15,7 @@ import { toMs } from '../kernel/time';
 import { isAtWork } from '../operator/state';
 import type { Note, NoteContext, NoteType, UnfitReplica } from '../record';
 import type { SentinelProcess } from '../sentinel';
+import { promotedOf } from '../sentinel/addresses';
 import { linkOf } from '../sentinel/links';
 import { unfitness } from '../sentinel/select';
 import type { AnyInstance, Master } from '../sentinel/state';
@@ -206,6 +207,12 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   '+try-failover': (run, note) => {
     const { master } = watcher(run, note);
     return { isManual: master !== undefined && !note.causes.includes(master.odownNote) };
+  },
+  '+elected-leader': (run, note) => ({ isManual: watcher(run, note).master?.forced === true }),
+  '+failover-state-reconf-slaves'(run, note) {
+    const { master } = watcher(run, note);
+    const promoted = master && promotedOf(master);
+    return promoted ? { ...census(run), master: nameAt(run, promoted) } : {};
   },
   '-failover-abort-no-good-slave': unfitReplicas,
   '+switch-master': census,

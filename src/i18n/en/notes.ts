@@ -123,7 +123,7 @@ export const notes: NoteTexts = {
       : say`was told that ${about} is ${fail}`,
   failCleared: ({ about }) => say`hears ${about} again and takes ${fail} back`,
   electionScheduled: ({ delay, rank }) =>
-    say`will start an ${term('election', 'election')} in ${length(delay)} (${term('rank', 'rank')} ${rank})`,
+    say`will start an ${term('election', 'election')} ${delay === 0 ? 'at once' : `in ${length(delay)}`} (${term('rank', 'rank')} ${rank})`,
   electionPostponed: ({ rank, delay }) =>
     say`waits ${length(delay)} longer: another replica has more data (${term('rank', 'rank')} ${rank})`,
   electionRefused: ({ why, age, limit }) => {
@@ -144,8 +144,9 @@ export const notes: NoteTexts = {
   voteCounted: ({ from, votes: have, needed }) =>
     say`counts the vote of ${from}: ${count(have, 'vote', 'votes')}, ${needed} needed`,
   promoted: ({ epoch: at, slots }) =>
-    say`is ${term('promotion', 'promoted')}: master of ${slotsText(slots)} in ${epoch} ${at}`,
-  demoted: ({ master }) => say`has lost its slots to ${master} and becomes its ${term('replica', 'replica')}`,
+    say`is ${term('promotion', 'promoted')}: master of ${slotsText(slots) || 'no slots'} in ${epoch} ${at}`,
+  demoted: ({ master, context }) =>
+    say`has ${context?.isManual || context?.isDrained ? 'handed' : 'lost'} its slots to ${master} and becomes its ${term('replica', 'replica')}`,
   slotsUpdated: ({ owner, slots }) => say`learns that ${owner} owns ${namedSlots(slots)}`,
   updateSent: ({ to, owner, epoch: at }) =>
     say`tells ${to} that ${owner} owns the slots now (${term('update', 'UPDATE')}, ${term('configEpoch', 'config epoch')} ${at})`,
@@ -154,7 +155,7 @@ export const notes: NoteTexts = {
   clusterDown: ({ why }) =>
     why === 'uncovered'
       ? say`considers the cluster ${term('clusterdown', 'down')}: some slots have no working owner`
-      : say`considers the cluster ${term('clusterdown', 'down')}: it reaches only a ${term('minority', 'minority')}`,
+      : say`considers the cluster ${term('clusterdown', 'down')}: it sees no ${term('minority', 'majority')} of working masters`,
   clusterUp: () => say`considers the cluster up again`,
 
   reply: ({ from, process, reply }) =>

@@ -60,7 +60,7 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   manualFailoverReady: ({ offset }) =>
     say`has everything that its master wrote, up to ${term('offset', 'offset')} ${number(offset)}`,
   manualFailoverTimedOut: () => say`gives up the manual ${term('failover', 'failover')}: it took too long`,
-  writesResumed: () => say`takes writes again`,
+  writesResumed: () => say`ends its pause of writes`,
   epochBumped: ({ epoch, why }) => say`takes ${configEpoch} ${epoch}, ${bumps[why]}`,
   configEpochSet: ({ epoch }) => say`is given ${configEpoch} ${epoch}`,
 };

@@ -9,7 +9,7 @@ export const why: WhyTexts = {
   chain: 'Because',
   conditions: 'What it would take',
   asOf: (stamp) => `as it is at ${stamp}`,
-  nobody: 'It has been like this from the start.',
+  nobody: 'No earlier cause is recorded.',
   nobodyBut: (note) => {
     switch (note.type) {
       case 'redirected':
@@ -18,7 +18,7 @@ export const why: WhyTexts = {
       case 'slotTableUpdated':
         return `${note.process} asks by itself which node has which slots.`;
       case 'foundMaster':
-        return `${note.process} looked for its master when it started.`;
+        return `${note.process} looked for its master by itself.`;
       case '+role-change':
       case '-role-change':
         return `${note.process} read it in the INFO of ${note.about}.`;

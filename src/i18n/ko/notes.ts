@@ -149,7 +149,7 @@ export const notes: NoteTexts = {
       : say`${epoch} ${note.epoch} 선거에서 ${note.for}에 투표하지 않았습니다(${voteRefusals[note.why]})`,
   voteCounted: ({ from, votes, needed }) => say`${from}의 표를 받았습니다(${needed}표 필요, 현재 ${votes}표)`,
   promoted: ({ epoch: at, slots }) =>
-    say`마스터로 ${term('promotion', '승격')}됐습니다(${epoch} ${at}, 슬롯 ${slotsText(slots)})`,
+    say`마스터로 ${term('promotion', '승격')}됐습니다(${epoch} ${at}, 슬롯 ${slotsText(slots) || '없음'})`,
   demoted: ({ master }) =>
     say`슬롯을 ${master}에 넘기고 ${master}의 ${term('replica', '레플리카')}가 됐습니다`,
   slotsUpdated: ({ owner, slots }) =>

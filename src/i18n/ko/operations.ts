@@ -67,7 +67,7 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   manualFailoverReady: ({ offset }) =>
     say`${term('offset', '오프셋')} ${number(offset)}까지 마스터의 쓰기를 모두 복제했습니다`,
   manualFailoverTimedOut: () => say`시한을 넘겨 수동 ${term('failover', '페일오버')}를 포기했습니다`,
-  writesResumed: () => say`쓰기를 재개했습니다`,
+  writesResumed: () => say`쓰기 보류를 해제했습니다`,
   epochBumped: ({ epoch, why }) => say`${configEpoch}를 ${josa(epoch, '으로/로')} 올렸습니다(${bumps[why]})`,
   configEpochSet: ({ epoch }) => say`명령에 따라 ${configEpoch}를 ${josa(epoch, '으로/로')} 설정했습니다`,
 };

@@ -10,7 +10,7 @@ export const why: WhyTexts = {
   chain: '원인',
   conditions: '필요한 조건',
   asOf: (stamp) => `${stamp} 기준`,
-  nobody: '처음부터 이 상태였습니다.',
+  nobody: '이보다 앞선 원인은 기록에 없습니다.',
   nobodyBut: (note) => {
     switch (note.type) {
       case 'redirected':
@@ -19,7 +19,7 @@ export const why: WhyTexts = {
       case 'slotTableUpdated':
         return `${josa(note.process, '이/가')} 슬롯별 담당 노드를 스스로 확인했습니다.`;
       case 'foundMaster':
-        return `${josa(note.process, '이/가')} 시작하면서 마스터를 찾았습니다.`;
+        return `${josa(note.process, '이/가')} 스스로 마스터를 찾았습니다.`;
       case '+role-change':
       case '-role-change':
         return `${josa(note.process, '이/가')} ${note.about}의 INFO에서 확인했습니다.`;

@@ -13,9 +13,9 @@ import { firstFalse, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { actionClaims } from './actions';
 import { clusterClaims, isCandidate, isRedisCliAtWork } from './cluster';
-import { notesOf, since } from './evidence';
+import { namesOfKind, notesOf, since } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
-import { asksToLead, sentinelClaims } from './sentinel';
+import { asksToLead, promotedBy, sentinelClaims } from './sentinel';
 import { hasCondition, serverClaims } from './servers';
 import { isOnTime } from './times';
 
@@ -82,6 +82,18 @@ function isRepeated(at: Evidence): boolean {
   return previous?.summary.type === 'lost' && previous.at === at.chapter.at;
 }
 
+/** A leader names the same master, and no chapter says so. */
+function omitsLeader(at: Evidence): boolean {
+  const { summary } = at.chapter;
+  if (summary.type !== 'told') return false;
+  const told = chaptersOn(at).flatMap(({ summary: each }) =>
+    each.type === 'told' && each.to === summary.to ? each.by : [],
+  );
+  return namesOfKind(at, 'sentinel').some(
+    (name) => promotedBy(at, name) === summary.to && !told.includes(name),
+  );
+}
+
 /** Among all notes of the run, so many tell of a lost write before the chapter, and so many from it to the next. */
 function isCounted(at: Evidence): boolean {
   const { summary, notes } = at.chapter;
@@ -106,6 +118,7 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
     ...(claim(chapter.summary, at, before) as Clauses),
     'that happened at its time': isOnTime(at),
     'it does not repeat the chapter before it': !isRepeated(at),
+    'it names the leader, too': !omitsLeader(at),
     'so many writes were lost': isCounted(at),
     'it stands after its cause': before === undefined || !precedesFault(at),
   });

@@ -45,6 +45,13 @@ export function asksToLead(at: Evidence, name: string): boolean {
   return group?.failover === 'wait_start' && group.failoverNote === at.chapter.notes[0]?.n;
 }
 
+/** Q10. The replica with which a leader answers while it turns to the others. */
+export function promotedBy(at: Evidence, name: string): string | null {
+  const group = processOf(at, name).status === 'dead' ? undefined : groupOf(at, name);
+  if (group?.failover !== 'reconf_slaves' && group?.failover !== 'update_config') return null;
+  return nameAt(at, group.replicas.get(group.promoted ?? '')?.address);
+}
+
 /** C53. The pause of a server that holds back the commands of a sentinel that reaches it. */
 function pauseFor(at: Evidence, name: string, node: string): 'pausedAll' | 'pausedWrites' | null {
   const target = stateOf(at).processes.find((each) => each.name === node);
@@ -170,7 +177,9 @@ export const sentinelClaims = {
     };
   },
   told: ({ to, by, isAll }, at, before) => ({
-    'they name it': added(by, before?.by).every((name) => nameAt(at, groupOf(at, name)?.address) === to),
+    'they name it': added(by, before?.by).every(
+      (name) => (promotedBy(at, name) ?? nameAt(at, groupOf(at, name)?.address)) === to,
+    ),
     'these are all': !isAll || isSameSet(by, namesOfKind(at, 'sentinel')),
   }),
   converted: ({ node, master }, at) => ({

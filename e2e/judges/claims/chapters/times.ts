@@ -1,5 +1,6 @@
 // The claim of the time beside a chapter: at that instant, a process that the chapter names did what the title says.
 import type { Note } from '../../../../src/engine';
+import { catalogue as en } from '../../../../src/i18n/en';
 import type { Evidence } from './evidence';
 
 /** Null for the kinds whose first note is always the deed in their title. */
@@ -32,7 +33,7 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
     case 'chosen':
       return by([summary.by], '+selected-slave');
     case 'told':
-      return by(summary.by, '+switch-master');
+      return by(summary.by, '+switch-master', '+failover-state-reconf-slaves');
     default:
       return null;
   }
@@ -45,5 +46,7 @@ export function isOnTime(at: Evidence): boolean {
     return summary.nodes.every((name) =>
       at.run.notes.some((note) => note.at === at.chapter.at && note.process === name && isDeed?.(note)),
     );
+  if (summary.type === 'action')
+    return at.chapter.notes.every((note) => en.chapters.at(note.at) === en.chapters.at(at.chapter.at));
   return isDeed === null || at.run.notes.some((note) => note.at === at.chapter.at && isDeed(note));
 }

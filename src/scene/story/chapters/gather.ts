@@ -1,4 +1,5 @@
 // Gathers notes into chapters, and ends a chapter when the same note would mean a new event. Pure.
+import { secondsAndTenths } from '../../../i18n/format';
 import type { Note } from '../../run';
 import { has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
@@ -125,11 +126,12 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   }
 }
 
-const TOGETHER_US = 1_000_000;
-
-/** The same action on several processes at about the same time is one chapter. */
-const isTogether = (chapters: readonly Gathered[], chapter: Gathered, { at }: Note): boolean =>
-  chapter === chapters.at(-1) && at - (chapter.notes.at(-1)?.at ?? 0) <= TOGETHER_US;
+/** The same action on several processes is one chapter, as long as the time beside it is that of each. */
+function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
+  const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
+  if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
+  return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
+}
 
 function keepOpen({ open }: Known, chapter: Gathered): void {
   const before = open.get(keyOf(chapter));
@@ -142,7 +144,7 @@ function keepOpen({ open }: Known, chapter: Gathered): void {
 function add(chapters: Gathered[], note: Note, place: Place, known: Known): boolean {
   const { type, about, how, renames } = place;
   const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
-  if (chapter && (type !== 'action' || isTogether(chapters, chapter, note))) {
+  if (chapter && mayJoin(chapters, chapter, note, known)) {
     chapter.notes.push(note);
     if (renames === undefined) return true;
     known.open.delete(keyOf(chapter));

@@ -197,7 +197,9 @@ const places: Places = {
   '+failover-state-send-slaveof-noone': choosing,
   '+failover-state-wait-promotion': choosing,
   '+promoted-slave': choosing,
-  '+failover-state-reconf-slaves': choosing,
+  // Q10. From here on the leader answers with the promoted replica, long before its own +switch-master.
+  '+failover-state-reconf-slaves': (note) =>
+    note.context?.master ? opens('told', note.context.master) : choosing(note),
   '+slave-reconf-sent': choosing,
   '+slave-reconf-inprog': choosing,
   '+slave-reconf-done': choosing,

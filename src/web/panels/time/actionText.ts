@@ -20,6 +20,12 @@ function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): 
   return text && ` → ${text}`;
 }
 
+const isAll = (side: readonly string[]): boolean => side.includes('*');
+
+/** The one process that stands against all others. */
+const aloneIn = ({ from, to }: Record<'from' | 'to', readonly string[]>): string | undefined =>
+  from.length === 1 && isAll(to) ? from[0] : undefined;
+
 export function actionText(words: Catalogue, action: Action): string {
   switch (action.type) {
     case 'kill':
@@ -30,16 +36,16 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'restart':
       return named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) + whereTo(action);
     case 'cut': {
-      const [only] = action.from;
-      if (only !== undefined && action.from.length === 1 && !action.oneWay)
-        return named(words, 'cutOff', only);
-      return `cut ${action.from.join(' ')} ${action.oneWay ? '→' : '|'} ${action.to.join(' ')}`;
+      const only = action.oneWay ? undefined : aloneIn(action);
+      return only === undefined
+        ? `cut ${action.from.join(' ')} ${action.oneWay ? '→' : '|'} ${action.to.join(' ')}`
+        : named(words, 'cutOff', only);
     }
     case 'heal': {
-      const [only] = action.from ?? [];
-      return only !== undefined && action.from?.length === 1
-        ? named(words, 'heal', only)
-        : named(words, 'healAll', '');
+      const { from = ['*'], to = ['*'] } = action;
+      if (isAll(from) && isAll(to)) return named(words, 'healAll', '');
+      const only = aloneIn({ from, to });
+      return only === undefined ? `heal ${from.join(' ')} | ${to.join(' ')}` : named(words, 'heal', only);
     }
     case 'command':
       return `${action.id}: ${line(action.argv)}`;

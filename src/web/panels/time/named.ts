@@ -12,11 +12,13 @@ export function namesAt({ words, texts }: Speech, view: View, at: number, width:
   const x = xOf(view, at, width);
   const names = marksIn(view, strip.marks, width)
     .filter((each) => Math.abs(each.x - x) <= NEAR_PX)
-    .map(({ mark: { kind, at: when, who } }) => {
-      const act = strip.actions.find((each) => each.at === when);
-      if (!act) return kind === 'action' ? '' : texts.marks[kind](who);
-      const text = actionText(words, act.action);
-      return isGiven(branches, act) ? text : texts.you(text);
+    .flatMap(({ mark: { says, at: when, who } }) => {
+      const acts = strip.actions.filter((each) => each.at === when);
+      if (acts.length === 0) return says ? texts.marks[says](who) : '';
+      return acts.map((act) => {
+        const text = actionText(words, act.action);
+        return isGiven(branches, act) ? text : texts.you(text);
+      });
     });
   if (strip.unserved.some(([from, to]) => from <= at && at <= to)) names.push(texts.unserved);
   return [...new Set(names)].filter((name) => name !== '').join(', ');

@@ -1,0 +1,56 @@
+// Which notes make a mark on the timeline, what the mark says, and its shape. Pure; e2e/judges/claims/marks checks the words.
+import type { Note } from '../engine/record';
+
+export const shapes = {
+  died: 'fault',
+  shutDown: 'fault',
+  frozen: 'fault',
+  cut: 'fault',
+  restarted: 'mended',
+  thawed: 'mended',
+  healed: 'mended',
+  whole: 'mended',
+  suspected: 'pfail',
+  agreed: 'fail',
+  declared: 'fail',
+  election: 'election',
+  lead: 'election',
+  forced: 'election',
+  promoted: 'promoted',
+} as const;
+
+export type Saying = keyof typeof shapes;
+
+export function sayingOf(note: Note): Saying | null {
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+      return 'died';
+    case 'exited':
+      return note.how === 'shutdown' ? 'shutDown' : 'died';
+    case 'frozen':
+    case 'cut':
+    case 'restarted':
+    case 'thawed':
+      return note.type;
+    case 'healed':
+      return note.from.length === 0 || note.context?.isWhole ? 'whole' : 'healed';
+    case 'pfail':
+    case '+sdown':
+      return 'suspected';
+    case 'fail':
+      if (note.by === 'message') return null; // the node was told of the failure, and decided nothing
+      return note.context?.reports === 1 ? 'declared' : 'agreed';
+    case '+odown':
+      return note.count === 1 ? 'declared' : 'agreed';
+    case 'electionStarted':
+      return 'election';
+    case '+try-failover':
+      return note.context?.isManual ? 'forced' : 'lead';
+    case 'promoted':
+    case 'becameMaster':
+      return 'promoted';
+    default:
+      return null;
+  }
+}
