@@ -59,6 +59,7 @@ describe('a fact', () => {
     ['requests > 100', 'requests = 0'],
     ['errors > 0', 'errors = 0'],
     ['redirects >= 0', 'redirects > 100,000'],
+    ['moved >= 0', 'moved > 100,000'],
     ['stale = 0', 'stale != 0'],
     ['outage > 1s', 'outage > 1m'],
     ['masters = 3', 'masters = 4'],

@@ -98,6 +98,12 @@ test.each([
   ['night', 'restart n3; 5; node n3 FLUSHALL; node n1 CLUSTER ADDSLOTS 5000; 5'],
   ['growing', `node n4 FLUSHALL; ${FINISH_ALL}; client c1 SET user:7 other; 2`],
   ['replica', 'node n2 REPLICAOF NO ONE; terminal t1 redis-cli -p 7001 FLUSHALL; 1; repoint n2; 2'],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 SWAPDB 0 1; repoint n2; 2'],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 MULTI; node n2 SWAPDB 0 1; node n2 EXEC; repoint n2; 2'],
+  [
+    'replica',
+    'node n2 REPLICAOF NO ONE; node n2 DEL user:0 user:1 user:2 user:3 user:4 user:5 user:6 user:7; repoint n2; 2',
+  ],
   ['failover', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
   ['partition', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
   ['spare', `node n2 FLUSHALL; ${MOVE_SPARE}; 8`],
@@ -126,6 +132,10 @@ test.each([
     `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
   ],
   ['moved', 'client c1 GET foo; client c1 GET user:7; client c1 GET user:8; 1'],
+  [
+    'moved',
+    'node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>; node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>; client c1 GET {foo}none; 1',
+  ],
 ])('%s is never solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(false);
 });
@@ -137,6 +147,8 @@ test.each([
   ['night', 'restart n3; 5; operator fix 127.0.0.1:7000 answers=yes; 5'],
   ['replica', `${PROMOTE}; 2; restart n1; 1; node n1 FLUSHALL; node n1 REPLICAOF 127.0.0.1 7001; 2`],
   ['spare', `${MOVE_SPARE}; 8`],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 SET test 1; node n2 DEL test; repoint n2; 2'],
+  ['moved', 'node n6 CLUSTER FAILOVER; 5'],
   ['spare', 'restart n5; 8'],
   ['spare', `cut n5 | n2; ${MOVE_SPARE}; 8`],
   ['spare', `cut n7 | n2; ${MOVE_SPARE}; 1; heal; 10`],

@@ -1,5 +1,6 @@
 // Acknowledged writes for as long as they can be lost: which are remembered, and where they are in which history.
 // Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification. Boundary: losses.ts decides what is lost.
+import { isWorkloadName } from '../names';
 import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Change, Extent, Mark } from '../server/persistence/shapes';
@@ -27,7 +28,7 @@ import type { Observed, SeenServer } from './world';
 export interface Ledger {
   acknowledged: number;
   lost: number;
-  /** Acknowledged writes that deleted keys. What they deleted is not lost (W3). */
+  /** Acknowledged writes that swapped databases, or deleted keys other than those written by hand. What they deleted is not lost (W3). */
   deleted: number;
   readonly lostBy: Record<Why, number>;
   readonly rows: Rows;
@@ -110,7 +111,7 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
     const write = writeOf(ledger, world, acknowledged, change);
     return i === 0 ? write : { ...write, isFurther: true };
   });
-  if (writes.some(isDeletion)) ledger.deleted += 1;
+  if (acknowledged.write.swaps || writes.some((write) => deletesData(ledger, write))) ledger.deleted += 1;
   const row = writes[0] as Write;
   const { changes } = acknowledged.write;
   addRow(ledger, world, row);
@@ -120,6 +121,14 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
   return writes;
+}
+
+/** A person may clear away a key that was last written by hand. */
+function deletesData(ledger: Ledger, write: Write): boolean {
+  if (write.leaves !== 'nothing') return isDeletion(write);
+  const place = placeOf(write);
+  const before = ledger.pending.findLast((each) => placeOf(each) === place) ?? ledger.last.get(place);
+  return before === undefined || isWorkloadName(before.client);
 }
 
 /** The last change of each key, beginning with the key that the write is known by. It adds only if all of them do. */

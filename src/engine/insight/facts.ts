@@ -80,8 +80,9 @@ const sizeOf = (ranges: readonly Range[]): number =>
 function numberOf(
   { count, name }: Extract<Fact, { kind: 'count' }>,
   seen: Survey,
-  { run, notes, config }: Looked,
+  looked: Looked,
 ): number | null {
+  const { run, notes, config } = looked;
   if (name !== null) {
     const server = seen.nodes.find((one) => one.name === name);
     return server ? numberOfServer(count as QuantityOfServer, server, seen.nodes, run) : null;
@@ -95,7 +96,7 @@ function numberOf(
   }
   const isQuantity = (quantities as readonly string[]).includes(count);
   return isQuantity
-    ? numberInRun(count as Quantity, seen, run)
+    ? numberInRun(count as Quantity, seen, looked)
     : notes.reduce((sum, { type }) => sum + (type === count ? 1 : 0), 0);
 }
 
@@ -117,7 +118,11 @@ function numberOfServer(
   }
 }
 
-function numberInRun(count: Quantity, { nodes, ring, clients, totals }: Survey, run: RunState): number {
+function numberInRun(
+  count: Quantity,
+  { nodes, ring, clients, totals }: Survey,
+  { run, notes }: Looked,
+): number {
   const withRole = (role: string): number => nodes.filter((one) => runs(one) && one.role === role).length;
   switch (count) {
     case 'lost':
@@ -132,6 +137,8 @@ function numberInRun(count: Quantity, { nodes, ring, clients, totals }: Survey, 
     case 'errors':
     case 'redirects':
       return totals[count];
+    case 'moved':
+      return notes.filter((note) => note.type === 'redirectFollowed' && note.how === 'MOVED').length;
     case 'stale':
       return clients.reduce((sum, { staleReads }) => sum + staleReads, 0);
     case 'outage':

@@ -23,6 +23,8 @@ export interface WriteAside extends Mark {
   readonly key: string;
   /** Left out if it has only given that key a whole new value. */
   readonly changes?: readonly Change[];
+  /** It has exchanged two databases, so clients no longer find their keys. */
+  readonly swaps?: true;
 }
 
 export interface ReplyMessage extends Message {

@@ -25,6 +25,7 @@ export const quantities = [
   'requests',
   'errors',
   'redirects',
+  'moved',
   'stale',
   'outage',
   'masters',

@@ -19,11 +19,12 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
   lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
   'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
-  deleted: ['command has deleted keys', 'commands have deleted keys'],
+  deleted: ['command has removed data', 'commands have removed data'],
   acknowledged: ['write is acknowledged', 'writes are acknowledged'],
   requests: ['request was sent', 'requests were sent'],
   errors: ['error was seen by clients', 'errors were seen by clients'],
   redirects: ['request was redirected', 'requests were redirected'],
+  moved: ['MOVED was followed', 'MOVED replies were followed'],
   stale: ['stale value was read', 'stale values were read'],
   masters: ['master runs', 'masters run'],
   replicas: ['replica runs', 'replicas run'],

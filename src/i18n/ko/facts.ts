@@ -22,11 +22,12 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
   lost: ['유실된 쓰기', '개'],
   'at-risk': ['유실될 수 있는 쓰기', '개'],
-  deleted: ['키를 삭제한 명령', '개'],
+  deleted: ['데이터를 없앤 명령', '개'],
   acknowledged: ['OK 받은 쓰기', '개'],
   requests: ['요청', '개'],
   errors: ['클라이언트가 받은 오류', '개'],
   redirects: ['리다이렉트', '회'],
+  moved: ['클라이언트가 따라간 MOVED', '회'],
   stale: ['오래된 값 읽기', '회'],
   masters: ['실행 중인 마스터', '대'],
   replicas: ['실행 중인 레플리카', '대'],

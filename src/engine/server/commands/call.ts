@@ -23,6 +23,7 @@ export const createCall = <P extends ServerProcess>(
   work: 0,
   time: 0,
   wrote: null,
+  hasSwapped: false,
   changes: [],
   because: NO_NOTE,
   further: [],

@@ -39,6 +39,7 @@ function swapdb(call: ServerCall): Reply {
   if (typeof second !== 'number') return second;
   if (!isDatabase(server, first) || !isDatabase(server, second)) return OUT_OF_RANGE;
   swapDatabases(server, first, second);
+  call.hasSwapped = first !== second;
   propagateChange(call);
   return OK;
 }

@@ -185,7 +185,8 @@ function writeOf({ replid, offset, unheard }: Mark, call: Call<ServerProcess>, k
     (each) =>
       each.leaves === 'value' && !each.adds && !each.creates && each.key === key && each.db === client.db,
   );
-  return isPlain ? write : { ...write, changes };
+  const whole = isPlain ? write : { ...write, changes };
+  return call.hasSwapped ? { ...whole, swaps: true } : whole;
 }
 
 /** C42. Runs one command of a transaction. Its changes and further answers count as those of EXEC. */
@@ -199,6 +200,7 @@ function runQueued<P extends ServerProcess>(
   const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
   const reply = run(call, found);
   exec.wrote ??= call.wrote;
+  exec.hasSwapped ||= call.hasSwapped;
   for (const change of call.changes) exec.changes.push(change);
   exec.further.push(...call.further);
   return reply;

@@ -50,6 +50,8 @@ export interface Call<P extends ServerProcess> {
   time: number;
   /** C7. The first key that it has changed, or null. */
   wrote: string | null;
+  /** For the ledger: it has exchanged two databases. */
+  hasSwapped: boolean;
   readonly changes: Change[];
   /** The note that explains the answer, or 0. */
   because: NoteNumber;
