@@ -12,6 +12,8 @@ export interface Outage {
   readonly node: string;
   /** The number of other servers that the same client needs and cannot reach. */
   readonly alsoUnreachable?: number;
+  /** Only the way from the server to that client is cut, so a write on an open connection is still carried out. */
+  readonly onlyAnswers?: true;
   /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
   /** It is the same for every key. */

@@ -35,6 +35,8 @@ export interface CutLine {
   /** Clients can read and write all keys. */
   readonly served: boolean;
   readonly atRisk: number;
+  /** A master that takes writes, and is cut off from all its running replicas. */
+  readonly unreplicated?: string;
 }
 
 /** The full copy from `master` to `node` starts again and again. */

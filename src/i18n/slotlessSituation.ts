@@ -106,7 +106,7 @@ interface OfServers {
   /** The master does not run, and nothing replaces it. It is the only server, a replica awaits a person or a sentinel, or none runs. */
   readonly silent: About & { readonly away: Away; readonly hope: 'restart' | 'hand' | 'sentinel' | 'none' };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
-  readonly oldAddress: About & { readonly master: string };
+  readonly oldAddress: About & { readonly master: string; readonly readable: boolean };
   /** The server that should be the master is a replica. `isLast`: no other master runs. */
   readonly noMaster: About & {
     readonly served: boolean;

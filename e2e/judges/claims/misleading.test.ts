@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
+import { promotions } from '../../../src/scene/offers/clusterOffers';
 import { nextOffers } from '../../../src/scene/offers/next';
 import { screensOf } from '../screens';
 import { chapterJudge } from './chapters';
@@ -26,6 +27,13 @@ test.each<[english: string, korean: string, lines: string]>([
     '유실',
     `${cluster}; cut n1 | n4; run for=3s; node n4 CLUSTER FAILOVER TAKEOVER; node n1 SHUTDOWN SAVE NOW; run for=5s`,
   ],
+  [
+    'Reads and writes fail. n3 is the master now',
+    '읽기와 쓰기가 실패',
+    `${replicas}; kill n1; run for=2s; node n2 REPLICAOF NO ONE; repoint n2; run for=2s; kill n2; node n3 REPLICAOF NO ONE; run for=2s`,
+  ],
+  ['New writes on n1 reach no replica', '복제되지 않습니다', `${watched}; cut n1 | n2 n3; run for=6s`],
+  ['may still have been carried out', '실행됐을 수', `${replicas}; cut n1 -> w1; run for=1s`],
   ['Wrong server: n1', 'n1이 아니라', `${cluster}; node n1 GET foo; run for=4s`],
   ['Three masters share all keys', '마스터 3대', `${cluster}; node n1 GET foo; run for=6s`],
   [
@@ -148,6 +156,18 @@ test('a master that answers with errors is not said to be silent', () => {
   const said = chapterJudge.statements(screenAfter(lines)).filter(({ kind }) => kind === 'missed');
   expect(said[0]?.text(en)).toMatch(/only errors from n1 \/ n1 answers PING with an error/);
   expect(said[0]?.text(ko)).not.toContain('PONG');
+});
+
+test('a master that only the clients cannot hear is not about to be replaced', () => {
+  expect(judged(...`${replicas}; cut n1 -> w1; run for=2s`.split('; ')).coming).toBe('');
+});
+
+test('a replica that the masters have forgotten is not offered as the next master', () => {
+  const forget = 'node n2 CLUSTER FORGET <n4>; node n3 CLUSTER FORGET <n4>';
+  const context = contextOf(screenAfter(`${cluster}; ${forget}; kill n1; run for=16s`).run.simulation);
+  expect(context.servers.flatMap((node) => promotions(node, context)).map(textOf)).not.toContain(
+    'Make n4 the master without a vote',
+  );
 });
 
 test('no kill is suggested while a replica has the wrong password', () => {

@@ -141,7 +141,8 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   cut: {
     title: cutTitle,
-    line: ({ oneWay }) => (oneWay ? 'This cut does not affect the other direction.' : ''),
+    line: ({ oneWay }) =>
+      oneWay ? 'Here, open connections still deliver the other way. Real TCP would soon stall.' : '',
   },
   healed: {
     title: ({ by, isWhole }) =>
@@ -370,7 +371,7 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `The key belongs to slot ${slot}.`,
         reply !== null && `Answer: ${reply}`,
-        gaveUp && 'No answer came.',
+        gaveUp && 'The client gave up waiting for an answer.',
       ),
   },
   redirected: {

@@ -38,9 +38,9 @@ const causes: OutageTexts = {
   noOwner: () => ['Some slots have no master', ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
-  unreachable: ({ node, alsoUnreachable: more }) => [
+  unreachable: ({ node, alsoUnreachable: more, onlyAnswers }) => [
     `A client gets no answer from ${more ? `${few(more + 1)} servers that it needs` : node}`,
-    'The network between them is cut.',
+    onlyAnswers ? 'Only the way back is cut.' : 'The network between them is cut.',
   ],
   retransmission: ({ node }) => [
     `A client still waits for ${node}`,
@@ -60,8 +60,9 @@ const causes: OutageTexts = {
   maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],
 };
 
-function effect({ cause, fails, allKeys, onlyWrites }: Outage): string {
+function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
+  if (onlyAnswers) return 'A write that times out may still have been carried out.';
   if (onlyWrites) return 'Reads wait only behind a write on their connection.';
   const requests = { both: 'Reads and writes', writes: 'Writes', reads: 'Reads' }[fails];
   const fate = isWait(cause) ? 'are held up' : 'fail';

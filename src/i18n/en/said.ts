@@ -71,7 +71,8 @@ function cutOf({ from, to, oneWay }: CutLine): string {
 
 export function lineIsCut(cut: CutLine): Said {
   const service = cut.served ? 'Clients can still read and write all keys.' : 'Some requests fail.';
-  const more = cut.more ? 'Other links are cut, too.' : '';
+  const others = cut.more ? 'Other links are cut, too.' : '';
+  const more = cut.unreplicated ? `New writes on ${cut.unreplicated} reach no replica.` : others;
   return { headline: cutOf(cut), line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim() };
 }
 

@@ -122,7 +122,8 @@ export const summaries: ChapterTexts['summaries'] = {
       oneWay
         ? `${sideText(from, true)} → ${sideText(to, false)} 방향의 통신이 끊겼습니다`
         : `${josa(sideText(from, true), '과/와')} ${sideText(to, false)} 사이의 네트워크가 끊겼습니다`,
-    line: ({ oneWay }) => (oneWay ? '이 차단은 반대 방향에 영향을 주지 않습니다.' : ''),
+    line: ({ oneWay }) =>
+      oneWay ? '여기서는 이미 열린 연결의 반대 방향은 막지 않습니다. 실제 TCP에서는 그쪽도 곧 멈춥니다.' : '',
   },
   healed: {
     title: ({ by, isWhole }) =>
@@ -341,7 +342,7 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
         reply !== null && `응답: ${reply}`,
-        gaveUp && '응답을 받지 못했습니다.',
+        gaveUp && '클라이언트가 응답을 기다리다 포기했습니다.',
       ),
   },
   redirected: {

@@ -46,9 +46,9 @@ const causes: OutageTexts = {
   noOwner: () => ['마스터가 없는 슬롯이 있습니다', ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
-  unreachable: ({ node, alsoUnreachable: more }) => [
+  unreachable: ({ node, alsoUnreachable: more, onlyAnswers }) => [
     `클라이언트가 ${josa(more ? `요청을 보낼 서버 ${more + 1}대` : node, '과/와')} 통신할 수 없습니다`,
-    '그 사이의 네트워크가 끊겼습니다.',
+    onlyAnswers ? '응답 방향만 끊겼습니다.' : '그 사이의 네트워크가 끊겼습니다.',
   ],
   retransmission: ({ node }) => [
     `클라이언트가 아직 ${node}의 응답을 기다립니다`,
@@ -80,8 +80,9 @@ const causes: OutageTexts = {
   ],
 };
 
-function effect({ cause, fails, allKeys, onlyWrites }: Outage): string {
+function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
+  if (onlyAnswers) return '타임아웃된 쓰기도 실행됐을 수 있습니다.';
   if (onlyWrites) return '읽기는 같은 연결에 앞선 쓰기가 있을 때만 기다립니다.';
   const requests = { both: '읽기와 쓰기가', writes: '쓰기가', reads: '읽기가' }[fails];
   const before = allKeys

@@ -97,7 +97,7 @@ export function standingOf(node: ServerView, world: StatusContext): Standing {
   if (isFormer(node)) return 'former';
   if (isUnserved(node, world)) return 'dead';
   if (world.slotted || slots.length > 0 || chosen) return 'master';
-  return spare ? 'spare' : world.owners.size > 0 ? 'second' : 'master';
+  return spare ? 'spare' : world.owners.size > 0 && node.process !== 'dead' ? 'second' : 'master';
 }
 
 /** What is wrong with the running server itself. It comes before what the others conclude from it. */

@@ -64,6 +64,12 @@ const isHealthy = (context: OfferContext): boolean =>
         clusterState === 'ok' && freeSlots.length + migrating.length + importing.length === 0,
     );
 
+/** A master that does not know the node ignores its claim, so the slots would keep their old owner there. */
+const takeovers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  mastersOf(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
+    ? []
+    : [offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'))];
+
 /** Its master cannot be asked any more, so it takes FORCE or TAKEOVER. */
 function orphanPromotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const isUnderWay = context.servers.some(
@@ -82,7 +88,7 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
   const canWin = !node.election && !node.relations.mustWait && 2 * voters.length > size;
   return [
     ...(canWin ? [offer('promote', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'FORCE'))] : []),
-    offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER')),
+    ...takeovers(node, context),
   ];
 }
 
@@ -113,7 +119,7 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
   return [
     ...(canWin ? [offer('promote', who, isHeard ? say(node, 'CLUSTER', 'FAILOVER') : forced)] : []),
     ...(canWin && isHeard ? [offer('promoteUnasked', { who: node, whom: master }, forced)] : []),
-    offer('promoteUnvoted', who, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER')),
+    ...takeovers(node, context),
   ];
 }
 

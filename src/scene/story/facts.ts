@@ -54,14 +54,28 @@ export const isLoss = ({ type }: Note): boolean =>
 export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): readonly string[] =>
   from.length <= to.length ? from : to;
 
+/** Whether a cut swallows what `a` sends to `b`. */
+export const isCutTowards = (cuts: Known['cuts'], a: string, b: string): boolean =>
+  cuts.some(
+    ({ from, to, oneWay }) =>
+      (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
+  );
+
 /** The widest cut that is in force. */
-export function cutLine({ cuts, ring, atRisk }: Known): CutLine | null {
+export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
   const seen = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
     .filter(({ from, to }) => from.length + to.length > 0);
   const [widest] = seen.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
-  return widest ? { type: 'cutLine', ...widest, more: seen.length > 1, served, atRisk } : null;
+  if (!widest) return null;
+  const lone = nodes.find(({ name, slots }) => {
+    if (!served || slots.length === 0) return false;
+    const replicas = nodes.filter(({ master, process }) => master === name && process !== 'dead');
+    return replicas.length > 0 && replicas.every((one) => isCutTowards(cuts, name, one.name));
+  });
+  const line: CutLine = { type: 'cutLine', ...widest, more: seen.length > 1, served, atRisk };
+  return lone?.process === 'up' ? { ...line, unreplicated: lone.name } : line;
 }
 
 /** Why a process is away, according to the notes. */

@@ -2,7 +2,7 @@
 import type { Blocker } from '../../engine/survey/view';
 import type { Outage } from '../../i18n';
 import { chainedTo } from '../diagram/servers';
-import { awayOf } from './facts';
+import { awayOf, isCutTowards } from './facts';
 import type { Known } from './facts';
 
 /** The first cause that fits for which writes fail, or else reads. */
@@ -24,10 +24,19 @@ export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () 
           : [],
       ),
     );
-    return { ...detailsOf(first, known), fails, allKeys, alsoUnreachable: lost.size };
+    const found: Outage = { ...detailsOf(first, known), fails, allKeys, alsoUnreachable: lost.size };
+    const onlyAnswers = side === 'blocker' && lost.size === 0 && losesOnlyAnswers(first, known);
+    return onlyAnswers ? { ...found, onlyAnswers } : found;
   }
   return null;
 }
+
+const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): boolean =>
+  cause === 'unreachable' &&
+  client !== null &&
+  node !== null &&
+  isCutTowards(cuts, node, client) &&
+  !isCutTowards(cuts, client, node);
 
 /** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. */
 export function strainOf(known: Known): Outage | null {

@@ -95,10 +95,10 @@ function masterless({
   return { type: 'silent', node, away: awayOf(master, notes), hope };
 }
 
-function oldAddress({ ring, master }: Group): SlotlessSituation | null {
+function oldAddress({ ring, master, readable }: Group): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
   return blocker?.cause === 'oldAddress' && blocker.node !== null && master.isEndpoint === false
-    ? { type: 'oldAddress', node: blocker.node, master: master.name }
+    ? { type: 'oldAddress', node: blocker.node, master: master.name, readable }
     : null;
 }
 

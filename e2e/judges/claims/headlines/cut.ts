@@ -2,10 +2,20 @@
 import type { CutLine } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
 import { riskClauses } from './cost';
-import { isAllServed, isBlocked } from './truth';
+import { isAllServed, isBlocked, processOf, serverOf } from './truth';
 import type { Clauses } from './truth';
 
-export function cutClauses({ from, to, oneWay, more, served, atRisk }: CutLine, screen: Screen): Clauses {
+function feedsNobody(master: string, screen: Screen): boolean {
+  const { ip, port } = processOf(screen, master).addresses.client;
+  return screen.run.simulation.state.processes.every(({ name, kind, status }) => {
+    if (status === 'dead' || (kind !== 'node' && kind !== 'server')) return true;
+    const above = serverOf(screen, name).master?.at;
+    return above?.ip !== ip || above.port !== port || isBlocked(screen, master, name);
+  });
+}
+
+export function cutClauses(said: CutLine, screen: Screen): Clauses {
+  const { from, to, oneWay, more, served, atRisk, unreplicated } = said;
   const { processes, paths } = screen.run.simulation.state;
   const clients = processes.filter(({ kind }) => !['node', 'server', 'sentinel'].includes(kind));
   const holds = (side: readonly string[], test: (name: string) => boolean): boolean =>
@@ -17,6 +27,7 @@ export function cutClauses({ from, to, oneWay, more, served, atRisk }: CutLine, 
     'these links are cut': holds(from, (a) => holds(to, (b) => isSevered(a, b))),
     'other links are cut': !more || paths.cuts.size > told,
     'it says whether requests fail': served === isAllServed(screen),
+    'its new writes reach no replica': unreplicated === undefined || feedsNobody(unreplicated, screen),
     ...riskClauses(atRisk, screen),
   };
 }

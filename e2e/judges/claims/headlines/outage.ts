@@ -62,7 +62,7 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
     ),
   dead: ({ node, away }, screen) => endedAs(screen, node, away),
   frozen: ({ node }, screen) => endedAs(screen, node, 'frozen'),
-  unreachable({ node, alsoUnreachable = 0 }, screen) {
+  unreachable({ node, alsoUnreachable = 0, onlyAnswers }, screen) {
     const needed = serviceOf(screen)
       .flatMap(({ blocker, readBlocker }) => [blocker, readBlocker])
       .flatMap((one) => (one?.cause === 'unreachable' ? [one.node] : []));
@@ -76,6 +76,7 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
       const lost = processes
         .map(({ name }) => name)
         .filter((name) => isBlocked(screen, client.name, name) || isBlocked(screen, name, client.name));
+      if (onlyAnswers && isBlocked(screen, client.name, node)) return false;
       return lost.includes(node) && lost.length > alsoUnreachable;
     });
   },

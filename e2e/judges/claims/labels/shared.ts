@@ -93,6 +93,7 @@ export const standings: { readonly [Kind in Standing]: Claim } = {
   dead: unserved,
   second: (said, truth) => ({
     ...master(said, truth),
+    'it is not dead': truth.process(said.name).status !== 'dead',
     'there is another master': truth
       .named('server')
       .some((other) => other !== said.name && isMaster(other, said.screen, truth)),

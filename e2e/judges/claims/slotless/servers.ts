@@ -103,7 +103,8 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   oldAddress: {
-    now: ({ node, master }, screen) => ({
+    now: ({ node, master, readable }, screen) => ({
+      'it says whether reads fail': readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),
       'writes fail there': serviceOf(screen).every(({ blocker }) => blocker?.node === node),
       'that is a master': isMaster(screen, master),
       'it has moved': node !== master || lastNote(screen, node, 'restarted') !== undefined,

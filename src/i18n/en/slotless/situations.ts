@@ -64,9 +64,9 @@ export const situations: SlotlessSituationTexts = {
       none: 'No replica is running that could take its place.',
     }[hope],
   }),
-  oldAddress: ({ node, master }) => ({
+  oldAddress: ({ node, master, readable }) => ({
     headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
-    line: `Their writes fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
+    line: `${readable ? 'Their writes' : 'Reads and writes'} fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
   }),
   noMaster: ({ node, served, readable, isLast }) => ({
     headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,

@@ -106,6 +106,10 @@ export function byHand(now: Now): Coming {
   const replica = usable.find(({ role }) => role === 'replica');
   // Only the master that is gone has all acknowledged writes.
   const holder = servers.find(({ name }) => name === blocker.node);
+  // A master that still feeds a replica is healthy: it is the clients' network that needs the repair.
+  const isFed = (one: ServerView): boolean =>
+    one.process === 'up' && one.master === blocker.node && one.linkUp && one.prospects?.feed !== 'blocked';
+  if (blocker.cause === 'unreachable' && holder?.role === 'master' && servers.some(isFed)) return nothing;
   const isBehind = ({ relations }: ServerView): boolean =>
     relations.lacksWritesOf.includes(blocker.node ?? '');
   if (
