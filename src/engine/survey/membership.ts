@@ -6,7 +6,7 @@ import { clock, myMaster } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
 import { NOBODY, eachRun, ownerOf } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
-import { addressOf, isMaster, knows, masterOf } from '../cluster/table';
+import { FAIL, addressOf, eachNode, hasFlag, isMaster, knows, masterOf } from '../cluster/table';
 import type { Members } from '../cluster/table';
 import type { Address } from '../kernel/process';
 import type { RunState } from '../kernel/state';
@@ -107,6 +107,21 @@ function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
   return migrating.size > 0 && [...migrating.keys()].every(isLeft);
 }
 
+function verdictsOf(
+  { status, cluster: { table } }: SeenNode,
+  members: ReadonlyMap<number, SeenNode>,
+): Partial<Relations> {
+  if (status === 'up') return {};
+  const failed: number[] = [];
+  if (table.failed > 0)
+    eachNode(table, (id) => {
+      if (hasFlag(table, id, FAIL)) failed.push(id);
+    });
+  const named = (ids: readonly number[]): string[] =>
+    ids.slice(0, MOST_NAMED).flatMap((id) => members.get(id)?.name ?? []);
+  return { heldFailed: named(failed), heldSuspect: named([...table.suspects]) };
+}
+
 export function membershipIn(
   run: RunState,
   views: readonly ServerView[],
@@ -151,6 +166,7 @@ export function membershipIn(
       importing: [...cluster.importing.keys()],
       hasLeftKeys: hasLeftKeys(seen, nodes),
       standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
+      ...verdictsOf(seen, membersById),
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||

@@ -35,6 +35,8 @@ export const noRelations: Relations = {
   importing: [],
   hasLeftKeys: false,
   standsOnceCopied: false,
+  heldFailed: [],
+  heldSuspect: [],
   agrees: true,
   mustWait: false,
 };

@@ -67,6 +67,9 @@ export interface Relations {
   readonly hasLeftKeys: boolean;
   /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
   readonly standsOnceCopied: boolean;
+  /** Of a dead or frozen node of a cluster: the first few that its table marks as FAIL, and as PFAIL. It still does when it returns. */
+  readonly heldFailed: readonly string[];
+  readonly heldSuspect: readonly string[];
   /** Its table gives every slot to the owner that the ring shows. */
   readonly agrees: boolean;
   /** E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election. */

@@ -1,8 +1,9 @@
 // Which cuts the page suggests healing, and which one first. Pure.
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
+import { disputesIn } from './disputes';
 import { healLink, reconnection } from './networkOffers';
-import { isUp, offer, replicasOf } from './offer';
+import { isUp, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** A cut that only parts dead processes from the others hinders nothing. */
@@ -11,19 +12,29 @@ function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
   return cuts.filter(({ from, to }) => [from, to].every((side) => side.some((name) => !dead.has(name))));
 }
 
-/** A failed master that still runs, apart from a replica that has failed too. If both return at once, the stale one is elected. */
-const isOutrun = (node: ServerView, context: OfferContext): boolean =>
-  context.deployment === 'cluster' &&
-  node.failed &&
-  isUp(node) &&
-  hasSlots(node) &&
-  replicasOf(node, context).some((one) => one.failed && isUp(one) && context.isApart(one.name, node.name));
+/**
+ * A running master that may be replaced, apart from a replica that other cuts keep from being elected.
+ * If all cuts heal at once, the stale replica wins.
+ */
+function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
+  const isDisputed = disputesIn(() => false, context);
+  const parted = new Set(
+    context.servers.flatMap((one) =>
+      isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
+    ),
+  );
+  const hasOtherCuts = ({ name }: ServerView): boolean =>
+    cuts.some(({ from, to }) => [from, to].every((side) => side.some((one) => one !== name)));
+  return context.servers.find(
+    (node) => parted.has(node.name) && isUp(node) && hasSlots(node) && hasOtherCuts(node) && isDisputed(node),
+  );
+}
 
 export function healings(context: OfferContext): readonly Offer[] {
-  const { nodes, servers } = context;
-  const first = servers.find((node) => isOutrun(node, context));
-  if (first) return [reconnection(first.name)];
+  const { nodes } = context;
   const cuts = cutsThatMatter(context);
+  const first = outrunMaster(cuts, context);
+  if (first) return [reconnection(first.name)];
   const ends = cuts.flatMap(({ from, to }) => [...from, ...to]);
   const node = ends.length === 2 ? nodes.find(({ name }) => ends.includes(name)) : undefined;
   if (node) return ends.flatMap((other) => (other === node.name ? [] : healLink(node.name, other)));

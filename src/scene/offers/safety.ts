@@ -4,6 +4,7 @@
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
+import { disputesIn, isReplacedMasterNamed, sharesSlots, votersIn } from './disputes';
 import {
   actingMaster,
   isMaster,
@@ -39,9 +40,13 @@ function contestsIn(shard: readonly ServerView[], reach: Reach, context: OfferCo
   // Sentinels replace a master that calls itself a replica.
   const isVacant =
     failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isBack));
+  // It has won an election of which the others have not heard.
+  const isNewer = (node: ServerView): boolean =>
+    context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
   const mayLead = (node: ServerView): boolean =>
     isMaster(node)
-      ? wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true)
+      ? (runs(node) && isNewer(node)) ||
+        (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
       : joins(node) && (isVacant || (isBack && node.election !== null));
   // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
   // It may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
@@ -97,7 +102,11 @@ const about =
  */
 function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   if (!isMaster(node) || !failsOver(context)) return false;
-  if (node.process === 'frozen' && (!hasSlots(node) || node.claims !== null)) return true;
+  // A frozen master also has no slots if no running node knows it.
+  const isReplaced =
+    (!hasSlots(node) || node.claims !== null) &&
+    (context.deployment !== 'cluster' || sharesSlots(node, context));
+  if (node.process === 'frozen' && isReplaced) return true;
   if (context.deployment !== 'sentinel') return false;
   const obstacle = actingMaster(context)?.sentinelOutlook?.obstacle;
   // A master that answers again tells the sentinels of its replicas.
@@ -155,11 +164,34 @@ function areSentinelsAstray(context: OfferContext): boolean {
 const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
 
+/** The offer may supply the vote, the link or the replica with which a master is replaced while it takes writes. */
+function mayDepose(reach: Reach, context: OfferContext): boolean {
+  const { touches, wakes, runs, joins } = reach;
+  if (!failsOver(context)) return false;
+  const voters = votersIn(context).filter(touches);
+  const isDisputed = disputesIn(wakes, context);
+  const mayStand = new Map<string | null, ServerView[]>();
+  for (const one of context.servers.filter(runs))
+    mayStand.set(one.master, [...(mayStand.get(one.master) ?? []), one]);
+  return context.servers.some((master) => {
+    if (!hasSlots(master) || !runs(master)) return false;
+    // A master gives no vote to its own replicas.
+    const isHelped = voters.some((one) => one !== master);
+    const heirs = (mayStand.get(master.name) ?? []).filter(
+      (one) => touches(one) || (joins(one) && (isHelped || (touches(master) && !wakes(master)))),
+    );
+    return (
+      heirs.length > 0 && (heirs.some(({ relations }) => relations.manualFailover) || isDisputed(master))
+    );
+  });
+}
+
 /** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
 const reunites: Proof = (offer, context) => {
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
   if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
+  if (mayDepose(reach, context) || isReplacedMasterNamed(reach, context)) return false;
   const woken = context.servers.filter(reach.wakes);
   if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
     return false;
@@ -177,13 +209,16 @@ const reunites: Proof = (offer, context) => {
   const isConcerned = (node: ServerView): boolean =>
     reach.touches(node) ||
     (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));
+  const isUnforeseeable = (node: ServerView): boolean =>
+    isExposed(node) ||
+    (reach.runs(node) && node.relations.manualFailover) ||
+    (isLastOrphan(node) && (!isWaking || reach.wakes(node)));
   const shards = new Map<number, ServerView[]>();
   for (const node of context.servers) shards.set(node.shard, [...(shards.get(node.shard) ?? []), node]);
   return [...shards.values()].every(
     (shard) =>
       !shard.some(isConcerned) ||
-      (!shard.some((node) => isExposed(node) || (!isWaking && isLastOrphan(node))) &&
-        contestsIn(shard, reach, context).every(keepsAll)),
+      (!shard.some(isUnforeseeable) && contestsIn(shard, reach, context).every(keepsAll)),
   );
 };
 
@@ -246,11 +281,15 @@ const reboots = about(
     reunites(offer, context),
 );
 
-/** Clients write to a master other than its own, which lacks its writes. Only one of the two can stay. */
+/** Clients write to a master that lacks its writes, and is not its own master after a restart. Only one of the two can stay. */
 const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
     (one) =>
-      one.isEndpoint && isUp(one) && isMaster(one) && one.name !== node.master && lacksWritesOf(one, node),
+      one.isEndpoint &&
+      isUp(one) &&
+      isMaster(one) &&
+      !(one.name === node.master && node.relations.outlivedMaster) &&
+      lacksWritesOf(one, node),
   );
 
 const always: Proof = () => true;

@@ -51,9 +51,9 @@ test.each<[what: string, lines: string, suggested: string[]]>([
     ['Bring n1 back', warned('Make n4 the master')],
   ],
   [
-    'only a frozen replica has the writes',
+    'only a frozen replica has the writes, and will copy the empty server at the address of its master',
     'cluster rate=100; run until=5s; kill n1; run until=fail; freeze n4; run for=2s; restart n1 disk=no; run for=1s',
-    ['Thaw n4'],
+    [warned('Thaw n4')],
   ],
   [
     'the former master is back at an address that no sentinel knows',

@@ -1,0 +1,56 @@
+// Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
+// Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
+import { hasSlots } from '../diagram/servers';
+import type { NodeView, ServerView } from '../run';
+import { actingMaster, isMaster, isPrompt, isUp, serverNamed } from './offer';
+import type { OfferContext } from './offer';
+import type { Reach } from './reach';
+
+/** The processes whose suspicions and votes count. */
+export const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
+  deployment === 'cluster' ? servers.filter((node) => hasSlots(node) || node.claims !== null) : sentinels;
+
+/** Tells whether a master is marked as failed, or enough voters may miss it. A node that returns brings its old suspicions with it. */
+export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (master: ServerView) => boolean {
+  const voters = votersIn(context);
+  const running = voters.filter((one) => isUp(one) || wakes(one));
+  const woken = voters.filter(wakes);
+  const heldFailed = new Set(context.servers.filter(wakes).flatMap(({ relations }) => relations.heldFailed));
+  const quorumOf = (voter: NodeView): number =>
+    voter.role === 'sentinel' ? voter.quorum : Math.floor(voters.length / 2) + 1;
+  return (master) => {
+    const { name, suspectedBy, relations } = master;
+    if (master.failed || heldFailed.has(name)) return true;
+    const isSilent = relations.addressUnknown || (isUp(master) && !isPrompt(master));
+    const late = new Set([...suspectedBy, ...relations.slowTo, ...relations.resendsTo]);
+    const misses = (voter: NodeView): boolean =>
+      isSilent ||
+      late.has(voter.name) ||
+      voter.relations.heldSuspect.includes(name) ||
+      // The pings that it sent before it was frozen look overdue.
+      (voter.process === 'frozen' && voter.role !== 'sentinel') ||
+      context.isApart(voter.name, name);
+    const asked = isSilent || late.size > 0 || master.cutOff ? running : woken;
+    const missing = asked.filter((one) => one !== master && misses(one));
+    return missing.some((one) => missing.length >= quorumOf(one));
+  };
+}
+
+/** A sentinel would send clients to a master that the others have replaced. */
+export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {
+  const master = actingMaster(context);
+  return context.sentinels.filter(runs).some(({ follows }) => {
+    const named = serverNamed(context, follows);
+    return named !== undefined && named !== master && isMaster(named) && runs(named);
+  });
+}
+
+/** Another server has or claims a slot that this one claims. */
+export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
+  const own = node.claims ?? node.slots;
+  return servers.some(
+    (one) =>
+      one !== node &&
+      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => own.some(([c, d]) => a <= d && c <= b)),
+  );
+}
