@@ -141,3 +141,27 @@ test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
     expect(wrong, transcript).toEqual([]);
   },
 );
+
+const elements = ['a', 'b', 'c'];
+const forEach = (command: string): string[] =>
+  elements.map((each) => `client c1 ${command.replace('?', each)}`);
+
+test.each([
+  ['LMOVE {b}q {b}r LEFT RIGHT', 'RPUSH {b}q ?'],
+  ['RPOPLPUSH {b}q {b}r', 'RPUSH {b}q ?'],
+  ['SMOVE {b}q {b}r ?', 'SADD {b}q ?'],
+])('[W5] each missing element is counted once after %s has emptied its key', (move, add) => {
+  const [added, moved] = [forEach(add), [...forEach(move), ...wait(2)]];
+  const cluster = { 'cluster-node-timeout': 1000 };
+  const runs: [Partial<Config>, string[]][] = [
+    [alone, [...added, ...moved, ...crash]],
+    [alone, [...added, 'node n1 SAVE', ...moved, ...crash]],
+    [alone, [...added, ...moved.toSpliced(1, 0, 'node n1 SAVE'), ...crash]],
+    [cluster, ['cut n1 | n4', ...added, ...moved, 'kill n1']],
+    [cluster, ['cut n1 | n4', ...added, ...moved, 'freeze n1']],
+  ];
+  for (const [config, lines] of runs) {
+    const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
+    expect(wrong, transcript).toEqual([]);
+  }
+});

@@ -81,11 +81,30 @@ function atRest(simulation: Simulation, repairs: readonly Action[]) {
   return { fork, notes };
 }
 
-/** By key: the elements that were pushed and acknowledged. No two are alike. */
+/** By key: the elements that were added and acknowledged. No two are alike. */
 type Lists = Map<string, string[]>;
 
 /** The old and the new name of a list. Each name is given once, and nothing is pushed to a list under its old name. */
 type Renaming = readonly [string, string];
+
+/** A moved element is expected under its new key. The count is exact only if the moves leave the old key empty. */
+function expectElements(lists: Lists, [name, key = '', ...rest]: readonly string[]): void {
+  const add = (to: string, element: string) => lists.set(to, [...(lists.get(to) ?? []), element]);
+  if (name === 'RPUSH' || name === 'SADD') add(key, rest[0] ?? '');
+  const elements = lists.get(key) ?? [];
+  const [target = '', which = ''] = rest;
+  const moved = {
+    LMOVE: elements.at(which === 'LEFT' ? 0 : -1),
+    RPOPLPUSH: elements.at(-1),
+    SMOVE: which,
+  }[name ?? ''];
+  if (moved === undefined) return;
+  lists.set(
+    key,
+    elements.filter((element) => element !== moved),
+  );
+  add(target, moved);
+}
 
 /** Each element that is missing is one write that is lost or at risk, and so is each renaming that has not lasted. */
 function wrongElements(
@@ -97,8 +116,10 @@ function wrongElements(
   const { writesLost, writesAtRisk } = fork.survey().totals;
   const found = new Map<string, string>();
   for (const key of new Set([...lists.keys(), ...renamings.flat()])) {
-    const reply = ask(fork, notes, ['LRANGE', key, '0', '-1']);
-    if (reply?.type !== 'array') return [];
+    const asList = ask(fork, notes, ['LRANGE', key, '0', '-1']);
+    const isSet = asList?.type === 'error' && asList.text.startsWith('WRONGTYPE');
+    const reply = isSet ? ask(fork, notes, ['SMEMBERS', key]) : asList;
+    if (reply?.type !== 'array' && reply?.type !== 'set') return [];
     if (reply.items?.length) found.set(key, JSON.stringify(reply));
   }
   const namesFrom = (key: string): string[] => [
@@ -152,7 +173,7 @@ export function wrongValues(
     expectAfter(keys, action.argv, notes, simulation);
     const [name, key = '', element = ''] = action.argv;
     if (!notes.some(({ type }) => type === 'writeAcknowledged')) continue;
-    if (name === 'RPUSH') lists.set(key, [...(lists.get(key) ?? []), element]);
+    expectElements(lists, action.argv);
     if (name === 'RENAME') renamings.push([key, element]);
   }
   const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
