@@ -60,6 +60,7 @@ describe('the situation', () => {
   const outlook = (state: Outlook['state'], due: number | null = null): Outlook => ({
     silence: 'dead',
     willSuspect: true,
+    mayStall: false,
     willFail: state !== 'noQuorum',
     master: 'n1',
     state,

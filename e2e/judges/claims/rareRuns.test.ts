@@ -16,6 +16,7 @@ test.each([
   ['a stale replica beside two that copy each other', 1892],
   ['a replica with the last copy while clients use a new, empty server', 5012],
   ['a replica that has not noticed that its master is back empty', 5053],
+  ['a failover that needs the vote of an overloaded master', 6037],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });
@@ -24,6 +25,8 @@ test.each([
   ['a cut-off master that has not heard of another master', 35],
   ['slots of an id that was lost with its disk', 309],
   ['a replica that has missed the move of a slot', 1311],
+  ['a replica that counts fewer masters than the others', 10_241],
+  ['a replaced master that wins its slots back', 10_397],
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // Whether the nodes will suspect a master and agree that it has failed, if nothing changes. Source: SPEC F1 to F4.
 // Boundary: reads only; outlook.ts says what follows.
 import type { SeenNode } from '../checkers/world';
-import { myMaster } from '../cluster/cluster';
+import { myMaster, quorum } from '../cluster/cluster';
 import { FAILING, NOADDR, hasFlag, knows } from '../cluster/table';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -20,6 +20,8 @@ export interface Cluster {
   readonly need: number;
   /** The number of masters that a node can talk to. */
   reachOf(node: SeenNode): number;
+  /** Also those behind a slow link, and those that gossip may introduce. */
+  mayHear(node: SeenNode): readonly SeenNode[];
 }
 
 export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
@@ -27,6 +29,8 @@ export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'wi
   readonly misses: (node: SeenNode) => boolean;
   /** How many masters miss it. */
   readonly accusers: number;
+  /** Some node may collect enough reports after all: by the majority in its own table, or over slow links. */
+  mayFail(): boolean;
 }
 
 /** E3. The longest time from FAIL to the first request for votes, with two crons, µs. */
@@ -62,8 +66,15 @@ export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean):
   };
   const accusers = masters.filter(misses);
   const step = Math.ceil(running.length / SAMPLE);
+  const isAsked = (node: SeenNode, i: number): boolean => i % step === 0 || myMaster(node.cluster) === id;
+  const mayMiss = (node: SeenNode): boolean => node !== owner && (isSilent || bus(node, owner) !== null);
+  const mayAgree = (node: SeenNode, i: number): boolean =>
+    isAsked(node, i) &&
+    mayMiss(node) &&
+    cluster.mayHear(node).length >= quorum(node.cluster) &&
+    cluster.mayHear(node).filter(mayMiss).length >= quorum(node.cluster);
   const agrees = (node: SeenNode, i: number): boolean =>
-    (i % step === 0 || myMaster(node.cluster) === id) &&
+    isAsked(node, i) &&
     misses(node) &&
     cluster.reachOf(node) >= need &&
     accusers.filter((other) => bus(node, other) === null).length >= need &&
@@ -77,5 +88,6 @@ export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean):
     willFail: accusers.length >= need && running.some(agrees),
     misses,
     accusers: accusers.length,
+    mayFail: () => running.some(mayAgree),
   };
 }

@@ -7,12 +7,15 @@ import { countVoters } from '../cluster/state';
 import { isVoter } from '../cluster/table';
 import type { RunState } from '../kernel/state';
 import { busOf } from './bus';
+import type { Barrier } from './bus';
 import { candidacyOf } from './candidacy';
 import type { Failure, Verdict } from './candidacy';
 import { detectionOf } from './detection';
 import type { Cluster } from './detection';
 import type { Claims } from './ring';
 import type { Outlook, ServerView } from './view';
+
+const passable: ReadonlySet<Barrier | null> = new Set([null, 'slowLink', 'unknown'] as const);
 
 export function outlook(
   run: RunState,
@@ -41,7 +44,14 @@ export function outlook(
     reach.set(node, count);
     return count;
   }
-  const cluster: Cluster = { run, bus, running, masters, voters, need, reachOf };
+  const heard = new Map<SeenNode, readonly SeenNode[]>();
+  function mayHear(node: SeenNode): readonly SeenNode[] {
+    const found = heard.get(node) ?? masters.filter((master) => passable.has(bus(node, master)));
+    heard.set(node, found);
+    return found;
+  }
+  const cluster: Cluster = { run, bus, running, masters, voters, need, reachOf, mayHear };
+  const late = nodes.filter((_, i) => answersLate(views[i]));
   const each = nodes.flatMap((owner, i): Outlook[] => {
     const view = views[i];
     if (!view || view.slots.length === 0) return [];
@@ -56,22 +66,49 @@ export function outlook(
     const verdict = verdictOf(failure, views);
     const { silence, willSuspect, willFail } = failure;
     const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };
-    return verdict ? [{ ...usual, silence, willSuspect, willFail, ...verdict }] : [];
+    if (!verdict) return [];
+    const mayStall = needsOneOf(late, failure, verdict);
+    return [{ ...usual, silence, willSuspect, willFail, mayStall, ...verdict }];
   });
   return withNewVoters(each, cluster);
 }
 
-/** A replica that wins can vote for the next one. */
+/** With slower commands, a hundred requests a second are enough for a queue that only grows, µs. */
+const SLOW_COMMAND = 10_000;
+const delaying: ReadonlySet<ServerView['condition']> = new Set([
+  'busy',
+  'overloaded',
+  'diskStalled',
+] as const);
+
+/** The packets of the bus wait for the same thread as the commands. */
+const answersLate = (view: ServerView | undefined): boolean =>
+  view?.process === 'up' && (delaying.has(view.condition) || view.commandTime >= SLOW_COMMAND);
+
+/** One of them may stand for election, or there is no majority without them. */
+function needsOneOf(late: readonly SeenNode[], failure: Failure, { replica }: Verdict): boolean {
+  const { running, voters, owner, bus, need } = failure;
+  if (late.every((node) => node === owner)) return false;
+  if (late.some((node) => node.name === replica || myMaster(node.cluster) === owner.cluster.id)) return true;
+  const candidate = running.find(({ name }) => name === replica);
+  const asked = voters.filter((voter) => voter !== owner && (!candidate || bus(candidate, voter) === null));
+  const prompt = asked.filter((voter) => !late.includes(voter));
+  return prompt.length < Math.min(need, asked.length);
+}
+
+/** A replica that wins can report the next master, and vote for its replica. */
 function withNewVoters(all: Outlook[], { running, bus }: Cluster): Outlook[] {
   const isShort = ({ state }: Outlook): boolean => state === 'replicaCutOff' || state === 'noQuorum';
-  if (!all.some(isShort)) return all;
+  if (!all.some((one) => isShort(one) || one.state === 'minority')) return all;
   const byName = new Map(running.map((node) => [node.name, node]));
   const winners = all.filter(mayWin).flatMap(({ replica }) => byName.get(replica ?? '') ?? []);
   return all.map((one) => {
     const replica = isShort(one) ? byName.get(one.replica ?? '') : undefined;
     const isEnough =
       replica && one.have + winners.filter((winner) => bus(replica, winner) === null).length >= one.need;
-    return isEnough ? { ...one, state: 'uncertain' } : one;
+    const master = one.state === 'minority' ? byName.get(one.master) : undefined;
+    const getsAccuser = master && winners.some((winner) => bus(winner, master) !== null);
+    return isEnough || getsAccuser ? { ...one, state: 'uncertain' } : one;
   });
 }
 
@@ -133,6 +170,7 @@ function whileRunning(failure: Failure): Verdict | null {
   if (accusers === 0) return null;
   const have = voters.filter((voter) => bus(owner, voter) === null).length;
   if (have >= need) return null;
+  if (failure.mayFail()) return { state: 'uncertain' };
   if (silence === 'newAddress') return { state: 'newAddresses', have };
   // S8. It counts by its own table.
   const mayReach = (other: SeenNode): boolean =>

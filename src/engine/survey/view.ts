@@ -232,6 +232,8 @@ export interface Outlook {
   /** Some node misses it; enough masters miss it, and can tell one node, for a FAIL. Either may have happened already. */
   readonly willSuspect: boolean;
   readonly willFail: boolean;
+  /** The failover depends on a node that is busy or slow, so an answer or a vote may come too late. */
+  readonly mayStall: boolean;
   readonly replica: string | null;
   /** The earliest time (µs) of the next step, if the rules fix one. */
   readonly due: number | null;

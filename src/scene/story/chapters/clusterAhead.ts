@@ -64,8 +64,12 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
   return replicas.size > 1 && cuts.some(({ from, to }) => parts(from, to) || parts(to, from));
 }
 
+/** redis-cli is at work. The end of a move raises the target's epoch, perhaps above that of its successor. */
+const mayRaiseEpochs = ({ notes }: Now): boolean =>
+  notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
+
 function stepsOf(
-  { state, master, willSuspect, willFail }: Outlook,
+  { state, master, willSuspect, willFail, mayStall }: Outlook,
   chapters: readonly Chapter[],
   now: Now,
 ): Coming {
@@ -75,21 +79,23 @@ function stepsOf(
   const knowAlike = serversOf(now.nodes).every(
     ({ slots, process, knows }) => slots.length === 0 || process !== 'up' || knows >= (view?.knows ?? 0),
   );
+  const agrees = willFail && !mayStall;
   // An election can be under way although too few masters still miss the old master.
-  const succeeds = willFail && knowAlike && hopeful.includes(state) && !maySplitVotes(master, now);
+  const succeeds = agrees && knowAlike && hopeful.includes(state) && !maySplitVotes(master, now);
   const isElectionTold =
     state === 'waitingVotes' ||
     chapters.some(
       ({ summary, notes }) =>
         summary.type === 'election' && summary.step === 'waits' && notes[0]?.context?.master === master,
     );
+  const mayWinBack = view?.process === 'up' && mayRaiseEpochs(now);
   const steps = stepsFor(
     master,
     willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',
-    willFail && isOpen && 'agree',
+    agrees && isOpen && 'agree',
     succeeds && (isOpen || state === 'retry' || !isElectionTold) && 'elect',
     succeeds && 'takeOver',
-    succeeds && willClientsFollow(now, master) && 'clientsFollow',
+    succeeds && !mayWinBack && willClientsFollow(now, master) && 'clientsFollow',
   );
   return { ...steps, isDelayed: state === 'retry' };
 }
@@ -105,11 +111,12 @@ function afterPromotion(chapters: readonly Chapter[], now: Now): Coming {
 export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const { outlook } = now;
   const [first] = [...hopeful.flatMap((state) => outlook.filter((each) => each.state === state)), ...outlook];
-  if (!first) return afterPromotion(chapters, now);
-  // A master that does not know that it was replaced still votes, so the votes cannot be counted.
+  // A master that does not know that it was replaced still votes, and a new epoch would give it its slots back.
   const isDisputed = serversOf(now.nodes).some(
     ({ process, claims, slots }) => process === 'up' && slots.length === 0 && claims?.length,
   );
+  if (isDisputed) return nothing;
+  if (!first) return afterPromotion(chapters, now);
   // A replica that is finishing a full copy is about to have young data.
   const copying = serversOf(now.nodes).filter(
     (node) => node.copying !== null || node.condition === 'loading',
@@ -117,7 +124,5 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const lasting = outlook.filter(
     ({ state, master }) => state !== 'dataTooOld' || !copying.some((node) => node.master === master),
   );
-  return isDisputed
-    ? nothing
-    : { ...stepsOf(first, chapters, now), never: lasting.flatMap(neverOf)[0] ?? null };
+  return { ...stepsOf(first, chapters, now), never: lasting.flatMap(neverOf)[0] ?? null };
 }
