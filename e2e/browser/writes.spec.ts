@@ -5,7 +5,11 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   await openPage(page, '?scenario=lagging-replica&seed=7&speed=10');
   await page.getByRole('button', { name: 'writes lost' }).click();
   const tool = page.getByRole('region', { name: 'Writes' });
-  await expect(tool.locator('[data-verdict="safe"]')).toContainText(/^All [\d,]+ acknowledged writes/);
+  await expect(tool.locator('[data-verdict="safe"]')).toContainText(/^None of the [\d,]+ acknowledged/);
+  const [total = 0, ...places] = await tool
+    .locator('[data-figure="writesAcknowledged"] dd, section:first-of-type > .writes-places dd')
+    .evaluateAll((figures) => figures.map(({ textContent }) => Number(textContent?.replaceAll(',', ''))));
+  expect(places.reduce((sum, writes) => sum + writes, 0)).toBe(total);
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(tool.locator('[data-verdict="lost"]')).toContainText(/\d+ acknowledged writes? (is|are) lost/);

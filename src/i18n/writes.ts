@@ -1,7 +1,7 @@
 // The shape of a language's texts for writes and what became of them.
 // Boundary: reading.ts explains why a write was lost.
 
-type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'elsewhere' | 'superseded';
+type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'otherMaster' | 'elsewhere' | 'superseded';
 
 export interface WritesTexts {
   /** One of these is shown, with the figure that matters. */
@@ -11,7 +11,13 @@ export interface WritesTexts {
   readonly atRisk: (writes: number) => string;
   readonly metrics: Readonly<Record<'requests' | 'acknowledged' | 'lost' | 'redirects', string>>;
   readonly places: string;
-  readonly place: Readonly<Record<Place | 'lost' | 'durable' | 'failed', string>>;
+  readonly place: Readonly<Record<Place | 'lost' | 'durable' | 'outdated' | 'failed', string>>;
+  /** The heading of the figures that are no places. */
+  readonly others: string;
+  /** So many of the oldest writes have no row any more. */
+  readonly forgotten: (writes: number) => string;
+  /** What has happened to the key of a write. */
+  readonly since: Readonly<Record<'overwritten' | 'gone' | 'superseded', string>>;
   readonly list: string;
   readonly shown: (shown: string, all: string) => string;
   readonly lostOnly: string;

@@ -6,8 +6,8 @@ import { packColumn, valueIn } from './column';
 import type { Column } from './column';
 import type { Write } from './write';
 
-/** What the writes of one client to one master have in common. */
-type Origin = Pick<Write, 'client' | 'by' | 'db' | 'replid'>;
+/** What one client's writes of one kind to one master have in common. */
+type Origin = Pick<Write, 'client' | 'by' | 'db' | 'replid' | 'leaves' | 'adds'>;
 
 export interface Block {
   readonly immutable: true;
@@ -28,12 +28,19 @@ export interface Block {
 
 export function packBlock(writes: readonly Write[]): Block {
   const origins: Origin[] = [];
-  const originOf = ({ by, client, db, replid }: Write): number => {
+  const originOf = ({ by, client, db, replid, leaves, adds }: Write): number => {
     const known = origins.findIndex(
       (origin) =>
-        origin.by === by && origin.client === client && origin.db === db && origin.replid === replid,
+        origin.by === by &&
+        origin.client === client &&
+        origin.db === db &&
+        origin.replid === replid &&
+        origin.leaves === leaves &&
+        origin.adds === adds,
     );
-    return known < 0 ? origins.push({ client, by, db, replid }) - 1 : known;
+    return known < 0
+      ? origins.push({ client, by, db, replid, ...(leaves && { leaves }), ...(adds && { adds }) }) - 1
+      : known;
   };
   const column = (read: (write: Write) => number | null): Column => packColumn(writes.map(read));
   return {
@@ -54,11 +61,11 @@ export function packBlock(writes: readonly Write[]): Block {
 /** Unpacks one write of the block. */
 export function unpackWrite(block: Block, i: number): Write {
   const number = (column: Column): number => valueIn(column, i) as number;
-  const { by, client, db, replid } = block.origins[number(block.originOf)] as Origin;
+  const { by, client, db, replid, leaves, adds } = block.origins[number(block.originOf)] as Origin;
   const key = block.keys[i] as string;
   const at = number(block.at);
   const waited = valueIn(block.waited, i);
-  return {
+  const write: Write = {
     immutable: true,
     number: block.first + i,
     at,
@@ -74,4 +81,6 @@ export function unpackWrite(block: Block, i: number): Write {
     offset: number(block.offset),
     unheard: number(block.unheard),
   };
+  if (leaves) return { ...write, leaves };
+  return adds ? { ...write, adds } : write;
 }

@@ -28,7 +28,7 @@ export interface LedgerRow {
   readonly key: string;
   readonly by: string;
   readonly offset: number | null;
-  /** Names of the servers that have it in memory, and of those where it would survive a power cut. */
+  /** Names of the servers that have applied it to the data in their memory, and of those where it would survive a power cut. */
   readonly on: readonly string[];
   readonly durableOn: readonly string[];
   readonly lost: Why | null;

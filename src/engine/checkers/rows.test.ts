@@ -50,7 +50,7 @@ describe('[W7] a row says where the write is', () => {
     tell(simulation, 'n1', 'GET', 'a');
     tell(simulation, 'n1', 'SET', 'a', '2', 'NX');
     expect(rows(simulation)).toMatchObject([{ client: 'n1', db: 3, key: 'a', on: ['n1'] }]);
-    expect(simulation.ledger()).toMatchObject({ sent: 2, acknowledged: 1, everywhere: 1 });
+    expect(simulation.ledger()).toMatchObject({ sent: 2, acknowledged: 1, everywhere: 0, masterOnly: 1 });
   });
 
   test.each([
@@ -135,9 +135,9 @@ describe('[W8] what is remembered of the rows', () => {
       'command-time': 0,
     });
     run(simulation, 2.2);
-    const { acknowledged, everywhere, firstRow } = simulation.ledger();
+    const { acknowledged, masterOnly, firstRow } = simulation.ledger();
     expect(acknowledged).toBeGreaterThan(MOST_ROWS + 500);
-    expect(everywhere).toBe(acknowledged);
+    expect(masterOnly).toBe(acknowledged);
     expect(firstRow).toBeGreaterThan(1);
     expect(acknowledged - firstRow).toBeLessThan(MOST_ROWS + 1000);
     expect(simulation.ledgerRows({ from: 1, count: 1 })).toMatchObject([{ number: firstRow }]);

@@ -7,8 +7,8 @@ import type { Block } from './block';
 import { allEarlier, findEarlier } from './earlier';
 import type { Earlier } from './earlier';
 import type { Histories } from './histories';
-import { includes } from './histories';
-import { contains } from './copies';
+import { areRelated, includes } from './histories';
+import { contains, memoryOf } from './copies';
 import { mastersIn, ownersIn, serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import type { LedgerRow, RowsWanted, Why } from './row';
@@ -32,6 +32,7 @@ export interface Places {
   masterOnly: number;
   elsewhere: number;
   superseded: number;
+  otherMaster: number;
   durable: number;
 }
 
@@ -40,6 +41,7 @@ export interface Kept {
   readonly rows: Rows;
   readonly histories: Histories;
   readonly last: ReadonlyMap<string, Write>;
+  readonly deletions: ReadonlyMap<string, Write>;
   readonly earlier: Earlier;
   readonly pending: readonly Write[];
 }
@@ -59,7 +61,15 @@ export const createRows = (): Rows => ({
   blocks: [],
   open: [],
   losses: new Map(),
-  folded: { everywhere: 0, someReplicas: 0, masterOnly: 0, elsewhere: 0, superseded: 0, durable: 0 },
+  folded: {
+    everywhere: 0,
+    someReplicas: 0,
+    masterOnly: 0,
+    elsewhere: 0,
+    superseded: 0,
+    otherMaster: 0,
+    durable: 0,
+  },
   foldedRows: 0,
 });
 
@@ -80,6 +90,8 @@ export function addRow(kept: Kept, world: Observed, write: Write): void {
 
 const writesOf = (block: Block): Write[] => block.keys.map((_, i) => unpackWrite(block, i));
 
+export const rememberedIn = ({ blocks, open }: Rows): Write[] => [...blocks.flatMap(writesOf), ...open];
+
 export function markLost(rows: Rows, { number }: Write, why: Why, at: number): void {
   rows.losses.set(number, { immutable: true, why, at });
   if (number <= rows.foldedRows) loseFolded(rows, 1);
@@ -94,6 +106,7 @@ export function loseFolded({ folded }: Rows, writes: number): void {
     left -= taken;
     alive += folded[place];
   }
+  folded.otherMaster = Math.min(folded.otherMaster, folded.elsewhere);
   folded.durable = Math.min(folded.durable, alive);
 }
 
@@ -109,36 +122,44 @@ function durableMark(server: ServerState): Extent | null {
 /** Finds out where a write is. */
 interface Lookup {
   /** W6. The place of a write in its history. For a watched write of a key that has moved, its place at the new owner. */
-  markOf(write: Write): Mark;
+  markOf(write: Write): Write;
   has(seen: SeenServer, mark: Mark): boolean;
   keeps(seen: SeenServer, mark: Mark): boolean;
   /** W5. False once its key has been overwritten or deleted for good. */
   isWatched(write: Write): boolean;
   readonly servers: readonly SeenServer[];
-  /** The owner of the write's slot, and its running replicas. */
+  /** The owner of the write's slot, and its running replicas, also those in a chain. Empty if the owner is no master. */
   groupOf(write: Write): readonly SeenServer[];
+  /** The servers outside its group that may have some of the same writes: an old master, or a replica that has left. */
+  relativesOf(owner: SeenServer): readonly SeenServer[];
 }
 
-function lookup({ histories, last, earlier, pending }: Kept, world: Observed, master?: SeenServer): Lookup {
+export function lookup(kept: Kept, world: Observed, master?: SeenServer): Lookup {
+  const { histories, last, deletions, earlier, pending } = kept;
   const servers = serversOf(world);
   const owners = ownersIn(world);
-  const masterOf = mastersIn(servers);
   const durable = new Map(servers.map((seen) => [seen.index, durableMark(seen.server)]));
-  const groups = new Map<number, readonly SeenServer[]>();
-  const groupAt = (owner: SeenServer): readonly SeenServer[] => {
-    const known = groups.get(owner.index);
-    if (known) return known;
-    const copies = servers.filter((seen) => seen.status !== 'dead' && masterOf(seen)?.index === owner.index);
-    const group = [owner, ...copies];
-    groups.set(owner.index, group);
-    return group;
-  };
+  const masterOf = mastersIn(servers);
+  const running = servers.filter(({ status }) => status !== 'dead');
+  const groupAt = onceEach((owner) => {
+    const group = new Map(owner.server.master === null ? [[owner.index, owner]] : []);
+    for (const above of group.keys())
+      for (const seen of running) if (masterOf(seen)?.index === above) group.set(seen.index, seen);
+    return [...group.values()];
+  });
+  const relativesOf = onceEach((owner) => {
+    const dataOf = ({ server }: SeenServer): Mark => memoryOf(server) ?? server;
+    const isOutside = (seen: SeenServer): boolean =>
+      groupAt(owner).every(({ index }) => index !== seen.index);
+    return running.filter((seen) => areRelated(histories, dataOf(seen), dataOf(owner)) && isOutside(seen));
+  });
   const renamed = (): Write[] => allEarlier(earlier).filter(({ movedBy }) => movedBy !== undefined);
   let waiting: ReadonlySet<number> | undefined;
   return {
     servers,
+    relativesOf,
     isWatched: (write) =>
-      last.get(placeOf(write))?.number === write.number ||
+      (last.get(placeOf(write)) ?? deletions.get(placeOf(write)))?.number === write.number ||
       findEarlier(earlier, write) !== undefined ||
       (waiting ??= new Set([...pending, ...renamed()].map(({ number }) => number))).has(write.number),
     markOf: (write) => {
@@ -157,17 +178,26 @@ function lookup({ histories, last, earlier, pending }: Kept, world: Observed, ma
   };
 }
 
+function onceEach<T>(find: (seen: SeenServer) => T): (seen: SeenServer) => T {
+  const known: T[] = [];
+  return (seen) => (known[seen.index] ??= find(seen));
+}
+
 function countPlaces(rows: Rows, writes: readonly Write[], look: Lookup, places: Places): void {
   for (const write of writes) {
     if (rows.losses.has(write.number)) continue;
     const mark = look.markOf(write);
     const [owner, ...copies] = look.groupOf(write);
     if (look.servers.some((seen) => look.keeps(seen, mark))) places.durable += 1;
-    if (owner === undefined || !look.has(owner, mark))
-      places[look.isWatched(write) ? 'elsewhere' : 'superseded'] += 1;
-    else if (copies.every((copy) => look.has(copy, mark))) places.everywhere += 1;
-    else if (copies.some((copy) => look.has(copy, mark))) places.someReplicas += 1;
-    else places.masterOnly += 1;
+    const has = (seen: SeenServer): boolean => look.has(seen, mark);
+    if (owner !== undefined && has(owner)) {
+      if (copies.length > 0 && copies.every(has)) places.everywhere += 1;
+      else if (copies.some(has) || look.relativesOf(owner).some(has)) places.someReplicas += 1;
+      else places.masterOnly += 1;
+    } else if (look.isWatched(write)) {
+      places.elsewhere += 1;
+      if (look.servers.some((seen) => seen.server.master === null && has(seen))) places.otherMaster += 1;
+    } else places.superseded += 1;
   }
 }
 

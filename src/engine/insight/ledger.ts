@@ -1,6 +1,13 @@
 // What has become of the writes: totals, and the last rows. Source: SPEC W7, W10. Boundary: reads.
 import { inOrder } from '../checkers/failures';
-import { ledgerFailures, ledgerRows, ledgerTotals } from '../survey/observers';
+import type { Since } from '../checkers/since';
+import {
+  ledgerFailures,
+  ledgerRows,
+  ledgerTotals,
+  outdatedWrites,
+  totals as runTotals,
+} from '../survey/observers';
 import type { LedgerRow, LedgerTotals } from '../survey/view';
 import type { Looked } from './looked';
 
@@ -15,7 +22,10 @@ export interface LedgerPage {
   readonly kind: 'ledger';
   readonly at: number;
   readonly totals: LedgerTotals;
-  readonly rows: readonly LedgerRow[];
+  readonly atRisk: number;
+  /** How many of the remembered writes have a `since`. */
+  readonly outdated: number;
+  readonly rows: readonly (LedgerRow & { readonly since: Since | null })[];
 }
 
 export function readLedger({ count, lostOnly }: LedgerQuestion, { run }: Looked): LedgerPage {
@@ -26,5 +36,13 @@ export function readLedger({ count, lostOnly }: LedgerQuestion, { run }: Looked)
   const asked = lostOnly
     ? rows.filter(({ lost }) => lost !== null).slice(-count)
     : inOrder(rows, ledgerFailures(run)).slice(-count);
-  return { kind: 'ledger', at: run.now, totals, rows: asked };
+  const outdated = outdatedWrites(run);
+  return {
+    kind: 'ledger',
+    at: run.now,
+    totals,
+    atRisk: runTotals(run).writesAtRisk,
+    outdated: outdated.size,
+    rows: asked.map((row) => ({ ...row, since: outdated.get(row.number ?? 0) ?? null })),
+  };
 }

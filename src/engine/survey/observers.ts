@@ -32,6 +32,8 @@ import type { Blocker, Cut, LedgerTotals, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { writesAtRisk } from '../checkers/risk';
 import { placesOf, rowsFrom } from '../checkers/rows';
+import { outdatedIn } from '../checkers/since';
+import type { Since } from '../checkers/since';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
 
 interface Observed {
@@ -256,6 +258,10 @@ export function ledgerTotals(run: RunState): LedgerTotals {
 /** W7. Rows in the order of acknowledgement, with their present state. */
 export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRow[] =>
   rowsFrom(stateOf(run).checkers.ledger, run, wanted);
+
+/** W7. By number: the writes whose key has been overwritten or has gone since. */
+export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
+  outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
 
 /** W10. The remembered writes that were sent and never acknowledged. */
 export const ledgerFailures = (run: RunState): readonly LedgerRow[] =>

@@ -264,12 +264,14 @@ export interface LedgerTotals {
   readonly failed: number;
   readonly lost: number;
   readonly lostBy: Readonly<Record<LossReason, number>>;
-  /** On the owner of the key and on all its running replicas; on the owner and some of them; on the owner alone. */
+  /** Applied by the key's owner and all its running replicas, at least one; by the owner and some other servers; by the owner alone. */
   readonly everywhere: number;
   readonly someReplicas: number;
   readonly masterOnly: number;
   /** Not on a running owner, but on another server, on a disk or in flight. */
   readonly elsewhere: number;
+  /** The part of `elsewhere` that another running master has. */
+  readonly otherMaster: number;
   /** Not on a running owner, and overwritten or deleted since. */
   readonly superseded: number;
   /** On some disk, so a power cut everywhere would not lose them. */

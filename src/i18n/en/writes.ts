@@ -12,8 +12,8 @@ export const writes: WritesTexts = {
   none: 'No write has been acknowledged yet.',
   safe: (n) =>
     n === 1
-      ? 'The one acknowledged write is still there.'
-      : `All ${number(n)} acknowledged writes are still there.`,
+      ? 'The one acknowledged write has not been lost.'
+      : `None of the ${number(n)} acknowledged writes has been lost.`,
   lost: (n) => `${count(n, 'acknowledged write is', 'acknowledged writes are')} lost.`,
   atRisk: (n) =>
     `${count(n, 'acknowledged write is', 'acknowledged writes are')} at risk: as things stand, the master will not have ${n === 1 ? 'it' : 'them'} in the end.`,
@@ -23,16 +23,26 @@ export const writes: WritesTexts = {
     lost: 'lost',
     redirects: 'redirects',
   },
-  places: 'Where they are',
+  places: 'Where they have been applied',
   place: {
-    everywhere: 'On the master and all its replicas',
-    someReplicas: 'On the master and some replicas',
+    everywhere: 'On the master and all its running replicas',
+    someReplicas: 'On the master and some other servers',
     masterOnly: 'On the master only',
+    otherMaster: 'On a master that is not in charge of the key',
     elsewhere: 'Not on a running master',
-    superseded: 'Overwritten or deleted since',
+    superseded: 'Not on the master, and no longer needed',
     lost: 'Lost',
-    durable: 'Of these, safe on a disk',
+    durable: 'Acknowledged and safe on a disk',
+    outdated: 'Overwritten, deleted or expired since',
     failed: 'Never acknowledged',
+  },
+  others: 'Other counts',
+  forgotten: (n) =>
+    `The oldest ${number(n)} writes are no longer listed. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
+  since: {
+    overwritten: 'Overwritten since',
+    gone: 'The key is gone: deleted, expired or renamed',
+    superseded: 'Overwritten, deleted or expired since',
   },
   list: 'One by one',
   shown: (shown, all) => `The last ${shown} of ${all}`,
@@ -41,7 +51,7 @@ export const writes: WritesTexts = {
   columns: {
     time: 'time',
     key: 'key',
-    on: 'in memory of',
+    on: 'applied by',
     client: 'client',
     by: 'answered by',
     sentAt: 'sent at',

@@ -10,7 +10,7 @@ const failures: ReadonlyMap<string, string> = new Map([
 
 export const writes: WritesTexts = {
   none: '아직 OK를 받은 쓰기가 없습니다.',
-  safe: (n) => `OK를 받은 쓰기 ${number(n)}개가 모두 남아 있습니다.`,
+  safe: (n) => `OK를 받은 쓰기 ${number(n)}개 중 유실된 것은 없습니다.`,
   lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
   atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
   metrics: {
@@ -19,16 +19,26 @@ export const writes: WritesTexts = {
     lost: 'OK 받고 유실',
     redirects: '리다이렉트',
   },
-  places: '저장된 위치',
+  places: '쓰기가 반영된 곳',
   place: {
-    everywhere: '마스터와 모든 레플리카',
-    someReplicas: '마스터와 일부 레플리카',
+    everywhere: '마스터와 실행 중인 모든 레플리카',
+    someReplicas: '마스터와 다른 서버 일부',
     masterOnly: '마스터에만',
+    otherMaster: '키를 담당하지 않는 마스터',
     elsewhere: '실행 중인 마스터에 없음',
-    superseded: '이후 덮어쓰거나 삭제함',
+    superseded: '마스터에 없지만 더는 필요 없음',
     lost: '유실',
-    durable: '이 중 디스크에서 복구 가능',
+    durable: 'OK를 받았고 디스크에서 복구 가능',
+    outdated: '이후 덮어쓰기·삭제·만료됨',
     failed: 'OK를 받지 못함',
+  },
+  others: '기타 집계',
+  forgotten: (n) =>
+    `가장 오래된 쓰기 ${number(n)}개는 목록에서 빠졌습니다. 마지막으로 확인한 위치로 집계하며, 덮어쓰기·삭제·만료 수에는 넣지 않습니다.`,
+  since: {
+    overwritten: '이후 덮어씀',
+    gone: '키 없음: 삭제, 만료 또는 이름 변경',
+    superseded: '이후 덮어쓰기·삭제·만료됨',
   },
   list: '쓰기 목록',
   shown: (shown, all) => `전체 ${all}개 중 최근 ${shown}개`,
@@ -37,7 +47,7 @@ export const writes: WritesTexts = {
   columns: {
     time: '시각',
     key: '키',
-    on: '메모리',
+    on: '반영한 노드',
     client: '클라이언트',
     by: '응답한 노드',
     sentAt: '보낸 시각',

@@ -1,8 +1,8 @@
-// The totals of all requests and writes. They change all the time and go past React.
+// The totals of all requests and writes. The writes are those of the tool's other figures; the rest is live and goes past React.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
-import type { Live, Latest, Totals } from '../../store';
+import type { LedgerPage, Live, Latest, Totals } from '../../store';
 import { memoryIn } from '../details/metrics';
 import { LiveText, LatestText } from '../../ui/live';
 import { useRunState } from '../../ui/runStores';
@@ -46,14 +46,27 @@ function Memory() {
   );
 }
 
-export function Metrics({ texts: { metrics } }: { readonly texts: WritesTexts }) {
+export function Metrics({
+  page,
+  texts: { metrics },
+}: {
+  readonly page: LedgerPage;
+  readonly texts: WritesTexts;
+}) {
+  const { number } = useWords();
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     <dl className="writes-figures">
-      <Metric of="writesAcknowledged">
-        <TermButton id="acknowledged">{metrics.acknowledged}</TermButton>
-      </Metric>
-      <Metric of="writesLost">{metrics.lost}</Metric>
+      <div data-figure="writesAcknowledged">
+        <dt>
+          <TermButton id="acknowledged">{metrics.acknowledged}</TermButton>
+        </dt>
+        <dd>{number(page.totals.acknowledged)}</dd>
+      </div>
+      <div data-figure="writesLost">
+        <dt>{metrics.lost}</dt>
+        <dd>{number(page.totals.lost)}</dd>
+      </div>
       <Metric of="requests">{metrics.requests}</Metric>
       {slotted ? (
         <Metric of="redirects">

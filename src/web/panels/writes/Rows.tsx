@@ -18,9 +18,9 @@ interface Props {
 export function Rows({ rows, texts }: Props) {
   const why = useWords().reading.ledger.why;
   const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
-  /** What became of a write that failed or was lost. */
-  const fate = ({ failed, lost }: Row): string | undefined =>
-    failed !== null ? texts.failed(failed) : lost === null ? undefined : why[lost];
+  /** What became of a write that failed, was lost, or whose value is no longer there. */
+  const fate = ({ failed, lost, since }: Row): string | null =>
+    failed !== null ? texts.failed(failed) : lost !== null ? why[lost] : since && texts.since[since];
   const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
     client: row.client,
     by: row.by || texts.nobody,

@@ -6,28 +6,21 @@ import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
-import { useRunLive, useRunStores } from '../../ui/runStores';
+import { useRunStores } from '../../ui/runStores';
 import { saveFile } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
 import { Metrics } from './Metrics';
 import { Rows } from './Rows';
+import { othersIn, placesIn, verdictOf } from './summary';
 
 const SHOWN = 100;
-const LOOK_EVERY_MS = 1000;
+const LOOK_EVERY_MS = 500;
 const ALL = 1_000_000;
 
-/** The rows before `durable` add up to the acknowledged writes. */
-const places = [
-  'everywhere',
-  'someReplicas',
-  'masterOnly',
-  'elsewhere',
-  'superseded',
-  'lost',
-  'durable',
-  'failed',
-] as const;
-const rare: ReadonlySet<string> = new Set(['someReplicas', 'elsewhere', 'superseded', 'lost']);
+interface Props {
+  readonly page: LedgerPage;
+  readonly texts: WritesTexts;
+}
 
 async function saveAll(stores: RunStores): Promise<void> {
   const page = await controls.look(stores, { kind: 'ledger', count: ALL, lostOnly: false });
@@ -35,45 +28,46 @@ async function saveAll(stores: RunStores): Promise<void> {
   if (page) saveFile(`hashslot-ledger-seed-${seed}.csv`, 'text/csv', ledgerCsv(page.rows));
 }
 
-/** The sentence with the most important fact. */
-function Verdict({ texts }: { readonly texts: WritesTexts }) {
-  const lost = useRunLive(({ totals }) => totals.writesLost);
-  const acknowledged = useRunLive(({ totals }) => totals.writesAcknowledged);
-  const atRisk = useRunLive(({ totals }) => totals.writesAtRisk);
-  const verdict = lost > 0 ? 'lost' : atRisk > 0 ? 'atRisk' : acknowledged > 0 ? 'safe' : 'none';
-  const said = { lost, atRisk, safe: acknowledged, none: 0 }[verdict];
+function Verdict({ page, texts }: Props) {
+  const { verdict, writes } = verdictOf(page);
   return (
     <p className="writes-verdict" data-verdict={verdict}>
-      {verdict === 'none' ? texts.none : texts[verdict](said)}
+      {verdict === 'none' ? texts.none : texts[verdict](writes)}
     </p>
   );
 }
 
-function Places({ totals, texts }: { readonly totals: LedgerPage['totals']; readonly texts: WritesTexts }) {
-  const { number } = useWords();
+interface CountsProps {
+  readonly title: string;
+  readonly counts: readonly (readonly [keyof WritesTexts['place'], number])[];
+}
+
+function Counts({ title, counts }: CountsProps) {
+  const { number, writes } = useWords();
   return (
     <section>
-      <h3>{texts.places}</h3>
+      <h3>{title}</h3>
       <dl className="writes-places">
-        {places
-          .filter((place) => totals[place] > 0 || !rare.has(place))
-          .map((place) => (
-            <div key={place} data-place={place}>
-              <dt>{texts.place[place]}</dt>
-              <dd>{number(totals[place])}</dd>
-            </div>
-          ))}
+        {counts.map(([place, count]) => (
+          <div key={place} data-place={place}>
+            <dt>{writes.place[place]}</dt>
+            <dd>{number(count)}</dd>
+          </div>
+        ))}
       </dl>
     </section>
   );
 }
 
-function List({ texts }: { readonly texts: WritesTexts }) {
+function List({ page, texts }: Props) {
   const { number } = useWords();
   const [lostOnly, setLostOnly] = useState(false);
-  const page = useLook({ kind: 'ledger', count: SHOWN, lostOnly }, LOOK_EVERY_MS);
-  if (!page) return null;
-  const { totals, rows } = page;
+  const lost = useLook(
+    lostOnly ? ({ kind: 'ledger', count: SHOWN, lostOnly } as const) : null,
+    LOOK_EVERY_MS,
+  );
+  const { totals } = lost ?? page;
+  const rows = lost?.rows ?? page.rows.filter((row) => !lostOnly || row.lost !== null);
   const all = lostOnly ? totals.lost : totals.acknowledged + totals.failed;
   return (
     <>
@@ -92,14 +86,19 @@ function List({ texts }: { readonly texts: WritesTexts }) {
 export function WritesTool() {
   const texts = useWords().writes;
   const stores = useRunStores();
-  const page = useLook({ kind: 'ledger', count: 0, lostOnly: false }, LOOK_EVERY_MS);
+  // One answer for all figures of writes, so that they are of one instant.
+  const page = useLook({ kind: 'ledger', count: SHOWN, lostOnly: false }, LOOK_EVERY_MS);
+  if (!page) return null;
+  const forgotten = page.totals.firstRow - 1;
   return (
     <div className="column">
-      <Verdict texts={texts} />
-      <Metrics texts={texts} />
-      {page && <Places totals={page.totals} texts={texts} />}
+      <Verdict page={page} texts={texts} />
+      <Metrics page={page} texts={texts} />
+      <Counts title={texts.places} counts={placesIn(page)} />
+      <Counts title={texts.others} counts={othersIn(page)} />
+      {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
       <Fold id="writes list" name={texts.list}>
-        {() => <List texts={texts} />}
+        {() => <List page={page} texts={texts} />}
       </Fold>
       <button type="button" onClick={() => void saveAll(stores)}>
         {texts.save}

@@ -1,0 +1,69 @@
+// What has happened to the key of an acknowledged write since. Source: SPEC W7.
+// Boundary: computed on request from the servers' keys and the ledger; nothing is recorded for it.
+import { isLocalMark } from '../server/replication/localWrites';
+import { watchedIn } from './ledger';
+import type { Ledger } from './ledger';
+import { lookup, rememberedIn } from './rows';
+import { hasKey, unixMsIn } from './undone';
+import type { Observed, SeenServer } from './world';
+import { isDeletion, placeOf } from './write';
+import type { Write } from './write';
+
+/** `gone`: the key no longer exists. `superseded`: one of the two, but no running server can show which. */
+export type Since = 'overwritten' | 'gone' | 'superseded';
+
+/** W7. By number: the remembered writes that are not lost, but whose value is no longer under their key. */
+export function outdatedIn(ledger: Ledger, world: Observed, master?: SeenServer): ReadonlyMap<number, Since> {
+  const look = lookup(ledger, world, master);
+  const nowMs = unixMsIn(world);
+  const writes = rememberedIn(ledger.rows).filter(({ number }) => !ledger.rows.losses.has(number));
+  const replacing = replacingIn([...writes.map((write) => look.markOf(write)), ...watchedIn(ledger)]);
+  const readable = look.servers.filter(({ server }) => server.persistence.loading === null);
+  const mastersFirst = readable.toSorted((a, b) => Number(!!a.server.master) - Number(!!b.server.master));
+  const replaced = new Map<string, number>();
+
+  /** The number of the last write that has replaced the key on that server, or 0. */
+  function replacedAt(seen: SeenServer, place: string): number {
+    const name = `${seen.index} ${place}`;
+    const number =
+      replaced.get(name) ?? replacing.get(place)?.find((write) => look.has(seen, write))?.number ?? 0;
+    replaced.set(name, number);
+    return number;
+  }
+
+  function sinceOf(write: Write): Since | null {
+    const mark = look.markOf(write);
+    const owner = look.groupOf(write)[0];
+    const has = (seen: SeenServer): boolean => look.has(seen, mark);
+    const holder = owner && readable.some(({ index }) => index === owner.index) && has(owner) ? owner : null;
+    // Only a watched write follows its key to another shard, so another server says nothing about the others.
+    if (!holder && !look.isWatched(write)) return 'superseded';
+    const witness = holder ?? mastersFirst.find(has);
+    if (!witness) return null;
+    const isReplaced = (): boolean => replacedAt(witness, placeOf(write)) > write.number;
+    if (hasKey(witness.server.dataset, write, nowMs)) return isReplaced() ? 'overwritten' : null;
+    const latest = ledger.last.get(placeOf(write));
+    const hasMoved = witness.cluster && latest && !isLocalMark(latest) && !look.has(witness, latest);
+    if (hasMoved || ledger.handed.has(placeOf(write))) return isReplaced() ? 'superseded' : null;
+    return 'gone';
+  }
+
+  const outdated = new Map<number, Since>();
+  for (const write of writes) {
+    const isKeyless = write.leaves === 'gone' && write.key === '';
+    const since = isDeletion(write) || isKeyless ? null : sinceOf(write);
+    if (since) outdated.set(write.number, since);
+  }
+  return outdated;
+}
+
+/** By key, the latest first: the writes that have replaced or deleted its whole value. */
+function replacingIn(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+  const places = new Map<string, Write[]>();
+  for (const write of writes.filter(({ adds }) => !adds).sort((a, b) => b.number - a.number)) {
+    const known = places.get(placeOf(write));
+    if (known) known.push(write);
+    else places.set(placeOf(write), [write]);
+  }
+  return places;
+}
