@@ -61,6 +61,7 @@ describe('the situation', () => {
     silence: 'dead',
     willSuspect: true,
     mayStall: false,
+    mayRunOut: false,
     willFail: state !== 'noQuorum',
     master: 'n1',
     state,

@@ -125,3 +125,22 @@ function progress(failure: Failure, replica: SeenNode): Verdict {
     ? { state: 'retry', have, due: retryAt }
     : { state: 'waitingElection', due };
 }
+
+/** E2, E6. A rival can take the votes, and so can an earlier election. */
+export function mayRunOut(failure: Failure, { replica: name }: Verdict): boolean {
+  const { run, running, voters, owner, view } = failure;
+  const replica = running.find((node) => node.name === name);
+  if (!replica) return false;
+  const { id } = owner.cluster;
+  const startsAt = toInstant(replica.cluster.election.startsAt);
+  const hasAsked = isAsking(failure, replica);
+  const asksAt = hasAsked ? startsAt : run.now + (view.failed ? 0 : 2 * nodeTimeoutUs(replica));
+  const retryAt = asksAt + deadlines(replica.node).retry * 1000 + 2 * ELECTION_DELAY;
+  if (dataAge(replica.node, { now: retryAt as Instant }) <= oldestData(replica.node)) return false;
+  if (running.some((node) => node !== replica && myMaster(node.cluster) === id)) return true;
+  if (hasAsked) return run.now - startsAt >= ELECTION_DELAY / 2;
+  return voters.some((voter) => {
+    const votedAt = voter.cluster.votedAt.get(id);
+    return votedAt !== undefined && toInstant(votedAt) + 2 * nodeTimeoutUs(voter) > asksAt;
+  });
+}

@@ -77,7 +77,7 @@ export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean):
     isAsked(node, i) &&
     misses(node) &&
     cluster.reachOf(node) >= need &&
-    accusers.filter((other) => bus(node, other) === null).length >= need &&
+    accusers.filter((other) => bus(node, other) === null).length >= Math.max(need, quorum(node.cluster)) &&
     // F4. A node counts only when a report arrives, so its own suspicion is never enough.
     accusers.some((other) => other !== node && bus(node, other) === null);
   const barrier = accusers[0] ? bus(accusers[0], owner) : null;

@@ -8,7 +8,7 @@ import { isVoter } from '../cluster/table';
 import type { RunState } from '../kernel/state';
 import { busOf } from './bus';
 import type { Barrier } from './bus';
-import { candidacyOf } from './candidacy';
+import { candidacyOf, mayRunOut } from './candidacy';
 import type { Failure, Verdict } from './candidacy';
 import { detectionOf } from './detection';
 import type { Cluster } from './detection';
@@ -67,8 +67,8 @@ export function outlook(
     const { silence, willSuspect, willFail } = failure;
     const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };
     if (!verdict) return [];
-    const mayStall = needsOneOf(late, failure, verdict);
-    return [{ ...usual, silence, willSuspect, willFail, mayStall, ...verdict }];
+    const risks = { mayStall: needsOneOf(late, failure, verdict), mayRunOut: mayRunOut(failure, verdict) };
+    return [{ ...usual, silence, willSuspect, willFail, ...risks, ...verdict }];
   });
   return withNewVoters(each, cluster);
 }

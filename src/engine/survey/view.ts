@@ -234,6 +234,8 @@ export interface Outlook {
   readonly willFail: boolean;
   /** The failover depends on a node that is busy or slow, so an answer or a vote may come too late. */
   readonly mayStall: boolean;
+  /** The election may be lost, and the replica's data will be too old for another. */
+  readonly mayRunOut: boolean;
   readonly replica: string | null;
   /** The earliest time (µs) of the next step, if the rules fix one. */
   readonly due: number | null;

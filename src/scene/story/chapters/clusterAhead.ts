@@ -69,7 +69,7 @@ const mayRaiseEpochs = ({ notes }: Now): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
 
 function stepsOf(
-  { state, master, willSuspect, willFail, mayStall }: Outlook,
+  { state, master, willSuspect, willFail, mayStall, mayRunOut }: Outlook,
   chapters: readonly Chapter[],
   now: Now,
 ): Coming {
@@ -81,7 +81,8 @@ function stepsOf(
   );
   const agrees = willFail && !mayStall;
   // An election can be under way although too few masters still miss the old master.
-  const succeeds = agrees && knowAlike && hopeful.includes(state) && !maySplitVotes(master, now);
+  const succeeds =
+    agrees && knowAlike && hopeful.includes(state) && !mayRunOut && !maySplitVotes(master, now);
   const isElectionTold =
     state === 'waitingVotes' ||
     chapters.some(
