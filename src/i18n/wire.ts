@@ -51,14 +51,35 @@ const reportText = (bytes: string): string => shorten(readable(bytes).trim().rep
 const itemsText = (items: readonly Reply[], kind: string): string =>
   items.length === 0 ? `(empty ${kind})` : shorten(items.map(replyText).join(' '));
 
+/** The process that runs redis-cli --cluster. */
+const OPERATOR = 'op';
+
 /** A command of redis-cli --cluster without addresses and options; null for a command that a server gets. */
-export const toolText = (process: string, argv: readonly string[]): string | null =>
-  process.startsWith('op')
-    ? argv
-        .slice(0, argv[0] === 'redis-cli' ? 3 : 4)
-        .map(readable)
-        .join(' ')
-    : null;
+export function toolText(process: string, argv: readonly string[]): string | null {
+  if (process !== OPERATOR) return null;
+  const isNamed = argv[0] === 'redis-cli' && /^[a-z]/i.test(argv[2] ?? '');
+  return commandText(isNamed ? argv.slice(0, 3) : argv);
+}
+
+interface SlotMove {
+  /** `947` or `100–690` */
+  readonly slots: string;
+  readonly isOne: boolean;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Named slots are moved by hand (SPEC O10), so there is no command of redis-cli to quote. Null for any other command. */
+export function slotMove(process: string, argv: readonly string[]): SlotMove | null {
+  if (process !== OPERATOR || argv[0] !== 'move-slots') return null;
+  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(argv[2] ?? '') ?? [];
+  const [from, to] = ['--cluster-from', '--cluster-to'].map((option) =>
+    argv.find((_, at) => argv[at - 1] === option),
+  );
+  if (!first || !from || !to) return null;
+  const isOne = first === last;
+  return { slots: isOne ? first : `${first}–${last}`, isOne, from: readable(from), to: readable(to) };
+}
 
 export const commandText = (argv: readonly string[]): string => shorten(argv.map(readable).join(' '));
 

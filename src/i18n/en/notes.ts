@@ -2,7 +2,7 @@
 
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { commandText, readable, replyText, toolText } from '../wire';
+import { commandText, readable, replyText, slotMove, toolText } from '../wire';
 import { say, term } from '../text';
 import { count, length, list, namedSlots, number } from './format';
 import { operations } from './operations';
@@ -87,6 +87,9 @@ export const notes: NoteTexts = {
     return say`set the workload to ${changed.filter((part) => part !== '').join(', ')}`;
   },
   command: ({ argv, process }) => {
+    const move = slotMove(process, argv);
+    if (move)
+      return say`asked to move ${move.isOne ? 'slot' : 'slots'} ${move.slots} from ${move.from} to ${move.to}`;
     const tool = toolText(process, argv);
     return tool === null ? say`sent ${commandText(argv)} to ${process}` : say`ran ${tool}`;
   },

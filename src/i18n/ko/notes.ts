@@ -1,7 +1,7 @@
 // Every note in plain Korean: what is said of the process in which it happened.
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { commandText, readable, replyText, toolText } from '../wire';
+import { commandText, readable, replyText, slotMove, toolText } from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
 import { length, list, number } from './format';
@@ -87,6 +87,8 @@ export const notes: NoteTexts = {
     return say`부하를 바꿨습니다(${changed.filter((part) => part !== '').join(', ')})`;
   },
   command: ({ argv, process }) => {
+    const move = slotMove(process, argv);
+    if (move) return say`슬롯 ${move.slots} 이동을 요청했습니다(${move.from} → ${move.to})`;
     const tool = toolText(process, argv);
     return tool === null
       ? say`${process}에 명령을 보냈습니다: ${commandText(argv)}`

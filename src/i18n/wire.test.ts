@@ -1,0 +1,37 @@
+// What the story says of an operator's commands.
+import { expect, test } from 'vitest';
+import type { Note } from '../engine/record';
+import { english, loadCatalogue, noteText, plain } from '.';
+
+function said(line: string, process = 'op', words = english): string {
+  const note = { type: 'command', process, argv: line.split(' '), n: 1, at: 0, causes: [] };
+  return plain(noteText(words, note as unknown as Note));
+}
+
+test('named slots are told with both masters, since no program moves them', async () => {
+  const line = 'move-slots n1 947-947 --cluster-from n1 --cluster-to n2 --cluster-yes';
+  expect(said(line)).toContain('asked to move slot 947 from n1 to n2');
+  expect(said(line.replace('947-', '9-'))).toContain('slots 9–947 from n1 to n2');
+  expect(said(line, 'op', await loadCatalogue('ko'))).toContain('슬롯 947 이동을 요청했습니다(n1 → n2)');
+});
+
+test('a command ends with its subcommand, and never with half an option', () => {
+  for (const name of [
+    'create',
+    'check',
+    'info',
+    'fix',
+    'reshard',
+    'rebalance',
+    'add-node',
+    'del-node',
+    'call',
+  ])
+    expect(said(`redis-cli --cluster ${name} 127.0.0.1:7000`)).toMatch(new RegExp(`--cluster ${name}$`));
+  expect(said('redis-cli --cluster --cluster-yes fix n1')).toContain('--cluster-yes fix n1');
+  expect(said('move-slots n1 5 --cluster-from n1')).toContain('--cluster-from n1');
+});
+
+test('a server whose name begins like the operator’s is sent its commands', () => {
+  expect(said('SET a b EX 10', 'ops-1')).toContain('sent SET a b EX 10 to ops-1');
+});
