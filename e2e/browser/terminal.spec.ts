@@ -105,6 +105,8 @@ test('a second window has tabs, a client follows by itself, and all of it can be
   await page.getByLabel('Connect to').selectOption('c1');
   await type(page, 'SET user:1 Ada');
   await expect(page.getByRole('log', { name: 'Output of c1' })).toContainText('OK');
+  await type(page, 'ECHO 민지');
+  await expect(output(page)).toContainText('c1> ECHO 민지');
   await expect(tabs(page)).toHaveText(['n1', 'c1']);
   expect(await seriousViolations(page)).toEqual([]);
   await button(page, 'Close c1').click();
@@ -135,4 +137,16 @@ test('a client answers while the run is paused @long', async ({ page }) => {
   await page.locator('.terminal-head select').selectOption('c1');
   await type(page, 'SET foo bar');
   await expect(output(page)).toContainText('OK');
+});
+
+test('a question that is wider than the window is read whole after its answer', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openTerminal(page, '?scenario=three-masters&seed=7&speed=1');
+  await type(page, 'redis-cli --cluster reshard 127.0.0.1:7000');
+  await expect(prompt(page)).toContainText('How many slots');
+  await type(page, '1');
+  await expect(prompt(page)).toContainText('receiving node');
+  await expect(page.locator('.terminal-head > span')).toHaveText('n1');
+  const hidden = await page.locator('.terminal-window').evaluate((box) => box.scrollWidth - box.clientWidth);
+  expect(hidden).toBe(0);
 });

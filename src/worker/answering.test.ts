@@ -25,7 +25,7 @@ test('the pace is one at which an answer is seen and soon there, and the usual o
   expect(answerPace(answering, 10)).toBe(10);
 });
 
-function connect() {
+function connect(from = 1_000_000) {
   const heard: FromWorker[] = [];
   const host = createHost({
     post: (message) => void heard.push(message),
@@ -34,7 +34,7 @@ function connect() {
   });
   const config = parseConfig({ 'cluster-node-timeout': 2000 }) as Config;
   const send = (message: ToWorker): void => host.receive(message);
-  send({ type: 'open', run: 1, config, seed: 7, timeline: [], from: 1_000_000 });
+  send({ type: 'open', run: 1, config, seed: 7, timeline: [], from });
   const tick = (elapsed = 16): Frame => {
     send({ type: 'tick', run: 1, elapsed });
     return (heard.findLast(({ type }) => type === 'frame') as { frame: Frame }).frame;
@@ -112,4 +112,19 @@ test('even while the director holds the picture, an answer comes within a second
   const { at } = tick();
   for (let wall = 0; wall < 1000; wall += 16) tick();
   expect(tick().at).toBeGreaterThan(at + 1000); // two round trips on a 200 µs wire
+});
+
+test.each(['t1', 'c1'])('in the slow opening of a run, the first line in %s is answered soon', (id) => {
+  const { send, tick, type, told } = connect(0);
+  tick();
+  if (id === 't1') for (const line of ['redis-cli -c -p 7000', 'SET foo bar']) type(line);
+  else
+    send({
+      type: 'act',
+      run: 1,
+      action: { type: 'command', id, argv: ['SET', 'foo', 'bar'] },
+      isTyped: true,
+    });
+  for (let wall = 0; wall < 1500; wall += 16) tick();
+  expect(told()).toContain(id === 't1' ? 'answered' : 'reply');
 });

@@ -3,7 +3,7 @@
 import { isClientName } from '../engine/names';
 import type { Note } from '../engine/record';
 
-/** Terminals by name, and the wall ms since each was given a line. */
+/** Terminals, and clients that are typed to, by name; and the wall ms since each was given a line. */
 export type Answering = Map<string, number>;
 
 /** An answer over a 200 µs wire comes within a quarter of a second. */
@@ -17,8 +17,10 @@ const PATIENCE_MS = 3000;
 export const ANSWER_WITHIN_US = 100_000;
 
 /** True when a terminal is back at its prompt. */
-export function hearTerminal(answering: Answering, { type, process }: Note): boolean {
+export function hearTerminal(answering: Answering, note: Note): boolean {
+  const { type, process } = note;
   if (type === 'typed') answering.set(process, 0);
+  if (endsCommand(note)) answering.delete(process);
   if (type === 'prompted' || type === 'answered' || type === 'hungUp') answering.delete(process);
   return type === 'prompted';
 }

@@ -77,6 +77,7 @@ function answer(holding: Holding, held: Held, message: Exclude<ToWorker, Job | {
       if (refusal) holding.post({ type: 'refused', run, error: refusal });
       else {
         clock.moving.steppedTo = 0;
+        if (message.isTyped && message.action.type === 'command') clock.answering.set(message.action.id, 0);
         if (message.isTyped) answerSoon(clock, 1);
         if (message.action.type === 'type' || message.action.type === 'interrupt') answerSoon(clock);
       }

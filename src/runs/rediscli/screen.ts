@@ -1,7 +1,8 @@
 // The screens of terminals: makes the lines that redis-cli has printed from the notes of a run. So a screen is right at every
 // instant, also after a step back. Source: repl of redis-cli 7.0.15; SPEC T. Boundary: byte strings.
 import type { Note } from '../../engine/record';
-import { quoteArgument, splitArguments } from '../../engine/quoting';
+import { splitArguments } from '../../engine/quoting';
+import { echoed } from './echo';
 import { formatPush, formatReply } from './format';
 import type { Reply } from './reply';
 import type { Output } from './outputs';
@@ -94,7 +95,7 @@ function show(screen: Screen, note: Note, texts: Texts): void {
 function showClient(screen: Screen, note: Note, texts: Texts): void {
   switch (note.type) {
     case 'command':
-      put(screen, [note.argv.map(quoteArgument).join(' ')], `${screen.name}> `);
+      put(screen, [note.argv.map(echoed).join(' ')], `${screen.name}> `);
       return;
     case 'reply':
     case 'pushed':

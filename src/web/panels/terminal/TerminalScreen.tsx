@@ -9,6 +9,7 @@ import type { Hint } from '../../../runs/transcript/hints';
 import { complete, emptyLine, hint, lineOf, recall } from './line';
 import type { Line } from './line';
 import { helpAt } from './screens';
+import { awaitsAnswer } from './windows';
 
 const SHOWN = 1000;
 
@@ -94,7 +95,7 @@ export function TerminalScreen(props: Props) {
         </label>
       </div>
       <p className="terminal-status" role="status">
-        {odd ? texts.odd(odd) : prompt === null ? waiting : still}
+        {odd ? texts.odd(odd) : awaitsAnswer(screen) ? waiting : still}
       </p>
     </>
   );

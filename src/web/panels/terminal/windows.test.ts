@@ -1,7 +1,7 @@
 // The process to which a terminal connects, and the names of its windows.
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../store';
-import { namesOf, nextName, openingLine, targetsOf, unopened, usualTarget } from './windows';
+import { awaitsAnswer, namesOf, nextName, openingLine, targetsOf, unopened, usualTarget } from './windows';
 
 const node = (name: string, role: string, process = 'up') =>
   ({ name, role, process, address: `127.0.0.1:${6999 + Number(name.slice(1))}` }) as unknown as NodeView;
@@ -35,4 +35,23 @@ test('windows are named after their process, and never like one that was closed'
   const windows = [unopened('t1', first, false), unopened('t3', first, false), unopened('c1', first, false)];
   expect([...namesOf(windows, targets).values()]).toEqual(['n1', 'n1 (2)', 'c1']);
   expect(nextName(windows)).toBe('t4');
+});
+
+test('a window keeps its name while redis-cli --cluster asks, and after the answer', () => {
+  const question = "Fix these slots? (type 'yes' to accept): ";
+  const fix = { key: 1, prompt: '127.0.0.1:7000> ', text: 'redis-cli --cluster fix 127.0.0.1:7000' };
+  const asking = { ...unopened('t1', first, false), lines: [fix], prompt: question };
+  const answered = { ...asking, lines: [fix, { key: 2, prompt: question, text: 'yes' }], prompt: null };
+  for (const screen of [asking, answered]) expect(namesOf([screen], targets).get('t1')).toBe('n1');
+});
+
+test('a client’s window waits until the reply, also after a redirect', () => {
+  const lines = [
+    { key: 1, prompt: 'c1> ', text: 'GET a' },
+    { key: 2, prompt: null, text: '-> Redirected to slot [15495] located at n3' },
+    { key: 3, prompt: null, text: '(nil)' },
+  ];
+  const after = (count: number) =>
+    awaitsAnswer({ ...unopened('c1', first, false), lines: lines.slice(0, count) });
+  expect([0, 1, 2, 3].map(after)).toEqual([false, true, true, false]);
 });

@@ -46,10 +46,14 @@ export function nextName(screens: readonly Screen[]): string {
   return `t${Math.max(0, ...numbers) + 1}`;
 }
 
+/** The prompt of redis-cli or of the shell, and not a question of redis-cli --cluster. */
+const isOwnPrompt = (prompt: string | null): boolean => prompt !== null && /[>$] $/.test(prompt);
+
 /** The process in the prompt: with -c it changes. */
 function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]): Target | undefined {
   if (isClientName(name)) return targets.find((target) => target.name === name);
-  const shown = prompt ?? lines.findLast((line) => line.prompt !== null)?.prompt ?? '';
+  const shown =
+    (isOwnPrompt(prompt) ? prompt : lines.findLast((line) => isOwnPrompt(line.prompt))?.prompt) ?? '';
   return targets.find(({ address }) => address !== '' && shown.startsWith(address));
 }
 
@@ -63,4 +67,11 @@ export function namesOf(windows: readonly Screen[], targets: readonly Target[]):
       return [name, before === 0 ? partner : `${partner} (${before + 1})`];
     }),
   );
+}
+
+/** A line has no answer yet. A client keeps its prompt meanwhile. */
+export function awaitsAnswer({ name, prompt, lines }: Screen): boolean {
+  if (!isClientName(name)) return prompt === null;
+  const last = lines.findLast(({ text }) => !text.startsWith('-> Redirected'));
+  return last !== undefined && last.prompt !== null;
 }
