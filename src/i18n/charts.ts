@@ -3,8 +3,14 @@
 export interface ChartTexts {
   readonly lead: string;
   readonly counting: string;
+  /** The run is too short for a chart. */
+  readonly early: string;
+  readonly uncounted: string;
   readonly requests: string;
   readonly errors: string;
   readonly behind: string;
+  /** Of a count. */
   readonly most: (value: number) => string;
+  /** Of seconds that are read now and then, so that the peak may lie between two readings. */
+  readonly about: (seconds: number) => string;
 }

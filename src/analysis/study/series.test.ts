@@ -20,3 +20,16 @@ test('errors begin with the loss and end with the failover', () => {
   expect(calm).toBeGreaterThan(150);
   expect(calm).toBeLessThan(250);
 });
+
+test.each([1.05, 25, 400])('a single request is one a second, in a run of %d s', (seconds) => {
+  const { config } = create({ deployment: 'standalone', rate: 0 }, 4);
+  const set = {
+    at: 1_010_000 as Instant,
+    action: { type: 'command', id: 'c1', argv: ['SET', 'a', 'b'] },
+  } as const;
+  const end = (seconds * 1e6) as Instant;
+  const samples = sample({ config, seed: 4, timeline: [set], end });
+  expect(Math.max(...samples.map(({ requests }) => requests))).toBe(1);
+  expect(samples.at(-1)?.at).toBe(end);
+  expect(samples.filter(({ behind }) => behind !== null)).toEqual([]); // there is no replica
+});

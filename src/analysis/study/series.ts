@@ -13,37 +13,61 @@ export interface Course {
 export interface Sample {
   /** The end of its stretch, µs. */
   readonly at: number;
-  /** Answered and refused requests a second. */
+  /** Requests and errors of clients, counted in the busiest second that ends in the stretch. */
   readonly requests: number;
   readonly errors: number;
-  /** Seconds that the furthest replica is behind. */
-  readonly behind: number;
+  /** Seconds that the furthest replica is behind; null if no replica can be measured. */
+  readonly behind: number | null;
 }
 
 const STRETCHES = 120;
-const SHORTEST = 100_000;
 const SECOND = 1_000_000;
+/** Each divides a second. */
+const STEPS = [100_000, 200_000, 250_000, 500_000];
 
-export function sample({ config, seed, timeline, end }: Course): readonly Sample[] {
+const larger = (a: number | null, b: number | null): number | null =>
+  a === null || b === null ? (a ?? b) : Math.max(a, b);
+
+/** What the run shows at each step, and at its end. Counts are those of the last second, so they are never scaled up. */
+function* readings({ config, seed, timeline, end }: Course, step: number): Generator<Sample> {
   const simulation = create(config, seed);
-  const every = Math.max(SHORTEST, Math.ceil(end / STRETCHES));
-  const samples: Sample[] = [];
-  let before = { requests: 0, errors: 0 };
+  const nothing = { requests: 0, errors: 0 };
+  const earlier = Array.from({ length: SECOND / step }, () => nothing);
   let next = 0;
-  for (let at = every; at <= end; at += every) {
+  for (let from = 0; from < end; from += step) {
+    const at = Math.min(from + step, end);
     for (let timed = timeline[next]; timed && timed.at <= at; timed = timeline[++next]) {
       simulation.runUntil(timed.at);
       simulation.act(timed.action);
     }
     simulation.runUntil(at as Instant);
     const { totals, nodes } = simulation.survey();
-    samples.push({
+    const before = earlier.shift() ?? nothing;
+    earlier.push(totals);
+    const behind = nodes.map((node) => node.behind).reduce(larger, null);
+    yield {
       at,
-      requests: ((totals.requests - before.requests) * SECOND) / every,
-      errors: ((totals.errors - before.errors) * SECOND) / every,
-      behind: Math.max(0, ...nodes.map(({ behind }) => behind ?? 0)) / SECOND,
-    });
-    before = totals;
+      requests: totals.requests - before.requests,
+      errors: totals.errors - before.errors,
+      behind: behind === null ? null : behind / SECOND,
+    };
+  }
+}
+
+export function sample(course: Course): readonly Sample[] {
+  const least = course.end / STRETCHES;
+  const step = STEPS.find((each) => each >= least) ?? SECOND;
+  const every = step * Math.ceil(least / step);
+  const samples: Sample[] = [];
+  for (const reading of readings(course, step)) {
+    const stretch = Math.ceil(reading.at / every) - 1;
+    const { requests, errors, behind } = samples[stretch] ?? reading;
+    samples[stretch] = {
+      at: reading.at,
+      requests: Math.max(requests, reading.requests),
+      errors: Math.max(errors, reading.errors),
+      behind: larger(behind, reading.behind),
+    };
   }
   return samples;
 }

@@ -4,8 +4,11 @@ import type { ChartTexts } from '../charts';
 export const charts: ChartTexts = {
   lead: '원하는 시점을 누르면 그 시점으로 이동합니다.',
   counting: '처음부터 집계하는 중…',
+  early: '아직 그릴 내용이 없습니다. 재생해 보세요.',
+  uncounted: 'redis-cli로 보낸 명령은 집계하지 않습니다.',
   requests: '초당 요청 수',
   errors: '초당 오류 수',
   behind: '복제 지연(초)',
-  most: (value) => `최대 ${value >= 10 ? Math.round(value) : Math.round(value * 10) / 10}`,
+  most: (value) => `최대 ${value}`,
+  about: (seconds) => `최대 약 ${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))}`,
 };

@@ -11,7 +11,7 @@ import { useWords } from '../../ui/words';
 const kinds = ['requests', 'errors', 'behind'] as const;
 type Kind = (typeof kinds)[number];
 const HEIGHT = 64;
-/** After that much more time, the run is counted again. */
+/** After that much more time, a run that plays is counted again. */
 const GROWTH = 1.2;
 
 async function countAgain(): Promise<readonly Sample[]> {
@@ -26,8 +26,10 @@ function useSamples(): readonly Sample[] | null {
   const run = useStore((state) => state.run?.number);
   const [samples, setSamples] = useState<readonly Sample[] | null>(null);
   const counted = samples?.at(-1)?.at ?? 0;
+  const playing = useStore((state) => state.playing);
+  const goodUntil = playing ? counted * GROWTH + 1_000_000 : counted;
   // Not a boolean: a count may be out of date when it arrives, and must then be followed by another.
-  const staleAfter = useLive(({ at }) => (at > counted * GROWTH + 1_000_000 ? counted : null));
+  const staleAfter = useLive(({ at }) => (at > goodUntil ? counted : null));
   useEffect(() => {
     let wanted = true;
     void countAgain().then((found) => wanted && setSamples(found));
@@ -47,20 +49,21 @@ interface ChartProps {
 function Chart({ texts, kind, samples }: ChartProps) {
   const drawing = useRef<SVGSVGElement>(null);
   const now = useLive(({ at }) => at);
-  const most = Math.max(0, ...samples.map((sample) => sample[kind]));
+  const most = Math.max(0, ...samples.map((sample) => sample[kind] ?? 0));
+  const peak = kind === 'behind' ? texts.about(most) : texts.most(most);
   const pick = useCallback((at: number) => controls.seek(at), []);
   useEffect(() => {
     const element = drawing.current;
     const width = Math.round(element?.parentElement?.clientWidth ?? 0);
-    const points = samples.map((sample) => ({ at: sample.at, value: sample[kind] }));
+    const points = samples.map((sample) => ({ at: sample.at, value: sample[kind] ?? 0 }));
     if (element && width > 0) drawLine(element, { points, width, height: HEIGHT, now, onPick: pick });
   }, [samples, kind, now, pick]);
   return (
     <figure data-chart={kind}>
       <figcaption>
-        {texts[kind]} <span className="muted">{texts.most(most)}</span>
+        {texts[kind]} <span className="muted">{peak}</span>
       </figcaption>
-      <svg ref={drawing} role="img" aria-label={`${texts[kind]}: ${texts.most(most)}`} />
+      <svg ref={drawing} role="img" aria-label={`${texts[kind]}: ${peak}`} />
     </figure>
   );
 }
@@ -68,12 +71,15 @@ function Chart({ texts, kind, samples }: ChartProps) {
 export function ChartsTool() {
   const texts = useWords().charts;
   const samples = useSamples();
+  const hasTerminal = useStore(({ strip }) => strip.actions.some(({ action }) => action.type === 'type'));
+  const shown = kinds.filter((kind) => samples?.some((sample) => sample[kind] !== null));
   return (
     <div className="column charts">
-      <p className="muted">{samples ? texts.lead : texts.counting}</p>
+      <p className="muted">{samples ? (samples.length > 1 ? texts.lead : texts.early) : texts.counting}</p>
       {samples &&
         samples.length > 1 &&
-        kinds.map((kind) => <Chart key={kind} texts={texts} kind={kind} samples={samples} />)}
+        shown.map((kind) => <Chart key={kind} texts={texts} kind={kind} samples={samples} />)}
+      {hasTerminal && <p className="muted">{texts.uncounted}</p>}
     </div>
   );
 }
