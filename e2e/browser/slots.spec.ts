@@ -62,7 +62,7 @@ test('a range is dragged from one master to another, and exactly those slots mov
   await page.mouse.move(...onto, { steps: 4 });
   await expect(pane(page)).toContainText('591 slots from n1 to n2');
   await page.mouse.up();
-  await expect(pane(page)).toContainText('Sent for each of the slots 10–600');
+  await expect(pane(page)).toContainText('The commands for each slot of n1 in 10–600');
   await expect(pane(page)).toContainText('n2> CLUSTER SETSLOT <slot> IMPORTING <id of n1>');
   await page.locator('main').press('>'); // thousands of commands
   await expect(row(page, 'n2')).toContainText('10–', told); // the lowest first

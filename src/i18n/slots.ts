@@ -4,12 +4,16 @@ export interface SlotTexts {
   /** The whole map in a sentence, for screen readers. */
   readonly summary: (slots: string, masters: number, open: number) => string;
   readonly hint: string;
-  readonly slot: (slot: number, owner: string, keys: string) => string;
+  readonly slot: (slot: number, owner: string, keys: string | null) => string;
+  /** An owner that does not run. */
+  readonly dead: (owner: string) => string;
+  /** A master whose own table differs from the map. */
+  readonly claims: (master: string, slots: string) => string;
   readonly nobody: string;
   readonly key: string;
   readonly keyHelp: string;
   readonly hashed: string;
-  readonly lives: (slot: number, owner: string) => string;
+  readonly lives: (slot: number, owner: string | null) => string;
   readonly heldBy: (names: string) => string;
   readonly heldByNobody: string;
   readonly legend: string;
@@ -28,9 +32,9 @@ export interface SlotTexts {
   readonly wrongCount: (most: string) => string;
   readonly sent: string;
   /** In front of the commands that are sent once for each slot. */
-  readonly sentEach: (range: string) => string;
+  readonly sentEach: (range: string, from: string) => string;
   readonly which: string;
   readonly whichHelp: string;
-  readonly named: string;
+  readonly named: (from: string) => string;
   readonly wrongRange: (owned: string) => string;
 }

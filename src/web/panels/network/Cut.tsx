@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import type { NetworkTexts } from '../../../i18n';
 import type { NodeView } from '../../store';
-import { useOfferContext } from '../act/useOfferContext';
+import { useRunState } from '../../ui/runStores';
 import { Fold } from '../../ui/Fold';
-import { cutOf, filled, healOf } from './cuts';
+import { arrowOf, cutOf, filled, healOf } from './cuts';
 import type { Sides } from './cuts';
 import { Check, Pick, Send, toggled } from './parts';
 import { usePicking } from './usePicking';
@@ -143,7 +143,7 @@ export function Cut({ texts, nodes, names }: Props) {
   const [sides, choose] = useState(none);
   const [onto, fill] = useState<'a' | 'b' | null>(null);
   const picking = usePicking({ sides, names, onto: onto ?? 'a', choose });
-  const isApart = useOfferContext().isolated.size > 0;
+  const isApart = useRunState(({ cuts }) => cuts.length > 0);
   const isWhole = onto === null || sides.b.length > 0;
   const [cut, heal] = isWhole ? [cutOf(sides), healOf(sides)] : [null, null];
   return (
@@ -158,7 +158,8 @@ export function Cut({ texts, nodes, names }: Props) {
       {sides.a.length > 0 && (
         <div className="network-chosen">
           <p>
-            <strong>{sides.a.join(', ')}</strong> ↔ {sides.b.length > 0 ? sides.b.join(', ') : texts.others}{' '}
+            <strong>{sides.a.join(', ')}</strong> {arrowOf(sides)}{' '}
+            {sides.b.length > 0 ? sides.b.join(', ') : texts.others}{' '}
             <button type="button" className="term" onClick={() => choose(none)}>
               {texts.clear}
             </button>

@@ -1,7 +1,7 @@
 // A cut stands between two sides, and healing it mends the same.
 import { describe, expect, test } from 'vitest';
 import { printAction } from '../../../runs/transcript/actions';
-import { cutOf, filled, healOf, turned } from './cuts';
+import { arrowOf, cutOf, filled, healOf, turned } from './cuts';
 
 describe('a cut', () => {
   test('is between side A and all others, or side B, in one direction or both', () => {
@@ -27,4 +27,9 @@ describe('a side', () => {
     expect(turned(['n1'], ['n2'])).toEqual(['n1', 'n2']);
     expect(turned(['n1', 'n2'], ['n2'])).toEqual(['n1']);
   });
+});
+
+test('the arrow points the way that is cut', () => {
+  const arrows = (['both', 'to', 'from'] as const).map((way) => arrowOf({ a: ['n1'], b: [], way }));
+  expect(arrows).toEqual(['↔', '→', '←']);
 });

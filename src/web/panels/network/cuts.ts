@@ -32,3 +32,6 @@ export const turned = (members: readonly string[], names: readonly string[]): re
   names.every((name) => members.includes(name))
     ? members.filter((name) => !names.includes(name))
     : [...new Set([...members, ...names])];
+
+/** The direction that is cut, with the chosen side on the left. */
+export const arrowOf = ({ way }: Sides): string => ({ both: '↔', to: '→', from: '←' })[way];

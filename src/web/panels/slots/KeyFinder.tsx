@@ -31,7 +31,7 @@ export function KeyFinder({ texts, onFound }: Props) {
               <mark title={texts.hashed}>{readable(bytes.slice(from, to))}</mark>
               {readable(bytes.slice(to))}
             </code>{' '}
-            → <strong>{texts.lives(seen.slot, seen.owner ?? texts.nobody)}</strong>
+            → <strong>{texts.lives(seen.slot, seen.owner)}</strong>
             <span className="muted">
               {seen.heldBy.length > 0 ? texts.heldBy(seen.heldBy.join(', ')) : texts.heldByNobody}
             </span>

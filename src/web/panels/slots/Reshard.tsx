@@ -90,7 +90,7 @@ function Which({ texts, map, drag, choose, wrong, says }: WhichProps) {
 function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, isNamed: boolean): string {
   if (wrong === 'range') return texts.wrongRange(slotsText(from.ranges));
   if (wrong === 'count') return texts.wrongCount(String(from.count));
-  return isNamed ? texts.named : texts.lowest;
+  return isNamed ? texts.named(from.name) : texts.lowest;
 }
 
 export function Reshard({ texts, map, masters, chosen, choose, move }: Props) {
@@ -143,7 +143,7 @@ export function Reshard({ texts, map, masters, chosen, choose, move }: Props) {
       <p id={`${id}-says`} className={wrong ? 'refused' : 'muted'} role={wrong ? 'alert' : undefined}>
         {saidOf(texts, wrong, from, range !== null)}
       </p>
-      <button type="submit" className="primary">
+      <button type="submit" className="primary" disabled={to === ''}>
         {texts.move}
       </button>
     </form>

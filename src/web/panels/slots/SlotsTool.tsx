@@ -8,7 +8,7 @@ import { isServer } from '../../../scene/diagram/servers';
 import { useLook } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { mapped, meant, moveArgv } from './cells';
+import { mapped, meant, moveArgv, openMoves } from './cells';
 import type { Drag, Mapped } from './cells';
 import { KeyFinder } from './KeyFinder';
 import { SLOTS } from './paint';
@@ -18,15 +18,18 @@ import { SlotCanvas } from './SlotCanvas';
 const LOOK_EVERY_MS = 250;
 const NONE: ReadonlySet<number> = new Set();
 
+const rangeText = ([first, last]: readonly [number, number]): string =>
+  first === last ? `${first}` : `${first}-${last}`;
+
 interface TableProps {
   readonly map: Mapped;
   readonly open: SlotMap['open'];
   readonly texts: SlotTexts;
 }
 
-function Table({ map: { owners }, open, texts }: TableProps) {
+function Table({ map: { owners, unowned }, open, texts }: TableProps) {
   const { number } = useWords();
-  const moving = open.filter(({ how }) => how === 'migrating');
+  const nodes = useRunState((state) => state.nodes);
   return (
     <>
       <table className="slots-table" aria-label={texts.table}>
@@ -47,17 +50,32 @@ function Table({ map: { owners }, open, texts }: TableProps) {
           {owners.map(({ name, shard, ranges, count, keys }) => (
             <tr key={name} data-owner={name}>
               <th scope="row">
-                <span className={`slots-hue hs-hue-${shard % 8}`} /> {name}
+                <span className={`slots-hue hs-hue-${shard % 8}`} /> {keys === null ? texts.dead(name) : name}
               </th>
               <td>{slotsText(ranges)}</td>
               <td className="figure">{number(count)}</td>
-              <td className="figure">{number(keys)}</td>
+              <td className="figure">{keys === null ? '–' : number(keys)}</td>
             </tr>
           ))}
+          {unowned.count > 0 && (
+            <tr>
+              <th scope="row">{texts.nobody}</th>
+              <td>{slotsText(unowned.ranges)}</td>
+              <td className="figure">{number(unowned.count)}</td>
+              <td className="figure">–</td>
+            </tr>
+          )}
         </tbody>
       </table>
-      {moving.map(({ slot, at, peer }) => (
-        <p key={slot}>{texts.open(slot, at, peer)}</p>
+      {nodes
+        .filter(isServer)
+        .map(({ name, claims }) =>
+          claims?.length ? (
+            <p key={name}>{texts.claims(name, slotsText(claims.map(rangeText).join(',')))}</p>
+          ) : null,
+        )}
+      {openMoves(open).map((move) => (
+        <p key={move.join()}>{texts.open(...move)}</p>
       ))}
     </>
   );
@@ -100,8 +118,10 @@ function Hint({ map: { owners, cells }, chosen, pointed, texts }: HintProps) {
         ? texts.moving(chosen.count, chosen.from, chosen.to)
         : texts.chosen(chosen.count, chosen.from);
     if (pointed === null) return texts.hint;
-    const owner = owners[cells.owner[pointed] ?? -1]?.name ?? texts.nobody;
-    return texts.slot(pointed, owner, words.number(cells.keys[pointed] ?? 0));
+    const owner = owners[cells.owner[pointed] ?? -1];
+    if (!owner) return texts.slot(pointed, texts.nobody, null);
+    if (owner.keys === null) return texts.slot(pointed, texts.dead(owner.name), null);
+    return texts.slot(pointed, owner.name, words.number(cells.keys[pointed] ?? 0));
   };
   return <p className="muted">{said()}</p>;
 }
@@ -120,7 +140,7 @@ function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts 
     : [`redis-cli --cluster ${moveArgv(drag).join(' ')}`];
   return (
     <div className="slots-sent" role="status">
-      {range ? texts.sentEach(slotsText(range.join('-'))) : texts.sent}
+      {range ? texts.sentEach(slotsText(rangeText(range)), from) : texts.sent}
       {lines.map((line) => (
         <code key={line}>{line}</code>
       ))}
@@ -137,7 +157,11 @@ function Body({ seen, texts }: BodyProps) {
   const [found, setFound] = useState<number | null>(null);
   const marked = useMemo(() => ({ chosen: chosen ? meant(map, chosen) : NONE, found }), [map, chosen, found]);
   const masters = nodes.filter(({ role, process }) => role === 'master' && process === 'up');
-  const summary = texts.summary(words.number(SLOTS), map.owners.length, map.cells.open.size);
+  const summary = texts.summary(
+    words.number(SLOTS - map.unowned.count),
+    map.owners.length,
+    map.cells.open.size,
+  );
   const onMap = { map, marked, chosen, label: `${texts.map}: ${summary}`, onPoint: setPointed, onDrag };
   const onForm = { texts, map, chosen, choose: setChosen, move };
   return (

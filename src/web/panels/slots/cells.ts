@@ -9,13 +9,30 @@ export interface Owner {
   /** `0-5460,9000` */
   readonly ranges: string;
   readonly count: number;
-  readonly keys: number;
+  /** Null if it is dead, and has no memory to count in. */
+  readonly keys: number | null;
 }
 
 export interface Mapped {
   readonly cells: Cells;
   /** In the order of their indexes. */
   readonly owners: readonly Owner[];
+  readonly unowned: Pick<Owner, 'ranges' | 'count'>;
+}
+
+const extentOf = (runs: SlotMap['runs']): Mapped['unowned'] => ({
+  ranges: runs.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(','),
+  count: runs.reduce((sum, { first, last }) => sum + last - first + 1, 0),
+});
+
+/** Each open move once, whichever of its ends has marked it. */
+export function openMoves(
+  open: SlotMap['open'],
+): readonly (readonly [slot: number, from: string, to: string])[] {
+  const moves = open.map(({ slot, at, how, peer }) =>
+    how === 'migrating' ? ([slot, at, peer] as const) : ([slot, peer, at] as const),
+  );
+  return [...new Map(moves.map((move) => [move.join(), move])).values()];
 }
 
 export function mapped({ runs, keys, open }: SlotMap, nodes: readonly ServerView[]): Mapped {
@@ -27,13 +44,15 @@ export function mapped({ runs, keys, open }: SlotMap, nodes: readonly ServerView
   const counts = new Uint32Array(SLOTS);
   for (let at = 0; at < keys.length; at += 2) counts[keys[at] as number] = keys[at + 1] as number;
   const owners = names.map((name, index): Owner => {
-    const own = runs.filter((run) => run.owner === name);
+    const node = nodes.find((each) => each.name === name);
     return {
       name,
-      shard: nodes.find((node) => node.name === name)?.shard ?? 0,
-      ranges: own.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(','),
-      count: own.reduce((sum, { first, last }) => sum + last - first + 1, 0),
-      keys: counts.reduce((sum, count, slot) => (owner[slot] === index ? sum + count : sum), 0),
+      shard: node?.shard ?? 0,
+      ...extentOf(runs.filter((run) => run.owner === name)),
+      keys:
+        node?.process === 'dead'
+          ? null
+          : counts.reduce((sum, count, slot) => (owner[slot] === index ? sum + count : sum), 0),
     };
   });
   const cells = {
@@ -42,7 +61,7 @@ export function mapped({ runs, keys, open }: SlotMap, nodes: readonly ServerView
     open: new Set(open.map(({ slot }) => slot)),
     shards: owners.map(({ shard }) => shard),
   };
-  return { cells, owners };
+  return { cells, owners, unowned: extentOf(runs.filter((run) => run.owner === null)) };
 }
 
 /** Slots of one master, and the master that will get them. */
