@@ -56,7 +56,7 @@ export const time: TimeTexts = {
   switchTo: (name) => `Switch to “${name}”`,
   name: 'Name of the version',
   save: 'Save',
-  failover: 'Time to failover',
+  failover: 'time to failover',
   noFailover: 'none',
   firstDifference: (at) => `First difference at ${at}`,
   kept: (run, actions, at) => `${run}, ${count(actions, 'action', 'actions')}, at ${at}`,

@@ -5,8 +5,8 @@ import type { Followed, Frame, FromWorker } from '../../worker/protocol';
 import { inWords } from '../../worker/wording';
 import { reportOf } from './report';
 import { MAX_NOTES } from './state';
-import type { State } from './state';
-import { emptyRun } from './stores';
+import type { Live, State } from './state';
+import { beside, emptyRun, front } from './stores';
 import type { RunStores } from './stores';
 
 /** Text that moves all the time is renewed this often (wall milliseconds). */
@@ -60,22 +60,12 @@ const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[
 const CONNECT_US = 1000;
 
 function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
-  const { state: store, live, frames } = stores;
+  const { state: store, frames } = stores;
   const changed = changes(frame, store.getState());
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
   const { at, end, speed, totals, clients } = frame;
-  const now = performance.now();
-  // When service returns, the headline states the cost, so the totals must be those of the same frame.
-  if (
-    frame.reset ||
-    frame.ring ||
-    !frame.playing ||
-    now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS
-  ) {
-    shownAt.set(stores, now);
-    live.setState({ at, end, speed, totals, clients });
-  }
+  renewLive(stores, frame);
   const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
   stores.show({
     run,
@@ -100,6 +90,22 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     highlight,
     settings,
   });
+}
+
+const liveOf = ({ at, end, speed, totals, clients }: Live): Live => ({ at, end, speed, totals, clients });
+
+/** Two runs show the figures of the same instant. The frame of the run beside comes first, and waits for the other. */
+function renewLive(stores: RunStores, frame: Frame): void {
+  const now = performance.now();
+  // When service returns, the headline states the cost, so the totals must be those of the same frame.
+  const isUrgent = frame.reset || frame.ring || !frame.playing;
+  const isDue = stores !== beside && now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS;
+  if (!isUrgent && !isDue) return;
+  shownAt.set(stores, now);
+  stores.live.setState(liveOf(frame));
+  if (stores === beside) shownAt.delete(front);
+  const other = stores === front ? beside.frames.current() : null;
+  if (other?.at === frame.at) beside.live.setState(liveOf(other));
 }
 
 /** Only the fields that differ, so that no reader of the store is woken for nothing. */

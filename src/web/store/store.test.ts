@@ -254,3 +254,15 @@ describe('a look into the run', () => {
     expect(await controls.look(beside, question)).toBeNull();
   });
 });
+
+test('two worlds show their figures of the same instant, whichever of them has news', () => {
+  const own = run();
+  controls.compareWith({ ...controls.opened(), timeline: [] } as Parameters<typeof controls.compareWith>[0]);
+  const other = run();
+  for (let at = 2; at < 8; at++) {
+    say({ type: 'frame', run: other, frame: { ...quiet, at, reset: at === 2, ring: at === 3 ? [] : null } });
+    say({ type: 'frame', run: own, frame: { ...quiet, at, ring: at === 5 ? [] : null } });
+    expect(beside.live.getState().at).toBe(front.live.getState().at);
+  }
+  expect(beside.live.getState().at).toBeGreaterThanOrEqual(5);
+});
