@@ -82,3 +82,15 @@ test('what is as broad as the stage stands at its foot, and at its head for a no
   expect(spot(phone, 'n1', broad)).toEqual({ left: 6, top: 340 });
   expect(spot(phone, 'n2', broad)).toEqual({ left: 6, top: 6 });
 });
+
+test('on half a phone, a button leaves the way of the replies free', () => {
+  const half: Places = {
+    width: 195,
+    height: 234,
+    geometry: { x: 97, y: 145, road: 84, client: 32 },
+    seats: new Map([['n1', { x: 97, y: 30, r: 13 }]]),
+    labels: new Map([['n1', { anchor: 'start', box: { left: 122, right: 158, top: 22, bottom: 38 } }]]),
+  };
+  const way = { left: 90, right: 104, top: 43, bottom: 177 };
+  for (const width of [74, 108]) expect(overlaps(boxOf(half, 'n1', { width, height: 32 }), way)).toBe(false);
+});

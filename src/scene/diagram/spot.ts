@@ -33,6 +33,8 @@ const broad = 0.6;
 const prices = { node: 20, label: 5, ring: 1 };
 /** A place that is not under the label costs as much as covering this many px² of the ring. */
 const elsewhere = 4000;
+/** And one that hides the node's replies, as much as this many. */
+const inWay = 8000;
 
 const withCrown = (seat: Circle): Box => {
   const box = boxAround(seat);
@@ -76,6 +78,16 @@ function covered(box: Box, name: string, places: Places): number {
     if (area > 0) sum += elsewhere + area * prices.label; // one covered letter is worth another place
   }
   return sum;
+}
+
+/** The box lies on the way between the client and the node, where requests and replies are read. */
+function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
+  const length = distance(seat, geometry);
+  return shares.some((share) => {
+    const along = (geometry.client + share * (length - seat.r - geometry.client)) / length;
+    const [x, y] = [geometry.x + along * (seat.x - geometry.x), geometry.y + along * (seat.y - geometry.y)];
+    return overlaps(box, boxAround({ x, y, r: gap }));
+  });
 }
 
 /** At the bottom of the stage; or at the top, if the node itself covers more of the bottom. */
@@ -123,12 +135,18 @@ export function spot(places: Places, name: string, size: Size): Spot {
     left: isCentred ? (words.left + words.right - size.width) / 2 : flush,
     top: words.bottom + gap,
   };
+  const atEdge = across(size, own, places);
   let best: { readonly at: Spot; readonly cost: number } | null = null;
   for (const at of [under, ...choicesBeside(own, size, places)]) {
     const box = boxAt(at, size);
     if (!isOnStage(box, places) || own.some((each) => overlaps(box, each))) continue;
-    const price = covered(box, name, places) + (at === under ? 0 : elsewhere);
+    const price =
+      covered(box, name, places) + (at === under ? 0 : elsewhere) + (isInWay(box, seat, places) ? inWay : 0);
     if (!best || price < best.cost) best = { at, cost: price };
   }
-  return best?.at ?? across(size, own, places);
+  if (!best) return atEdge;
+  const last = boxAt(atEdge, size);
+  const isFree = !isInWay(last, seat, places) && !own.some((each) => overlaps(last, each));
+  const isBetter = isFree && covered(last, name, places) + elsewhere < best.cost;
+  return isBetter && isInWay(boxAt(best.at, size), seat, places) ? atEdge : best.at;
 }
