@@ -4,11 +4,25 @@ import { nodeAt, nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
 import { clock, myMaster } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
+import { gossipFlags, gossipId } from '../cluster/messages';
+import type { BusMessage } from '../cluster/messages';
 import { NOBODY, eachRun, ownerOf } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
-import { FAIL, addressOf, eachNode, hasFlag, isMaster, knows, masterOf } from '../cluster/table';
+import {
+  FAIL,
+  FAILING,
+  HANDSHAKE,
+  NOADDR,
+  addressOf,
+  eachNode,
+  hasFlag,
+  isMaster,
+  knows,
+  masterOf,
+} from '../cluster/table';
 import type { Members } from '../cluster/table';
 import type { Address } from '../kernel/process';
+import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
@@ -107,19 +121,27 @@ function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
   return migrating.size > 0 && [...migrating.keys()].every(isLeft);
 }
 
+/** What a dead or frozen node holds against others: in its table, and in the packets that it has yet to read. */
 function verdictsOf(
-  { status, cluster: { table } }: SeenNode,
+  run: RunState,
+  { index, status, cluster: { table } }: SeenNode,
   members: ReadonlyMap<number, SeenNode>,
 ): Partial<Relations> {
   if (status === 'up') return {};
-  const failed: number[] = [];
+  const [failed, suspect] = [new Set<number>(), new Set(table.suspects)];
   if (table.failed > 0)
     eachNode(table, (id) => {
-      if (hasFlag(table, id, FAIL)) failed.push(id);
+      if (hasFlag(table, id, FAIL)) failed.add(id);
     });
-  const named = (ids: readonly number[]): string[] =>
-    ids.slice(0, MOST_NAMED).flatMap((id) => members.get(id)?.name ?? []);
-  return { heldFailed: named(failed), heldSuspect: named([...table.suspects]) };
+  for (const input of processAtIndex(run, index).backlog) {
+    const packet = input.type === 'message' ? (input.message as BusMessage) : null;
+    if (packet?.kind === 'fail') failed.add(packet.about);
+    else if (packet && 'gossip' in packet)
+      for (const entry of packet.gossip) if (gossipFlags(entry) & FAILING) suspect.add(gossipId(entry));
+  }
+  const named = (ids: ReadonlySet<number>): string[] =>
+    [...ids].slice(0, MOST_NAMED).flatMap((id) => members.get(id)?.name ?? []);
+  return { heldFailed: named(failed), heldSuspect: named(suspect) };
 }
 
 export function membershipIn(
@@ -134,6 +156,7 @@ export function membershipIn(
   const now = clock(run.now as Instant);
   const voted = votedAbout(nodes, now);
   const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
+  const answering = new Set(nodes.flatMap(({ status, cluster }) => (status === 'up' ? cluster.address : [])));
   const lost = new Map<Members, number[]>();
   return ({ index }, movedFrom) => {
     const seen = nodeAt(run, index) as SeenNode;
@@ -162,11 +185,14 @@ export function membershipIn(
         table.members.ids.length === 1 &&
         members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id)),
       listsLostMaster: lostIds.some((one) => isMaster(table, one)),
+      listsStaleId: lostIds.some(
+        (one) => !hasFlag(table, one, NOADDR | HANDSHAKE) && answering.has(addressOf(table, one)),
+      ),
       migrating: [...cluster.migrating.keys()],
       importing: [...cluster.importing.keys()],
       hasLeftKeys: hasLeftKeys(seen, nodes),
       standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
-      ...verdictsOf(seen, membersById),
+      ...verdictsOf(run, seen, membersById),
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||

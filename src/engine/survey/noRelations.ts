@@ -30,6 +30,7 @@ export const noRelations: Relations = {
   lacks: [],
   stillListed: false,
   listsLostMaster: false,
+  listsStaleId: false,
   freeSlots: [],
   migrating: [],
   importing: [],

@@ -59,6 +59,8 @@ export interface Relations {
   readonly stillListed: boolean;
   /** Its table has a master whose id no node has any more, as after a restart with an empty disk. */
   readonly listsLostMaster: boolean;
+  /** Its table has a lost id at the address of a running node, and it has not noticed yet that another node answers there. */
+  readonly listsStaleId: boolean;
   /** The slots without an owner in its own table, and those that it migrates or imports. */
   readonly freeSlots: readonly Range[];
   readonly migrating: readonly number[];
@@ -67,7 +69,7 @@ export interface Relations {
   readonly hasLeftKeys: boolean;
   /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
   readonly standsOnceCopied: boolean;
-  /** Of a dead or frozen node of a cluster: the first few that its table marks as FAIL, and as PFAIL. It still does when it returns. */
+  /** Of a dead or frozen node of a cluster: the first few that its table or its unread packets call failed, and suspect. */
   readonly heldFailed: readonly string[];
   readonly heldSuspect: readonly string[];
   /** Its table gives every slot to the owner that the ring shows. */

@@ -44,6 +44,7 @@ function isOperable(node: ServerView): boolean {
     state === 'up' &&
     agrees &&
     !isHindered &&
+    !relations.listsStaleId &&
     lacks.length + slowTo.length + resendsTo.length === 0
   );
 }

@@ -7,7 +7,7 @@ import type { OfferContext } from './offer';
 import type { Reach } from './reach';
 
 /** The processes whose suspicions and votes count. */
-export const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
+const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
   deployment === 'cluster' ? servers.filter((node) => hasSlots(node) || node.claims !== null) : sentinels;
 
 /** Tells whether a master is marked as failed, or enough voters may miss it. A node that returns brings its old suspicions with it. */
@@ -15,7 +15,15 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
   const voters = votersIn(context);
   const running = voters.filter((one) => isUp(one) || wakes(one));
   const woken = voters.filter(wakes);
-  const heldFailed = new Set(context.servers.filter(wakes).flatMap(({ relations }) => relations.heldFailed));
+  // A frozen node may add up old reports to a new FAIL, and tell all others.
+  const heldFailed = new Set(
+    context.servers
+      .filter(wakes)
+      .flatMap(({ process, relations }) => [
+        ...relations.heldFailed,
+        ...(process === 'frozen' ? relations.heldSuspect : []),
+      ]),
+  );
   const quorumOf = (voter: NodeView): number =>
     voter.role === 'sentinel' ? voter.quorum : Math.floor(voters.length / 2) + 1;
   return (master) => {

@@ -10,7 +10,7 @@ import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
 import { curesIn, mendings } from './repairs';
 import { precautions, urgentRescues } from './rescues';
-import { isSafe } from './safety';
+import { isHarmless, isSafe } from './safety';
 
 const most = 2;
 /** With a thousand nodes, only so many repairs are examined. */
@@ -59,15 +59,16 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   const broken = guided(mendings(context));
   const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
   const repairs = [...(isServed ? [] : guided(curesIn(context))), ...broken].slice(0, mostExamined);
-  const isRisky = repairs.some((offer) => !isSafe(offer, context));
+  const isRisky = repairs.some((offer) => !isHarmless(offer, context));
   const saving = isRisky ? precautions(context) : [];
   const all = [...repairs, ...saving];
-  const safe = all.filter((offer) => isSafe(offer, context));
+  const harmless = all.filter((offer) => isHarmless(offer, context));
   const mayKill = isServed && !isRisky && !context.servers.some(isUnsettled);
   const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
   const wanted = [
     ...(mayKill ? guidedKill(steps, broken, context) : []),
-    ...safe,
+    ...harmless.filter((offer) => isSafe(offer, context)),
+    ...harmless,
     // Of the others, a rescue comes first. If no act keeps all writes, service still has to come back.
     ...saving,
     ...all,

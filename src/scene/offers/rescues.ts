@@ -8,6 +8,7 @@ import { isMaster, isReplica, isUp, lacksWritesOf, replicasOf, serverNamed } fro
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 import { revivals } from './repairs';
+import { unlockings } from './serverRepairs';
 import { detachings, promotions, replacings } from './slotlessOffers';
 
 const few = 8;
@@ -53,6 +54,8 @@ function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
     return [...promotions(keeper, context), ...detachings(keeper, context)];
   // Sentinels undo the promotion of a replica that they know.
   if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0)) return detachings(keeper, context);
+  // They cannot promote a replica that turns them away.
+  if (keeper.relations.locked) return unlockings(keeper, context).filter(({ kind }) => kind === 'unlock');
   return context.sentinels
     .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
     .flatMap((sentinel) => replacings(sentinel, context));

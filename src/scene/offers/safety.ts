@@ -4,7 +4,7 @@
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
-import { disputesIn, isReplacedMasterNamed, sharesSlots, votersIn } from './disputes';
+import { disputesIn, isReplacedMasterNamed, sharesSlots } from './disputes';
 import {
   actingMaster,
   isMaster,
@@ -18,6 +18,7 @@ import {
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 import type { Reach } from './reach';
+import { leavesSteady } from './steadiness';
 
 /** The data of any of `winners` may replace those of all `losers`. */
 interface Contest {
@@ -43,8 +44,11 @@ function contestsIn(shard: readonly ServerView[], reach: Reach, context: OfferCo
   // It has won an election of which the others have not heard.
   const isNewer = (node: ServerView): boolean =>
     context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
+  // Without a cluster, redis.conf gives a server its role when it starts.
+  const startsAsMaster = ({ process, relations }: ServerView): boolean =>
+    context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
   const mayLead = (node: ServerView): boolean =>
-    isMaster(node)
+    isMaster(node) || startsAsMaster(node)
       ? (runs(node) && isNewer(node)) ||
         (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
       : joins(node) && (isVacant || (isBack && node.election !== null));
@@ -165,18 +169,18 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
 
 /** The offer may supply the vote, the link or the replica with which a master is replaced while it takes writes. */
-function mayDepose(reach: Reach, context: OfferContext): boolean {
+function mayDepose(reach: Reach, context: OfferContext, butShard?: number): boolean {
   const { touches, wakes, runs, joins } = reach;
   if (!failsOver(context)) return false;
-  const voters = votersIn(context).filter(touches);
+  const touched = context.nodes.filter(touches);
   const isDisputed = disputesIn(wakes, context);
   const mayStand = new Map<string | null, ServerView[]>();
   for (const one of context.servers.filter(runs))
     mayStand.set(one.master, [...(mayStand.get(one.master) ?? []), one]);
   return context.servers.some((master) => {
-    if (!hasSlots(master) || !runs(master)) return false;
+    if (!hasSlots(master) || !runs(master) || master.shard === butShard) return false;
     // A master gives no vote to its own replicas.
-    const isHelped = voters.some((one) => one !== master);
+    const isHelped = touched.some((one) => one !== master);
     const heirs = (mayStand.get(master.name) ?? []).filter(
       (one) => touches(one) || (joins(one) && (isHelped || (touches(master) && !wakes(master)))),
     );
@@ -262,6 +266,7 @@ const crowns = about(
     !hasRival(node, context) &&
     !isSecondMaster(node, offer, context) &&
     !electsStaleReplica(node, context) &&
+    !mayDepose(reachOf(offer, context), context, node.shard) &&
     leads((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
@@ -297,7 +302,8 @@ const always: Proof = () => true;
 /** An offer of any other kind is never known to be safe. */
 const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   kill: always,
-  freeze: always,
+  // The writes that only it has are out of reach afterwards.
+  freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: always,
   meet: always,
@@ -337,8 +343,16 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   ),
 };
 
-export const isSafe = (offer: Offer, context: OfferContext): boolean =>
+/** It keeps all writes, unless some other trouble sets off a failover. */
+export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
   proofs[offer.kind]?.(offer, context) ?? false;
+
+/** They change no role, no vote and no link between members. */
+const inert: ReadonlySet<OfferKind> = new Set(['kill', 'meet']);
+
+export const isSafe = (offer: Offer, context: OfferContext): boolean =>
+  isHarmless(offer, context) &&
+  (inert.has(offer.kind) || !failsOver(context) || leavesSteady(offer, context));
 
 /** The text of a suggestion's button. */
 export function suggestionText(offer: Offer, context: OfferContext, texts: OfferTexts): string {

@@ -70,6 +70,16 @@ test.each<[what: string, lines: string, suggested: string[]]>([
     'cluster cluster-node-timeout=1000 latency=2ms; at 2591ms operator reshard n1 --cluster-from n2 --cluster-to n3 --cluster-slots 100 --cluster-yes; at 2731ms kill n3; at 4400ms restart n3 disk=no; run until=12s',
     [warned('Cancel the slot migration on n2')],
   ],
+  [
+    'one cut keeps the writes from a replica, and another keeps the votes from it',
+    'cluster masters=4 cluster-node-timeout=1000 rate=20 seed=7; run until=2s; cut n1 -> n2 n3 n4 n5 n6 n7 n8; cut n3 | n4 n5; run for=1.8s',
+    [warned('Reconnect n1')],
+  ],
+  [
+    'no running node knows the frozen master',
+    'cluster masters=1 replicas=1 spares=1 rate=20 seed=7; run until=2s; freeze n1; kill n2; run for=2s',
+    ['Thaw n1', warned('Bring n2 back')],
+  ],
 ])('%s', (_, lines, suggested) => {
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
@@ -98,6 +108,27 @@ test('a failed master that returns is replaced while it takes writes, once its r
   expect(notes.some(({ type, process }) => type === 'demoted' && process === 'n1')).toBe(true);
   expect(isSafeAfter(stale)).toBe(false);
   expect(isSafeAfter(`${stale}; run for=7s`)).toBe(true);
+});
+
+test('a node that returns still holds a master as failed, and can vote for its stale replica', () => {
+  const lines =
+    'cluster cluster-node-timeout=2000 cluster-replica-validity-factor=0 appendonly=yes rate=20 seed=7; run until=2s; freeze n2; run until=fail; run for=0.1s; kill n1; kill n3; kill n4; kill n5; kill n6; kill n2; restart n2; restart n1; run for=1s';
+  const context = contextOf(screenAfter(lines).run.simulation);
+  expect(context.servers.find(({ name }) => name === 'n5')?.relations.heldFailed).toEqual(['n2']);
+  expect(isSafe(made('restart', { who: 'n5' }), context)).toBe(false);
+});
+
+test('a healing warns while a sentinel names the replaced master', () => {
+  const isSafeAfter = (cut: string): boolean =>
+    isSafe(
+      made('healAll', {}),
+      contextOf(
+        screenAfter(`sentinel rate=0 down-after-milliseconds=3000; run until=3s; ${cut}; run for=12s`).run
+          .simulation,
+      ),
+    );
+  expect(isSafeAfter('cut n1 s1 | n2 n3 s2 s3')).toBe(false);
+  expect(isSafeAfter('cut n1 | n2 n3 s1 s2 s3')).toBe(true);
 });
 
 test('the step to come is the restart of a master whose disk has more than its replica', () => {

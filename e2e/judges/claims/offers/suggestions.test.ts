@@ -52,7 +52,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   [
     'a master and its stale replica are cut off',
     `${cluster}; cut n1 | n4; run for=3s; cut n1 n4 | n2 n3 n5 n6 w1; run for=5s`,
-    ['Reconnect n1'],
+    [`Reconnect n1 ${warning}`],
   ],
   [
     'the freeze of a replaced master, with the clients behind its cut',

@@ -1,0 +1,41 @@
+// Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
+// Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
+import type { NodeView } from '../run';
+import { isPrompt, isUp } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { reachOf } from './reach';
+
+/** A cut still parts two running processes. */
+function leavesCut(
+  { kind, who, whom }: Offer,
+  running: ReadonlySet<string>,
+  { cuts }: OfferContext,
+): boolean {
+  if (kind === 'healAll') return false;
+  const stays = (name: string): boolean => running.has(name) && !(kind === 'heal' && name === who);
+  const isHealed = (a: string, b: string): boolean =>
+    kind === 'healLink' && [a, b].includes(who) && [a, b].includes(whom);
+  return cuts.some((cut) => {
+    const to = cut.to.filter(stays);
+    return cut.from.filter(stays).some((a) => to.some((b) => !isHealed(a, b)));
+  });
+}
+
+export function leavesSteady(offer: Offer, context: OfferContext): boolean {
+  const { kind, who, whom } = offer;
+  const nodes = context.nodes.filter(reachOf(offer, context).runs);
+  const running = new Set(nodes.map(({ name }) => name));
+  function isTroubled(node: NodeView): boolean {
+    const { name, relations } = node;
+    const cures = (...kinds: readonly Offer['kind'][]): boolean => name === who && kinds.includes(kind);
+    const isRestored = (other: string): boolean =>
+      kind === 'restoreLink' && [name, other].includes(who) && [name, other].includes(whom);
+    return (
+      relations.manualFailover ||
+      relations.slowTo.some((other) => running.has(other) && !isRestored(other)) ||
+      (isUp(node) && !isPrompt(node) && !cures('processor')) ||
+      (relations.locked && node.process !== 'dead' && !cures('unlock', 'reboot'))
+    );
+  }
+  return !nodes.some(isTroubled) && !leavesCut(offer, running, context);
+}
