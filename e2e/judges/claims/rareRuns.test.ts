@@ -17,6 +17,8 @@ test.each([
   ['a replica with the last copy while clients use a new, empty server', 5012],
   ['a replica that has not noticed that its master is back empty', 5053],
   ['a failover that needs the vote of an overloaded master', 6037],
+  ['a connection that has outlived a loss of power', 20_280],
+  ['a replica whose FAILOVER is not over', 20_386],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });

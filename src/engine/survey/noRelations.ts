@@ -25,6 +25,7 @@ export const noRelations: Relations = {
   takesCommands: true,
   roleChangeWaits: false,
   manualFailover: false,
+  handsOver: false,
   writers: null,
   wouldPromote: null,
   lacks: [],

@@ -9,7 +9,7 @@ import { serversOf } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
-import { CLIENT, SERVER, processAt } from '../kernel/connections';
+import { CLIENT, SERVER, processAt, rowOf } from '../kernel/connections';
 import { eachSpecial, isCut } from '../kernel/paths';
 import type { Address, Input } from '../kernel/process';
 import { listenerAt, processAtIndex } from '../kernel/state';
@@ -117,13 +117,19 @@ function masterAtStart(run: RunState, process: ProcessRecord): string | null {
 }
 
 /** `own` is the client that carries a person's commands to it, if there is one yet. */
-function takesCommands({ now }: RunState, process: ProcessRecord, own: ClientState | undefined): boolean {
+function takesCommands(
+  { now, connections }: RunState,
+  process: ProcessRecord,
+  own: ClientState | undefined,
+): boolean {
   const server = serverOf(process);
   if (process.status !== 'up' || process.busyUntil > now + LONG_WAIT + server.serviceTime.command)
     return false;
   if (server.persistence.loading !== null || server.shutdown !== null || pausedNow(server) === 'all')
     return false;
   const connection = own?.nodes[0]?.connection ?? null;
+  // After a loss of power, the client keeps its old connection until TCP tells it that the other end is gone.
+  if (connection !== null && connections.held.has(rowOf(connection) * 2 + SERVER)) return false;
   const known = connection === null ? undefined : server.clients.get(connection);
   if (!known) return !isLocked(process) && !own?.exchanges.some(({ askedAt }) => askedAt < now - LONG_WAIT);
   return (
@@ -210,6 +216,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       startsAsReplicaOf: masterAtStart(run, process),
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',
       takesCommands: takesCommands(run, process, own.get(view.name)),
+      handsOver: process.status !== 'dead' && serverOf(process).failover !== null,
       roleChangeWaits: process.status === 'frozen' && process.backlog.some(changesRole),
       ...inDeployment(view, movedFrom),
     };

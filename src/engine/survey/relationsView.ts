@@ -49,6 +49,8 @@ export interface Relations {
   readonly roleChangeWaits: boolean;
   /** It takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */
   readonly manualFailover: boolean;
+  /** Its FAILOVER is not over, although it may be a replica already. */
+  readonly handsOver: boolean;
   /** Without a cluster: the clients whose writes it would acknowledge. */
   readonly writers: 'all' | 'some' | 'none' | null;
   /** Q8. Of a sentinel: the replica that it would choose now. */

@@ -22,7 +22,7 @@ const group = 'mymaster';
 /** During a FAILOVER, Redis refuses REPLICAOF. A sentinel that leads a failover gives its own orders. */
 const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
   obeys(node) &&
-  node.pausedBy !== 'failover' &&
+  !node.relations.handsOver &&
   !sentinels.some((each) => isUp(each) && each.failover && each.failover.state !== 'wait_start');
 
 /** The old master becomes a replica of the new one, and no write is lost. */
