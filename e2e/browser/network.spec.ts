@@ -98,3 +98,21 @@ test('all of it goes by keyboard: by name, one way, a slow link, chaos', async (
     await tool(page).getByRole('checkbox', { name: deed, exact: true }).uncheck();
   await expect(tool(page)).toContainText('chaos rate=6 may=freeze,thaw');
 });
+
+test('the workload form shows the workload of this instant, so that a change keeps the rest', async ({
+  page,
+}) => {
+  await openPage(page, '?autoplay=no');
+  await expect(page.locator('.chapter').first()).toBeVisible();
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, 'standalone rate=10 keys=100\nat 1s workload keys=7\nrun until=2s');
+  await expect(page.locator('[data-node]')).toHaveCount(1);
+  await openTool(page, 'Network');
+  await tool(page).getByText('Workload', { exact: true }).click();
+  await page.getByRole('slider').first().press('End');
+  await expect(tool(page).getByLabel('Keys', { exact: true })).toHaveValue('7');
+  await expect(tool(page).getByLabel('Requests a second')).toHaveValue('10');
+});

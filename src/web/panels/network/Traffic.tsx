@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { distributions } from '../../../engine/actions/ranges';
 import { configFields } from '../../../engine/config';
 import type { NetworkTexts } from '../../../i18n';
+import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { NumberField, Pick, Send, typedAs, valueIn } from './parts';
 
@@ -11,19 +12,35 @@ type Distribution = (typeof distributions)[number];
 const fields = ['rate', 'keys', 'reads'] as const;
 type Field = (typeof fields)[number];
 
+type Workload = Readonly<Record<Field, number>> & { readonly distribution: Distribution };
+
 interface TrafficProps {
   readonly texts: NetworkTexts;
-  /** The values with which the world began. */
-  readonly usual: Readonly<Record<Field, number>> & { readonly distribution: Distribution };
+  readonly usual: Workload;
 }
 
+/** `usual` is the workload with which the world began. The form shows the one that holds at this instant. */
 export function Traffic({ texts, usual }: TrafficProps) {
-  const [given, setGiven] = useState<Readonly<Record<Field, string>>>({
+  const changes = useRunState((state) => state.strip.actions).filter(
+    ({ action }) => action.type === 'workload',
+  );
+  const past = useRunLive((live) => changes.filter(({ at }) => at <= live.at).length);
+  const current = changes
+    .slice(0, past)
+    .reduce<Workload>((before, { action }) => ({ ...before, ...action }), usual);
+  return <WorkloadForm texts={texts} usual={current} />;
+}
+
+function WorkloadForm({ texts, usual }: TrafficProps) {
+  const [typed, setTyped] = useState<Partial<Record<Field, string>>>({});
+  const [picked, distribute] = useState<Distribution>();
+  const distribution = picked ?? usual.distribution;
+  const given = {
     rate: String(usual.rate),
     keys: String(usual.keys),
     reads: typedAs(configFields.reads, usual.reads),
-  });
-  const [distribution, distribute] = useState<Distribution>(usual.distribution);
+    ...typed,
+  };
   const { traffic } = texts;
   const named = useWords().slotless.labels.distributions;
   const read = fields.map((field) => [field, valueIn(configFields[field], given[field])] as const);
@@ -39,7 +56,7 @@ export function Traffic({ texts, usual }: TrafficProps) {
             value={given[field]}
             rule={configFields[field]}
             texts={texts}
-            choose={(value) => setGiven({ ...given, [field]: value })}
+            choose={(value) => setTyped({ ...typed, [field]: value })}
           />
         ))}
         <Pick
