@@ -52,7 +52,7 @@ const itemsText = (items: readonly Reply[], kind: string): string =>
   items.length === 0 ? `(empty ${kind})` : shorten(items.map(replyText).join(' '));
 
 /** The process that runs redis-cli --cluster. */
-const OPERATOR = 'op';
+export const OPERATOR = 'op';
 
 /** A command of redis-cli --cluster without addresses and options; null for a command that a server gets. */
 export function toolText(process: string, argv: readonly string[]): string | null {

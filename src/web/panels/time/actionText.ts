@@ -1,5 +1,6 @@
 // Actions and branches in a few words. Pure.
 import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
+import { OPERATOR, slotMove } from '../../../i18n/wire';
 import type { BranchList } from '../../store';
 import { revive } from '../../../runs/timeline/branches';
 import type { Branch, Branches } from '../../../runs/timeline/branches';
@@ -51,8 +52,10 @@ export function actionText(words: Catalogue, action: Action): string {
       return `${action.id}: ${line(action.argv)}`;
     case 'type':
       return toText(action.line) ?? action.type;
-    case 'operate':
-      return action.argv[0] === 'move-slots' ? line(action.argv) : `--cluster ${line(action.argv)}`;
+    case 'operate': {
+      const move = slotMove(OPERATOR, action.argv);
+      return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${line(action.argv)}`;
+    }
     default:
       return 'id' in action ? `${action.type} ${action.id}` : action.type;
   }
