@@ -19,6 +19,7 @@ test.each([
   ['a failover that needs the vote of an overloaded master', 6037],
   ['a connection that has outlived a loss of power', 20_280],
   ['a replica whose FAILOVER is not over', 20_386],
+  ['an old master that returns while a client is being told its address', 10_914],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });

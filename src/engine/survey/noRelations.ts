@@ -27,6 +27,7 @@ export const noRelations: Relations = {
   manualFailover: false,
   handsOver: false,
   writers: null,
+  isRemembered: false,
   wouldPromote: null,
   lacks: [],
   stillListed: false,

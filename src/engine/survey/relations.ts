@@ -188,6 +188,11 @@ export function withRelations(run: RunState, survey: Survey): Survey {
     ),
   );
   const inDeployment = monitorOf(run).isCluster ? membershipIn(run, survey.nodes) : groupIn(run);
+  const isAsking = run.processes.some(
+    ({ kind, state }) =>
+      (kind === 'client' || kind === 'workload') &&
+      ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause',
+  );
   const keepsLastCopy = lastCopiesIn(run, survey);
   const awaited = awaitedWritesIn(run);
   const lackedWrites = lackedWritesIn(run, survey, awaited);
@@ -217,6 +222,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',
       takesCommands: takesCommands(run, process, own.get(view.name)),
       handsOver: process.status !== 'dead' && serverOf(process).failover !== null,
+      isRemembered:
+        isAsking || survey.clients.some(({ master }) => master === view.name || master === view.address),
       roleChangeWaits: process.status === 'frozen' && process.backlog.some(changesRole),
       ...inDeployment(view, movedFrom),
     };

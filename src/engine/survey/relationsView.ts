@@ -53,6 +53,8 @@ export interface Relations {
   readonly handsOver: boolean;
   /** Without a cluster: the clients whose writes it would acknowledge. */
   readonly writers: 'all' | 'some' | 'none' | null;
+  /** Without a cluster: some client takes it for the master, or awaits an answer that may still name it. */
+  readonly isRemembered: boolean;
   /** Q8. Of a sentinel: the replica that it would choose now. */
   readonly wouldPromote: string | null;
   /** Of a node that knows others: the first few members of the cluster that it does not know. */

@@ -4,6 +4,7 @@ import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
+import { disputesIn } from './disputes';
 import { isMaster, isReplica, isUp, lacksWritesOf, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
@@ -25,6 +26,18 @@ function hasStaleLink(node: ServerView, context: OfferContext): boolean {
   return !!master && isUp(master) && lacksWritesOf(master, node);
 }
 
+/** Another replica has taken over with all its writes, although it has not heard of that yet. */
+const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
+  servers.some(
+    (one) =>
+      one.shard === keeper.shard &&
+      one.name !== keeper.master &&
+      isUp(one) &&
+      isMaster(one) &&
+      hasSlots(one) &&
+      !lacksWritesOf(one, keeper),
+  );
+
 /** In each shard, the replica with the most data comes first. Once a master is replaced, a replica cannot take over from it. */
 const dangersIn = (context: OfferContext): readonly Danger[] =>
   context.servers
@@ -32,7 +45,7 @@ const dangersIn = (context: OfferContext): readonly Danger[] =>
     .toSorted((a, b) => a.shard - b.shard || Number(isUp(b)) - Number(isUp(a)) || b.offset - a.offset)
     .flatMap((keeper) => {
       const master = serverNamed(context, keeper.master);
-      return master && hasSlots(master) ? [{ keeper, master }] : [];
+      return master && hasSlots(master) && !isKeptByHeir(keeper, context) ? [{ keeper, master }] : [];
     });
 
 /** A stopped replica cannot be promoted, and would copy its master as soon as it runs. So the master stops first. */
@@ -95,11 +108,27 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
     .flatMap((node) => takeovers(node, context))
     .slice(0, 1);
 
-/** What saves a replica that a repair would let its master overwrite. */
+/** A healing could let a stale replica be elected in place of its running master. A frozen one cannot stand until the master is trusted again. */
+function restraints(context: OfferContext): readonly Offer[] {
+  if (context.deployment !== 'cluster') return [];
+  const isDisputed = disputesIn(() => false, context);
+  return context.servers
+    .filter((node) => isUp(node) && node.master !== null && context.isApart(node.name, node.master))
+    .slice(0, few)
+    .filter((node) => {
+      const master = serverNamed(context, node.master);
+      if (!master || !isUp(master) || !hasSlots(master) || node.relations.hasLastCopy) return false;
+      return lacksWritesOf(node, master) && isDisputed(master);
+    })
+    .flatMap((node) => lifeOffers(node).filter(({ kind }) => kind === 'freeze'));
+}
+
+/** What saves the writes that a repair would let another server overwrite. */
 export const precautions = (context: OfferContext): readonly Offer[] => [
   ...dangersIn(context)
     .filter((danger) => !isNewcomer(danger, context))
     .slice(0, few)
     .flatMap((danger) => rescues(danger, context).slice(0, 1)),
   ...orphanRescues(context),
+  ...restraints(context),
 ];

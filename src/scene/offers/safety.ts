@@ -112,6 +112,7 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
     (context.deployment !== 'cluster' || sharesSlots(node, context));
   if (node.process === 'frozen' && isReplaced) return true;
   if (context.deployment !== 'sentinel') return false;
+  if (!hasSlots(node) && node.relations.isRemembered) return true;
   const obstacle = actingMaster(context)?.sentinelOutlook?.obstacle;
   // A master that answers again tells the sentinels of its replicas.
   const mayGoOn = obstacle?.type === 'noReplica' && obstacle.why === 'unknown';

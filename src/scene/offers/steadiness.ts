@@ -1,7 +1,8 @@
 // Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
 // Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
 import type { NodeView } from '../run';
-import { isPrompt, isUp } from './offer';
+import { hasSlots } from '../diagram/servers';
+import { isMaster, isPrompt, isUp } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 
@@ -21,6 +22,14 @@ function leavesCut(
   });
 }
 
+/** The owner of some slots is away, and lacks writes that another master has. Its return decides their fate. */
+function hasLesserOwner({ servers }: OfferContext): boolean {
+  const masters = new Set(servers.filter(isMaster).map(({ name }) => name));
+  return servers.some(
+    (node) => hasSlots(node) && !isUp(node) && node.relations.lacksWritesOf.some((name) => masters.has(name)),
+  );
+}
+
 export function leavesSteady(offer: Offer, context: OfferContext): boolean {
   const { kind, who, whom } = offer;
   const nodes = context.nodes.filter(reachOf(offer, context).runs);
@@ -38,5 +47,5 @@ export function leavesSteady(offer: Offer, context: OfferContext): boolean {
       (relations.locked && node.process !== 'dead' && !cures('unlock', 'reboot'))
     );
   }
-  return !nodes.some(isTroubled) && !leavesCut(offer, running, context);
+  return !nodes.some(isTroubled) && !hasLesserOwner(context) && !leavesCut(offer, running, context);
 }

@@ -73,7 +73,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   [
     'one cut keeps the writes from a replica, and another keeps the votes from it',
     'cluster masters=4 cluster-node-timeout=1000 rate=20 seed=7; run until=2s; cut n1 -> n2 n3 n4 n5 n6 n7 n8; cut n3 | n4 n5; run for=1.8s',
-    [warned('Reconnect n1')],
+    [warned('Freeze n5'), warned('Reconnect n1')],
   ],
   [
     'no running node knows the frozen master',
