@@ -59,9 +59,10 @@ export function refusalOf(server: ServerState): ServerCondition | null {
 }
 
 /** D14. It waits for its disk, or would at its next write. */
-function waitsForDisk({ busyUntil }: ProcessRecord, { persistence, parameters }: ServerState): boolean {
+function waitsForDisk({ busyUntil }: ProcessRecord, server: ServerState): boolean {
+  const { persistence, parameters, serviceTime } = server;
   const { aof, stalledUntil } = persistence;
-  const isWaiting = busyUntil >= stalledUntil && busyUntil < stalledUntil + LONG_WAIT;
+  const isWaiting = busyUntil >= stalledUntil && busyUntil < stalledUntil + LONG_WAIT + serviceTime.command;
   return isWaiting || (aof.state === 'on' && parameters.appendfsync === 'always');
 }
 
