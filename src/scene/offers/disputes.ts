@@ -26,9 +26,11 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
   );
   const quorumOf = (voter: NodeView): number =>
     voter.role === 'sentinel' ? voter.quorum : Math.floor(voters.length / 2) + 1;
+  // A sentinel stays a candidate after the master has answered again.
+  const isElecting = running.some((one) => one.role === 'sentinel' && one.failover !== null);
   return (master) => {
     const { name, suspectedBy, relations } = master;
-    if (master.failed || heldFailed.has(name)) return true;
+    if (isElecting || master.failed || heldFailed.has(name)) return true;
     const isSilent = relations.addressUnknown || (isUp(master) && !isPrompt(master));
     const late = new Set([...suspectedBy, ...relations.slowTo, ...relations.resendsTo]);
     const misses = (voter: NodeView): boolean =>
