@@ -4,7 +4,8 @@ import type { Blocker, Range, SentinelView, ServerCondition, ServerView } from '
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
- * `second` is a master beside the acting one, and `spare` a new server that has nothing to do with the others.
+ * `second` is a master beside the acting one, and `spare` a new server that has nothing to do with the others. A dead
+ * master that is not the acting one is `former`, too.
  */
 export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 'second' | 'spare';
 

@@ -96,8 +96,10 @@ export function standingOf(node: ServerView, world: StatusContext): Standing {
   if (role === 'replica') return election?.phase === 'waitingVotes' ? 'candidate' : 'replica';
   if (isFormer(node)) return 'former';
   if (isUnserved(node, world)) return 'dead';
-  if (world.slotted || slots.length > 0 || chosen) return 'master';
-  return spare ? 'spare' : world.owners.size > 0 && node.process !== 'dead' ? 'second' : 'master';
+  if (world.slotted || slots.length > 0 || (chosen && node.process !== 'dead')) return 'master';
+  if (spare) return 'spare';
+  if (world.owners.size === 0) return 'master';
+  return node.process === 'dead' ? 'former' : 'second';
 }
 
 /** What is wrong with the running server itself. It comes before what the others conclude from it. */

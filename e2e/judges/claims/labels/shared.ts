@@ -77,8 +77,17 @@ export const unserved: Claim = ({ name, screen }, truth) => ({
 
 const master: Claim = ({ name, screen }, truth) => ({ 'it is a master': isMaster(name, screen, truth) });
 
+/** Without a cluster: it is dead, and the keys belong to another server. */
+const diedAside = ({ name, screen }: Said, truth: Truth): boolean =>
+  !truth.slotted &&
+  truth.process(name).status === 'dead' &&
+  screen.look.ring.some(({ owner }) => owner !== null && owner !== name);
+
 export const standings: { readonly [Kind in Standing]: Claim } = {
-  master,
+  master: (said, truth) => ({
+    ...master(said, truth),
+    'it is in charge, if it is dead': !diedAside(said, truth),
+  }),
   replica: ({ name, node, screen }, truth) => ({
     'it is a replica': !isMaster(name, screen, truth),
     'that is its master': node.master === truth.masterOf(name) || (!truth.slotted && !truth.isUp(name)),
@@ -88,7 +97,9 @@ export const standings: { readonly [Kind in Standing]: Claim } = {
   }),
   former: (said, truth) => ({
     ...master(said, truth),
-    'it was replaced': wasReplaced(said.name, said.screen) && segmentsOf(said.name, said.screen).length === 0,
+    'it was replaced, or died beside the master':
+      (wasReplaced(said.name, said.screen) || diedAside(said, truth)) &&
+      segmentsOf(said.name, said.screen).length === 0,
   }),
   dead: unserved,
   second: (said, truth) => ({
