@@ -8,7 +8,10 @@ export const charts: ChartTexts = {
   uncounted: 'Commands of redis-cli are not counted.',
   requests: 'Requests a second',
   errors: 'Errors a second',
-  behind: 'Seconds that a replica is behind',
+  behind: 'Replication lag',
   most: (value) => `at most ${value}`,
-  about: (seconds) => `up to about ${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))}`,
+  about: (seconds) =>
+    seconds === 0
+      ? 'none seen'
+      : `up to about ${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))} s`,
 };

@@ -8,7 +8,10 @@ export const charts: ChartTexts = {
   uncounted: 'redis-cli로 보낸 명령은 집계하지 않습니다.',
   requests: '초당 요청 수',
   errors: '초당 오류 수',
-  behind: '복제 지연(초)',
+  behind: '복제 지연',
   most: (value) => `최대 ${value}`,
-  about: (seconds) => `최대 약 ${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))}`,
+  about: (seconds) =>
+    seconds === 0
+      ? '관측되지 않음'
+      : `최대 약 ${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))}초`,
 };

@@ -61,7 +61,7 @@ function Chart({ texts, kind, samples }: ChartProps) {
   return (
     <figure data-chart={kind}>
       <figcaption>
-        {texts[kind]} <span className="muted">{peak}</span>
+        {texts[kind]}: <span className="muted">{peak}</span>
       </figcaption>
       <svg ref={drawing} role="img" aria-label={`${texts[kind]}: ${peak}`} />
     </figure>
