@@ -34,6 +34,11 @@ test.each<[english: string, korean: string, lines: string]>([
   ],
   ['New writes on n1 reach no replica', '복제되지 않습니다', `${watched}; cut n1 | n2 n3; run for=6s`],
   ['may still have been carried out', '실행됐을 수', `${replicas}; cut n1 -> w1; run for=1s`],
+  [
+    'n1 is a master, but a client gets no answer',
+    '마스터지만 클라이언트가 n1의 응답을',
+    `${replicas}; cut n1 -> w1; run for=1s`,
+  ],
   ['Wrong server: n1', 'n1이 아니라', `${cluster}; node n1 GET foo; run for=4s`],
   ['Three masters share all keys', '마스터 3대', `${cluster}; node n1 GET foo; run for=6s`],
   [
@@ -266,4 +271,24 @@ test('the chapters on lost writes add up to the counter', () => {
   expect(first + second).toBe(screen.run.simulation.survey().totals.writesLost);
   expect(said[1]?.text(ko)).toContain(`쓰기 ${second}개`);
   expect(said.flatMap((each) => each.check() ?? [])).toEqual([]);
+});
+
+test('a dead server that is not in charge is not labelled as the master', () => {
+  const lines =
+    'sentinel replicas=2 down-after-milliseconds=5000 rate=100 reads=50% seed=7; run until=2s; kill n1; run until=7.5s; kill n3; run until=40s; node s2 SENTINEL FAILOVER mymaster; run for=15s';
+  const roles = labels.statements(screenAfter(lines)).filter(({ kind }) => kind.startsWith('role:'));
+  expect(roles.map((each) => each.text(en))).toEqual([
+    'n1: former master',
+    'n2: master',
+    'n3: former master',
+  ]);
+  expect(roles.flatMap((each) => each.check() ?? [])).toEqual([]);
+});
+
+test('a redirect of the workload does not displace writes at risk', () => {
+  const lines =
+    'cluster masters=3 replicas=1 cluster-node-timeout=5000 rate=100 reads=50% seed=7; run until=2s; node n2 CLUSTER SETSLOT 2909 IMPORTING <n1>; run until=20s; node n2 CLUSTER SETSLOT 2909 NODE <n2>; run until=30s';
+  const [said] = clusterJudge.statements(screenAfter(lines));
+  expect(said?.text(en)).toMatch(/^\d+ acknowledged writes? (is|are) at risk/);
+  expect(said?.check()).toBeNull();
 });

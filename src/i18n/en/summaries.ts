@@ -73,7 +73,9 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} is the master`,
   noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
   barred: ({ name }) => `${name} is a master, but a client is cut off from it`,
-  blocked: ({ name }, { blocker, readsFail }) => `${name} is a master, but ${failing(blocker, readsFail)}`,
+  // If only the way back is cut, a write without an answer is carried out all the same.
+  blocked: ({ name }, { blocker, readsFail }) =>
+    `${name} is a master, but ${blocker?.cause === 'unreachable' ? causes.unreachable(blocker.node ?? '') : failing(blocker, readsFail)}`,
   serves: (node) =>
     `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,

@@ -79,8 +79,10 @@ function unsettled(known: Known): Situation | null {
     : null;
 }
 
+/** A redirect of the workload is routine: writes at risk matter more. */
 export function passing(known: Known): Situation | null {
-  const { notes, justFrom } = known;
+  const { notes, justFrom, atRisk } = known;
+  if (atRisk > 0) return null;
   const note = latest(notes, 'redirected');
   if (!note || note.n < justFrom || note.context?.isRetry) return null;
   const isByPerson = notes.some(
