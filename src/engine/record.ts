@@ -96,6 +96,10 @@ export interface NoteContext {
   readonly isOwner?: boolean;
   /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
   readonly isRetry?: boolean;
+  /** A workload still waits for an answer from a server that is frozen or cut off from it. */
+  readonly isWaiting?: boolean;
+  /** What became of the connection at the only try of a command. */
+  readonly connection?: 'closed' | 'refused';
   /** A replica has taken over from the node that is suspected or declared failed. */
   readonly isReplaced?: boolean;
   /** Of the masters that the note names to a workload, those from which a workload is cut off. */

@@ -110,6 +110,8 @@ export interface Catalogue {
   readonly start: StartTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */
   readonly you: string;
+  /** The client that is connected to one server. */
+  readonly clientOf: (server: string) => string;
   readonly chaos: string;
   /** The subject of a sentence; empty if there is none. */
   readonly subject: (who: string) => string;

@@ -126,6 +126,8 @@ export type ChapterSummary =
       readonly to: string;
       readonly isRedirect: boolean;
       readonly isBarred: boolean;
+      /** A client still waits for a silent server. */
+      readonly isWaiting: boolean;
     }
   | {
       readonly type: 'replaced';
@@ -218,7 +220,7 @@ export type ChapterSummary =
       readonly command: string;
       readonly slot: number | null;
       readonly reply: string | null;
-      readonly gaveUp: boolean;
+      readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | null;
       readonly by: By;
     }
   | {

@@ -1,7 +1,18 @@
 // The subject of a note: a process, the reader, or chaos. Boundary: only the name, in a language's words.
 import { isAction } from '../engine/actions/notes';
+import { hasSeat } from '../engine/names';
 import type { Note } from '../engine/record';
 import type { Catalogue } from './catalogue';
 
-export const whoOf = (catalogue: Catalogue, note: Note): string =>
-  !isAction(note) ? note.process : 'by' in note && note.by === 'chaos' ? catalogue.chaos : catalogue.you;
+/** A command for one server comes from a client whose notes bear that server's name. */
+const ofClient: ReadonlySet<Note['type']> = new Set([
+  'gaveUp',
+  'clientTimeout',
+  'clientRefused',
+  'clientDisconnected',
+] as const);
+
+export function whoOf(catalogue: Catalogue, note: Note): string {
+  if (isAction(note)) return 'by' in note && note.by === 'chaos' ? catalogue.chaos : catalogue.you;
+  return ofClient.has(note.type) && hasSeat(note.process) ? catalogue.clientOf(note.process) : note.process;
+}

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
+import { whoOf } from '../../../src/i18n/who';
 import { promotions } from '../../../src/scene/offers/clusterOffers';
 import { nextOffers } from '../../../src/scene/offers/next';
 import { screensOf } from '../screens';
@@ -291,4 +292,31 @@ test('a redirect of the workload does not displace writes at risk', () => {
   const [said] = clusterJudge.statements(screenAfter(lines));
   expect(said?.text(en)).toMatch(/^\d+ acknowledged writes? (is|are) at risk/);
   expect(said?.check()).toBeNull();
+});
+
+const storyAfter = (lines: string): string => judged(...lines.split('; ')).story;
+
+test.each([
+  ['node n1 SHUTDOWN NOSAVE NOW', 'The connection closed without an answer.'],
+  ['kill n1; node n1 PING', 'The connection was refused.'],
+])('a connection that ends is no timeout: %s', (lines, line) => {
+  expect(storyAfter(`${watched}; ${lines}; run for=1s`)).toContain(line);
+});
+
+test('clients are not said to follow while one waits for the frozen master', () => {
+  const world = 'cluster masters=3 replicas=1 cluster-node-timeout=5000 rate=100 reads=50% seed=7';
+  expect(storyAfter(`${world}; run until=2s; freeze n1; run until=10s`)).toMatch(
+    /\nA client is sent to n4 .*$/,
+  );
+});
+
+test('the silence of a master is not told again after its replacement', () => {
+  const story = storyAfter(`${watched}; cut n1 w1 | n2 n3 s1 s2 s3; run for=14s`);
+  expect(story.match(/no answer from n1/g)).toHaveLength(1);
+});
+
+test('the client of a server gives up, not the server', () => {
+  const { notes } = screenAfter(`${watched}; node n1 SHUTDOWN NOSAVE NOW; run for=1s`).run;
+  const ends = notes.filter(({ type }) => type === 'gaveUp');
+  expect(ends.map((note) => whoOf(en, note))).toEqual(['n1’s client']);
 });

@@ -56,6 +56,21 @@ function barredAmong({ processes, paths }: RunState, names: readonly string[]): 
   );
 }
 
+function waitsInVain(run: RunState): boolean {
+  return run.processes.some(({ kind, state }, from) => {
+    if (kind !== 'workload') return false;
+    const { exchanges, nodes } = state as ClientState;
+    return exchanges.some(({ node }) => {
+      const link = nodes[node];
+      const to = link ? listenerAt(run, link) : -1;
+      const server = run.processes[to];
+      return (
+        server && (server.status === 'frozen' || isCut(run.paths, from, to) || isCut(run.paths, to, from))
+      );
+    });
+  });
+}
+
 function census({ processes }: RunState): NoteContext {
   const count = (fits: (kind: string) => boolean): number =>
     processes.filter(({ kind }) => fits(kind)).length;
@@ -243,6 +258,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       nodes[table[slot] ?? -1]?.name === to && exchanges.some((one) => one.slot === slot && one.attempts > 1);
     return {
       barred: barredAmong(run, [to]),
+      isWaiting: waitsInVain(run),
       isRetry:
         note.how === 'MOVED' &&
         run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),
@@ -258,7 +274,12 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const names = nodes
       .filter((_, index) => owners.has(index))
       .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []);
-    return { owners: names, barred: barredAmong(run, names) };
+    return { owners: names, barred: barredAmong(run, names), isWaiting: waitsInVain(run) };
+  },
+  gaveUp(_, { after, causes }, previous) {
+    if (after > 1 || !previous || !causes.includes(previous.n)) return {};
+    if (previous.type === 'clientRefused') return { connection: 'refused' };
+    return previous.type === 'clientDisconnected' ? { connection: 'closed' } : {};
   },
 };
 

@@ -3,6 +3,7 @@ import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
+import { followed, unanswered } from './clientChapters';
 import { count, length, list, number } from './format';
 import { whyLost } from './lostWrites';
 import { isClientName } from '../../engine/names';
@@ -210,14 +211,7 @@ export const summaries: ChapterTexts['summaries'] = {
         down.length > 0 && `So ${some(down)} still answer${s(down)} CLUSTERDOWN.`,
       ),
   },
-  followed: {
-    title: ({ to, isBarred }) =>
-      isBarred ? `A cut keeps a client from following to ${to}` : 'Clients follow',
-    line: ({ by, to, isRedirect }) =>
-      isRedirect
-        ? `${by} redirected a client to ${to}.`
-        : `A client learned from ${by} that ${by === to ? 'it' : to} is the master now.`,
-  },
+  followed,
   replaced: {
     title: ({ node, how }) =>
       `${node} ${{ failed: 'learns that it was replaced', planned: 'hands over as planned', drained: 'has given away its last slot' }[how]}`,
@@ -371,7 +365,7 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `The key belongs to slot ${slot}.`,
         reply !== null && `Answer: ${reply}`,
-        gaveUp && 'The client gave up waiting for an answer.',
+        gaveUp !== null && unanswered[gaveUp],
       ),
   },
   redirected: {

@@ -63,6 +63,7 @@ export const catalogue: Catalogue = {
   articles,
   start,
   you: 'you',
+  clientOf: (server) => `${server}’s client`,
   chaos: 'chaos',
   subject,
   whole: (who, what) => `${begins[who] ?? subject(who)} ${what}`.trim(),

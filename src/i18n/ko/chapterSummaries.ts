@@ -186,10 +186,12 @@ export const summaries: ChapterTexts['summaries'] = {
       ),
   },
   followed: {
-    title: ({ to, isBarred }) =>
+    title: ({ to, isBarred, isWaiting }) =>
       isBarred
         ? `네트워크 단절로 클라이언트가 ${to}에 연결하지 못합니다`
-        : '클라이언트가 새 마스터로 이동합니다',
+        : isWaiting
+          ? `클라이언트 하나가 ${to} 주소를 안내받습니다`
+          : '클라이언트가 새 마스터로 이동합니다',
     line: ({ by, to, isRedirect }) =>
       `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.`,
   },
@@ -342,7 +344,13 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(
         slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
         reply !== null && `응답: ${reply}`,
-        gaveUp && '클라이언트가 응답을 기다리다 포기했습니다.',
+        gaveUp !== null &&
+          {
+            timeout: '클라이언트가 응답을 기다리다 포기했습니다.',
+            closed: '응답 없이 연결이 닫혔습니다.',
+            refused: '연결이 거부됐습니다.',
+            unreachable: '클라이언트가 응답을 받지 못하고 포기했습니다.',
+          }[gaveUp],
       ),
   },
   redirected: {

@@ -61,6 +61,7 @@ export const catalogue: Catalogue = {
   articles,
   start,
   you: '',
+  clientOf: (server) => `${server}의 클라이언트`,
   chaos: '카오스',
   subject,
   whole: (who, what) => `${subject(who)} ${what}`.trim(),

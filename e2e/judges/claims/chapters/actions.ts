@@ -80,7 +80,16 @@ const asked: Claim<'asked'> = ({ who, command, slot, reply, gaveUp, by }, at) =>
         keySlot(key) === slot),
     'that was the answer':
       reply === null || ends.some((note) => note.type === 'reply' && replyText(note.reply) === reply),
-    'it got none': !gaveUp || ends.some(({ type }) => type === 'gaveUp'),
+    'it got none, for that reason':
+      gaveUp === null ||
+      ends.some(
+        (note) => note.type === 'gaveUp' && note.why === (gaveUp === 'timeout' ? gaveUp : 'unreachable'),
+      ),
+    'that became of its connection':
+      (gaveUp !== 'closed' && gaveUp !== 'refused') ||
+      since(at, gaveUp === 'closed' ? 'clientDisconnected' : 'clientRefused').some(({ n }) =>
+        ends.some(({ causes }) => causes.includes(n)),
+      ),
   };
 };
 

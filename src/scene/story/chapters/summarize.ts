@@ -80,13 +80,19 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
   const [note] = all(chapter, 'command');
   if (!note) return null;
   const reply = all(chapter, 'reply').at(-1);
+  const [end] = all(chapter, 'gaveUp');
   return {
     who: note.process,
     command: commandText(note.argv),
     slot: isClientName(note.process) ? (note.context?.slot ?? null) : null,
     reply: reply ? replyText(reply.reply) : null,
     by: byWhom(note, scripted),
-    gaveUp: !reply && all(chapter, 'gaveUp').some(({ why }) => why !== 'hops'),
+    gaveUp:
+      reply || !end || end.why === 'hops'
+        ? null
+        : end.why === 'timeout'
+          ? end.why
+          : (end.context?.connection ?? end.why),
   };
 };
 
@@ -110,7 +116,13 @@ const followed: Summarize<'followed'> = (chapter) => {
   if (!note) return null;
   const isRedirect = note.type === 'redirected';
   const isBarred = note.context?.barred?.includes(chapter.about) === true;
-  return { by: isRedirect ? note.process : note.from, to: chapter.about, isRedirect, isBarred };
+  return {
+    by: isRedirect ? note.process : note.from,
+    to: chapter.about,
+    isRedirect,
+    isBarred,
+    isWaiting: note.context?.isWaiting === true,
+  };
 };
 
 const summarizers: Summarizers<NotedType> = {
