@@ -20,6 +20,8 @@ test.each([
   ['a connection that has outlived a loss of power', 20_280],
   ['a replica whose FAILOVER is not over', 20_386],
   ['an old master that returns while a client is being told its address', 10_914],
+  ['a thawed master that refreshes its stale replicas', 433],
+  ['a forced failover while the master takes writes', 789],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });
@@ -30,6 +32,8 @@ test.each([
   ['a replica that has missed the move of a slot', 1311],
   ['a replica that counts fewer masters than the others', 10_241],
   ['a replaced master that wins its slots back', 10_397],
+  ['a replaced master whose heir is frozen', 1],
+  ['a failed master whose replica lacks only the votes', 20_429],
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

@@ -13,7 +13,7 @@ function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
 }
 
 /**
- * A running master that may be replaced, apart from a replica that other cuts keep from being elected.
+ * A running master that may be replaced, with a replica that other cuts keep from being elected.
  * If all cuts heal at once, the stale replica wins.
  */
 function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
@@ -23,10 +23,21 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
       isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
     ),
   );
+  // A replica that still hears its failed master lacks only the votes.
+  const awaitsVotes = ({ name, failed }: ServerView): boolean =>
+    context.deployment === 'cluster' &&
+    failed &&
+    cuts.some(({ from, to }) => from.includes(name) || to.includes(name)) &&
+    context.servers.some((one) => one.master === name && isUp(one) && one.cutOff);
   const hasOtherCuts = ({ name }: ServerView): boolean =>
     cuts.some(({ from, to }) => [from, to].every((side) => side.some((one) => one !== name)));
   return context.servers.find(
-    (node) => parted.has(node.name) && isUp(node) && hasSlots(node) && hasOtherCuts(node) && isDisputed(node),
+    (node) =>
+      isUp(node) &&
+      hasSlots(node) &&
+      (parted.has(node.name) || awaitsVotes(node)) &&
+      hasOtherCuts(node) &&
+      isDisputed(node),
   );
 }
 

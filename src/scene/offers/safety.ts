@@ -47,9 +47,12 @@ function contestsIn(shard: readonly ServerView[], reach: Reach, context: OfferCo
   // Without a cluster, redis.conf gives a server its role when it starts.
   const startsAsMaster = ({ process, relations }: ServerView): boolean =>
     context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
+  // A replaced master that hears of its absent heir becomes a replica, and a candidate like any other.
+  const stepsDown = (node: ServerView): boolean =>
+    context.deployment === 'cluster' && isVacant && node !== owner && node.claims !== null && touches(node);
   const mayLead = (node: ServerView): boolean =>
     isMaster(node) || startsAsMaster(node)
-      ? (runs(node) && isNewer(node)) ||
+      ? (runs(node) && (isNewer(node) || stepsDown(node))) ||
         (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
       : joins(node) && (isVacant || (isBack && node.election !== null));
   // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.

@@ -2,7 +2,7 @@
 // Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
 import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
-import { isMaster, isPrompt, isUp } from './offer';
+import { isMaster, isPrompt, isUp, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 
@@ -30,7 +30,23 @@ function hasLesserOwner({ servers }: OfferContext): boolean {
   );
 }
 
+/** A thawed master stays marked as failed for a while. It refreshes a replica that was too stale to stand, and the others can elect that one. */
+function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean {
+  const master = kind === 'thaw' && context.deployment === 'cluster' && serverNamed(context, who);
+  if (!master || !master.failed || !hasSlots(master)) return false;
+  const voters = context.servers.filter(hasSlots);
+  return 2 * voters.filter(isUp).length > voters.length && replicasOf(master, context).some(isUp);
+}
+
+/** A forced failover does not pause the master, which takes writes until it hears of the result. */
+function overtakesMaster({ who, actions: [first] }: Offer, context: OfferContext): boolean {
+  if (first?.type !== 'command' || !['FORCE', 'TAKEOVER'].includes(first.argv.at(-1) ?? '')) return false;
+  const master = serverNamed(context, serverNamed(context, who)?.master ?? null);
+  return master !== undefined && isUp(master) && hasSlots(master) && master.downBecause === null;
+}
+
 export function leavesSteady(offer: Offer, context: OfferContext): boolean {
+  if (thawsIntoElection(offer, context) || overtakesMaster(offer, context)) return false;
   const { kind, who, whom } = offer;
   const nodes = context.nodes.filter(reachOf(offer, context).runs);
   const running = new Set(nodes.map(({ name }) => name));
