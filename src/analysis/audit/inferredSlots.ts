@@ -1,11 +1,17 @@
 // `redis-cli --cluster check` leaves out a dead master and its slots, while its replicas still name it.
 // Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
-import type { Range, Server, Topology } from '../topology';
+import type { Range, Server, SourceName, Topology } from '../topology';
 
 const SLOTS = 16_384;
 
+const listsDeadMasters = (source: SourceName): boolean =>
+  /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);
+
+const countOf = ({ slots }: Server): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
 export function withInferredSlots({ servers, read, ignored }: Topology): readonly Server[] {
-  const isListed = read.some((source) => /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source));
+  const isListed = read.some(listsDeadMasters);
   const followed = new Set(servers.map(({ master }) => master));
   const silent = servers.filter(
     ({ name, state, slots }) => state === 'unreachable' && slots.length === 0 && followed.has(name),
@@ -32,8 +38,17 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
 export function areSlotsGuessed({ topology }: { readonly topology: Topology }, name: string): boolean {
   const all = withInferredSlots(topology);
   const inferred = all.filter((server, index) => server !== topology.servers[index]);
-  const owned = all.flatMap(({ slots }) => slots).reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
   return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOTS);
+}
+
+/** More slots are missing than the masters that are known to be unreachable would have, so further ones may own them. */
+export function mayMissMasters(topology: Topology): boolean {
+  if (topology.read.some(listsDeadMasters)) return false;
+  const all = withInferredSlots(topology);
+  const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(countOf));
+  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
+  return owned < SLOTS || all.some((server) => countOf(server) > 1.25 * most);
 }
 
 /** Slots in order, as ranges. */

@@ -4,7 +4,7 @@ import type { PlacedServer } from '../../../engine/servers';
 import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
 import { keyHoldersOf } from '../../audit/keyHolders';
-import { areSlotsGuessed, rangesOf } from '../../audit/inferredSlots';
+import { areSlotsGuessed, mayMissMasters, rangesOf } from '../../audit/inferredSlots';
 import { canTakeOver } from '../../audit/layout';
 import { recoveryOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
@@ -211,7 +211,7 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
   });
 
 /** Without any one of them, the others are no majority. */
-export const fewMasters: Rule = ({ isCluster, layout: { voters, need } }) =>
-  isCluster && voters.size > 0 && voters.size - 1 < need
+export const fewMasters: Rule = ({ isCluster, model, layout: { voters, need } }) =>
+  isCluster && voters.size > 0 && voters.size - 1 < need && !mayMissMasters(model.topology)
     ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], mend: [] }]
     : [];
