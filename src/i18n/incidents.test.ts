@@ -127,6 +127,51 @@ test('without their replicas, too, nothing is forgotten or assigned', () => {
   expect(audited(text).advice).not.toMatch(/FORGET|third master|cluster fix/);
 });
 
+describe('masters that --cluster check does not reach count as masters', () => {
+  const without = (text: string, ids: string): string =>
+    text.replaceAll(new RegExp(`^[MS]: (?:${ids}).*\\n.*\\n.*\\n`, 'gm'), '');
+  const healthy = file('../pasted/17-cluster-check').replace(/^[^]*?(?=>>>)/, '');
+  const refused = (...ends: readonly number[]): string =>
+    ends.map((end) => `Could not connect to Redis at 192.0.2.${end}:6379: Connection refused\n`).join('');
+  const fewIn = (text: string) => audited(text).findings.filter(({ type }) => type === 'fewMasters');
+
+  test.each([
+    ['a master and its replica', refused(13, 16) + without(healthy, '9792|f773')],
+    ['the same without a word about them', without(healthy, '9792|f773')],
+    ['two masters and a replica', refused(12, 13, 16) + without(healthy, 'c452|9792|f773')],
+    ['the same without a word about them', without(healthy, 'c452|9792|f773')],
+  ])('%s', (_, text) => {
+    expect(fewIn(text)).toEqual([]);
+  });
+
+  test('two are still too few', () => {
+    const two = without(healthy, 'c452|d2cf|9792').replace('[0-5460] (5461', '[0-8191] (8192');
+    expect(fewIn(refused(13) + two)).toMatchObject([{ masters: { length: 2 } }]);
+  });
+});
+
+test('where a pair lets an empty replica take over, the headline says that data is lost', () => {
+  const replica = (end: number, link: string): string =>
+    `name 10.5.0.${end}:6379 ip 10.5.0.${end} port 6379 flags slave master-host 10.5.0.11 master-port 6379 slave-priority 100 ${link}`;
+  const text = (others: number): string =>
+    [
+      `name shop ip 10.5.0.11 port 6379 flags master num-slaves 2 num-other-sentinels ${others} quorum 2`,
+      replica(12, 'master-link-status ok'),
+      replica(13, 'master-link-status err master-link-down-time -1000'),
+    ]
+      .join(' ')
+      .replaceAll(' ', '\n');
+  const audit = audited(text(2));
+  expect(yours.verdict(audit).title).toBe('If two servers fail at once, all data can be lost');
+  expect(yours.verdict(audit).line).toMatch(/^One pair can cause that: .* may be empty/);
+  expect(korean.verdict(audit).title).toMatch(/2대.*유실/);
+  // With two sentinels, a master and one of them stop it.
+  const mixed = yours.verdict(audited(text(1)));
+  expect(`${mixed.title} ${mixed.line}`).toMatch(/stop your Redis/);
+  expect(`${mixed.title} ${mixed.line}`).toMatch(/all data/);
+  expect(mixed.line).not.toMatch(/3 pairs/);
+});
+
 test('where only pairs stop a cluster, the headline says that it takes two', () => {
   const { title, line } = yours.verdict(auditOf(sampleNamed('08').model));
   expect(title).toBe('It takes two servers at once to stop your cluster');

@@ -78,8 +78,18 @@ export function deadInLoss({ layout }: Audit, { ruling }: Loss): readonly string
 /** How many pairs stop it, if this loss is one of them and nothing smaller does. Else 0. */
 export const fatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
   loss.of === 'pair' && verdict.type === 'fatal' && verdict.loss.of === 'pair'
-    ? losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0)
+    ? countPairs(losses.filter((other) => losesData(other) === losesData(loss)))
     : 0;
+
+/** The pairs that lose the data if this one stops the service, and the other way round. */
+export const otherPairs = ({ losses }: Audit, loss: Loss): number =>
+  countPairs(losses.filter((other) => losesData(other) !== losesData(loss)));
+
+/** An empty replica takes over, so the service goes on. */
+export const losesData = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
+
+const countPairs = (losses: readonly Loss[]): number =>
+  losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0);
 
 /** Slots seem to have no owner, and to assign them could take them from one that is only away. */
 export const isOwnerAway = ({ model, now }: Audit): boolean =>

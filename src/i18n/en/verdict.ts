@@ -8,7 +8,9 @@ import {
   areNumbers,
   fatalPairs,
   isOwnerAway,
+  losesData,
   lossesOmitVerdict,
+  otherPairs,
   restsOnGuess,
   withDataLoss,
 } from '../verdict';
@@ -62,6 +64,19 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
 
 function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = fatalPairs(audit, loss);
+  const others = otherPairs(audit, loss);
+  const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
+  if (losesData(loss))
+    return {
+      title: `If ${two} fail at once, all data can be lost`,
+      line: sentences(
+        pairs === 1
+          ? `One pair can cause that: ${lost(loss)}.`
+          : `${number(pairs)} pairs can cause that, such as ${lost(loss)}.`,
+        whyOf(audit, loss),
+        others > 0 && `${counted(others, 'other pair')} can stop ${subjectOf(audit)}.`,
+      ),
+    };
   const extent = extentOf(audit.layout, loss.ruling);
   const what =
     extent === 'all'
@@ -70,10 +85,12 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
         ? `a part of ${subjectOf(audit)}`
         : 'writes';
   return {
-    title: `It takes two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers at once to stop ${what}`,
+    title: `It takes ${two} at once to stop ${what}`,
     line: sentences(
       pairs === 1 ? `One pair does: ${lost(loss)}.` : `${number(pairs)} pairs do, such as ${lost(loss)}.`,
       whyOf(audit, loss),
+      others > 0 &&
+        `With ${counted(others, 'other pair')}, an empty replica can take over and all data can be lost.`,
     ),
   };
 }

@@ -9,7 +9,9 @@ import {
   areNumbers,
   fatalPairs,
   isOwnerAway,
+  losesData,
   lossesOmitVerdict,
+  otherPairs,
   restsOnGuess,
   withDataLoss,
 } from '../verdict';
@@ -64,11 +66,19 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
 
 function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = fatalPairs(audit, loss);
+  const others = otherPairs(audit, loss);
+  const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
+  const otherwise = losesData(loss)
+    ? `${subjectOf(audit)}가 중단`
+    : '빈 레플리카가 승격되어 데이터가 모두 유실';
   return {
-    title: `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
+    title: losesData(loss)
+      ? `${two} 나면 데이터가 모두 유실될 수 있습니다`
+      : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
     line: sentences(
       `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
       whyOf(audit, loss),
+      others > 0 && `다른 조합 ${number(others)}개에서는 ${otherwise}될 수 있습니다.`,
     ),
   };
 }
