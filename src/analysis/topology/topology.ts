@@ -59,6 +59,8 @@ export interface Earlier {
   readonly renewed: readonly SourceName[];
   /** A later output has another address for a pod than its table. */
   readonly hasMovedPods: boolean;
+  /** Some replicas are known only from before a failover. */
+  readonly hasRecalledReplicas: boolean;
 }
 
 /** Nodes of a cluster run, and do not reach each other. */

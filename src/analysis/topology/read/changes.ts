@@ -32,6 +32,11 @@ export function changesIn(findings: readonly Finding[], firstLine: number): Chan
       seen.role !== 'master' || (watched.get(seen.group ?? '') ?? index) === index ? [] : index,
     ),
   );
+  const successors = new Set(watched.values());
+  for (const { seen, index } of old) {
+    const master = masterOf(seen);
+    if (successors.has(index) && master !== undefined) replaced.add(master);
+  }
   const otherRoles = old.filter(({ seen, index }) => {
     const [later, master] = [now.get(index), masterOf(seen)];
     if (replaced.has(master ?? index)) return true;

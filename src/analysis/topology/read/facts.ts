@@ -5,6 +5,7 @@ import { factsIn, isOfMaster, isOfSentinel, unusedFields } from './infoFacts';
 import type { OwnFacts } from './infoFacts';
 import type { Merged } from './merge';
 import { markOf } from './owners';
+import type { Recalled } from './recalled';
 import { allOf } from './sighting';
 import type { Finding, Info, Owner, Sighting } from './sighting';
 import type { IgnoredFact, Settings } from '../topology';
@@ -20,7 +21,12 @@ export interface Facts {
   readonly contrary: readonly number[];
 }
 
-export function factsOf(found: readonly Finding[], merged: Merged, locate: Locate): Facts {
+export function factsOf(
+  found: readonly Finding[],
+  merged: Merged,
+  locate: Locate,
+  recalled: readonly Recalled[],
+): Facts {
   const infos = allOf(found, 'info').map(({ info }) => info);
   const { ofInfo, ofOwner } = serversOf(infos, merged, locate);
   const downFor = new Map(
@@ -46,12 +52,20 @@ export function factsOf(found: readonly Finding[], merged: Merged, locate: Locat
         if (name !== 'replica-priority') shared.set(name, value);
   }
   const { printed, contrary } = printedSettings(found, ofOwner);
+  const older = new Map<number | undefined, Settings>();
+  for (const { place, settings } of recalled)
+    older.set(locate(place), { ...older.get(locate(place)), ...settings });
   return {
     own: own.map((facts, index) => ({
       ...facts,
       version: facts.version ?? (own.some((other) => other.version !== null) ? null : version),
       // A file may be older than what the running server says.
-      settings: { ...printed.get(`file ${index}`), ...facts.settings, ...printed.get(`reply ${index}`) },
+      settings: {
+        ...printed.get(`file ${index}`),
+        ...older.get(index),
+        ...facts.settings,
+        ...printed.get(`reply ${index}`),
+      },
     })),
     shared: { ...printed.get('file all'), ...Object.fromEntries(shared), ...printed.get('reply all') },
     ignored: [...ignored].map((name) => ({ what: 'field', name })),

@@ -53,8 +53,12 @@ export function withLaterHealth(found: readonly Finding[], lines: readonly Line[
   });
 }
 
-/** Nothing if the text was pasted at once. */
-export function earlierIn(found: readonly Finding[], lines: readonly Line[]): { readonly earlier?: Earlier } {
+/** Nothing if the text was pasted at once. `recalled`: outputs that are gone, and whose replicas still count. */
+export function earlierIn(
+  found: readonly Finding[],
+  lines: readonly Line[],
+  recalled: readonly SourceName[],
+): { readonly earlier?: Earlier } {
   const last = lines.findLast(({ text }) => isBreak(text));
   if (!last) return {};
   const blocks = blocksIn(lines);
@@ -72,10 +76,13 @@ export function earlierIn(found: readonly Finding[], lines: readonly Line[]): { 
     }),
   );
   const change = lines.findLast(({ text }) => text === CHANGED)?.number ?? 0;
-  const doubted = between(0, change).filter((source) => !isLasting(source));
-  const sources = between(0, last.number);
+  const doubted = [...new Set([...between(0, change), ...recalled])].filter((source) => !isLasting(source));
+  const sources = [...new Set([...between(0, last.number), ...recalled])];
   const renewed = between(change, Infinity).filter((source) => doubted.includes(source));
-  return sources.length > 0 ? { earlier: { sources, doubted, renewed, hasMovedPods } } : {};
+  const hasRecalledReplicas = recalled.length > 0;
+  return sources.length > 0
+    ? { earlier: { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } }
+    : {};
 }
 
 /** Of lines between pastes that have nothing left between them, one stays. */

@@ -6,14 +6,16 @@ import type { View } from './clusterViews';
 import { isAside } from './headings';
 import { cleanLines } from './lines';
 import type { Line } from './lines';
+import { outdatedRows, rowsIn } from './outdatedRows';
 import { CHANGED, isBreak, isLasting, LATER, withoutEmptyParts } from './pastes';
+import { recalledLines } from './recalled';
 import { blocksIn } from './scan';
 import type { Block } from './scan';
 import { allOf, isLocal } from './sighting';
 import type { Finding, Info } from './sighting';
 import { ownerIn } from './title';
 import { readTopology } from './topology';
-import type { SourceName } from '../topology';
+import type { Server, SourceName } from '../topology';
 
 interface Output extends Block {
   readonly sources: readonly SourceName[];
@@ -145,10 +147,14 @@ function isOutdated(old: Output, source: SourceName, later: readonly Output[]): 
   );
 }
 
+function serversIn(text: string): readonly Server[] {
+  const topology = readTopology(text);
+  return 'why' in topology ? [] : topology.servers;
+}
+
 /** Role, master and health of each server, by its address. */
 function statesIn(text: string): ReadonlyMap<string, string> {
-  const topology = readTopology(text);
-  const servers = 'why' in topology ? [] : topology.servers;
+  const servers = serversIn(text);
   const addresses = new Map(
     servers.map(({ name, ip, hostname, port }) => [name, `${ip || hostname} ${port}`]),
   );
@@ -177,29 +183,23 @@ function contradicted(
   });
 }
 
-const rowsIn = (found: readonly Finding[]): readonly string[] => [
-  ...allOf(found, 'pod').map(({ pod }) => pod.name),
-  ...allOf(found, 'kubeNode').map(({ node }) => node.name),
-];
-
-/** A table may list only some pods or nodes, so it outdates rows. One without hosts or zones leaves those that have them. */
-function outdatedRows({ found, lines }: Output, later: readonly Finding[]): readonly number[] {
-  const placedIn = (all: readonly Finding[]) =>
-    new Set(
-      rowsIn(
-        all.filter((one) => (one.type === 'pod' ? one.pod.node : one.type === 'kubeNode' && one.node.zone)),
-      ),
-    );
-  const [names, placed, wasPlaced] = [new Set(rowsIn(later)), placedIn(later), placedIn(found)];
-  const rows = rowsIn(found);
-  const isOutdatedRow = (name: string): boolean => (wasPlaced.has(name) ? placed : names).has(name);
-  const numbers = lines.map(({ number }) => number);
-  if (rows.length > 0 && rows.every(isOutdatedRow)) return numbers;
-  return numbers.slice(numbers.length - rows.length).filter((_, at) => isOutdatedRow(rows[at] ?? ''));
-}
-
 const isList = ({ sources }: Output): boolean =>
   sources.some((source) => clusterLists.has(source) || source.startsWith('SENTINEL'));
+
+/** The first reply about a master names a former replica, which answers as a master. Beside another reply, it may be a second opinion. */
+function showsFailover(old: readonly Output[], added: readonly Output[]): boolean {
+  const found = foundIn(added.filter(({ sources }) => sources.includes('SENTINEL masters')));
+  const watches = allOf(found, 'watched');
+  if (watches.length === 0 || watches.some(({ reportsReplica }) => reportsReplica)) return false;
+  if (old.some(({ sources }) => sources.includes('SENTINEL masters'))) return false;
+  const replicas = serversIn(textOf(old)).filter(({ role }) => role === 'replica');
+  return allOf(found, 'server').some(
+    ({ seen: { role, state, host, port } }) =>
+      role === 'master' &&
+      state === 'ok' &&
+      replicas.some((one) => one.port === port && [one.ip, one.hostname].includes(host)),
+  );
+}
 
 /** The outputs that a later one of their kind replaces, and with them those that contradict it. */
 function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
@@ -208,7 +208,7 @@ function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<n
   // The INFO of one server cannot stand in for a list of all.
   const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
   const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
-  const isOvertaken = outdated.some(hasOtherRoles);
+  const isOvertaken = outdated.some(hasOtherRoles) || showsFailover(old, added);
   const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
   return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
 }
@@ -237,7 +237,16 @@ export function withLaterText(
     if (!gone.has(one) && rowsIn(one.found).length === 0)
       for (const { number } of one.lines) numbers.delete(number);
   const kept = all.filter((_, at) => !numbers.has(at + 1));
-  const rest = withoutEmptyParts([...kept, '', hasChanged ? CHANGED : LATER])
+  const isOfSentinels = [...gone].some(({ sources }) => sources.includes('SENTINEL replicas'));
+  const recalled =
+    gone.size > 0 && hasChanged
+      ? recalledLines(isOfSentinels ? 'SENTINEL replicas' : 'INFO', {
+          before: serversIn(earlier),
+          left: serversIn(kept.join('\n')),
+          later: serversIn(later),
+        })
+      : [];
+  const rest = withoutEmptyParts([...kept, '', ...recalled, hasChanged ? CHANGED : LATER])
     .join('\n')
     .trimEnd();
   return { text: rest === '' ? later : `${rest}\n${later}`, hasSuperseded: numbers.size > 0 };

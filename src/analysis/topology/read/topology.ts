@@ -20,6 +20,7 @@ import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition
 import { earlierIn, withLaterHealth } from './pastes';
 import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
 import type { FindPod } from './placement';
+import { recalledIn, recalledReplicas } from './recalled';
 import { withRefusals } from './refusals';
 import { withReplicasOnce } from './replicaAliases';
 import { findingsIn } from './scan';
@@ -72,13 +73,15 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const { sightings, strangers } = withInfos(found, findPod);
   const once = withReplicasOnce(found, withOneAddress(found, chooseGroup(found, sightings)), findPod);
   const group = withReportedRole(once.group);
-  const merged = merge(group.sightings);
+  const recalled = recalledIn(lines);
+  const unlisted = recalledReplicas(recalled, found, group);
+  const merged = merge([...group.sightings, ...unlisted.sightings]);
   const count = merged.servers.length;
   if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
   const locate = directoryOf(merged.servers, findPod);
   const second = secondDeploymentIn(found, merged, locate);
   if (second) return second;
-  const facts = factsOf(found, merged, locate);
+  const facts = factsOf(found, merged, locate, recalled);
   const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
   const silent = new Set(failedConnections(lines).map(locate));
   for (const index of connectedIn(merged)) silent.delete(index);
@@ -117,7 +120,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   const symptoms = [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat();
-  return withHazards({ ...known, ...earlierIn(found, lines), symptoms }, { ...evidence, infos: facts.infos });
+  const earlier = earlierIn(found, lines, unlisted.sources);
+  return withHazards({ ...known, ...earlier, symptoms }, { ...evidence, infos: facts.infos });
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
