@@ -38,7 +38,7 @@ export const writes: WritesTexts = {
   },
   others: 'Other counts',
   forgotten: (n) =>
-    `The oldest ${number(n)} writes are no longer listed. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
+    `The list leaves out the oldest writes: ${number(n)} so far. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
   since: {
     overwritten: 'Overwritten since',
     gone: 'The key is gone: deleted, expired or renamed',
