@@ -1,6 +1,7 @@
 // Texts that leave open whether a deployment is as safe as it looks. None of them gets a calm verdict.
 import { describe, expect, test } from 'vitest';
-import { auditOf, modelOf } from '../analysis/audit';
+import { modelOf } from '../analysis/audit';
+import type { Audit } from '../analysis/audit';
 import { findingsOf } from '../analysis/topology/findings';
 import {
   masterInfo,
@@ -11,19 +12,10 @@ import {
   watchedReplica,
 } from '../analysis/topology/testdata/reading';
 import { yours } from './en/yours';
-import { yours as korean } from './ko/yours';
-import { wrongIn } from './testdata/wrong';
+import { audited } from './testdata/audited';
 
-function audited(...texts: readonly string[]) {
-  const model = modelOf(read(...texts));
-  if ('why' in model) throw new Error(model.why);
-  const audit = auditOf(model);
-  const inKorean = [...Object.values(korean.verdict(audit)), ...model.assumptions.map(korean.assumption)];
-  expect(inKorean.flatMap((text: string) => wrongIn(text, 'ko'))).toEqual([]);
-  const replicas = model.config.servers.filter(({ master }) => master !== null);
-  const isGuess = audit.deciding.some(({ value }) => value === 'sameReplica');
-  return { ...audit, ...yours.verdict(audit), replicas, isGuess };
-}
+const replicasIn = ({ model }: Audit) => model.config.servers.filter(({ master }) => master !== null);
+const isGuess = ({ deciding }: Audit): boolean => deciding.some(({ value }) => value === 'sameReplica');
 
 const at = (ip: string, info: string): string => `${ip}:6379> info\n${info}`;
 const watching = (replicas: number) => watchedMaster('shop', '10.0.0.1', { 'num-slaves': replicas });
@@ -32,17 +24,13 @@ const listed = (host: string, more = {}) =>
 
 describe('a replica with a name in one text and an IP address in another', () => {
   test('is one replica', () => {
-    const { replicas, isGuess } = audited(
-      watching(1),
-      listed('db-b'),
-      at('10.0.0.1', masterInfo('10.0.0.2')),
-    );
-    expect([replicas.length, isGuess]).toEqual([1, false]);
+    const audit = audited(watching(1), listed('db-b'), at('10.0.0.1', masterInfo('10.0.0.2')));
+    expect([replicasIn(audit).length, isGuess(audit)]).toEqual([1, false]);
   });
 
   test('is one replica without sentinels, too', () => {
     const texts = [at('10.0.0.1', masterInfo('db-b')), at('10.0.0.2', replicaInfo('10.0.0.1'))];
-    expect(audited(...texts).replicas).toHaveLength(1);
+    expect(replicasIn(audited(...texts))).toHaveLength(1);
   });
 
   test('is matched by a guess if there are several, unless their pods tell', () => {
@@ -53,12 +41,12 @@ describe('a replica with a name in one text and an IP address in another', () =>
       at('10.0.0.1', masterInfo('10.0.0.3', '10.0.0.2')),
     ];
     const guessed = audited(...texts);
-    expect([guessed.replicas.length, guessed.isGuess]).toEqual([2, true]);
+    expect([replicasIn(guessed).length, isGuess(guessed)]).toEqual([2, true]);
     const known = audited(
       ...texts,
       ...[0, 1, 2].map((i) => `cache-${i} 1/1 Running 0 2d 10.0.0.${i + 1} w${i}`),
     );
-    expect([known.replicas.length, known.isGuess]).toEqual([2, false]);
+    expect([replicasIn(known).length, isGuess(known)]).toEqual([2, false]);
     const barred = known.model.topology.servers.find(({ settings }) => settings['replica-priority'] === '0');
     expect(barred?.ip).toBe('10.0.0.2');
   });
@@ -71,7 +59,7 @@ describe('a replica with a name in one text and an IP address in another', () =>
       [watching(1), listed('db-b', { flags: 's_down,slave' }), at('10.0.0.1', masterInfo('10.0.0.3'))],
     ],
   ])('stays two if %s', (_, texts) => {
-    expect(audited(...texts).replicas).toHaveLength(2);
+    expect(replicasIn(audited(...texts))).toHaveLength(2);
   });
 });
 

@@ -1,29 +1,21 @@
 // A server that would refuse writes, now or once it is promoted, leaves no calm verdict.
 import { describe, expect, test } from 'vitest';
-import { auditOf, judge, modelOf } from '../analysis/audit';
+import { judge } from '../analysis/audit';
+import type { Audit } from '../analysis/audit';
 import { planFix } from '../analysis/audit/fix';
 import { findingsOf } from '../analysis/topology/findings';
 import { mendOf } from '../analysis/topology/testdata/findingsSample';
 import {
   masterInfo,
   otherSentinel,
-  read,
   replicaInfo,
   watchedMaster,
   watchedReplica,
 } from '../analysis/topology/testdata/reading';
 import { yours } from './en/yours';
-import { yours as korean } from './ko/yours';
-import { wrongIn } from './testdata/wrong';
+import { audited } from './testdata/audited';
 
-function audited(...texts: readonly string[]) {
-  const model = modelOf(read(...texts));
-  if ('why' in model) throw new Error(model.why);
-  const audit = auditOf(model);
-  const inKorean = Object.values(korean.verdict(audit));
-  expect(inKorean.flatMap((text: string) => wrongIn(text, 'ko'))).toEqual([]);
-  return { ...audit, ...yours.verdict(audit), ifLost: judge(audit.layout, [...audit.layout.serving.keys()]) };
-}
+const ifLost = ({ layout }: Audit) => judge(layout, [...layout.serving.keys()]);
 
 const watching = (more = {}) => [
   watchedMaster('shop', '10.0.0.1', more),
@@ -51,8 +43,9 @@ describe('the replica that would be promoted', () => {
     ['maxClients', [ofMaster('connected_clients:900'), config(2, 'maxclients', '500')]],
     ['login', [config(1, 'requirepass', ''), config(2, 'requirepass', 'secret')]],
   ])('refuses writes: %s', (cause, texts) => {
-    const { ifLost, title, model } = audited(...pair, ...texts);
-    expect(ifLost).toMatchObject({ rule: 'refusing', cause });
+    const audit = audited(...pair, ...texts);
+    const { title, model } = audit;
+    expect(ifLost(audit)).toMatchObject({ rule: 'refusing', cause });
     expect(title).toMatch(/fails, writes are refused$/);
     expect(planFix(model).outcome).toBe('down');
   });
@@ -66,11 +59,11 @@ describe('the replica that would be promoted', () => {
         ofReplica(full),
       );
     expect(beside(100).title).toMatch(/fails, writes may be refused$/);
-    expect(beside(10).ifLost.rule).toBe('open');
+    expect(ifLost(beside(10)).rule).toBe('open');
   });
 
   test('needs a replica of its own if INFO shows that min-replicas-to-write is set', () => {
-    expect(audited(...pair, ofMaster('min_slaves_good_slaves:1')).ifLost.rule).toBe('minReplicas');
+    expect(ifLost(audited(...pair, ofMaster('min_slaves_good_slaves:1'))).rule).toBe('minReplicas');
   });
 
   test.each([
@@ -88,11 +81,11 @@ describe('the replica that would be promoted', () => {
   });
 
   test('is not in sync if the master counts no replica', () => {
-    const { ifLost } = audited(
+    const audit = audited(
       ...watching({ 'num-slaves': 2 }),
       `10.0.0.1:6379> info\nrole:master\nconnected_slaves:0`,
     );
-    expect(ifLost.rule).toBe('noReplica');
+    expect(ifLost(audit).rule).toBe('noReplica');
   });
 });
 
@@ -116,7 +109,7 @@ describe('min-replicas-to-write 2 on one of three servers', () => {
   });
 
   test('goes by the replica that the sentinels prefer', () => {
-    expect(asking(2, { 'slave-priority': 10 }).ifLost.rule).toBe('open');
+    expect(ifLost(asking(2, { 'slave-priority': 10 })).rule).toBe('open');
     expect(asking(3, { 'slave-priority': 10 }).line).toContain(
       '10.0.0.3 has min-replicas-to-write 2 and would',
     );
