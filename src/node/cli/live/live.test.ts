@@ -1,38 +1,11 @@
 // What a live server is asked: exactly what the manual lists, whatever it refuses.
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
 import { reportedIn } from '../reported/read';
-import { readLive } from './live';
 import { clusterParameters, serverParameters } from './parameters';
-import { readReply } from './resp';
+import { bulk, read } from './testdata/server';
 
-const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
 const NOPERM = '-NOPERM User ada has no permissions\r\n';
-
-/** Reads a server that has these replies, by the beginning of a command. It answers the others with an empty list. */
-async function read(replies: Readonly<Record<string, string>>) {
-  const asked: string[] = [];
-  const server = createServer((socket) =>
-    socket.on('data', (bytes: Buffer) => {
-      const { reply } = readReply(bytes.toString('latin1'), 0) ?? {};
-      const words = reply?.type === 'array' ? (reply.items ?? []) : [];
-      const line = words.map((word) => (word.type === 'bulk' ? word.value : '')).join(' ');
-      asked.push(line);
-      socket.write(Object.entries(replies).find(([start]) => line.startsWith(start))?.[1] ?? '*0\r\n');
-    }),
-  );
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const { port } = server.address() as AddressInfo;
-  try {
-    const place = { host: '127.0.0.1', port, user: null, password: 'secret', tls: null, master: null };
-    return { ...(await readLive(place)), asked };
-  } finally {
-    server.close();
-  }
-}
 
 const manual = readFileSync(new URL('../../../../docs/audit.md', import.meta.url), 'utf8');
 

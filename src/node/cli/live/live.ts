@@ -17,6 +17,7 @@ export interface Printed {
 
 interface Dialogue {
   readonly connection: Connection;
+  readonly hasPassword: boolean;
   /** Each command with its reply, as redis-cli prints them. */
   readonly texts: string[];
   readonly refused: string[];
@@ -25,7 +26,7 @@ interface Dialogue {
 export async function readLive(place: Place): Promise<Printed> {
   const connection = await connectTo(place);
   try {
-    const dialogue: Dialogue = { connection, texts: [], refused: [] };
+    const dialogue: Dialogue = { connection, hasPassword: place.password !== null, texts: [], refused: [] };
     const isKnown = await askAll(dialogue, place.master);
     const { refused } = dialogue;
     if (!isKnown)
@@ -67,14 +68,20 @@ async function askCluster(dialogue: Dialogue): Promise<boolean> {
 async function askParameters(dialogue: Dialogue, names: readonly string[]): Promise<void> {
   const items: Reply[] = [];
   parameters: for (const name of names)
-    for (const spelling of new Set([name, name.replace('replica', 'slave')])) {
+    for (const spelling of new Set([name, name.replace(/replica(?!tion)/, 'slave')])) {
       const reply = await ask(dialogue, ['CONFIG', 'GET', spelling]);
       // Hosted servers often refuse CONFIG altogether.
       if (!reply && /NOPERM|unknown command/.test(dialogue.refused.at(-1) ?? '')) break parameters;
       items.push(...itemsOf(reply));
       if (!reply || itemsOf(reply).length > 0) break;
     }
+  // Protected mode refuses other hosts only without a password. Being let in shows that there is none, without asking for it.
+  if (!dialogue.hasPassword && items.some((item) => textOf(item) === 'protected-mode'))
+    items.push({ type: 'bulk', value: 'requirepass' }, { type: 'bulk', value: '' });
   if (items.length > 0) record(dialogue, ['CONFIG', 'GET', '*'], { type: 'array', items });
+  // Sentinels need CONFIG to promote a replica.
+  else if (/^CONFIG .*unknown command/.test(dialogue.refused.at(-1) ?? ''))
+    record(dialogue, ['CONFIG', 'GET', '*'], { type: 'error', text: "ERR unknown command 'CONFIG'" });
 }
 
 async function askSentinel(dialogue: Dialogue, wanted: string | null): Promise<boolean> {

@@ -1,5 +1,5 @@
-// The parameters that a live server is asked for: all that the model of a deployment uses. They are named one by one, because
-// `CONFIG GET *` would also send the passwords. docs/audit.md lists them.
+// The parameters that a live server is asked for: all that the model of a deployment uses, and those that riskySettings.ts checks.
+// They are named one by one, because `CONFIG GET *` would also send the passwords. docs/audit.md lists them.
 
 export const clusterParameters: readonly string[] = [
   'cluster-node-timeout',
@@ -10,6 +10,18 @@ export const clusterParameters: readonly string[] = [
   'cluster-require-full-coverage',
   'cluster-allow-reads-when-down',
   'cluster-allow-pubsubshard-when-down',
+  // Not simulated, but they may do harm.
+  'tls-cluster',
+  'cluster-announce-ip',
+  'cluster-announce-port',
+  'cluster-announce-bus-port',
+  'cluster-announce-hostname',
+  'cluster-announce-client-ipv4',
+  'cluster-announce-client-ipv6',
+  'cluster-preferred-endpoint-type',
+  'cluster-databases',
+  'cluster-link-sendbuf-limit',
+  'cluster-config-save-behavior',
 ];
 
 export const serverParameters: readonly string[] = [
@@ -40,4 +52,23 @@ export const serverParameters: readonly string[] = [
   'timeout',
   'client-output-buffer-limit',
   'hz',
+  // Not simulated, but they may do harm.
+  'bind',
+  'port',
+  'tls-port',
+  'tls-replication',
+  'protected-mode',
+  'aclfile',
+  'replica-announce-ip',
+  'replica-announce-port',
+  'bind-source-addr',
+  'databases',
+  'proto-max-bulk-len',
+  'client-query-buffer-limit',
+  'replica-ignore-maxmemory',
+  'propagation-error-behavior',
+  'import-mode',
+  'maxmemory-clients',
+  'shutdown-on-sigterm',
+  'aof-load-truncated',
 ];
