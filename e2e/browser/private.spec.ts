@@ -70,6 +70,7 @@ for (const [start, kind] of [
     exports['embed'] = (await decoded(code)) + code.replace(/src="[^"]*"/, '');
 
     for (const [form, text] of Object.entries(exports)) expect(secretsIn(text, sample), form).toEqual([]);
+    for (const name of ['compose.yaml', 'Save compose.yaml']) expect(exports[name]).toContain('# Assumed, ');
     expect(exports['svg']).toMatch(/\bn1\b/);
     const hash = /"hash": "(\w+)"/.exec(exports['link'])?.[1];
     await page.goto('about:blank');

@@ -132,7 +132,7 @@ test('a setting that is neither from the text nor from an answer is marked as a 
   const { topology } = sampleNamed('03-dead-replica.txt').model;
   const composed = (answers = {}): string => {
     const model = modelOf(topology, answers) as Model;
-    return composeOf(model.config, assumedSettingsOf(model)).compose;
+    return composeOf(model.config, { settings: assumedSettingsOf(model), lines: [] }).compose;
   };
   const marked = /# A guess.*: cluster-node-timeout\n +"--cluster-node-timeout"/;
   expect(composed()).toMatch(marked);

@@ -4,7 +4,7 @@ import type { Config } from '../engine/config';
 import { commonOf, sentinelsOf, serversOf } from './places';
 import type { Directives, Place } from './places';
 import { stepsOf } from './steps';
-import { key, literal, quoted } from './yaml';
+import { comment, key, literal, quoted } from './yaml';
 
 export interface Home {
   readonly compose: string;
@@ -14,14 +14,21 @@ export interface Home {
   readonly steps: readonly string[];
 }
 
-/** `assumed` names the settings that a pasted text did not show. */
-export function composeOf(config: Config, assumed: readonly string[] = []): Home {
+/** What a pasted text did not show. */
+export interface Guesses {
+  /** Each is marked where it is set. */
+  readonly settings: readonly string[];
+  /** The comment at the top. */
+  readonly lines: readonly string[];
+}
+
+export function composeOf(config: Config, guesses: Guesses = { settings: [], lines: [] }): Home {
   const steps = stepsOf(config);
   const servers = serversOf(config);
   const sentinels = sentinelsOf(config);
   const common = commonOf(servers);
   const parts = [
-    head,
+    head(guesses.lines),
     anchor('server', common),
     ...(sentinels.length > 0 ? [anchor('sentinel', {}, ['"--sentinel"'])] : []),
     'services:',
@@ -30,7 +37,7 @@ export function composeOf(config: Config, assumed: readonly string[] = []): Home
     ...(steps.length > 0 ? [builder(nameBeside(servers), steps)] : []),
     network,
   ];
-  return { compose: withGuessesMarked(parts.join('\n'), assumed), files: {}, steps };
+  return { compose: withGuessesMarked(parts.join('\n'), guesses.settings), files: {}, steps };
 }
 
 /** Puts a comment above each line that sets one of them. */
@@ -45,9 +52,9 @@ const withGuessesMarked = (compose: string, assumed: readonly string[]): string 
     return names ? `${indent}# A guess, not from the pasted text: ${names}\n${line}` : line;
   });
 
-const head = `# A world of Hashslot as real servers.
+const head = (guesses: readonly string[]): string => `# A world of Hashslot as real servers.
 # Start: docker compose up      End, and delete all data: docker compose down -v
-name: hashslot
+${guesses.map((line) => `${comment(line)}\n`).join('')}name: hashslot
 `;
 
 /** Values that can be changed without an editor: ENDPOINT=ip docker compose up. */

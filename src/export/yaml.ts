@@ -14,6 +14,12 @@ export const quoted = (text: string): string => JSON.stringify(whole(text)).repl
 /** The same where Compose would put a variable in the place of `$NAME`. */
 export const literal = (text: string): string => quoted(text.replaceAll('$', '$$$$'));
 
+/** Any text as a comment of one line. */
+export const comment = (text: string): string =>
+  `# ${whole(text)
+    .replaceAll(/\p{Control}/gu, ' ')
+    .replaceAll(unprintable, ' ')}`;
+
 export const list = (items: readonly string[]): string => `[${items.join(', ')}]`;
 
 /** A name that YAML could take for a number or for `no` is quoted. */

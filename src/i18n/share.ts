@@ -42,6 +42,8 @@ export interface ShareTexts {
     readonly notesJson: string;
     /** Real servers like those of the run. */
     readonly compose: string;
+    /** In compose.yaml, above the assumptions about a pasted deployment. */
+    readonly assumed: string;
     readonly ledger: string;
   };
   readonly picture: {

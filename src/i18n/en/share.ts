@@ -71,6 +71,7 @@ export const share: ShareTexts = {
     notes: 'Notes as text',
     notesJson: 'Notes as JSON',
     compose: 'Save compose.yaml',
+    assumed: 'Assumed, because the pasted text does not say:',
     ledger: 'Writes as CSV',
   },
   picture: {

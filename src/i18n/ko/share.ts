@@ -67,6 +67,7 @@ export const share: ShareTexts = {
     notes: '이벤트 기록(텍스트)',
     notesJson: '이벤트 기록(JSON)',
     compose: 'compose.yaml 저장',
+    assumed: '붙여넣은 텍스트에 없어서 가정한 내용:',
     ledger: '쓰기 내역(CSV)',
   },
   picture: {

@@ -3,21 +3,18 @@ import { Fragment, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
-import { composeOf } from '../../../export/compose';
 import type { SharedRun } from '../../../runs/share/run';
 import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
-import { toBytes } from '../../../runs/transcript/bytes';
 import { useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
-import { saveFile } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
 import { Outcome, useCopying } from './copying';
 import type { Copying } from './copying';
 import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
-import { figureFor, saveLedger, saveNotes, savePicture, saveRun } from './sharing';
+import { figureFor, saveCompose, saveLedger, saveNotes, savePicture, saveRun } from './sharing';
 import { transcriptOf } from './texts';
 import { useShared } from './useShared';
 import { VerdictLink } from './VerdictLink';
@@ -81,7 +78,14 @@ function FilePart({ run, texts: { file }, copying }: PartProps) {
   );
 }
 
-function TextPart({ run, shared, texts: { text }, copying }: PartProps) {
+function TextPart({
+  run,
+  shared,
+  texts: { text },
+  copying,
+  isNamed,
+}: PartProps & { readonly isNamed: boolean }) {
+  const words = useWords();
   const { attempt } = copying;
   return (
     <Part heading={text.heading}>
@@ -92,14 +96,7 @@ function TextPart({ run, shared, texts: { text }, copying }: PartProps) {
         >
           {text.transcript}
         </button>
-        <button
-          type="button"
-          onClick={() =>
-            attempt(() =>
-              saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(run.config).compose)),
-            )
-          }
-        >
+        <button type="button" onClick={() => attempt(() => saveCompose(run, words, isNamed))}>
           {text.compose}
         </button>
         <button type="button" onClick={() => attempt(() => saveNotes(shared, 'text'))}>
@@ -224,7 +221,7 @@ export function ShareDialog() {
           )}
           <Outcome copying={copying} texts={texts} />
           <FilePart {...parts} />
-          <TextPart {...parts} />
+          <TextPart {...parts} isNamed={isNamed} />
           <PicturePart {...parts} />
           <FigurePart {...parts} />
         </Fragment>

@@ -1,5 +1,6 @@
 // A run in all forms in which it can be shared: link, file, transcript, picture, notes, ledger.
 // Boundary: makes them from the run's answers; the dialog shows and copies them.
+import { composeOf } from '../../../export/compose';
 import { clock } from '../../../i18n';
 import type { Catalogue } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
@@ -9,9 +10,10 @@ import { RULES } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import type { SnippetOptions } from '../../../runs/share/snippet';
-import { beside, controls, front, useStore } from '../../store';
+import { beside, controls, front, later, sayMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
 import { stageInputOfReplay } from '../../store/replay';
+import { yoursEntries } from '../../store/yoursKept';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { figureOf, pixelsOf, stageOnPage } from '../../view/figure';
 import { withUnseenStage } from '../../view/unseen';
@@ -53,6 +55,14 @@ const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
 
 export const saveRun = (run: SharedRun): void =>
   saveFile(nameOf(run, FILE_ENDING), 'application/json', toBytes(printFile(run)));
+
+/** The file of a pasted deployment also says what was assumed. */
+export async function saveCompose({ config }: SharedRun, words: Catalogue, hasNames: boolean): Promise<void> {
+  const { opened } = useStore.getState();
+  if (opened && yoursEntries.has(opened.world.timeline))
+    (await later(() => import('../yourCluster/taking'), sayMissing)).saveCompose(words, config, hasNames);
+  else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(config).compose));
+}
 
 export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promise<void> {
   const bytes = toBytes(await notesOf(shared, format));

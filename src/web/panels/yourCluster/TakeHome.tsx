@@ -37,7 +37,7 @@ export function TakeHome() {
       <li>
         <p>{home.compose}</p>
         <div className="yours-buttons">
-          <button type="button" onClick={() => attempt(saveCompose)}>
+          <button type="button" onClick={() => attempt(() => saveCompose(words))}>
             compose.yaml
           </button>
         </div>

@@ -1,7 +1,9 @@
 // Saves a cluster as a report, a compose.yaml or a transcript, with or without its names. Boundary: export/ writes the texts.
-import { assumedSettingsOf, crashOf, presentOf } from '../../../analysis/audit';
+import { crashOf, presentOf } from '../../../analysis/audit';
+import type { Config } from '../../../engine';
 import { composeOf } from '../../../export/compose';
 import { factsOf } from '../../../export/facts';
+import { guessesOf } from '../../../export/guesses';
 import { reportOf } from '../../../export/report';
 import type { ReportData } from '../../../export/report';
 import type { Catalogue } from '../../../i18n';
@@ -29,9 +31,14 @@ function toTake(hasNames = useYours.getState().hasNames): Judged {
   return hasNames ? { audit, rows, summaries } : withoutNames({ audit, rows, summaries }, question);
 }
 
-export function saveCompose(): void {
-  const { model } = toTake().audit;
-  save('compose.yaml', 'application/yaml', composeOf(model.config, assumedSettingsOf(model)).compose);
+/** `config` is that of a run of this cluster, and has names only if `hasNames` says so. */
+export function saveCompose(
+  words: Catalogue,
+  config: Config = toTake().audit.model.config,
+  hasNames = useYours.getState().hasNames,
+): void {
+  const guesses = guessesOf(toTake(true).audit.model, { config, words, hasNames });
+  save('compose.yaml', 'application/yaml', composeOf(config, guesses).compose);
 }
 
 /** Ready for `hashslot run`: the loss of the verdict or of the first row, else the present state. */
