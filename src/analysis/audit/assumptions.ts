@@ -18,6 +18,8 @@ export type ServersKey =
   | 'unsynced'
   /** Sentinels whose hello messages have stopped. The listed ones no longer watch this master. */
   | 'not-watching'
+  /** Running sentinels that may be newer than the dead ones, or have been reset. The listed ones do not count the dead. */
+  | 'not-counting'
   /** The format has no `nofailover` flag or priority. The listed ones may not be promoted. */
   | 'no-failover';
 

@@ -17,8 +17,15 @@ export function damageOf(model: Model, later: Names = []): readonly string[] {
   const { config, noAddress, unsynced, moves } = model;
   const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master ?? '';
   const waiting = barredIn(model).filter((name) => later.includes(masterOf(name)));
+  const forgotten = model.notCounting.length > 0 ? model.forgotten : [];
   return [
     ...remarksOn(model),
+    ...explained('A reset stands in for sentinels that do not know these dead ones.', [
+      ...forgotten.map((name) => `kill ${name}`),
+      ...model.notCounting.map((name) => `node ${name} SENTINEL RESET mymaster`),
+      // They find the replicas again in the master's next INFO, at most 10 s later.
+      ...(forgotten.length > 0 ? [wait(12_000)] : []),
+    ]),
     ...explained(
       'These slots are open in the text.',
       moves.flatMap(({ slot, from, to, isMigrating }) => [
@@ -33,7 +40,9 @@ export function damageOf(model: Model, later: Names = []): readonly string[] {
     ...cutsOf(model),
     ...explained(
       'These are down already.',
-      model.stopped.flatMap((name) => (later.includes(name) ? [] : `kill ${name}`)),
+      model.stopped.flatMap((name) =>
+        later.includes(name) || forgotten.includes(name) ? [] : `kill ${name}`,
+      ),
     ),
     ...sentinelCommands(model),
     ...explained(

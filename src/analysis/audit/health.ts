@@ -5,7 +5,7 @@ import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { sentinelName } from './members';
 import type { Members } from './members';
-import { abstainingIn, sentinelHealthOf } from './sentinelHealth';
+import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth';
 import type { SentinelHealth } from './sentinelHealth';
 import { isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
 import { hasNoGoodReplica, usableSentinels } from './symptoms';
@@ -70,6 +70,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
       replicas.filter(({ link, linkDownSeconds }) => link === 'down' && linkDownSeconds === -1),
     ),
     abstaining,
+    notCounting: notCountingIn(members, dead, gaps),
     ...sentinelHealthOf(topology, members, dead, stuck),
     unsynced: gaps.assumeServers({
       key: 'unsynced',
@@ -137,7 +138,10 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
       names: suspected,
       value: suspected.join(),
       isGuess: true,
-      ask: command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', suspected[0]),
+      ask: {
+        ...command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', suspected[0]),
+        mayBeDead: true,
+      },
     }),
     // No format shows a death in the last seconds, so any of them can be listed. Only the doubtful ones are asked about.
     ...gaps.assumeServers({

@@ -144,6 +144,7 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
   isDown: sentinel.isDown,
   quorum: sentinel.quorum,
   downAfterMs: sentinel.downAfterMs,
+  known: sentinel.known,
   abstains: sentinel.abstains,
   missesMaster: sentinel.missesMaster,
 });

@@ -121,10 +121,10 @@ const candidatesIn = (layout: Layout, lost: ReadonlySet<string>): readonly (read
       firstChoices(leftOf(layout, lost, master), layout.config).map(({ name }) => name),
     ]);
 
-/** Q6. Each sentinel goes by its own quorum, so the lowest one that is left decides. */
-export function votesNeeded({ need, quorums }: Layout, lost: ReadonlySet<string>): number {
-  const left = [...quorums].flatMap(([name, quorum]) => (lost.has(name) ? [] : quorum));
-  return left.length > 0 ? Math.max(need, Math.min(...left)) : need;
+/** Q6. Each sentinel goes by its own quorum and by the sentinels that it knows, so the one left that needs fewest decides. */
+export function votesNeeded(layout: Layout, lost: ReadonlySet<string>): number {
+  const left = [...layout.needs].flatMap(([name, need]) => (lost.has(name) ? [] : need));
+  return left.length > 0 ? Math.min(...left) : layout.need;
 }
 
 function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names): Ruling {

@@ -41,6 +41,8 @@ export interface Layout extends Deployment {
   readonly voters: ReadonlySet<string>;
   /** Votes that a failover needs. */
   readonly need: number;
+  /** The same for each sentinel as the leader, if they differ in quorum or in the sentinels that they know. */
+  readonly needs: ReadonlyMap<string, number>;
   /** Masters to which clients write, by name. */
   readonly serving: ReadonlyMap<string, PlacedServer>;
   /** These, and masters that are being given their first slot. */
@@ -67,8 +69,15 @@ export function layoutOf(deployment: Deployment): Layout {
     if (server.master !== null) replicas.set(server.master, [...(replicas.get(server.master) ?? []), server]);
   const inSync = ({ name }: PlacedServer): number =>
     (replicas.get(name) ?? []).filter((replica) => !unsynced.includes(replica.name)).length;
+  const { quorums, notCounting } = deployment;
+  const needOf = (name: string): number => {
+    const known = voters.length - (notCounting.includes(name) ? deployment.forgotten.length : 0);
+    return Math.max(Math.floor(known / 2) + 1, config.quorum, quorums.get(name) ?? 0);
+  };
+  const differing = quorums.size + notCounting.length > 0 ? voters : [];
   return {
     ...deployment,
+    needs: new Map(differing.map(({ name }) => [name, needOf(name)])),
     voters: new Set(voters.map(({ name }) => name)),
     need: Math.max(Math.floor(voters.length / 2) + 1, isCluster ? 0 : config.quorum),
     serving: new Map(serving.map((server) => [server.name, server])),

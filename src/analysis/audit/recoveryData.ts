@@ -17,4 +17,6 @@ export interface Recovery {
   readonly promotion: Promotion;
   /** No replica of one of them is in sync, so its disk may have writes that they lack. */
   readonly isBehind: boolean;
+  /** An earlier finding has said what a restart would cost. */
+  readonly isExplained?: true;
 }

@@ -11,6 +11,10 @@ type Names = readonly string[];
 export interface SentinelHealth {
   /** Sentinels that run and do not vote for this master. The rules count them as dead. */
   readonly abstaining: Names;
+  /** Running sentinels that do not know those that are flagged as down, and so need fewer votes. */
+  readonly notCounting: Names;
+  /** The sentinels that these do not know. */
+  readonly forgotten: Names;
   /** By name, if the sentinels differ in it. One that has not printed its own has the highest. */
   readonly quorums: ReadonlyMap<string, number>;
   /** down-after-milliseconds by name, if they differ in it. The others have the longest. */
@@ -34,12 +38,33 @@ export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
   ];
 }
 
+/** Q6. A sentinel needs the majority of those that it knows itself, and it never learns of one that died before it came. */
+export function notCountingIn({ sentinels }: Members, dead: ReadonlySet<string>, gaps: Assumptions): Names {
+  const up = sentinels.flatMap((one, index) => (one.isDown ? [] : { ...one, name: sentinelName(index) }));
+  if (Math.floor(up.length / 2) === Math.floor(sentinels.length / 2)) return [];
+  const voting = up.filter(({ name }) => !dead.has(name));
+  // One without an address is the one that has listed the dead.
+  const unsure = voting
+    .filter(({ ip, known = 0 }) => ip !== '' && known !== up.length && known < sentinels.length)
+    .map(({ name }) => name);
+  return [
+    ...voting.filter(({ known }) => known === up.length).map(({ name }) => name),
+    ...gaps.assumeServers({
+      key: 'not-counting',
+      names: up.length > 1 ? unsure : [],
+      value: '',
+      isGuess: true,
+      ask: command('SENTINEL masters', unsure[0]),
+    }),
+  ];
+}
+
 export function sentinelHealthOf(
   { watched }: Topology,
   { servers, sentinels }: Members,
   dead: ReadonlySet<string>,
   stuck: Names,
-): Omit<SentinelHealth, 'abstaining'> {
+): Omit<SentinelHealth, 'abstaining' | 'notCounting'> {
   const master = servers[0]?.name ?? '';
   const [, ...higher] = watched?.differing?.quorums ?? [];
   const highest = higher.at(-1);
@@ -51,6 +76,7 @@ export function sentinelHealthOf(
   // A pause holds back their hello messages, and the pings behind them.
   const isPaused = servers[0]?.refusal === 'paused' || servers[0]?.refusal === 'handover';
   return {
+    forgotten: sentinels.flatMap(({ isDown }, i) => (isDown ? sentinelName(i) : [])),
     quorums: new Map(
       highest === undefined ? [] : sentinels.map(({ quorum }, i) => [sentinelName(i), quorum ?? highest]),
     ),

@@ -77,7 +77,7 @@ export function findingsOf(model: Model): readonly Finding[] {
   const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
   const found = fitting.flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)));
   const { managed } = model.topology;
-  const all = managed ? ofProvider(found, managed) : afterRepair(found);
+  const all = managed ? ofProvider(found, managed) : explainedOnce(afterRepair(found));
   return order
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({
@@ -109,6 +109,18 @@ function afterRepair(found: readonly Finding[]): readonly Finding[] {
   if (found.every(({ severity }) => severity !== 'down')) return found;
   return found.map((one) =>
     one.severity !== 'down' && deferred.has(one.type) ? { ...one, mend: [], isDeferred: true } : one,
+  );
+}
+
+/** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */
+function explainedOnce(found: readonly Finding[]): readonly Finding[] {
+  const needsTakeover = (one: Finding): one is Finding<'failedMaster'> =>
+    one.type === 'failedMaster' && one.why === 'noMajority' && !one.mayBeEmpty;
+  const first = found.find(needsTakeover);
+  return found.map((one) =>
+    needsTakeover(one) && one !== first && one.recovery && first?.recovery
+      ? { ...one, recovery: { ...one.recovery, isExplained: true } }
+      : one,
   );
 }
 

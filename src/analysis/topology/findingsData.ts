@@ -13,6 +13,8 @@ export interface Step {
   readonly on: string | null;
   /** Of a sentinel, if a text has it. */
   readonly address?: string;
+  /** It is asked in order to learn whether it runs. */
+  readonly mayBeDead?: true;
   readonly argv: readonly string[];
 }
 

@@ -261,6 +261,8 @@ export interface Sentinel extends Placement {
   /** Its own, if the sentinels differ in it and a text says whose it is. */
   readonly quorum?: number;
   readonly downAfterMs?: number;
+  /** How many sentinels it knows, itself included. Only if one is down, and a text says whose count it is. */
+  readonly known?: number;
   readonly abstains?: Abstention;
   /** By its own reply, it flags the running master as down. Only if the texts tell whose each such reply is. */
   readonly missesMaster?: true;

@@ -40,6 +40,10 @@ const states: Partial<Record<Assumption['key'], readonly [listed: Verbs, others:
     ['no longer watches this master', 'no longer watch this master'],
     ['still watches this master', 'still watch this master'],
   ],
+  'not-counting': [
+    ['does not count the dead sentinels', 'do not count the dead sentinels'],
+    ['counts the dead sentinels, too', 'count the dead sentinels, too'],
+  ],
   'no-failover': [
     ['may not be promoted', 'may not be promoted'],
     ['may be promoted', 'may be promoted'],

@@ -42,7 +42,9 @@ export const findings: FindingTexts = {
     `No finding so far, but the ${unknown === 'both' ? 'hosts and zones' : unknown} are unknown: a master may share one with its replicas.`,
   fix,
   severities: { down: 'Failing now', risk: 'At the next fault', hint: 'Worth knowing' },
-  where: (step) => (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])),
+  where: (step) =>
+    (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])) +
+    (step.mayBeDead ? ', if it answers' : ''),
   cost: 'Cost',
   rule: 'Rule',
   todo: 'What to do',

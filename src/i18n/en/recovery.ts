@@ -16,7 +16,11 @@ const dangers: Readonly<Record<Persistence, string>> = {
   aof: 'it may lack its last writes, and its replicas would then drop them, too.',
 };
 
-export function keepStopped({ persistence, isBehind }: Recovery, master = 'a lost master'): string {
+export function keepStopped(
+  { persistence, isBehind, isExplained }: Recovery,
+  master = 'a lost master',
+): string {
+  if (isExplained) return `Keep ${master} stopped as well, for the same reason.`;
   const behind = isBehind
     ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files'}.`
     : '';
@@ -30,6 +34,7 @@ export const checkFiles = (master = 'each lost master'): string =>
 const first = 'Check from another host that it is dead, then promote a replica first:';
 const forced =
   'SENTINEL FAILOVER on a sentinel that is left, which needs no votes. Repeat it while it answers INPROG.';
+const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
 const byHand = 'REPLICAOF NO ONE on the one with the most data. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
 const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
@@ -47,7 +52,7 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   takeover: `${first} CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one. ${whenListed}`,
   force: `${first} CLUSTER FAILOVER FORCE on a replica of each lost master that is not replaced. ${whenListed}`,
   sentinel: `${first} ${forced} ${whenNamed}`,
-  priority: `${first} set its replica-priority to 100, then send ${forced} ${whenNamed}`,
+  priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, then send ${forced} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand} and the clients at it. ${asReplica}`,
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
 };
@@ -58,7 +63,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
   if (mayBeEmpty)
     return `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`;
   const usual = {
-    noReplica: `Start ${master} or one of its replicas again, with its data. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up.`,
+    noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up.`,
     noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
     forbidden: `This makes ${heir} the master.`,
     oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
@@ -83,6 +88,8 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     neverSynced.length > 0 &&
     `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.`;
   const isManual = mend.length === 0;
+  const pause =
+    mend.length > 1 && `After CONFIG SET, wait 10 s for the sentinels to see the new priority. ${tooEarly}`;
   const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
   if (recovery && promotesFirst(recovery))
     return sentences(
@@ -91,6 +98,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       isManual
         ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
         : 'Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells them to, without a vote. Repeat it while it answers INPROG.',
+      pause,
       tell,
       startAfter(master, isManual),
     );
@@ -100,6 +108,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       (mend.length > 0
         ? 'If the sentinels do not replace it by themselves, this tells them to, without a vote. First check from another host that it is dead: if it still runs, writes to it are lost.'
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
+    pause,
   );
 }
 

@@ -151,6 +151,7 @@ export const yours: YoursTexts = {
     stuck: 'Choose those that cannot take over',
     unsynced: 'Choose those not in sync',
     'no-failover': 'Choose those that may not be promoted',
+    'not-counting': 'Choose those that do not count the dead',
     'not-watching': 'Choose those that no longer watch it',
   },
   yes: 'yes',

@@ -30,6 +30,7 @@ const states: Partial<Record<Assumption['key'], readonly [listed: string, others
   stuck: ['데이터가 너무 오래돼 승격할 수 없습니다', '아직 승격할 수 있습니다'],
   unsynced: ['동기화되지 않았습니다', '동기화돼 있습니다'],
   'not-watching': ['이 마스터를 더는 감시하지 않습니다', '아직 이 마스터를 감시합니다'],
+  'not-counting': ['종료된 센티널을 과반수 계산에서 제외합니다', '종료된 센티널도 과반수 계산에 포함합니다'],
   'no-failover': ['승격 대상이 아닙니다', '승격 대상입니다'],
 };
 

@@ -36,7 +36,9 @@ export const findings: FindingTexts = {
     `발견된 항목은 없지만 ${{ hosts: '호스트', zones: '존', both: '호스트와 존' }[unknown]} 정보가 없습니다. 마스터와 레플리카가 같은 곳에 있을 수 있습니다.`,
   fix,
   severities: { down: '현재 장애', risk: '장애 시 위험', hint: '참고' },
-  where: (step) => (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])),
+  where: (step) =>
+    (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])) +
+    (step.mayBeDead ? ', 응답하는 경우' : ''),
   cost: '영향',
   rule: '원리',
   todo: '조치',

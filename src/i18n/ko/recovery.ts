@@ -16,7 +16,11 @@ const dangers: Readonly<Record<Persistence, string>> = {
   aof: '마지막 쓰기가 빠진 채 시작하면 레플리카에서도 그 쓰기가 유실됩니다.',
 };
 
-export function keepStopped({ persistence, isBehind }: Recovery, master = '종료된 마스터'): string {
+export function keepStopped(
+  { persistence, isBehind, isExplained }: Recovery,
+  master = '종료된 마스터',
+): string {
+  if (isExplained) return `같은 이유로 ${master}도 아직 시작하지 마세요.`;
   const behind = isBehind
     ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요.'}`
     : '';
@@ -30,6 +34,7 @@ export const checkFiles = (master = '종료된 마스터'): string =>
 const first = '다른 호스트에서도 장애인지 확인한 뒤 레플리카부터 승격하세요.';
 const forced =
   '남은 센티널에서 SENTINEL FAILOVER 명령을 실행하면 투표 없이 진행됩니다. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.';
+const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 수 있습니다.';
 const byHand = '데이터가 가장 많은 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
 const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 뒤에만 다시 시작하세요.';
@@ -46,7 +51,7 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   takeover: `${first} 종료된 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER TAKEOVER를 실행하면 됩니다. ${whenListed}`,
   force: `${first} 교체되지 않은 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다. ${whenListed}`,
   sentinel: `${first} ${forced} ${whenNamed}`,
-  priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 ${forced} ${whenNamed}`,
+  priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 센티널에 반영되도록 10초 기다리세요. 그다음 ${forced} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand}와 클라이언트가 그 서버에 접속하게 하세요. ${asReplica}`,
   monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
 };
@@ -57,7 +62,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
   if (mayBeEmpty)
     return `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`;
   const usual = {
-    noReplica: `데이터가 남아 있는 ${master} 또는 그 레플리카를 다시 시작하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다.`,
+    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다.`,
     noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
     forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
     oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
@@ -82,6 +87,9 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     neverSynced.length > 0 &&
     `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.`;
   const isManual = mend.length === 0;
+  const pause =
+    mend.length > 1 &&
+    `CONFIG SET 명령 뒤에는 새 우선순위가 센티널에 반영되도록 10초 기다리세요. ${tooEarly}`;
   const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
   if (recovery && promotesFirst(recovery))
     return sentences(
@@ -90,6 +98,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       isManual
         ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
         : '다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.',
+      pause,
       tell,
       startAfter(master, isManual),
     );
@@ -99,6 +108,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       (mend.length > 0
         ? '센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 먼저 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.'
         : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
+    pause,
   );
 }
 

@@ -153,6 +153,7 @@ export const yours: YoursTexts = {
     stuck: '승격할 수 없는 레플리카 선택',
     unsynced: '동기화되지 않은 레플리카 선택',
     'no-failover': '승격 대상이 아닌 레플리카 선택',
+    'not-counting': '종료된 센티널을 세지 않는 센티널 선택',
     'not-watching': '감시하지 않는 센티널 선택',
   },
   yes: '예',

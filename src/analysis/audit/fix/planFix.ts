@@ -37,7 +37,8 @@ export function planFix(model: Model): Fix {
   if (model.topology.sentinels.some(({ abstains }) => abstains === 'alone'))
     return { ...nothing, outcome: 'down' };
   // A failover forgets the open slots of the old master, and the keys that have moved are then not found.
-  if (model.moves.length > 0) return { ...nothing, outcome: 'openSlot', fatal: fatalLosses(layout) };
+  if (model.topology.servers.some(({ migrating, importing }) => migrating.length + importing.length > 0))
+    return { ...nothing, outcome: 'openSlot', fatal: fatalLosses(layout) };
   const domains = failureDomains(model);
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
   if (today.fatal.size === 0) return { ...nothing, outcome: 'needless' };

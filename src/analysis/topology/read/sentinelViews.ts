@@ -33,6 +33,7 @@ export function withViews(read: Views, found: readonly Finding[], group: Group, 
   const quorums = valuesOf(group.watches, whose, (one) => one.watched.quorum);
   const timeouts = valuesOf(group.watches, whose, (one) => one.watched.downAfterMs);
   const masters = valuesOf(group.watches, whose, masterIn);
+  const counts = valuesOf(group.watches, whose, (one) => one.sentinels);
   const differing = {
     quorums: quorums.all.toSorted((a, b) => a - b),
     downAfterMs: timeouts.all.toSorted((a, b) => a - b),
@@ -56,11 +57,13 @@ export function withViews(read: Views, found: readonly Finding[], group: Group, 
     sentinels: sentinels.map((one, index) => {
       const quorum = quorums.all.length > 1 ? quorums.own.get(index) : undefined;
       const downAfterMs = timeouts.all.length > 1 ? timeouts.own.get(index) : undefined;
+      const known = sentinels.some(({ isDown }) => isDown) ? counts.own.get(index) : undefined;
       const abstains = one.isDown ? undefined : abstentions.get(index);
       return {
         ...one,
         ...(quorum !== undefined && { quorum }),
         ...(downAfterMs !== undefined && { downAfterMs }),
+        ...(known !== undefined && { known }),
         ...(abstains && { abstains }),
         ...(missing.includes(index) && !missing.includes(-1) && { missesMaster: true }),
       };

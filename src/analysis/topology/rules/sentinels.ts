@@ -1,6 +1,7 @@
 // Rules about sentinels: enough of them must run, agree that a master is down, and elect a leader.
 // Source: src/engine/SPEC.md (Q6, Q7): a leader needs a majority of all known sentinels, dead ones included, and the quorum.
 import { majorityOf, mayReset } from '../../audit/fix/group';
+import { votesNeeded } from '../../audit/judge';
 import { sentinelAddress, sentinelName } from '../../audit/members';
 import type { Step } from '../findingsData';
 import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
@@ -55,9 +56,8 @@ export const sentinelDown: Rule = (facts) => {
       ? running.map((on) => ({ on, argv: ['SENTINEL', 'RESET', watched.name] }))
       : [];
   const sentinels = dead.map((name) => labelOf(facts, name));
-  return [
-    { type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed: layout.need, mend },
-  ];
+  const needed = votesNeeded(layout, new Set(model.dead));
+  return [{ type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed, mend }];
 };
 
 export const abstaining: Rule = (facts) => {

@@ -106,7 +106,12 @@ function lossOf(audit: Audit, result: LossResult) {
   };
 }
 
-const commandOf = ({ on, address, argv }: Step) => ({ on, ...(address && { address }), argv });
+const commandOf = ({ on, address, mayBeDead, argv }: Step) => ({
+  on,
+  ...(address && { address }),
+  ...(mayBeDead && { mayBeDead }),
+  argv,
+});
 
 function findingOf(finding: Finding) {
   const { title, cost, todo } = findingText(words, finding);

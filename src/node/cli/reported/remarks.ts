@@ -50,10 +50,10 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
 const aboutRules = (one: Assumption): readonly string[] =>
   (one.key === 'version' && one.value !== '') || one.key === 'eviction' ? [yours.assumption(one)] : [];
 
-export function printStep({ on, address, argv }: Step): string {
+export function printStep({ on, address, mayBeDead, argv }: Step): string {
   const line = argv.map((word) => word || '""').join(' ');
   if (on === null) return line.startsWith('SENTINEL SET') ? `${line} (on every sentinel)` : line;
-  return `${line} (on ${on}${address ? `, ${address}` : ''})`;
+  return `${line} (on ${on}${address ? `, ${address}` : ''}${mayBeDead ? ', if it answers' : ''})`;
 }
 
 function howToSettle(assumption: Assumption): string {

@@ -23,7 +23,7 @@ function PasteMore() {
 }
 
 export function Deciding({ audit }: Props) {
-  const texts = useWords().yours;
+  const { yours: texts, findings } = useWords();
   const shown = audit.deciding.slice(0, MOST_DECIDING);
   // One server, host or zone that stops it is bad enough, wherever the others run.
   const isOpen =
@@ -31,7 +31,11 @@ export function Deciding({ audit }: Props) {
   const unplaced = isOpen ? texts.unplaced(audit) : '';
   const zones = audit.model.assumptions.filter(({ key }) => key === 'zones' && unplaced !== '');
   const asks = [
-    ...new Map([...shown, ...zones].flatMap(({ ask }) => (ask ? [[ask.argv.join(' '), ask.on]] : []))),
+    ...new Map(
+      [...shown, ...zones].flatMap(({ ask }) =>
+        ask ? [[ask.argv.join(' '), ask.mayBeDead ? findings.where(ask) : ask.on]] : [],
+      ),
+    ),
   ];
   if (shown.length === 0 && unplaced === '') return null;
   return (

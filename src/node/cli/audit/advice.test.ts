@@ -1,0 +1,57 @@
+// Outputs of real servers on which a verdict or a piece of advice did not hold when it was tried.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { auditOf } from '../../../analysis/audit';
+import type { Answers } from '../../../analysis/audit/assumptions';
+import { damageOf } from '../../../analysis/audit/damage';
+import { planFix } from '../../../analysis/audit/fix';
+import { judge } from '../../../analysis/audit/judge';
+import { findingsOf } from '../../../analysis/topology/findings';
+import { findings as words } from '../../../i18n/en/findings';
+import { yours } from '../../../i18n/en/yours';
+import { findingText } from '../../../i18n/findings';
+import { reportedIn } from '../reported/read';
+
+function audit(name: string, answers: Answers = {}) {
+  const text = readFileSync(join(import.meta.dirname, `testdata/${name}.txt`), 'utf8');
+  const { model } = reportedIn([{ name: 'paste.txt', text }], answers);
+  const todos = findingsOf(model).map((one) => findingText(words, one).todo);
+  return { ...auditOf(model), todos };
+}
+
+test('two new sentinels that never knew the dead ones elect a leader without the old one', () => {
+  const { layout, model } = audit('sentinel-counts');
+  expect(judge(layout, ['127.0.0.11', 's5']).rule).toBe('open');
+  expect(judge(layout, ['127.0.0.11', 's2']).rule).toBe('open');
+  expect(judge(layout, ['127.0.0.11', 's2', 's5'])).toMatchObject({ rule: 'noMajority', need: 2 });
+  expect(damageOf(model)).toContain('node s2 SENTINEL RESET mymaster');
+});
+
+test('that the other sentinels count the dead ones too is a guess, which their own replies settle', () => {
+  const made = audit('old-sentinel-view');
+  expect(yours.verdict(made).line).toContain('This rests on a guess.');
+  expect(made.asks).toContainEqual(expect.objectContaining({ on: 's2', argv: ['SENTINEL', 'masters'] }));
+  const { layout } = audit('old-sentinel-view', { 'not-counting': 's2,s4' });
+  expect(judge(layout, ['127.0.0.11', 's5']).rule).toBe('open');
+});
+
+test('a replica that is started without its master must be promoted by hand', () => {
+  expect(audit('dead-shard').todos[0]).toMatch(/only a replica .* CLUSTER FAILOVER FORCE/);
+});
+
+test('the sentinels need time to see a new priority', () => {
+  const made = audit('dead-with-priority-0');
+  for (const text of [yours.remedyNow(made), made.todos[0]]) expect(text).toMatch(/wait .*NOGOODSLAVE/);
+});
+
+test('nothing is planned while a slot is open, even if its source no longer owns it', () => {
+  expect(planFix(audit('import-from-replica').model)).toMatchObject({ outcome: 'openSlot', steps: [] });
+});
+
+test('of two dead masters, both stay stopped, the reason is given once, and neither has to answer', () => {
+  const { todos, asks } = audit('two-dead-masters');
+  expect(todos.filter((todo) => todo.includes('appendonly'))).toHaveLength(1);
+  expect(todos[1]).toMatch(/^Keep 12-23001 stopped/);
+  expect(asks.map(words.where)).toEqual(['11-23000, if it answers']);
+});
