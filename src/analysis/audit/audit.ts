@@ -2,6 +2,7 @@
 // Boundary: rules only, so it is there at once. scenarios.ts plans the trials that measure the rest.
 import type { ManagedService, Symptom } from '../topology';
 import type { Step } from '../topology/findingsData';
+import { isStaleView } from '../topology/topology';
 import type { Assumption } from './assumptions';
 import { judge, stops } from './judge';
 import type { Ruling } from './judge';
@@ -88,6 +89,9 @@ export function verdictOf(
   if (stops(now)) return { type: 'downNow', ruling: now };
   if (now.rule === 'open') return { type: 'failingOver', ruling: now };
   const [down, doubt] = [symptomIn(topology, 'down'), symptomIn(topology, 'doubt')];
+  // Without full coverage, such a master goes on serving its own slots.
+  const mayServe = !config['cluster-require-full-coverage'] && topology.clusterState !== 'fail';
+  if (down && isStaleView(down.kind) && mayServe) return { type: 'unexplained', symptom: down };
   if (down) return { type: 'reportedDown', symptom: down };
   const running = topology.servers.filter(({ name, role }) => role === 'master' && !dead.includes(name));
   const losers = running.filter(({ name }) =>

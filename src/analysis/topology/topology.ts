@@ -218,6 +218,7 @@ export interface Symptom {
     | 'promoted'
     | 'loneSentinels'
     | 'loneNode'
+    | Disagreement
     | Hazard
     | 'count'
     | 'missingMaster'
@@ -245,6 +246,15 @@ const hazards = [
 export type Hazard = (typeof hazards)[number];
 
 export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) => hazard === kind);
+
+type Disagreement = 'staleImport' | 'likelyStaleImport' | 'staleView' | 'disagreement';
+
+export const isDisagreement = (kind: Symptom['kind']): kind is Disagreement =>
+  kind === 'disagreement' || isStaleView(kind);
+
+/** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
+export const isStaleView = (kind: Symptom['kind']): boolean =>
+  kind === 'staleImport' || kind === 'likelyStaleImport' || kind === 'staleView';
 
 export type Range = readonly [first: number, last: number];
 

@@ -1,7 +1,8 @@
 // Korean: why a server refuses writes, and the signs of trouble that a model does not explain.
 import type { Refusal, Symptom } from '../../analysis/topology';
-import { isHazard } from '../../analysis/topology/topology';
+import { isDisagreement, isHazard } from '../../analysis/topology/topology';
 import { hazardEffects, hazardTexts } from './hazards';
+import { disagreementText } from './staleViews';
 
 interface RefusalTexts {
   /** Follows the names as the subject. */
@@ -198,6 +199,7 @@ const sameReplica = [
 /** What the text shows, as a noun phrase, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   if (isHazard(kind)) return hazardTexts[kind](sign, name);
+  if (isDisagreement(kind)) return disagreementText({ kind, sign, name });
   switch (kind) {
     case 'clusterDown':
     case 'slotsFailing':

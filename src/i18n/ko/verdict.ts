@@ -4,6 +4,7 @@ import type { Audit, Loss, Ruling, Verdict } from '../../analysis/audit';
 import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
+import { isStaleView } from '../../analysis/topology/topology';
 import { josa } from '../josa';
 import {
   areNumbers,
@@ -18,6 +19,7 @@ import {
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
+import { staleVerdict } from './staleViews';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -139,6 +141,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
         line: because(audit, verdict.ruling),
       };
     case 'reportedDown':
+      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
       if (verdict.symptom.kind === 'noEndpoint')
         return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
       if (verdict.symptom.kind === 'promoted')

@@ -35,10 +35,6 @@ export function readCheck(lines: readonly Line[], at: number): Taken | null {
   const { servers, unread } = serversIn(block);
   if (servers.length > 0) {
     const { all, unplaced } = withSilent(withOpenSlots(servers, block), block);
-    const isDisputed = block.some(({ text }) => text.startsWith("[ERR] Nodes don't agree"));
-    const dispute = isDisputed
-      ? [{ type: 'ignored', fact: { what: 'field', name: "Nodes don't agree" } } as const]
-      : [];
     const seen = all.map((one) => ({ type: 'server', seen: one }) as const);
     return {
       next,
@@ -47,7 +43,6 @@ export function readCheck(lines: readonly Line[], at: number): Taken | null {
         { type: 'cluster' },
         ...seen,
         ...unplaced,
-        ...dispute,
         ...unread,
       ],
     };

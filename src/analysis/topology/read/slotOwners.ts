@@ -3,8 +3,8 @@
 import type { Sighting } from './sighting';
 import type { Range } from '../topology';
 
-const SLOTS = 16_384;
-const NOBODY = -1;
+export const SLOTS = 16_384;
+export const NOBODY = -1;
 
 export function settleSlots(servers: readonly Sighting[]): readonly Sighting[] {
   const owners = new Int32Array(SLOTS).fill(NOBODY);
@@ -29,7 +29,7 @@ export function slotsWithoutOwner(servers: readonly Sighting[]): readonly Range[
   return slotsOf(NOBODY, owners);
 }
 
-function slotsOf(owner: number, owners: Int32Array): readonly Range[] {
+export function slotsOf(owner: number, owners: Int32Array): readonly Range[] {
   const ranges: Range[] = [];
   let first = NOBODY;
   for (let slot = 0; slot <= SLOTS; slot++) {

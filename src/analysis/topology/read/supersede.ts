@@ -13,6 +13,7 @@ import { blocksIn } from './scan';
 import type { Block } from './scan';
 import { allOf, isLocal } from './sighting';
 import type { Finding, Info } from './sighting';
+import { hasStaleImport } from './staleViews';
 import { ownerIn } from './title';
 import { readTopology } from './topology';
 import type { Server, SourceName } from '../topology';
@@ -83,6 +84,7 @@ function isSecondOpinion(earlier: readonly Finding[], later: readonly Finding[])
   const [before, after] = [viewsIn(earlier), viewsIn(later)];
   if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
   if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
+  if (hasStaleImport([...earlier, ...later])) return true;
   const views = [...before, ...after];
   const asked = new Set(views.map(({ own }) => own.id));
   return views.some(({ nodes }) => nodes.some(({ id, state }) => state === 'fail?' && asked.has(id)));

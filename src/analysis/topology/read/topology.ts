@@ -30,6 +30,7 @@ import { withViews } from './sentinelViews';
 import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
 import type { Finding, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
+import { disagreementsIn, staleViewsIn, withRepairedViews } from './staleViews';
 import { failedConnections, symptomsOf } from './symptoms';
 import type {
   IgnoredFact,
@@ -58,10 +59,21 @@ export function readTopology(text: string): Topology | NoTopology {
   const found = withLaterHealth(findingsIn(lines), lines);
   const line = otherClusterIn(found);
   if (line !== undefined) return { why: 'twoClusters', line };
-  if (found.some(({ type }) => type === 'source')) return topologyOf(found, lines);
+  if (found.some(({ type }) => type === 'source')) return withStaleViews(found, lines);
   if (found.some(({ type }) => type === 'log')) return { why: 'log' };
   if (lines.some((one) => denial.test(one.text))) return { why: 'denied' };
   return { why: 'nothing', first: unreadLines(lines, found, [])[0] ?? null };
+}
+
+/** A stale view explains the counts in its CLUSTER INFO, and comes before the symptoms that it causes. */
+function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+  const stale = staleViewsIn(found);
+  const topology = topologyOf(withRepairedViews(found, stale), lines);
+  if ('why' in topology) return topology;
+  const others = topology.symptoms.filter(
+    ({ sign }) => stale.length === 0 || !sign.startsWith('cluster_size'),
+  );
+  return { ...topology, symptoms: [...disagreementsIn(stale, topology.servers, lines), ...others] };
 }
 
 function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {

@@ -137,6 +137,8 @@ export const twoMasters: Rule = (facts) => {
 
 /** No other finding says what these do, so they are listed whatever the verdict is. */
 const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
+  'staleImport',
+  'likelyStaleImport',
   'blockedCommand',
   'badSetting',
   'loadingReplica',
@@ -147,6 +149,11 @@ const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
   'log',
 ] as const);
 
+const closeImports = ({ kind, sign, name }: Symptom): readonly Step[] =>
+  kind === 'staleImport'
+    ? sign.split(', ').map((slot) => ({ on: name, argv: ['CLUSTER', 'SETSLOT', slot, 'STABLE'] }))
+    : [];
+
 export const symptom: Rule = ({ verdict, model }) => {
   const first = 'symptom' in verdict ? [verdict.symptom] : [];
   const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListed.has(kind))];
@@ -154,7 +161,7 @@ export const symptom: Rule = ({ verdict, model }) => {
     .filter((one, i) => all.findIndex(({ kind, sign }) => kind === one.kind && sign === one.sign) === i)
     .map((one, i) =>
       i === 0 && verdict.type === 'reportedDown'
-        ? { type: 'reportedDown', severity: 'down', symptom: one, mend: [] }
+        ? { type: 'reportedDown', severity: 'down', symptom: one, mend: closeImports(one) }
         : {
             type: 'unexplained',
             severity: one.kind === 'loadingReplica' ? 'hint' : 'risk',

@@ -1,0 +1,43 @@
+// English: nodes of a cluster that disagree about who has a slot.
+import type { Symptom } from '../../analysis/topology';
+
+type Sign = Omit<Symptom, 'line'>;
+
+const slots = (sign: string): string => `${sign.includes(',') ? 'slots' : 'slot'} ${sign}`;
+
+const close = ({ sign, name }: Sign): string =>
+  `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them: CLUSTER COUNTKEYSINSLOT there counts them.`;
+
+export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
+  const { kind, sign, name } = symptom;
+  if (kind === 'staleImport')
+    return [
+      `${name} still imports ${slots(sign)} from a failed master, and so ignores the new owner`,
+      `Run ${close(symptom)}`,
+    ];
+  if (kind === 'likelyStaleImport')
+    return [
+      `${name} still imports ${slots(sign)} from a failed master, which a replica seems to have replaced`,
+      `That is a guess: see CLUSTER NODES on another master. If it shows no running owner either, start the failed master again. If it shows one, run ${close(symptom)}`,
+    ];
+  if (kind === 'staleView')
+    return [
+      `${name} knows no running owner of slot ${sign}, although another node does`,
+      `Ask ${name} again, since the outputs may be of different times. If nothing has changed, check that it and the owner reach each other’s bus ports. Do not assign the slot anew.`,
+    ];
+  if (sign !== '')
+    return [
+      `${name} and another node disagree about the owner of slot ${sign}`,
+      `The outputs may be of different times. Paste a new CLUSTER NODES and CLUSTER INFO from ${name}.`,
+    ];
+  return [
+    'redis-cli --cluster check says that the nodes do not agree about the slots, so one of them may be refusing its keys',
+    `Paste CLUSTER NODES and CLUSTER INFO from ${name ? `${name}, which imports a slot` : 'each master'}. If that is over, paste a new check.`,
+  ];
+}
+
+/** The verdict, if a master refuses its keys by its own view. */
+export const staleVerdict = (symptom: Symptom) => ({
+  title: `The keys of ${symptom.name} are down now`,
+  line: `${disagreementText(symptom)[0]}. It answers CLUSTERDOWN, even while the other nodes are fine. ${disagreementText(symptom)[1]}`,
+});

@@ -1,0 +1,41 @@
+// Korean: nodes of a cluster that disagree about who has a slot.
+import type { Symptom } from '../../analysis/topology';
+
+type Sign = Omit<Symptom, 'line'>;
+
+const close = ({ sign, name }: Sign): string =>
+  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 그 개수는 이 노드에서 CLUSTER COUNTKEYSINSLOT 명령으로 확인하세요.`;
+
+export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
+  const { kind, sign, name } = symptom;
+  if (kind === 'staleImport')
+    return [
+      `${name} 노드가 장애 난 마스터에서 ${sign}번 슬롯을 가져오는 상태로 남아 새 소유자를 무시합니다`,
+      close(symptom),
+    ];
+  if (kind === 'likelyStaleImport')
+    return [
+      `${name} 노드가 장애 난 마스터에서 ${sign}번 슬롯을 가져오는 상태로 남아 있고, 그 마스터는 이미 교체된 것으로 보입니다`,
+      `추정이므로 다른 마스터의 CLUSTER NODES 출력을 확인하세요. 거기에도 실행 중인 소유자가 없으면 장애 난 마스터를 다시 시작하세요. 소유자가 있으면 ${close(symptom)}`,
+    ];
+  if (kind === 'staleView')
+    return [
+      `다른 노드와 달리 ${name} 노드는 ${sign}번 슬롯의 실행 중인 소유자를 모릅니다`,
+      `출력 시점이 서로 다를 수 있으니 ${name}에서 다시 확인하세요. 그대로라면 이 노드와 소유자가 서로의 버스 포트에 연결되는지 확인하세요. 슬롯을 새로 할당하지 마세요.`,
+    ];
+  if (sign !== '')
+    return [
+      `${name} 노드와 다른 노드가 ${sign}번 슬롯의 소유자를 서로 다르게 알고 있습니다`,
+      `출력 시점이 서로 다를 수 있습니다. ${name}의 CLUSTER NODES, CLUSTER INFO 출력을 새로 붙여 넣으세요.`,
+    ];
+  return [
+    'redis-cli --cluster check 결과 노드 간 슬롯 정보가 달라 일부 노드가 요청을 거부하고 있을 수 있습니다',
+    `${name ? `슬롯을 가져오는 중인 ${name}` : '각 마스터'}의 CLUSTER NODES, CLUSTER INFO 출력을 붙여 넣으세요. 이미 해결됐다면 check 출력을 새로 붙여 넣으세요.`,
+  ];
+}
+
+/** The verdict, if a master refuses its keys by its own view. */
+export const staleVerdict = (symptom: Symptom) => ({
+  title: `지금 ${symptom.name}의 키를 사용할 수 없습니다`,
+  line: `${disagreementText(symptom)[0]}. 그래서 다른 노드가 정상이어도 이 노드는 CLUSTERDOWN 오류로 응답합니다. ${disagreementText(symptom)[1]}`,
+});
