@@ -29,8 +29,11 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   maxClients: (node) => `${node} has too many clients`,
 };
 
+/** If only the way back is cut, a write without an answer is carried out all the same. */
 const failing = (blocker: Blocker | null, readsFail = false): string =>
-  `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
+  blocker?.cause === 'unreachable'
+    ? causes.unreachable(blocker.node ?? '')
+    : `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
@@ -73,9 +76,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} is the master`,
   noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
   barred: ({ name }) => `${name} is a master, but a client is cut off from it`,
-  // If only the way back is cut, a write without an answer is carried out all the same.
-  blocked: ({ name }, { blocker, readsFail }) =>
-    `${name} is a master, but ${blocker?.cause === 'unreachable' ? causes.unreachable(blocker.node ?? '') : failing(blocker, readsFail)}`,
+  blocked: ({ name }, { blocker, readsFail }) => `${name} is a master, but ${failing(blocker, readsFail)}`,
   serves: (node) =>
     `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,

@@ -29,7 +29,9 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
 };
 
 const failing = (blocker: Blocker | null, readsFail = false): string =>
-  `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
+  blocker?.cause === 'unreachable'
+    ? `클라이언트가 ${blocker.node}의 응답을 받지 못함`
+    : `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
@@ -67,8 +69,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   allWrites: ({ name }) => `${name} · 마스터`,
   noWrites: ({ name }) => `${name} · 마스터지만 처리하는 쓰기 없음`,
   barred: ({ name }) => `${name} · 마스터지만 클라이언트와 단절됨`,
-  blocked: ({ name }, { blocker, readsFail }) =>
-    `${name} · 마스터지만 ${blocker?.cause === 'unreachable' ? `클라이언트가 ${blocker.node}의 응답을 받지 못함` : failing(blocker, readsFail)}`,
+  blocked: ({ name }, { blocker, readsFail }) => `${name} · 마스터지만 ${failing(blocker, readsFail)}`,
   serves: (node) => `${node.name} · 슬롯 ${slotsOf(node)} 담당`,
   empty: ({ name }) => `${name} · 담당 슬롯 없음`,
   stranger: ({ name }) => `${name} · 클러스터에 참여하지 않음`,
