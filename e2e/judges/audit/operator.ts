@@ -104,10 +104,10 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
   [/CLUSTER FAILOVER TAKEOVER on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER TAKEOVER')],
   [/CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],
   [
-    /SENTINEL FAILOVER on/,
+    /send it SENTINEL FAILOVER/,
     (scene) => send(scene, sentinelsOf(scene).find(isUp)?.name ?? '', 'SENTINEL FAILOVER mymaster'),
   ],
-  [/Repeat it while it answers INPROG/, repeatFailover],
+  [/If it answers INPROG/, repeatFailover],
   [/REPLICAOF NO ONE/, promoteByHand],
   [/SENTINEL MONITOR/, repointSentinels],
   [

@@ -13,7 +13,7 @@ import type { Loss } from './losses';
 import { modelOf } from './model';
 import type { Model } from './model';
 import { emptiedByRestart } from './scenarios';
-import { promotionIn, symptomIn } from './symptoms';
+import { failoverUnderWay, promotionIn, symptomIn } from './symptoms';
 
 export type Verdict =
   /** Some keys cannot be written, and that lasts until a person acts. */
@@ -83,7 +83,7 @@ export function verdictOf(
   losses: readonly Loss[],
   isFatal = (loss: Loss): boolean => stops(loss.ruling),
 ): Verdict {
-  const promotion = promotionIn(topology);
+  const promotion = failoverUnderWay(topology) ?? promotionIn(topology);
   if (promotion) return { type: 'reportedDown', symptom: promotion };
   if (now.rule === 'unreached') return { type: 'unreached', ruling: now };
   if (stops(now)) return { type: 'downNow', ruling: now };

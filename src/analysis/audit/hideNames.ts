@@ -51,6 +51,7 @@ export function hideNames(
       failoverTimeoutMs: watched.failoverTimeoutMs,
       parallelSyncs: watched.parallelSyncs,
       downForMs: watched.downForMs,
+      isReconfiguring: watched.isReconfiguring,
       isUnreached: watched.isUnreached,
       differing: watched.differing && {
         ...watched.differing,

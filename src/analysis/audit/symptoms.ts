@@ -15,6 +15,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   slotsFailing: 'down',
   writeRefused: 'down',
   promoted: 'down',
+  failoverInProgress: 'down',
   staleImport: 'down',
   likelyStaleImport: 'down',
   staleView: 'down',
@@ -53,6 +54,10 @@ export const symptomIn = ({ symptoms }: Topology, weight: Weight): Symptom | und
 /** The master of the sentinels is dead, and another server has become a master without them. */
 export const promotionIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'promoted');
+
+/** The sentinels are replacing the master, so any command could undo their work. */
+export const failoverUnderWay = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+  symptoms.find(({ kind }) => kind === 'failoverInProgress');
 
 /** How many sentinels can vote, by a NOQUORUM reply. That is fewer than a failover needs. */
 export function usableSentinels({ symptoms }: Topology): number | null {

@@ -216,6 +216,7 @@ export interface Symptom {
     | 'sameMaster'
     | 'sameReplica'
     | 'promoted'
+    | 'failoverInProgress'
     | 'loneSentinels'
     | 'loneNode'
     | Disagreement
@@ -295,6 +296,8 @@ export interface Watched {
   readonly downAfterMs: number | null;
   readonly failoverTimeoutMs: number | null;
   readonly parallelSyncs: number | null;
+  /** A failover has promoted this master, and still points the replicas at it. */
+  readonly isReconfiguring?: boolean;
   /** The longest `s-down-time` of the master. */
   readonly downForMs?: number;
   /** They flag the master as down, although its own INFO is among the texts. */

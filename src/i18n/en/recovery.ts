@@ -32,8 +32,11 @@ export const checkFiles = (master = 'each lost master'): string =>
   `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
 
 const first = 'Check from another host that it is dead, then promote a replica first:';
-const forced =
-  'SENTINEL FAILOVER on a sentinel that is left, which needs no votes. Repeat it while it answers INPROG.';
+/** A second failover can promote a replica that lacks the writes since the first. */
+export const stillNamed =
+  'check that SENTINEL get-master-addr-by-name on that sentinel still names the dead master';
+const inProgress = 'If it answers INPROG, wait, and check again before you repeat it.';
+const forced = `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
 const byHand = 'REPLICAOF NO ONE on the one with the most data. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
@@ -52,7 +55,7 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   takeover: `${first} CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one. ${whenListed}`,
   force: `${first} CLUSTER FAILOVER FORCE on a replica of each lost master that is not replaced. ${whenListed}`,
   sentinel: `${first} ${forced} ${whenNamed}`,
-  priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, then send ${forced} ${tooEarly} ${whenNamed}`,
+  priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, ${forced} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand} and the clients at it. ${asReplica}`,
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
 };
@@ -97,7 +100,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       keepStopped(recovery, master),
       isManual
         ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
-        : 'Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells them to, without a vote. Repeat it while it answers INPROG.',
+        : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells one to, without a vote. First ${stillNamed}. ${inProgress}`,
       pause,
       tell,
       startAfter(master, isManual),
@@ -106,7 +109,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     doubt || sentences(recovery && checkFiles(master), `Start ${master} again.`),
     replicas.length > 0 &&
       (mend.length > 0
-        ? 'If the sentinels do not replace it by themselves, this tells them to, without a vote. First check from another host that it is dead: if it still runs, writes to it are lost.'
+        ? `If the sentinels do not replace it by themselves, this tells one to, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
     pause,
   );

@@ -3,7 +3,7 @@ import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
-import { checkFiles, keepStopped, promotions, withoutHeir } from './recovery';
+import { checkFiles, keepStopped, promotions, stillNamed, withoutHeir } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -119,7 +119,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ruling.voters === 'masters'
           ? 'CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one.'
           : ruling.voters === 'sentinels' && ruling.have > 0
-            ? 'SENTINEL FAILOVER on a sentinel that is left, which needs no votes.'
+            ? `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`
             : 'REPLICAOF NO ONE on a replica, if one is left. Then point the other replicas and the clients at it.'
       }`;
     case 'noReplica':

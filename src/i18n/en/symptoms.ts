@@ -149,6 +149,17 @@ const loneNode = (name: string) =>
     'If it belongs to this cluster, send it CLUSTER MEET with the address of another node. Once it lists the others, send it CLUSTER REPLICATE with the id of a master.',
   ] as const;
 
+const otherMaster = (name: string) =>
+  [
+    `The sentinels also watch ${name}, which is down`,
+    `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
+  ] as const;
+
+const failoverInProgress = [
+  'A failover is under way',
+  'Wait a minute, then paste the replies of the sentinels again. Until then, force no failover and do not start a lost master. If it does not end, the sentinels’ logs tell why.',
+] as const;
+
 const loneSentinels = [
   'The sentinels do not know each other, and with a quorum of 1 each may promote another replica',
   'Check that each can log in to the master and use its channel __sentinel__:hello, and that no two have the same myid.',
@@ -240,10 +251,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'pod':
       return [`Pod ${name} is not ready`, 'See kubectl describe pod, and paste new output of the servers.'];
     case 'otherMaster':
-      return [
-        `The sentinels also watch ${name}, which is down`,
-        `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
-      ];
+      return otherMaster(name);
     case 'container':
       return container(name);
     case 'fullMemory':
@@ -256,6 +264,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return promoted(name);
     case 'loneNode':
       return loneNode(name);
+    case 'failoverInProgress':
+      return failoverInProgress;
     case 'loneSentinels':
       return loneSentinels;
     case 'missingMaster':

@@ -32,8 +32,9 @@ export const checkFiles = (master = '종료된 마스터'): string =>
   `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
 
 const first = '다른 호스트에서도 장애인지 확인한 뒤 레플리카부터 승격하세요.';
-const forced =
-  '남은 센티널에서 SENTINEL FAILOVER 명령을 실행하면 투표 없이 진행됩니다. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.';
+export const stillNamed = 'SENTINEL get-master-addr-by-name 결과가 아직 종료된 마스터인지 먼저 확인하세요.';
+const inProgress = 'INPROG 오류가 나오면 잠시 기다렸다가 주소부터 다시 확인하세요.';
+const forced = `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 수 있습니다.';
 const byHand = '데이터가 가장 많은 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
@@ -97,7 +98,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
       keepStopped(recovery, master),
       isManual
         ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
-        : '다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. INPROG 오류가 나오면 잠시 뒤 다시 실행하세요.',
+        : `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. 명령을 실행할 센티널에서 ${stillNamed} ${inProgress}`,
       pause,
       tell,
       startAfter(master, isManual),
@@ -106,7 +107,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     doubt || sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요.`),
     replicas.length > 0 &&
       (mend.length > 0
-        ? '센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 먼저 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.'
+        ? `센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 명령을 실행할 센티널에서 ${stillNamed} 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.`
         : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
     pause,
   );

@@ -4,7 +4,7 @@ import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
 import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
-import { checkFiles, keepStopped, promotions, withoutHeir } from './recovery';
+import { checkFiles, keepStopped, promotions, stillNamed, withoutHeir } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -124,7 +124,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ruling.voters === 'masters'
           ? '종료된 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
           : ruling.voters === 'sentinels' && ruling.have > 0
-            ? '남은 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.'
+            ? `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`
             : '남은 레플리카 하나에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
       }`;
     case 'noReplica':

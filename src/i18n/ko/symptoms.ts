@@ -157,6 +157,17 @@ const loneNode = (name: string) =>
     '이 클러스터의 노드라면 그 노드에서 다른 노드의 주소로 CLUSTER MEET 명령을 실행하세요. 다른 노드가 목록에 나타나면 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.',
   ] as const;
 
+const otherMaster = (name: string) =>
+  [
+    `센티널이 감시하는 다른 마스터(${name}) 장애`,
+    `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
+  ] as const;
+
+const failoverInProgress = [
+  '페일오버 진행 중',
+  '1분 뒤에 센티널 출력을 다시 붙여 넣으세요. 그때까지 페일오버를 강제하거나 종료된 마스터를 시작하지 마세요. 페일오버가 끝나지 않으면 센티널 로그에서 원인을 확인하세요.',
+] as const;
+
 const loneSentinels = [
   '센티널이 서로를 인식하지 못하고 쿼럼이 1이어서 각자 다른 레플리카를 승격할 위험',
   '각 센티널이 마스터에 인증하고 __sentinel__:hello 채널을 쓸 수 있는지, myid가 겹치지 않는지 확인하세요.',
@@ -233,10 +244,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'pod':
       return [`${name} 파드 준비 안 됨`, 'kubectl describe pod로 확인하고 서버의 새 출력을 붙여 넣으세요.'];
     case 'otherMaster':
-      return [
-        `센티널이 감시하는 다른 마스터(${name}) 장애`,
-        `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
-      ];
+      return otherMaster(name);
     case 'container':
       return container(name);
     case 'fullMemory':
@@ -249,6 +257,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return promoted(name);
     case 'loneNode':
       return loneNode(name);
+    case 'failoverInProgress':
+      return failoverInProgress;
     case 'loneSentinels':
       return loneSentinels;
     case 'missingMaster':

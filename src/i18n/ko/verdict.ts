@@ -142,7 +142,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
       };
     case 'reportedDown':
       if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
-      if (verdict.symptom.kind === 'noEndpoint')
+      if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
         return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
       if (verdict.symptom.kind === 'promoted')
         return {

@@ -5,6 +5,7 @@ import { canTakeOver, directiveOf, minReplicasOf } from '../layout';
 import type { Layout } from '../layout';
 import { sentinelAddress, sentinelName } from '../members';
 import type { Model } from '../model';
+import { failoverUnderWay } from '../symptoms';
 import { allowStep } from './commands';
 import { groupBy, placesIn } from './domains';
 import type { Domains, FailureDomain } from './domains';
@@ -58,7 +59,9 @@ export function groupPlans(
       (same) => same.find((one) => canTakeOver(one, config)) ?? same.slice(0, 1),
     ),
   ];
-  return kinds.slice(0, MOST_CANDIDATES).flatMap((next) => {
+  // No second failover while one is in progress.
+  const isBusy = model.topology.watched?.isReconfiguring || failoverUnderWay(model.topology);
+  return kinds.slice(0, isBusy ? 1 : MOST_CANDIDATES).flatMap((next) => {
     const argv = ['SENTINEL', 'FAILOVER', watched];
     const failover: readonly FixStep[] =
       next === master

@@ -12,6 +12,7 @@ import { withoutMasks } from './masks';
 import { readNodes } from './nodes';
 import { readPods } from './pods';
 import { readReplies } from './replies';
+import { withPromotedMasters } from './sentinelFailover';
 import { readNoMasters } from './sentinelViews';
 import type { Finding, Taken } from './sighting';
 
@@ -23,7 +24,7 @@ export interface Block {
 
 export function findingsIn(lines: readonly Line[]): readonly Finding[] {
   const found = blocksIn(lines).flatMap((block) => block.found);
-  return withoutMasks(withLatestViews(withHeadings(found)));
+  return withPromotedMasters(withoutMasks(withLatestViews(withHeadings(found))));
 }
 
 export function blocksIn(lines: readonly Line[]): readonly Block[] {

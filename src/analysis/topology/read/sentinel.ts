@@ -3,7 +3,7 @@
 import { readPairs } from './pairs';
 import { isDashed, isSentinelName, isRelevantParameter } from './replyNames';
 import { isHost, sighting, toCount, toPort } from './sighting';
-import type { Finding, Taken } from './sighting';
+import type { Finding, Sighting, Taken } from './sighting';
 import type { Server, Settings } from '../topology';
 import type { Word } from './words';
 
@@ -61,6 +61,7 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
         owner: null,
         self: null,
         downForMs,
+        ...(flags.includes('failover_in_progress') && { failoverState: fields.get('failover-state') ?? '' }),
         reportsReplica: answers && /^(?:slave|replica)$/.test(fields.get('role-reported') ?? ''),
       },
       { type: 'server', seen: sighting(line, { ...known, role: 'master', group: watched.name }) },
@@ -81,9 +82,16 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
   const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
   const found: Finding[] = [
     { type: 'source', source: 'SENTINEL replicas' },
-    { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own }) },
+    { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }) },
   ];
   return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
+}
+
+function failoverFlagOf(flags: readonly string[]): Pick<Sighting, 'failoverFlag'> {
+  if (flags.includes('promoted')) return { failoverFlag: 'promoted' };
+  return flags.includes('reconf_sent') || flags.includes('reconf_inprog')
+    ? { failoverFlag: 'attaching' }
+    : {};
 }
 
 function stateOf(flags: readonly string[]): Server['state'] {

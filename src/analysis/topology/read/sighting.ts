@@ -29,7 +29,9 @@ export interface Sighting {
   /** Only in a line of CLUSTER NODES: the later of ping-sent and pong-recv. */
   readonly heardAtMs?: number;
   /** Only in SENTINEL replicas, while the link is down. */
-  readonly linkDownMs?: number;
+  readonly linkDownMs?: number | undefined;
+  /** Only in SENTINEL replicas of the leader of a failover. `attaching`: reconf_sent or reconf_inprog. */
+  readonly failoverFlag?: 'promoted' | 'attaching';
   /** Only in CLUSTER SHARDS: a replica is called loading, and its master has written nothing yet. */
   readonly mayBeLoading?: true;
   readonly migrating: readonly SeenOpenSlot[];
@@ -118,6 +120,8 @@ export type Finding =
       readonly downForMs?: number | null;
       /** The master answers pings, and has `role-reported slave`. */
       readonly reportsReplica?: boolean;
+      /** Only with the flag failover_in_progress. */
+      readonly failoverState?: string | undefined;
     }
   | {
       readonly type: 'settings';

@@ -41,7 +41,7 @@ import type {
   UnreadLine,
   UnreadReason,
 } from '../topology';
-import { chooseGroup, promotedIn } from './watched';
+import { chooseGroup, failoverOrPromotion } from './watched';
 import type { Group } from './watched';
 import { withReadOnly, withReportedRole } from './watchedReplica';
 
@@ -131,7 +131,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
-  const symptoms = [promotedIn(known, merged), symptomsOf(known, evidence), ...doubts].flat();
+  const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
   const earlier = earlierIn(found, lines, unlisted.sources);
   return withHazards({ ...known, ...earlier, symptoms }, { ...evidence, infos: facts.infos });
 }

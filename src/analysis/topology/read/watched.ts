@@ -2,6 +2,7 @@
 // Boundary: findings in, findings out. sentinelList.ts counts the sentinels.
 import { merge } from './merge';
 import type { Merged } from './merge';
+import { failoverIn } from './sentinelFailover';
 import { allOf } from './sighting';
 import type { Finding, Place, Sighting } from './sighting';
 import type { IgnoredFact, Symptom, Topology, Watched } from '../topology';
@@ -97,11 +98,22 @@ function joinWatches(name: string, watches: readonly Watch[]): Watched {
     downAfterMs: first('downAfterMs'),
     failoverTimeoutMs: first('failoverTimeoutMs'),
     parallelSyncs: first('parallelSyncs'),
+    ...(watches.some(({ watched }) => watched.isReconfiguring) && { isReconfiguring: true }),
   };
 }
 
+/** During a failover, a replica that has become a master is the work of the sentinels. */
+export function failoverOrPromotion(
+  group: Group,
+  known: Pick<Topology, 'servers' | 'watched'>,
+  merged: Merged,
+): readonly Symptom[] {
+  const failover = failoverIn(group);
+  return failover.length > 0 ? failover : promotedIn(known, merged);
+}
+
 /** Their master is dead, and one of its replicas, or a server that has replicas, says that it is a master. */
-export function promotedIn(
+function promotedIn(
   { servers, watched }: Pick<Topology, 'servers' | 'watched'>,
   { sightings }: Merged,
 ): readonly Symptom[] {
