@@ -64,3 +64,8 @@ test('before a forced failover, the sentinel must still name the dead master', (
   expect(advice).toMatch(/get-master-addr-by-name[^]*SENTINEL FAILOVER/);
   expect(advice).not.toContain('Repeat it');
 });
+
+test('a replica that already follows the promoted one is not missing from the count', () => {
+  const { model } = audited(reconf.replace('slave,promoted', 's_down,slave,promoted'));
+  expect(model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
+});

@@ -5,7 +5,7 @@ import type { IgnoredFact, OpenSlot, Range, Sentinel, Server, Topology } from '.
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { withInferredSlots } from './inferredSlots';
-import { promotionIn } from './symptoms';
+import { failoverUnderWay, promotionIn } from './symptoms';
 
 export interface Members {
   readonly deployment: Topology['deployment'];
@@ -177,6 +177,7 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
   const isOpen =
     master.refusal !== 'watchedReplica' &&
     !promotionIn(topology) &&
+    !(failoverUnderWay(topology) && read.includes('SENTINEL replicas')) &&
     (counted > listed || (!isWhole && (watched?.replicas ?? null) === null));
   const replicas = isOpen
     ? Number(
@@ -192,15 +193,13 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
         }),
       )
     : listed;
-  const more = Array.from({ length: replicas - listed }, (_, i): Server => {
-    return {
-      ...emptyServer,
-      name: freeName(`replica-${i + 1}`, known),
-      role: 'replica',
-      master: master.name,
-      link: listed + i < (master.usage?.replicas ?? Infinity) ? null : 'down',
-    };
-  });
+  const more = Array.from({ length: replicas - listed }, (_, i): Server => ({
+    ...emptyServer,
+    name: freeName(`replica-${i + 1}`, known),
+    role: 'replica',
+    master: master.name,
+    link: listed + i < (master.usage?.replicas ?? Infinity) ? null : 'down',
+  }));
   const sentinels = sentinelsOf(topology, gaps);
   return {
     deployment: sentinels.length > 0 ? 'sentinel' : 'replication',
