@@ -4,6 +4,7 @@ import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
 import { keyHoldersOf } from '../analysis/audit/keyHolders';
 import { sentinelName } from '../analysis/audit/members';
+import { lastCopyIn } from '../analysis/audit/symptoms';
 import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, Verdict } from '../analysis/audit';
 import type { End, LossResult, RestartResult } from '../analysis/study/result';
 import type { Summary } from '../analysis/study/summary';
@@ -104,9 +105,11 @@ export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
 /** Names that are ports or ends of addresses do not read as names. */
 export const areNumbers = (names: readonly string[]): boolean => names.every((name) => /^[\d-]+$/.test(name));
 
-/** That it is down now is no guess if CLUSTER INFO says so, too. */
+/** That it is down now is no guess if CLUSTER INFO says so, too. Nor is a last copy, which the servers' own INFO shows. */
 export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
-  deciding.some(({ isGuess }) => isGuess) && !(stops(now) && model.topology.clusterState === 'fail');
+  !lastCopyIn(model.topology) &&
+  deciding.some(({ isGuess }) => isGuess) &&
+  !(stops(now) && model.topology.clusterState === 'fail');
 
 /** A loss of data takes the headline from “survives”. Other verdicts keep theirs, and the line goes on with it. */
 export function withDataLoss(

@@ -13,7 +13,7 @@ import type { Loss } from './losses';
 import { modelOf } from './model';
 import type { Model } from './model';
 import { emptiedByRestart } from './scenarios';
-import { failoverUnderWay, promotionIn, symptomIn } from './symptoms';
+import { failoverUnderWay, lastCopyIn, promotionIn, symptomIn } from './symptoms';
 
 export type Verdict =
   /** Some keys cannot be written, and that lasts until a person acts. */
@@ -83,8 +83,8 @@ export function verdictOf(
   losses: readonly Loss[],
   isFatal = (loss: Loss): boolean => stops(loss.ruling),
 ): Verdict {
-  const promotion = failoverUnderWay(topology) ?? promotionIn(topology);
-  if (promotion) return { type: 'reportedDown', symptom: promotion };
+  const urgent = failoverUnderWay(topology) ?? promotionIn(topology) ?? lastCopyIn(topology);
+  if (urgent) return { type: 'reportedDown', symptom: urgent };
   if (now.rule === 'unreached') return { type: 'unreached', ruling: now };
   if (stops(now)) return { type: 'downNow', ruling: now };
   if (now.rule === 'open') return { type: 'failingOver', ruling: now };

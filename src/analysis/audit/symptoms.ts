@@ -15,6 +15,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   slotsFailing: 'down',
   writeRefused: 'down',
   promoted: 'down',
+  lastCopy: 'down',
   failoverInProgress: 'down',
   staleImport: 'down',
   likelyStaleImport: 'down',
@@ -58,6 +59,10 @@ export const promotionIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom |
 /** The sentinels are replacing the master, so any command could undo their work. */
 export const failoverUnderWay = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'failoverInProgress');
+
+/** A master has lost its data, and replicas that still have it would delete it when they reconnect. */
+export const lastCopyIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+  symptoms.find(({ kind }) => kind === 'lastCopy');
 
 /** How many sentinels can vote, by a NOQUORUM reply. That is fewer than a failover needs. */
 export function usableSentinels({ symptoms }: Topology): number | null {

@@ -2,7 +2,7 @@
 // Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
 import { sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
-import { failoverUnderWay, promotionIn } from '../audit/symptoms';
+import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
 import { cannotCopy } from './rules/copies';
 import * as masters from './rules/masters';
@@ -71,6 +71,8 @@ export function findingsOf(model: Model): readonly Finding[] {
   const facts = factsOf(model);
   // A failover, or a restart of the old master or of a sentinel, could demote the master that works.
   if (failoverUnderWay(model.topology) ?? promotionIn(model.topology)) return masters.symptom(facts);
+  // Many remedies would reconnect or restart the replicas that hold the data.
+  if (lastCopyIn(model.topology)) return masters.symptom(facts).slice(0, 1);
   // The replicas of the real master would seem to be missing.
   const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
   // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.

@@ -216,6 +216,7 @@ export interface Symptom {
     | 'sameMaster'
     | 'sameReplica'
     | 'promoted'
+    | 'lastCopy'
     | 'failoverInProgress'
     | 'loneSentinels'
     | 'loneNode'

@@ -240,10 +240,10 @@ export const findings: FindingTexts = {
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,
       cost:
         masters.length > 0
-          ? `${names(masters)} ${has(masters)} no other replica that can take over.`
+          ? `${names(masters)} ${has(masters)} no replica in sync that can take over.`
           : 'Fewer replicas can take over when a master fails.',
       rule: 'A replica that has been without its master for too long is not promoted. Nor is one that has never finished a copy, except by sentinels: they promote it even if it is empty.',
-      todo: `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, or client-output-buffer-limit breaks off each copy.`,
+      todo: `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
     }),
     managed: ({ service }) => ({
       title: `These servers seem to be run by ${service}`,

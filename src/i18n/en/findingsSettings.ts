@@ -3,6 +3,7 @@
 import type { SettingFinding, TextsOf } from '../findings';
 import { names } from './fix';
 import { count, number } from './format';
+import { lastCopy } from './lastCopy';
 import { effects, refusals, symptomText } from './symptoms';
 
 const has = (all: readonly string[]): string => (all.length === 1 ? 'has' : 'have');
@@ -71,6 +72,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     cost: 'Some or all requests fail.',
     rule: 'A server’s own report counts, even if the other texts do not show why.',
     todo: symptomText(symptom)[1],
+    ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
   }),
   unexplained: ({ symptom }) => ({
     title: symptomText(symptom)[0],

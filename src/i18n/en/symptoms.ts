@@ -2,6 +2,7 @@
 import type { Refusal, Symptom } from '../../analysis/topology';
 import { isDisagreement, isHazard } from '../../analysis/topology/topology';
 import { hazardEffects, hazardTexts } from './hazards';
+import { lastCopy } from './lastCopy';
 import { disagreementText } from './staleViews';
 
 interface RefusalTexts {
@@ -214,6 +215,9 @@ const sameReplica = [
 const refusedWith = (sign: string): string =>
   sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`;
 
+const noConnection = (name: string) =>
+  [`A connection to ${name} failed`, 'Check that server, then paste new output without the error.'] as const;
+
 /** What the text shows, without a full stop, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   if (isHazard(kind)) return hazardTexts[kind](sign, name);
@@ -237,10 +241,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'unplacedInfo':
       return [`By its INFO, an unnamed server ${refusedWith(sign)}`, askInfo];
     case 'noConnection':
-      return [
-        `A connection to ${name} failed`,
-        'Check that server, then paste new output without the error.',
-      ];
+      return noConnection(name);
     case 'clientCutOff':
       return clientCutOff(name);
     case 'suspicion':
@@ -260,6 +261,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return sameReplica;
     case 'sameMaster':
       return sameMaster;
+    case 'lastCopy':
+      return [lastCopy({ name, sign }).title, lastCopy({ name, sign }).todo];
     case 'promoted':
       return promoted(name);
     case 'loneNode':

@@ -18,6 +18,7 @@ import {
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
+import { lastCopyVerdict } from './lastCopy';
 import { staleVerdict } from './staleViews';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
@@ -155,6 +156,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
         line: because(audit, verdict.ruling),
       };
     case 'reportedDown':
+      if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
       if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
       if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
         return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };

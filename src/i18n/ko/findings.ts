@@ -236,10 +236,10 @@ export const findings: FindingTexts = {
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,
       cost:
         masters.length > 0
-          ? `${names(masters)}에는 승격할 수 있는 다른 레플리카가 없습니다.`
+          ? `${names(masters)}에는 동기화된 상태로 승격할 수 있는 레플리카가 없습니다.`
           : '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '마스터와 너무 오래 끊긴 레플리카는 승격되지 않습니다. 첫 복제를 끝내지 못한 레플리카도 마찬가지지만, 센티널은 이런 레플리카를 비어 있어도 승격합니다.',
-      todo: `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, client-output-buffer-limit 초과가 흔한 원인입니다.`,
+      todo: `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
     }),
     managed: ({ service }) => ({
       title: `관리형 서비스로 보임(${service})`,

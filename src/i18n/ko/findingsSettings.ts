@@ -3,6 +3,7 @@
 import type { SettingFinding, TextsOf } from '../findings';
 import { names } from './fix';
 import { number } from './format';
+import { lastCopy } from './lastCopy';
 import { effects, refusals, symptomText } from './symptoms';
 
 const ms = (n: number): string => (n < 1000 ? `${n}ms` : `${number(n / 1000)}초`);
@@ -67,6 +68,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     cost: '요청의 일부 또는 전부가 실패합니다.',
     rule: '다른 출력에 원인이 보이지 않아도 서버가 직접 보고한 상태를 따릅니다.',
     todo: symptomText(symptom)[1],
+    ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
   }),
   unexplained: ({ symptom }) => ({
     title: symptomText(symptom)[0],

@@ -2,6 +2,7 @@
 import type { Refusal, Symptom } from '../../analysis/topology';
 import { isDisagreement, isHazard } from '../../analysis/topology/topology';
 import { hazardEffects, hazardTexts } from './hazards';
+import { lastCopy } from './lastCopy';
 import { disagreementText } from './staleViews';
 
 interface RefusalTexts {
@@ -207,6 +208,12 @@ const sameReplica = [
   '각 레플리카의 INFO server, INFO replication 출력을 IP 주소가 있는 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
 ] as const;
 
+const loopback = (name: string) =>
+  [
+    `클라이언트에 루프백 주소(${name}) 전달, 다른 주소와 혼용`,
+    'sentinel monitor, replicaof, replica-announce-ip 또는 cluster-announce-ip에 모든 호스트에서 접속할 수 있는 주소를 설정하세요.',
+  ] as const;
+
 /** What the text shows, as a noun phrase, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   if (isHazard(kind)) return hazardTexts[kind](sign, name);
@@ -224,10 +231,7 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
     case 'noGoodReplica':
       return noGoodReplica(sign);
     case 'loopback':
-      return [
-        `클라이언트에 루프백 주소(${name}) 전달, 다른 주소와 혼용`,
-        'sentinel monitor, replicaof, replica-announce-ip 또는 cluster-announce-ip에 모든 호스트에서 접속할 수 있는 주소를 설정하세요.',
-      ];
+      return loopback(name);
     case 'log':
       return [`로그에 “${sign}” 기록`, '이미 해결된 문제라면 로그를 빼고 서버의 새 출력을 붙여 넣으세요.'];
     case 'unplacedInfo':
@@ -253,6 +257,8 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return sameReplica;
     case 'sameMaster':
       return sameMaster;
+    case 'lastCopy':
+      return [lastCopy({ name, sign }).title, lastCopy({ name, sign }).todo];
     case 'promoted':
       return promoted(name);
     case 'loneNode':

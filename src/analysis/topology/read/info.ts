@@ -35,6 +35,7 @@ export function readInfo(lines: readonly Line[], at: number): Taken | null {
   const fields = new Map<string, string>();
   let next = at;
   let last = '';
+  let keyspace = {};
   for (let i = at; i < lines.length; i++) {
     const text = lines[i]?.text ?? '';
     const read = fieldOf(text, i === at);
@@ -45,12 +46,13 @@ export function readInfo(lines: readonly Line[], at: number): Taken | null {
     }
     // The next server's INFO begins with a name that this one has had.
     if (read ? fields.has(read[0]) && read[0] !== 'module' : text !== '' && !isSection(text)) break;
+    if (/^# ?Keyspace$/.test(text)) keyspace = { hasKeyspace: true };
     if (!read) continue;
     fields.set(...read);
     last = read[0];
     next = i + 1;
   }
-  return { next, found: findingsIn({ line: lines[at]?.number ?? 0, owner: null, fields }) };
+  return { next, found: findingsIn({ line: lines[at]?.number ?? 0, owner: null, fields, ...keyspace }) };
 }
 
 const ofCluster = /^(?:total_)?cluster_(?!enabled|connections)/;

@@ -8,6 +8,13 @@ const FULL = 0.99;
 
 const databasesIn = (fields: Info['fields']) => [...fields].filter(([name]) => /^db\d+$/.test(name));
 
+/** In all databases. Null if the text does not show them. */
+export function keysIn({ fields, hasKeyspace }: Info): number | null {
+  const counts = databasesIn(fields).map(([, text]) => toCount(/\bkeys=(\d+)/.exec(text)?.[1]));
+  if (counts.includes(null) || (counts.length === 0 && !hasKeyspace)) return null;
+  return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
+}
+
 /** The share of maxmemory that is used; 0 without a limit. */
 export function fullness({ fields }: Info): number {
   const count = (name: string): number => toCount(fields.get(name)) ?? 0;

@@ -61,6 +61,8 @@ export interface Info {
   /** From a title or prompt above. */
   readonly owner: Owner | null;
   readonly fields: ReadonlyMap<string, string>;
+  /** It has the heading of the keyspace, below which an empty server prints nothing. */
+  readonly hasKeyspace?: true;
 }
 
 export interface Owner {

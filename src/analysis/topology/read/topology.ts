@@ -8,6 +8,7 @@ import { secondDeploymentIn } from './foreign';
 import { withHazards } from './hazards';
 import { unprovenMasters, withOneAddress } from './identity';
 import { onNodes } from './kubeNodes';
+import { lastCopiesIn } from './lastCopy';
 import { cleanLines, MOST_LINES } from './lines';
 import type { Line } from './lines';
 import { withMissingLinks } from './links';
@@ -133,6 +134,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
   const earlier = earlierIn(found, lines, unlisted.sources);
+  symptoms.push(...lastCopiesIn(known, facts.infos));
   return withHazards({ ...known, ...earlier, symptoms }, { ...evidence, infos: facts.infos });
 }
 

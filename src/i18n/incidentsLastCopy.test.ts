@@ -1,0 +1,58 @@
+// A master has come back empty, and its replicas cannot log in to it. Repairing their link would delete the only data.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { planFix } from '../analysis/audit/fix';
+import { findingsOf } from '../analysis/topology/findings';
+import { findings as words } from './en/findings';
+import { findingText } from './findings';
+import { findings as korean } from './ko/findings';
+import { audited } from './testdata/audited';
+
+const folder = join(import.meta.dirname, '../analysis/topology/testdata/incidents');
+const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
+
+const watched = file('empty-master');
+const plain = watched.slice(watched.indexOf('127.0.0.1:23020> info'));
+const [a, b, c] = ['a', 'b', 'c'].map((digit) => digit.repeat(40));
+const cluster = `127.0.0.1:23020> cluster nodes
+${a} 127.0.0.1:23020@33020 myself,master - 0 0 1 connected 0-16383
+${b} 127.0.0.1:23021@33021 slave ${a} 0 1 1 connected
+${c} 127.0.0.1:23022@33022 slave ${a} 0 1 1 connected
+${plain.replaceAll('cluster_enabled:0', 'cluster_enabled:1').replaceAll('mode:standalone', 'mode:cluster')}`;
+const withKeys = (keys: number): string =>
+  plain.replace('# Keyspace\n', `# Keyspace\ndb0:keys=${keys},expires=0,avg_ttl=0\n`);
+
+test.each([
+  ['under sentinels', watched, 'SENTINEL FAILOVER'],
+  ['under sentinels, a second time', file('empty-master2'), 'SENTINEL FAILOVER'],
+  ['in plain replication', plain, 'REPLICAOF NO ONE'],
+  ['in a cluster', cluster, 'CLUSTER FAILOVER FORCE'],
+  ['after a few new writes', withKeys(7), 'REPLICAOF NO ONE'],
+])('%s, the replicas hold the last copy', (_, text, promotion) => {
+  const { title, line, model } = audited(text);
+  expect(title).toMatch(/last copy.*23021, 23022/);
+  expect(line).toMatch(/deletes.*SAVE/);
+  expect(line).not.toContain('guess');
+  const findings = findingsOf(model);
+  expect(findings).toMatchObject([{ severity: 'down', mend: [] }]);
+  for (const language of [words, korean])
+    expect(findings.map((one) => findingText(language, one).todo).join()).toContain(promotion);
+  expect(planFix(model)).toMatchObject({ steps: [], missing: [] });
+});
+
+test.each([
+  ['the text does not show the keys of the master', plain.replace('# Keyspace\n', '')],
+  ['the master has loaded its data', withKeys(490)],
+  ['the master has not restarted', withKeys(7).replace('uptime_in_seconds:12', 'uptime_in_seconds:9000')],
+  [
+    'the master knows the history of the replicas',
+    withKeys(7).replace(/replid2:0+/, 'replid2:d4c9deaafceabfca6a9e915c1d97392d1b3724cd'),
+  ],
+])('if %s, the advice is to compare the keys first', (_, text) => {
+  const { title, model } = audited(text);
+  expect(title).not.toContain('last copy');
+  const unsynced = findingsOf(model).filter(({ type }) => type === 'unsynced');
+  for (const language of [words, korean])
+    expect(unsynced.map((one) => findingText(language, one).todo).join()).toContain('DBSIZE');
+});
