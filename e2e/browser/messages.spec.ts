@@ -56,7 +56,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
 }) => {
   await openPage(page, await openSlotAt());
   const slots = page.getByRole('region', { name: 'Slots' });
-  await expect(slots).toContainText('Slot 15495 moves from n3 to n1');
+  await expect(slots).toContainText('Slot 15495 is open for a move from n3 to n1');
   const line = ray(page, 'ask').locator('line').first();
   await expect(line).toBeAttached(told);
   const dashes = await line.evaluate((each) => getComputedStyle(each).strokeDasharray);
