@@ -44,7 +44,7 @@ test.each([
 
 const reconf = file('reconf-slaves');
 test.each([
-  ...['wait_start', 'select_slave', 'send_slaveof_noone', 'wait_promotion'].map((state) => [
+  ...['select_slave', 'send_slaveof_noone', 'wait_promotion'].map((state) => [
     state,
     reconf.replace('reconf_slaves', state),
   ]),

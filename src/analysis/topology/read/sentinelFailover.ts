@@ -51,7 +51,7 @@ function switched(one: Finding, leader: Watch, { host, port }: Place): Finding {
   return isAttaching ? { ...one, seen: { ...seen, role: 'replica', master, link: 'down' } } : one;
 }
 
-/** A failover whose outcome the text does not show. */
+/** A failover whose outcome the text does not show. In wait_start a sentinel only asks for votes, and may never get them. */
 export function failoverIn({
   watches,
   sightings,
@@ -60,7 +60,7 @@ export function failoverIn({
   readonly sightings: readonly Sighting[];
 }): readonly Symptom[] {
   const isUnderWay =
-    watches.some(({ failoverState }) => failoverState !== undefined) ||
+    watches.some(({ failoverState }) => failoverState !== undefined && failoverState !== 'wait_start') ||
     (watches.length === 0 && sightings.some(({ failoverFlag }) => failoverFlag === 'promoted'));
   return isUnderWay ? [{ kind: 'failoverInProgress', line: 1, sign: '', name: '' }] : [];
 }
