@@ -149,6 +149,8 @@ export function checkRecovery(seed: number, counts = new Map<string, number>()):
     const scene = { simulation, lines: [...after.lines] };
     for (const advice of all) follow(scene, advice);
     wait(scene, 20);
+    // A client may be waiting for an unplugged sentinel at this very instant, until its timeout.
+    if (simulation.config.deployment === 'sentinel' && !serves(simulation)) wait(scene, 3);
     const isServed = serves(simulation);
     const has = keysIn(frozen(scene, chance), 'master');
     const text = all.map((advice) => advice.text).join(' ');
