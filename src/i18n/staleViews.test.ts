@@ -2,27 +2,23 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { auditOf, modelOf } from '../analysis/audit';
-import { readTopology } from '../analysis/topology';
 import { findingsOf } from '../analysis/topology/findings';
 import { withLaterText } from '../analysis/topology/read/supersede';
 import { findings as words } from './en/findings';
 import { yours } from './en/yours';
 import { findingText } from './findings';
 import { yours as korean } from './ko/yours';
+import { audited as auditedText } from './testdata/audited';
 
 const folder = join(import.meta.dirname, '../analysis/topology/testdata/incidents');
 const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
 
 function audited(...texts: readonly string[]) {
-  const topology = readTopology(texts.join('\n'));
-  const model = 'why' in topology ? topology : modelOf(topology);
-  if ('why' in model) throw new Error(model.why);
-  const audit = auditOf(model);
-  const findings = findingsOf(model);
+  const audit = auditedText(...texts);
+  const findings = findingsOf(audit.model);
   const todos = findings.map((one) => findingText(words, one).todo);
   const steps = findings.flatMap(({ severity, mend }) => (severity === 'down' ? mend : []));
-  return { ...audit, ...yours.verdict(audit), steps, advice: [yours.remedyNow(audit), ...todos].join('\n') };
+  return { ...audit, steps, advice: [yours.remedyNow(audit), ...todos].join('\n') };
 }
 
 const [heir = '', , third = '', importer = ''] = file('import-views').split(/^(?=\$)/m);
