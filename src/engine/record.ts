@@ -96,7 +96,7 @@ export interface NoteContext {
   readonly isOwner?: boolean;
   /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
   readonly isRetry?: boolean;
-  /** A workload still waits for an answer from a server that is frozen or cut off from it. */
+  /** A workload still waits for a silent server, or has one in its slot table. */
   readonly isWaiting?: boolean;
   /** What became of the connection at the only try of a command. */
   readonly connection?: 'closed' | 'refused';

@@ -2,13 +2,13 @@
 // Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
 import { isServer } from '../checkers/world';
 import { firstKey } from '../client/keys';
-import type { ClientState } from '../client/state';
+import type { ClientState, Link } from '../client/state';
 import { iAmMaster, myMaster } from '../cluster/cluster';
 import type { ClusterState, NodeState } from '../cluster/cluster';
 import { peerAddress } from '../cluster/links';
 import { ownerOf } from '../cluster/slots';
 import { FAIL, hasFlag, isVoter } from '../cluster/table';
-import { isCut } from '../kernel/paths';
+import { isCut, isWhole } from '../kernel/paths';
 import { addressText, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { toMs } from '../kernel/time';
@@ -56,18 +56,27 @@ function barredAmong({ processes, paths }: RunState, names: readonly string[]): 
   );
 }
 
+/** A server that leaves a request unanswered for so long counts as silent, µs. */
+const SILENT_AFTER = 500_000;
+
+/** A workload waits for a silent server, or its slot table will send the next request to one. */
 function waitsInVain(run: RunState): boolean {
+  const mayBeSilent = !isWhole(run.paths) || run.processes.some(({ status }) => status === 'frozen');
   return run.processes.some(({ kind, state }, from) => {
     if (kind !== 'workload') return false;
-    const { exchanges, nodes } = state as ClientState;
-    return exchanges.some(({ node }) => {
-      const link = nodes[node];
-      const to = link ? listenerAt(run, link) : -1;
+    const { exchanges, nodes, table } = state as ClientState;
+    function isSilent(link: Link): boolean {
+      if (link.waiting.length > 0 && run.now - link.heardAt > SILENT_AFTER) return true;
+      const to = mayBeSilent ? listenerAt(run, link) : -1;
       const server = run.processes[to];
       return (
-        server && (server.status === 'frozen' || isCut(run.paths, from, to) || isCut(run.paths, to, from))
+        !!server && (server.status === 'frozen' || isCut(run.paths, from, to) || isCut(run.paths, to, from))
       );
-    });
+    }
+    return nodes.some(
+      (link, index) =>
+        isSilent(link) && (exchanges.some(({ node }) => node === index) || table.includes(index)),
+    );
   });
 }
 
@@ -276,6 +285,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []);
     return { owners: names, barred: barredAmong(run, names), isWaiting: waitsInVain(run) };
   },
+  foundMaster: (run) => ({ isWaiting: waitsInVain(run) }),
   gaveUp(_, { after, causes }, previous) {
     if (after > 1 || !previous || !causes.includes(previous.n)) return {};
     if (previous.type === 'clientRefused') return { connection: 'refused' };

@@ -146,7 +146,20 @@ export const actionClaims = {
         ownerOf(clusterOf(at, note.process).ownership, Number.parseInt(note.slots, 10)) === 0,
     };
   },
-  followed({ by, to, isRedirect, isBarred }, at) {
+  followed({ by, to, isRedirect, isBarred, isWaiting }, at) {
+    const usesSilent = (name: string): boolean => {
+      const { nodes, table, exchanges } = processOf(at, name).state as ClientState;
+      const used = new Set([...table, ...exchanges.map(({ node }) => node)]);
+      const names = nodes.flatMap((link, index) => (used.has(index) ? nameAt(at, link) : []));
+      return stateOf(at).processes.some(
+        ({ name: server, status }, index) =>
+          names.includes(server) &&
+          (status === 'frozen' ||
+            stateOf(at).paths.dark.has(index) ||
+            isBlocked(at, name, server) ||
+            isBlocked(at, server, name)),
+      );
+    };
     const uses = (name: string): boolean => {
       const { nodes, table, group } = processOf(at, name).state as ClientState;
       return nodes.some(
@@ -159,6 +172,8 @@ export const actionClaims = {
       'a client is cut off from it':
         !isBarred ||
         namesOfKind(at, 'workload').some((name) => isBlocked(at, name, to) || isBlocked(at, to, name)),
+      'no client stays with a silent server':
+        isBarred || isWaiting || !namesOfKind(at, 'workload').some(usesSilent),
       'it has taken over':
         serverOf(at, to).master === null &&
         notesOf(at, 'promoted', 'becameMaster').some(({ process }) => process === to),
