@@ -31,7 +31,9 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
     case 'lead':
       return by([summary.node], '+try-failover');
     case 'chosen':
-      return by([summary.by], '+selected-slave');
+      return summary.step === 'done'
+        ? (note) => by([summary.node], 'becameMaster')(note) || by([summary.by], '+promoted-slave')(note)
+        : by([summary.by], '+selected-slave');
     case 'told':
       return by(summary.by, '+switch-master', '+failover-state-reconf-slaves');
     default:
