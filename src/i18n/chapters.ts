@@ -126,14 +126,15 @@ export type ChapterSummary =
       readonly to: string;
       readonly isRedirect: boolean;
       readonly isBarred: boolean;
-      /** A client still waits for a silent server. */
+      /** A client still uses a silent server. */
       readonly isWaiting: boolean;
     }
   | {
       readonly type: 'replaced';
       readonly node: string;
       readonly master: string;
-      readonly how: 'failed' | 'planned' | 'drained';
+      /** `converted`: by the order of a sentinel. */
+      readonly how: 'failed' | 'planned' | 'drained' | 'converted';
     }
   | ({ readonly type: 'minority' } & Refusing)
   | ({ readonly type: 'uncovered' } & Refusing)

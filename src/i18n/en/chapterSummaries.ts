@@ -213,9 +213,14 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   followed,
   replaced: {
-    title: ({ node, how }) =>
-      `${node} ${{ failed: 'learns that it was replaced', planned: 'hands over as planned', drained: 'has given away its last slot' }[how]}`,
-    line: ({ master }) => `It becomes a replica of ${master}.`,
+    title: ({ node, master, how }) =>
+      how === 'converted'
+        ? `A sentinel makes ${node} a replica of ${master}`
+        : `${node} ${{ failed: 'learns that it was replaced', planned: 'hands over as planned', drained: 'has given away its last slot' }[how]}`,
+    line: ({ node, master, how }) =>
+      how === 'converted'
+        ? `${node} was replaced, but still acted as a master.`
+        : `It becomes a replica of ${master}.`,
   },
   minority: {
     title: ({ nodes, first }) => `${inTurn(nodes, first)} see${s(nodes)} no majority of working masters`,

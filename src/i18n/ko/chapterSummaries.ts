@@ -196,9 +196,14 @@ export const summaries: ChapterTexts['summaries'] = {
       `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.`,
   },
   replaced: {
-    title: ({ node, how }) =>
-      `${josa(node, '이/가')} ${{ failed: '새 마스터를 확인했습니다', planned: '계획대로 마스터 역할을 넘겼습니다', drained: '마지막 슬롯을 넘겼습니다' }[how]}`,
-    line: ({ master }) => `${master}의 레플리카가 됩니다.`,
+    title: ({ node, master, how }) =>
+      how === 'converted'
+        ? `센티널이 ${josa(node, '을/를')} ${master}의 레플리카로 전환했습니다`
+        : `${josa(node, '이/가')} ${{ failed: '새 마스터를 확인했습니다', planned: '계획대로 마스터 역할을 넘겼습니다', drained: '마지막 슬롯을 넘겼습니다' }[how]}`,
+    line: ({ node, master, how }) =>
+      how === 'converted'
+        ? `${josa(node, '은/는')} 교체된 뒤에도 마스터로 동작하고 있었습니다.`
+        : `${master}의 레플리카가 됩니다.`,
   },
   minority: {
     title: ({ nodes, first }) => `${inTurn(nodes, first)} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,

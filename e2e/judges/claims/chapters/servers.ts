@@ -112,7 +112,10 @@ export const serverClaims = {
       'it is its replica': copies(at, node) === master,
       'it was planned, or not': (how === 'planned') === isPlanned,
       'its slots were moved away': how !== 'drained' || gain?.type === 'slotsAssigned',
-      'another has taken over': how !== 'failed' || notesOf(at, 'promoted', '+switch-master').length > 0,
+      'another has taken over':
+        how === 'planned' || how === 'drained' || notesOf(at, 'promoted', '+switch-master').length > 0,
+      'a sentinel has ordered it, or not':
+        (how === 'converted') === since(at, '+convert-to-slave').some(({ about }) => about === node),
     };
   },
   follows({ node, master, from }, at) {

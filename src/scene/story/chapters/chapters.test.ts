@@ -116,7 +116,7 @@ test('a failover by sentinels', () => {
     'Clients follow',
     'You brought back n1',
     'Others hear n1 again',
-    'n1 learns that it was replaced',
+    'A sentinel makes n1 a replica of n3',
   ]);
 });
 

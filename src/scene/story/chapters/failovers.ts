@@ -78,6 +78,7 @@ export const failovers = {
   },
   replaced(chapter) {
     const [note] = all(chapter, 'demoted', 'becameReplica');
+    if (note?.type === 'becameReplica') return { node: note.process, master: note.master, how: 'converted' };
     const how = note?.context?.isManual ? 'planned' : note?.context?.isDrained ? 'drained' : 'failed';
     return note ? { node: note.process, master: note.master, how } : null;
   },
