@@ -182,12 +182,16 @@ export const notes: NoteTexts = {
   clientDisconnected: ({ to }) => say`loses its connection to ${to}`,
   clientError: ({ from, error }) => say`is answered by ${from}: ${readable(error)}`,
   redirectFollowed: ({ slot, to, how }) => say`follows ${term('moved', how)} ${slot} to ${to}`,
-  gaveUp: ({ after, why }) =>
+  gaveUp: ({ after, why, context }) =>
     why === 'hops'
       ? say`gives up after ${count(after, 'redirect', 'redirects')}`
       : why === 'timeout'
         ? say`gives up: no answer in time after ${count(after, 'try', 'tries')}`
-        : say`gives up: no node can be reached after ${count(after, 'try', 'tries')}`,
+        : context?.connection === 'closed'
+          ? say`gives up: the connection closed without an answer`
+          : context?.connection === 'refused'
+            ? say`gives up: the connection was refused`
+            : say`gives up without an answer after ${count(after, 'try', 'tries')}`,
   slotTableUpdated: ({ from, changed }) =>
     say`asks ${from} for the ${term('slotTable', 'slot table')}: ${count(changed, 'slot', 'slots')} changed`,
   foundMaster: ({ master, from }) =>
