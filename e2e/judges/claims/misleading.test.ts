@@ -6,13 +6,14 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { whoOf } from '../../../src/i18n/who';
 import { promotions } from '../../../src/scene/offers/clusterOffers';
 import { nextOffers } from '../../../src/scene/offers/next';
+import { failoverTime } from '../../../src/web/panels/time/failover';
 import { screensOf } from '../screens';
-import { chapterJudge } from './chapters';
+import { chapterJudge, chaptersOn } from './chapters';
 import { clusterJudge } from './cluster';
 import { judged, runOf } from './judged';
 import { labels } from './labels';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
-import { contextOf, textOf } from './offers/press';
+import { contextOf, followNextActs, textOf } from './offers/press';
 import { slotlessJudge } from './slotless';
 
 const password = (replica: string): string =>
@@ -320,3 +321,40 @@ test('the client of a server gives up, not the server', () => {
   const ends = notes.filter(({ type }) => type === 'gaveUp');
   expect(ends.map((note) => whoOf(en, note))).toEqual(['n1’s client']);
 });
+
+test('clients are not said to follow while they use an unplugged master', () => {
+  const world = 'cluster masters=3 replicas=1 cluster-node-timeout=2000 rate=10 reads=50% seed=6';
+  expect(storyAfter(`${world}; run until=2s; unplug n1; run until=9s`)).toMatch(/A client is sent to n4/);
+});
+
+test('the chapter of a promotion by a sentinel agrees with the time to failover', () => {
+  const { screen } = judged(...`${watched}; cut n1 w1 | n2 n3 s1 s2 s3; run for=14s`.split('; '));
+  const timeOf = (type: string): number =>
+    chaptersOn(screen).find(({ summary }) => summary.type === type)?.at ?? 0;
+  expect(timeOf('chosen') - timeOf('cut')).toBe(failoverTime(screen.look.notes, 0));
+});
+
+test('it is a sentinel that makes a replaced master a replica', () => {
+  expect(storyAfter(`${watched}; kill n1; run for=12s; restart n1; run for=15s`)).toMatch(
+    /A sentinel makes n1 a replica of n\d \/ n1 was replaced, but still acted as a master\./,
+  );
+});
+
+test.each([
+  ['node n1 SHUTDOWN NOSAVE NOW', 'the connection closed without an answer'],
+  ['kill n1; node n1 PING', 'the connection was refused'],
+])('the note of a client that gives up tells what became of its connection: %s', (lines, words) => {
+  const { notes } = screenAfter(`${watched}; ${lines}; run for=1s`).run;
+  const texts = notes.flatMap((note) => (note.type === 'gaveUp' ? [en.notes.gaveUp(note)] : []));
+  expect(JSON.stringify(texts)).toContain(words);
+});
+
+test.each([26, 30, 35, 60])(
+  'the first suggestion ends an outage that sentinels sit out, at %i s',
+  (seconds) => {
+    const screen = screenAfter(
+      `sentinel replicas=2 appendonly=yes rate=10 down-after-milliseconds=5000 seed=7; run until=2s; kill n1; run until=15s; kill n2; kill n3; run until=25s; restart n1; run until=${seconds}s`,
+    );
+    expect(followNextActs(screen)).toEqual({ pressed: ['Bring n3 back'], blocker: null });
+  },
+);

@@ -15,7 +15,7 @@ import {
   watchersIn,
 } from './sentinelReach';
 import type { Unsuitable, Watcher } from './sentinelReach';
-import { serverAt } from './world';
+import { serverAt, serversOf } from './world';
 
 export type SentinelStep =
   | 'unnoticed' // no sentinel holds the master down yet
@@ -60,7 +60,7 @@ export interface SentinelOutlook {
   readonly timeout: number | null;
   readonly obstacle: SentinelObstacle | null;
   /** No new attempt begins before then (µs): twice failover-timeout after the last one, or at the end of TILT. */
-  readonly delay: { readonly why: 'retry' | 'tilt'; readonly until: number } | null;
+  readonly delay: { readonly why: 'retry' | 'tilt'; readonly until: number; readonly isLong: boolean } | null;
   /** False if timing decides, as with a busy server, a slow link or a cut that has just healed. Then promise nothing. */
   readonly certain: boolean;
 }
@@ -190,6 +190,9 @@ function attemptOf(
   return { ...led, replica: nameAt(run, at), obstacle: isLost ? { type: 'replicaLost' } : null };
 }
 
+/** Time enough for a master to start, and for the sentinels to hear it again, µs. */
+const LONG_DELAY = 10_000_000;
+
 type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'certain'>;
 
 /** Q6 to Q8. A sentinel needs 1) a quorum that misses the master, 2) the votes of a majority, 3) a suitable replica. */
@@ -224,15 +227,26 @@ function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watc
   const [delay] = electable
     .map(({ watcher, witnesses }) => earliestAttempt(watcher, witnesses))
     .toSorted((a, b) => a.until - b.until);
+  // Q8. A master does not report its priority. It does once a sentinel has made it a replica, which may come first.
+  const hidesPriority = serversOf(run).some(
+    ({ index, status, server }) =>
+      index !== at &&
+      status === 'up' &&
+      server.master === null &&
+      server.parameters['replica-priority'] === 0,
+  );
   return {
     obstacle: null,
-    delay: delay && delay.until > run.now ? delay : null,
-    certain: certain && reasons.every((reason) => reason === null),
+    delay: delay && delay.until > run.now ? { ...delay, isLong: delay.until - run.now > LONG_DELAY } : null,
+    certain: certain && !hidesPriority && reasons.every((reason) => reason === null),
   };
 }
 
 /** Q7, Q13. A sentinel in TILT neither begins a failover nor tells others that the master is down. */
-function earliestAttempt(watcher: Watcher, witnesses: readonly Watcher[]): NonNullable<Forecast['delay']> {
+function earliestAttempt(
+  watcher: Watcher,
+  witnesses: readonly Watcher[],
+): Omit<NonNullable<Forecast['delay']>, 'isLong'> {
   const { failoverStartAt, failoverTimeout, quorum } = watcher.group;
   const tiltEnd = (each: Watcher): number =>
     each.sentinel.tilt ? toInstant(each, each.sentinel.tiltAt + Number(each.sentinel.periods.tilt)) : 0;

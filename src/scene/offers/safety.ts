@@ -103,6 +103,20 @@ const about =
     return node ? proof(node, context, offer) : reunites(offer, context);
   };
 
+/** All sentinels sit out a failed attempt to replace this dead master. They would hear it again long before the next one. */
+function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext): boolean {
+  const { delay, certain } = node.sentinelOutlook ?? {};
+  return (
+    node.process === 'dead' &&
+    node.relations.startsAsReplicaOf === null &&
+    certain === true &&
+    delay?.why === 'retry' &&
+    delay.isLong &&
+    cuts.length === 0 &&
+    sentinels.every(isUp)
+  );
+}
+
 /**
  * Clients may write to this master although it will lose: sentinels are in the middle of a failover, or it was replaced
  * while it was frozen and still has their connections.
@@ -120,7 +134,7 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   // A master that answers again tells the sentinels of its replicas.
   const mayGoOn = obstacle?.type === 'noReplica' && obstacle.why === 'unknown';
   return (
-    obstacle === null ||
+    (obstacle === null && !returnsBeforeRetry(node, context)) ||
     context.sentinels.some(
       (each) => isUp(each) && each.failover && (mayGoOn || each.failover.state !== 'wait_start'),
     )
