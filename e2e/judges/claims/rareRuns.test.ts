@@ -22,6 +22,8 @@ test.each([
   ['an old master that returns while a client is being told its address', 10_914],
   ['a thawed master that refreshes its stale replicas', 433],
   ['a forced failover while the master takes writes', 789],
+  ['a replica that has just been restarted', 20_124],
+  ['a second master that hides its priority of 0', 20_346],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });
@@ -34,6 +36,7 @@ test.each([
   ['a replaced master that wins its slots back', 10_397],
   ['a replaced master whose heir is frozen', 1],
   ['a failed master whose replica lacks only the votes', 20_429],
+  ['a command that reaches a node after its restart', 20_055],
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

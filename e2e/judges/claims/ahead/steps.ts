@@ -94,9 +94,15 @@ export const stepClaims: Readonly<Record<Ahead, (of: Case) => boolean>> = {
   // Q9. From then on the leader answers with the new address, and its hellos carry it.
   clientsTold: comes(({ type }) => type === '+promoted-slave' || type === '+switch-master'),
   restart: (of) => does(of, { type: 'restart', id: of.about }),
-  promoteByHand: (of) =>
-    does(of, { type: 'command', id: survivor(of), argv: ['REPLICAOF', 'NO', 'ONE'] }) &&
-    comes(({ type }) => type === 'becameMaster')(of),
+  promoteByHand(of) {
+    const id = survivor(of);
+    const promotes = (): boolean => does(of, { type: 'command', id, argv: ['REPLICAOF', 'NO', 'ONE'] });
+    if (!promotes()) return false;
+    // Right after a restart the command is lost with the old connection, whose end is still on its way. It is sent again.
+    const isLost = (note: Note): boolean => note.type === 'clientDisconnected' && note.process === id;
+    const end = of.future.find((note) => note.type === 'becameMaster' || isLost(note), of.within);
+    return end !== null && (!isLost(end) || (promotes() && comes(({ type }) => type === 'becameMaster')(of)));
+  },
   repoint(of) {
     const { simulation } = of.future.fork;
     if (simulation.survey().ring[0]?.served || !does(of, { type: 'repoint', id: survivor(of) })) return false;

@@ -85,6 +85,14 @@ const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 const administers = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
 const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged', 'restarted'] as const);
 
+/** A command that was sent within this time before a kill may reach the process after its restart, µs. */
+const IN_FLIGHT = 1_000_000;
+
+function settles(note: Note, { process, type, at }: Note): boolean {
+  if (process !== note.process) return false;
+  return type === 'exited' ? note.type !== 'gaveUp' : note.type === 'gaveUp' || note.at - at > IN_FLIGHT;
+}
+
 /** A command that can change the outlook is on its way to a running process, or a process is in the middle of its exit. */
 function isCommandPending({ notes, nodes }: Now): boolean {
   const pending = new Map<number, Note>();
@@ -93,8 +101,7 @@ function isCommandPending({ notes, nodes }: Now): boolean {
       pending.set(note.n, note);
     else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
     else if (settling.has(note.type))
-      for (const [n, { process, type }] of pending)
-        if (process === note.process && !(type === 'exited' && note.type === 'gaveUp')) pending.delete(n);
+      for (const [n, each] of pending) if (settles(note, each)) pending.delete(n);
   }
   return [...pending.values()].some(({ process: to }) =>
     nodes.some(({ name, process }) => name === to && process === 'up'),
