@@ -1,6 +1,6 @@
 // Which history continues which: a promoted replica continues its master's, a restarted server the one on its disk.
 // Source: SPEC W2; replicationUnsetMaster, changeReplicationId. Boundary: knows replids and offsets, no keys.
-import type { Change, Erasure, Extent, Mark } from '../server/persistence/shapes';
+import type { Erasure, Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { isDeletion } from './write';
 import type { Write } from './write';
@@ -87,7 +87,6 @@ export const hasDeleted = (histories: Histories, { erased }: Extent, write: Writ
 function concerns({ slots, deleted }: Erasure, write: Written): boolean {
   if (slots === null) return true;
   if (write.slot === undefined || isDeletion(write)) return false;
-  const takes = ({ db, key, leaves }: Change): boolean =>
-    db === write.db && (leaves === 'noKeys' || key === write.key);
-  return deleted ? deleted.some(takes) : slots.includes(write.slot);
+  if (!deleted) return slots.includes(write.slot);
+  return deleted.has(`${write.db}`) || deleted.has(`${write.db} ${write.key}`);
 }

@@ -13,14 +13,14 @@ import { addEarlier, allEarlier, createEarlier, dropEarlier, foldEarlier } from 
 import type { Earlier } from './earlier';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
-import { createHistories, holds, includes } from './histories';
+import { createHistories, holds, includes, reaches } from './histories';
 import type { Histories } from './histories';
 import type { Past } from './causes';
-import { followRenamings } from './renamed';
+import { followRenamings, movesValue } from './renamed';
 import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
-import { isDeletion, placeOf, rankOf } from './write';
+import { byPlace, isDeletion, placeOf, rankOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
 import type { Observed, SeenServer } from './world';
@@ -115,12 +115,26 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   const row = writes[0] as Write;
   const { changes } = acknowledged.write;
   addRow(ledger, world, row);
-  if (changes && !isLocalMark(row))
-    followRenamings(ledger, changes, (other) => hasFollowed(ledger, row, other));
+  if (changes?.some(movesValue))
+    followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);
-  while (ledger.pending.length > MOST_PENDING) settle(ledger, ledger.pending.shift() as Write);
+  const excess = ledger.pending.length - MOST_PENDING;
+  if (excess === 1)
+    settle(ledger, ledger.pending.shift() as Write); // cheaper than a splice
+  else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
   return writes;
+}
+
+/** Whether the server that took `write` had another by then. A replica's own marks do not name its master's history. */
+function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write) => boolean {
+  const server = serverNamed(world, write.by)?.server ?? NOTHING;
+  const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
+  return (other) => {
+    if (other.replid === write.replid && isLocalMark(other)) return other.unheard <= write.unheard;
+    if (isLocalMark(other)) return includes(ledger.histories, server, other);
+    return isLocalMark(write) ? reaches(ledger.histories, stream, other) : hasFollowed(ledger, write, other);
+  };
 }
 
 /** A person may clear away a key that was last written by hand. */
@@ -131,13 +145,17 @@ function deletesData(ledger: Ledger, write: Write): boolean {
   return before === undefined || isWorkloadName(before.client);
 }
 
-/** The last change of each key, beginning with the key that the write is known by. It adds only if all of them do. */
+/**
+ * The last change of each key. It adds only if all of them do. The key that the write is known by comes first,
+ * unless the write has only read it, as COPY does.
+ */
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
   if (!changes) return [named];
   const replaced = new Set(changes.filter(({ adds }) => !adds).map(placeOf));
   const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
-  const last = new Map([named, ...changes].map((each) => [placeOf(each), each]));
+  const isOnlyRead = key !== '' && !changes.some((each) => each.key === key && each.db === db);
+  const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [placeOf(each), each]));
   return [...last].map(([place, each]) => {
     const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
     if (whole.has(place)) return plain;
@@ -172,9 +190,8 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
   };
   if (leaves !== 'value') return { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
-  return !entry && (!master || isInMemory(ledger, master, write))
-    ? { ...write, leaves: 'gone' }
-    : withAdds(write, change);
+  const isGone = !entry && (!master || isInMemory(ledger, master, write));
+  return withAdds(isGone ? { ...write, leaves: 'gone' } : write, change);
 }
 
 function withAdds(write: Write, { adds, creates }: Change): Write {
@@ -254,16 +271,6 @@ export function isOutdatedIn(ledger: Ledger): (write: Write) => boolean {
   };
 }
 
-function byPlace(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
-  const places = new Map<string, Write[]>();
-  for (const write of writes) {
-    const known = places.get(placeOf(write));
-    if (known) known.push(write);
-    else places.set(placeOf(write), [write]);
-  }
-  return places;
-}
-
 const inOrder = (writes: Write[]): Write[] => writes.sort((a, b) => a.number - b.number);
 
 /** The last write of each existing key. */
@@ -280,7 +287,7 @@ export const watchedIn = ({ pending, last, deletions, earlier }: Ledger): Write[
 /** Stops watching writes that are lost, or were deleted on purpose. */
 export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   if (writes.length === 0) return;
-  const nameOf = (write: Write): string => `${write.number} ${placeOf(write)}`;
+  const nameOf = (write: Write): string => `${write.number} ${rankOf(write)} ${placeOf(write)}`;
   const names = new Set(writes.map(nameOf));
   ledger.pending = ledger.pending.filter((write) => !names.has(nameOf(write)));
   // What a renaming has brought to its key goes with it.
@@ -288,12 +295,12 @@ export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
     dropEarlier(
       ledger.earlier,
       place,
-      (write) => names.has(nameOf(write)) || names.has(`${rankOf(write)} ${place}`),
+      (write) => names.has(nameOf(write)) || names.has(`${rankOf(write)} ${rankOf(write)} ${place}`),
     );
   for (const write of writes) {
     const place = placeOf(write);
     for (const settled of [ledger.last, ledger.deletions])
-      if (settled.get(place)?.number === write.number) settled.delete(place);
+      if (write.movedBy === undefined && settled.get(place)?.number === write.number) settled.delete(place);
   }
 }
 

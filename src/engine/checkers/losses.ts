@@ -2,14 +2,16 @@
 // Source: SPEC W3, W4. Boundary: looks at all servers when one of them has lost something, and changes none.
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
-import { extentsOf } from './copies';
+import { extentsOf, storesOf } from './copies';
 import { holds } from './histories';
 import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
+import { twinsIn } from './renamed';
 import { loseFolded, markLost } from './rows';
 import { wasDeleted } from './deleted';
 import type { Memories } from './deleted';
 import { underWay } from './underWay';
+import { hasKey, unixMsIn } from './undone';
 import { serverNamed, serversOf } from './world';
 import type { Say, Observed } from './world';
 import type { LostWrite, Write } from './write';
@@ -29,13 +31,14 @@ export function judgeDepartures(
   if (missing.length === 0) return;
   const losses: LostWrite[] = [];
   const deleted: Write[] = [];
+  const hasOtherKey = keepingTwin(ledger, world);
   for (const each of gone) {
     const taken = missing.filter((write) => took(each, write));
     const circumstances = taken.length > 0 ? circumstancesOf(world, each) : null;
     if (circumstances === null) continue;
     const isDeleted = wasDeleted(ledger, world, { taken, circumstances, memories });
     for (const write of taken) {
-      if (isDeleted(write)) deleted.push(write);
+      if (isDeleted(write) || hasOtherKey(write)) deleted.push(write);
       else losses.push(lossOf(ledger, circumstances, write));
     }
   }
@@ -63,6 +66,17 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
 function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
   const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
   return (write) => extents.some((extent) => isAmong(ledger, extent, write));
+}
+
+/** W5. Whether a server still has the write under another key, because only a replica has renamed its value. */
+function keepingTwin(ledger: Ledger, world: Observed): (write: Write) => boolean {
+  const twinsOf = twinsIn(ledger);
+  const stores = serversOf(world).flatMap(({ server }) => storesOf(server));
+  const nowMs = unixMsIn(world);
+  return (write) =>
+    twinsOf(write).some((twin) =>
+      stores.some(({ extent, dataset }) => isAmong(ledger, extent, twin) && hasKey(dataset, twin, nowMs)),
+    );
 }
 
 /** W3. Looks again at writes that were only under way: each has arrived, is still under way, or will never arrive. */

@@ -1,49 +1,123 @@
-// A value that RENAME or MOVE takes to another key takes its acknowledged writes along. Source: SPEC W5.
+// A value that RENAME, MOVE or SWAPDB takes to another key takes its acknowledged writes along. Source: SPEC W5.
 // Boundary: watches them under the new key too. They stay under the old one until its deletion is settled.
 import { keySlot } from '../server/keyspace/slot';
 import type { Change } from '../server/persistence/shapes';
-import { addEarlier, dropEarlier } from './earlier';
+import { isLocalMark } from '../server/replication/localWrites';
+import { addEarlier, allEarlier, dropEarlier } from './earlier';
 import type { Earlier } from './earlier';
-import { placeOf, rankOf } from './write';
+import { byPlace, isDeletion, placeOf, rankOf } from './write';
 import type { Write } from './write';
 
 /** The parts of the ledger that renamings need. */
 interface Watched {
-  readonly acknowledged: number;
   readonly pending: readonly Write[];
   readonly last: ReadonlyMap<string, Write>;
   readonly earlier: Earlier;
 }
 
-/** `changes` are those of the latest write. `wasThere` tells whether its server had another write by then. */
-export function followRenamings(
-  ledger: Watched,
-  changes: readonly Change[],
-  wasThere: (write: Write) => boolean,
-): void {
-  for (const [index, change] of changes.entries()) {
-    const { to } = change;
-    const isReplaced = (later: Change): boolean => !later.adds && later.key === to?.key && later.db === to.db;
-    if (!to || changes.slice(index + 1).some(isReplaced)) continue;
-    const moved = { ...to, slot: keySlot(to.key), movedBy: ledger.acknowledged };
-    for (const write of makersOf(ledger, change, wasThere))
-      addEarlier(ledger.earlier, { ...write, ...moved });
-    dropEarlier(ledger.earlier, placeOf(change), (write) => write.movedBy !== undefined && wasThere(write));
-  }
+type Place = Pick<Change, 'db' | 'key'>;
+
+/** The latest write, with its changes. `had` tells whether its server had another write by then. */
+interface Renaming {
+  readonly row: Write;
+  readonly changes: readonly Change[];
+  readonly had: (write: Write) => boolean;
 }
 
-/** The writes that have made the key's value: the last that replaced it, and all since. */
-function makersOf(
-  { earlier, last, pending }: Watched,
-  from: Change,
-  wasThere: (write: Write) => boolean,
-): readonly Write[] {
-  const place = placeOf(from);
-  const writes = [
-    ...(earlier.writes.get(place) ?? []),
-    ...[last.get(place) ?? []].flat(),
-    ...pending.filter(({ db, key }) => key === from.key && db === from.db),
-  ].filter(wasThere);
-  const first = writes.reduce((rank, write) => (write.adds ? rank : Math.max(rank, rankOf(write))), 0);
-  return writes.filter((write) => write.leaves === undefined && rankOf(write) >= first);
+export const movesValue = ({ to, swappedWith }: Change): boolean =>
+  to !== undefined || swappedWith !== undefined;
+
+export function followRenamings(ledger: Watched, { row, changes, had }: Renaming): void {
+  const { earlier, last } = ledger;
+  const pending = byPlace(ledger.pending);
+  const writesAt = (place: string): Write[] =>
+    [earlier.writes.get(place) ?? [], last.get(place) ?? [], pending.get(place) ?? []].flat();
+  // Keys may exchange their values, so all are read before any is changed.
+  const moves = movesIn(changes).map((move) => ({ ...move, makers: makersOf(writesAt(move.from), had) }));
+  const hasLeft = (write: Write): boolean =>
+    write.movedBy !== undefined && had(write) && (isLocalMark(write) || !isLocalMark(row));
+  for (const { from } of moves) dropEarlier(earlier, from, hasLeft);
+  for (const { to, makers } of moves)
+    for (const write of makers) addEarlier(earlier, carried(write, to, row));
 }
+
+/** For each value that was there before the changes, and has moved: where it was, and where it is in the end. */
+function movesIn(changes: readonly Change[]): { readonly from: string; readonly to: Place }[] {
+  /** By place: the origin of the value that is there now, or null if that is a new value or none. */
+  const origins = new Map<string, { readonly from: string | null; readonly to: Place }>();
+  const flushed = new Set<number>();
+  const sourceOf = (place: Place): string | null => {
+    const known = origins.get(placeOf(place));
+    if (known) return known.from;
+    return flushed.has(place.db) ? null : placeOf(place);
+  };
+  const put = ({ db, key }: Place, from: string | null): void =>
+    void origins.set(placeOf({ db, key }), { from, to: { db, key } });
+  for (const change of changes) {
+    const { db, key, to, swappedWith } = change;
+    if (change.leaves === 'noKeys') {
+      flushed.add(db);
+      for (const origin of origins.values()) if (origin.to.db === db) put(origin.to, null);
+    } else if (swappedWith !== undefined) {
+      if (swappedWith < db) continue; // each pair is listed from both sides
+      const other = { db: swappedWith, key };
+      const [here, there] = [sourceOf(change), sourceOf(other)];
+      put(change, there);
+      put(other, here);
+    } else if (!change.adds) {
+      if (to) put(to, sourceOf(change));
+      put(change, null);
+    }
+  }
+  const existing = new Map(changes.map((change) => [placeOf(change), change.leaves === 'value']));
+  return [...origins].flatMap(([place, { from, to }]) =>
+    from !== null && existing.get(place) ? [{ from, to }] : [],
+  );
+}
+
+/** The writes that have made a value: the last that replaced it, and all since. A replica renames its own writes with it. */
+function makersOf(writes: readonly Write[], had: Renaming['had']): readonly Write[] {
+  const first = writes.reduce(
+    (rank, write) => (write.adds || !had(write) ? rank : Math.max(rank, rankOf(write))),
+    0,
+  );
+  return writes.filter(
+    (write) => !isDeletion(write) && rankOf(write) >= first && (had(write) || isLocalMark(write)),
+  );
+}
+
+const originOf = (write: Write): string => write.origin ?? placeOf(write);
+
+/** A master's write that a replica renames is under the new key only in the copies that have the renaming. */
+function carried(write: Write, to: Place, row: Write): Write {
+  const moved = {
+    ...write,
+    ...to,
+    leaves: undefined,
+    slot: keySlot(to.key),
+    movedBy: row.number,
+    origin: originOf(write),
+  };
+  if (isLocalMark(write) || !isLocalMark(row)) return moved;
+  const { replid, offset, unheard } = row;
+  return { ...moved, replid, offset, unheard };
+}
+
+/**
+ * W5. A master's write that a replica has renamed is watched twice, under the master's key and under the replica's.
+ * Finds the other forms of a write. It lasts if any of them does.
+ */
+export function twinsIn({ earlier, last, pending }: Watched): (write: Write) => readonly Write[] {
+  const settled = allEarlier(earlier);
+  const numbers = new Set(
+    settled.filter((write) => write.origin && isLocalMark(write)).map(({ number }) => number),
+  );
+  if (numbers.size === 0) return () => NONE;
+  const nameOf = (write: Write): string => `${write.number} ${originOf(write)}`;
+  const forms = new Map<string, Write[]>();
+  for (const write of [...settled, ...last.values(), ...pending])
+    if (numbers.has(write.number)) forms.set(nameOf(write), [...(forms.get(nameOf(write)) ?? []), write]);
+  return (write) => forms.get(nameOf(write))?.filter((other) => other.replid !== write.replid) ?? NONE;
+}
+
+const NONE: readonly Write[] = [];

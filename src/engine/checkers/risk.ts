@@ -10,6 +10,7 @@ import { lasting } from './fates';
 import { isAmong, isLatestIn, isOutdatedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
+import { twinsIn } from './renamed';
 import { survivors } from './survivors';
 import type { Choices } from './survivors';
 import { hasKey, hasRemoved, unixMsIn } from './undone';
@@ -105,7 +106,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     const holders = (hold(shown, write) ? shown : everywhere).filter((store) => hold([store], write));
     return holders.length > 0 && holders.every(({ dataset }) => hasKey(dataset, write, nowMs));
   };
-  return (write) => {
+  const isAtRisk = (write: Write): boolean => {
     if (ledger.adrift.has(write.number)) return true;
     const stops = write.leaves === 'noKeys' ? onlyStop : stopsOf(write.slot);
     const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
@@ -114,6 +115,9 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     const isDoomed = hold(shown, write) && !hold(kept, write);
     return isDoomed ? isStored(shown, write) : !isOutdated(write) && isLeftOver(write);
   };
+  let twinsOf: ReturnType<typeof twinsIn> | undefined;
+  const lasts = (twin: Write): boolean => hold(kept, twin) && haveKey(kept, twin);
+  return (write) => isAtRisk(write) && !(twinsOf ??= twinsIn(ledger))(write).some(lasts);
 }
 
 /** Writes whose keys have been deleted or evicted are not at risk. */

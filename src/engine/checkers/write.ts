@@ -32,8 +32,10 @@ export interface Write extends Mark {
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */
   readonly folded?: number;
-  /** W5. The number of the RENAME or MOVE that has brought its value to this key. */
+  /** W5. The number of the RENAME, MOVE or SWAPDB that has brought its value to this key. */
   readonly movedBy?: number;
+  /** W5. The database and key that it was written to, if its value has moved since. */
+  readonly origin?: string;
 }
 
 /** W5. Its place in the order of the writes to its key. */
@@ -56,3 +58,13 @@ export interface LostWrite {
 export const placeOf = ({ db, key }: Pick<Write, 'db' | 'key'>): string =>
   db === 0 && key.charCodeAt(0) > NINE ? key : `${db} ${key}`;
 const NINE = 0x39;
+
+export function byPlace(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+  const places = new Map<string, Write[]>();
+  for (const write of writes) {
+    const known = places.get(placeOf(write));
+    if (known) known.push(write);
+    else places.set(placeOf(write), [write]);
+  }
+  return places;
+}

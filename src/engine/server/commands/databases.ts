@@ -1,5 +1,5 @@
 // Commands on whole databases. A node of a cluster has database 0 only. Source: SPEC K1, K2; db.c.
-import { databaseOf, dropKeys, swapDatabases } from '../keyspace/changes';
+import { databaseOf, dropKeys, swapDatabases, swapsOf } from '../keyspace/changes';
 import { keysIn } from '../keyspace/dataset';
 import { SYNTAX_ERROR } from '../render';
 import { resetRdb } from '../persistence/child';
@@ -40,6 +40,7 @@ function swapdb(call: ServerCall): Reply {
   if (!isDatabase(server, first) || !isDatabase(server, second)) return OUT_OF_RANGE;
   swapDatabases(server, first, second);
   call.hasSwapped = first !== second;
+  if (call.hasSwapped) for (const change of swapsOf(server, first, second)) call.changes.push(change);
   propagateChange(call);
   return OK;
 }

@@ -4,7 +4,7 @@
 import { markOld, touchAwaitedKeys, touchEveryKey, touchKey, touchSwappedKeys } from '../clients/touch';
 import type { Change } from '../persistence/shapes';
 import type { ServerState } from '../state';
-import { createDatabase, databaseAt, keysIn, putEntry, removeEntry } from './dataset';
+import { createDatabase, databaseAt, entriesIn, findEntry, keysIn, putEntry, removeEntry } from './dataset';
 import type { Database, Dataset, Entry, StringEncoding, Written } from './dataset';
 import { notify } from './events';
 import type { Scope } from './scope';
@@ -85,6 +85,18 @@ export function swapDatabases(server: ServerState, a: number, b: number): void {
   const { databases } = server.dataset;
   [databases[a], databases[b]] = [databaseAt(server.dataset, b), databaseAt(server.dataset, a)];
   for (const db of [a, b]) touchAwaitedKeys(server, db);
+}
+
+/** For the ledger: what has become of each key of two databases that have just been exchanged. */
+export function swapsOf({ dataset }: ServerState, a: number, b: number): Change[] {
+  const keys = new Set([a, b].flatMap((db) => entriesIn(databaseAt(dataset, db)).map(({ key }) => key)));
+  const changeOf = (key: string, db: number, swappedWith: number): Change => ({
+    db,
+    key,
+    leaves: findEntry(databaseAt(dataset, db), key) ? 'value' : 'nothing',
+    swappedWith,
+  });
+  return [...keys].flatMap((key) => [changeOf(key, a, b), changeOf(key, b, a)]);
 }
 
 function write(scope: Scope, written: Written, what: 'whole' | 'part' = 'whole'): void {

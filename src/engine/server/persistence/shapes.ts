@@ -24,6 +24,8 @@ export interface Change {
   readonly creates?: true;
   /** The key is deleted because its value has moved there. */
   readonly to?: Pick<Change, 'db' | 'key'>;
+  /** The key has exchanged its value, or its lack of one, with the same key of that database. */
+  readonly swappedWith?: number;
 }
 
 /** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */
@@ -31,8 +33,8 @@ export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;
   readonly slots: readonly number[] | null;
-  /** What a client has deleted on a writable replica. */
-  readonly deleted?: readonly Change[];
+  /** What a client has deleted on a writable replica: `0 key` for a key of database 0, and `0` for all its keys. */
+  readonly deleted?: ReadonlySet<string>;
 }
 
 /** The part of a history that a data set holds. */

@@ -21,7 +21,10 @@ export function markLocalWrite(server: ServerState, changes: readonly Change[], 
 }
 
 /** W2. The replica no longer has its master's writes of these keys. Neither has the empty file that FLUSHALL saves. */
-function markErasure(server: ServerState, deleted: readonly Change[]): void {
+function markErasure(server: ServerState, changes: readonly Change[]): void {
+  const deleted = new Set(
+    changes.map(({ db, key, leaves }) => (leaves === 'noKeys' ? `${db}` : `${db} ${key}`)),
+  );
   const erasure = { immutable: true, upTo: markOf(server), slots: [], deleted } as const;
   const erased = [...server.erased, erasure].slice(-MOST_ERASURES);
   server.erased = erased;
