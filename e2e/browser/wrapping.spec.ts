@@ -22,18 +22,45 @@ for (const lang of ['en', 'ko'])
     expect(Math.max(...drops)).toBeLessThan(10);
   });
 
-test('four counters share one row', async ({ page }) => {
-  await openPage(page, '?scenario=alone&autoplay=no');
-  await openTool(page, 'Terminal');
-  await page.locator('.terminal-field input').fill('CONFIG SET min-replicas-to-write 1');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.terminal-log')).toContainText('OK');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const values = page.locator('.counter dd');
-  await expect(values).toHaveCount(4);
-  const tops = await values.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
-  expect(new Set(tops).size).toBe(1);
-});
+const outages = [
+  { rows: [3], faults: 'kill n1' },
+  { rows: [2, 2], faults: 'kill n2\nrun for=650s\nkill n1' },
+];
+
+for (const lang of ['en', 'ko'])
+  for (const { rows, faults } of outages)
+    test(`long counters stand in rows of ${rows.join(' and ')}, each on one line: ${lang}`, async ({
+      page,
+    }) => {
+      await openPage(page, `?autoplay=no&lang=${lang}`);
+      await expect(page.locator('.chapter').first()).toBeVisible();
+      await page.evaluate((text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text', text);
+        document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+      }, `replication replicas=1 min-replicas-to-write=1 rate=2 reads=50%\nrun until=2s\n${faults}\nrun until=1370s`);
+      await expect(page.locator('[data-node]')).toHaveCount(2);
+      await page.locator('.strip').press('End');
+      await expect(page.locator('.counter dd').first()).toHaveText(/^22\D+48/);
+      for (const [width, height] of [
+        [1440, 900],
+        [1366, 768],
+        [390, 720],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        const counters = await page.locator('.counter').evaluateAll((all) =>
+          all.map((each) => ({
+            top: each.getBoundingClientRect().top,
+            name: each.querySelector('dt')?.clientHeight ?? 0,
+            hidden: (each.querySelector('dd')?.scrollWidth ?? 0) - each.clientWidth,
+          })),
+        );
+        const tops = [...new Set(counters.map(({ top }) => top))];
+        expect(tops.map((at) => counters.filter(({ top }) => top === at).length)).toEqual(rows);
+        expect(Math.max(...counters.map(({ name }) => name))).toBeLessThan(26);
+        expect(Math.max(...counters.map(({ hidden }) => hidden))).toBeLessThan(2);
+      }
+    });
 
 test('two worlds on a phone show their whole sentences', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');

@@ -77,12 +77,17 @@ function Writes() {
 /** Reads get a counter of their own when they differ that much from writes. */
 const NOTABLE_US = 500_000;
 
+/** From a minute or six digits on, figures need smaller letters. */
+const isLong = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
+  Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
+
 export function Counters() {
   const { labels } = useWords();
   const { counters } = labels;
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
+  const hasLong = useRunLive(({ totals }) => isLong(totals));
   return (
-    <dl className="counters" data-four={readsDiffer} aria-label={counters.name}>
+    <dl className="counters" data-four={readsDiffer} data-long={hasLong} aria-label={counters.name}>
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
       {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
       <Counter of="errors">{counters.errors}</Counter>
