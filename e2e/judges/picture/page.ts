@@ -33,13 +33,14 @@ function watchStage({ frames, state }: RunStores) {
     const texts =
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
-    const { layout } = updateStaging(staging, input, (wall += TICK_MS)).scene;
+    const { layout, nodes } = updateStaging(staging, input, (wall += TICK_MS)).scene;
     advance(motion, TICK_MS, false);
     captions = captionsOf(motion, {
       input,
       layout,
       type: typeScale(size.width, 'light'),
       measure: roughly,
+      nodes,
       before: captions,
     });
   });

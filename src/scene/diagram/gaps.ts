@@ -5,9 +5,13 @@ import type { Drawn } from './pill';
 import type { NodeLabel } from './shapes';
 
 /** The room that each line of a label takes, as it is written. */
-export const boxesOf = ({ anchor, x, y, lines }: NodeLabel, { type, measure }: Drawn): Box[] =>
+export const boxesOf = (
+  { anchor, x, y, lines, isWrapped }: NodeLabel,
+  { type, measure }: Pick<Drawn, 'type' | 'measure'>,
+): Box[] =>
   lines.map(({ text }, index) => {
-    const width = index === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts);
+    const width =
+      index === 0 || isWrapped ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts);
     const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
     const top = y + (index - lines.length / 2) * type.line;
     return { left, right: left + width, top, bottom: top + type.line };

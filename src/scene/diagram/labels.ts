@@ -44,7 +44,11 @@ export interface Surroundings {
 export const gapOf = (r: number): number => Math.max(13, 8 + r * 0.2);
 const edge = 4;
 
-const isFree = (box: Box, taken: readonly Box[], { width, height, circles, disc }: Surroundings): boolean =>
+export const isFree = (
+  box: Box,
+  taken: readonly Box[],
+  { width, height, circles, disc }: Surroundings,
+): boolean =>
   box.left >= edge &&
   box.top >= edge &&
   box.right <= width - edge &&

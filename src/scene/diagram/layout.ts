@@ -125,13 +125,13 @@ function arrowsIn(seats: readonly Seat[], { x, y, nodes }: Geometry): Circle[] {
   });
 }
 
-function surroundingsOf(
+export function surroundingsOf(
   seats: readonly Seat[],
   geometry: Geometry,
-  { width, height, nodes }: LayoutRequest,
+  { width, height }: Pick<Layout, 'width' | 'height'>,
 ): Surroundings {
   const { x, y, road, lane } = geometry;
-  const isCrowned = nodes.length < crowdFrom;
+  const isCrowned = seats.length < crowdFrom;
   return {
     width,
     height,

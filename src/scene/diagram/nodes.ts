@@ -25,6 +25,8 @@ import {
 } from './status';
 import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
+import { urgentLabels } from './urgent';
+import type { Worded } from './urgent';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -49,6 +51,13 @@ interface Said {
   readonly state: readonly string[];
 }
 
+/** The first line of a label, the longest wording first. It has the name if the node cannot show it. */
+function titlesOf(seat: Seat, roles: readonly string[], request: Marked): readonly string[] {
+  const { name } = seat;
+  if (isLong(name)) return [shownName(name)];
+  return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
+}
+
 /** The longest wording that has room. With room for one line only, the state comes first, or the role while all is well. */
 function labelOf(
   name: string,
@@ -60,11 +69,10 @@ function labelOf(
   const { type, measure } = request;
   const { extent, lines } = place;
   const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
-  const own = isLong(name) ? shownName(name) : null;
-  const roles = captionOf(seat, request) ? standing : [...standing.map((role) => `${name} · ${role}`), name];
-  const role = (own ? [own] : roles).find((text) => fits(text, 'strong', type.title));
-  const state = (own && isUsual(status) ? standing.slice(-1) : said).find((text) =>
-    fits(text, 'plain', type.facts),
+  const role = titlesOf(seat, standing, request).find((text) => fits(text, 'strong', type.title));
+  const isAlone = lines === 1 || role === undefined; // then it is written like a first line
+  const state = (isLong(name) && isUsual(status) ? standing.slice(-1) : said).find((text) =>
+    isAlone ? fits(text, 'strong', type.title) : fits(text, 'plain', type.facts),
   );
   const first: Line[] = role === undefined ? [] : [{ text: role, tone: 'ink' }];
   const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf(status) }];
@@ -165,7 +173,7 @@ const asLost = (label: NodeLabel): NodeLabel => ({
   lines: label.lines.map((line, at) => (at === label.lines.length - 1 ? { ...line, tone: 'failed' } : line)),
 });
 
-function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Marked): NodeShape {
+function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Marked): Worded {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
   const place = layout.labels.get(name);
@@ -173,9 +181,10 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const [own, say] = isServer(node) ? ofServer(node, world, request) : ofSentinel(node, world, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
+  const said = say();
   // Behind a border, a label stays as far away as that of a master.
-  const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, say(), request);
-  return {
+  const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, said, request);
+  const shape: NodeShape = {
     ...own,
     ...(lost && { spoken: `${own.spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` }),
     lost,
@@ -197,8 +206,9 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     highlighted: input.highlight.includes(name),
     disputed: input.disputed.includes(name),
     caption: captionOf(seat, request),
-    label: label ? (lost ? asLost(label) : label) : null,
+    label: label ?? null,
   };
+  return { shape, status: said.status, titles: titlesOf(seat, said.role, request), states: said.state };
 }
 
 /** In bands, only important nodes are elements, and the first one, so that the keyboard has a place to begin. */
@@ -217,9 +227,14 @@ export function nodeShapes(request: NodesRequest): NodeShape[] {
   const world = statusContextOf(input, input.deployment);
   const names = input.nodes.length < dotsFrom ? input.nodes.map(({ name }) => name) : [];
   const marked = { ...request, marks: marksOf(names) };
-  return input.nodes.flatMap((node) => {
+  const all = input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
     return seat && isShown ? [shapeOf(node, seat, world, marked)] : [];
+  });
+  const changed = urgentLabels(layout.detail === 'bands' ? [] : all, { ...request, texts: input.texts });
+  return all.map(({ shape }) => {
+    const label = changed.has(shape.name) ? (changed.get(shape.name) ?? null) : shape.label;
+    return { ...shape, label: label && shape.lost ? asLost(label) : label };
   });
 }

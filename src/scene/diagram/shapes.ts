@@ -25,6 +25,8 @@ export interface NodeLabel {
   readonly y: number;
   /** What the node is, then the one thing that matters now, if there is one. */
   readonly lines: readonly Line[];
+  /** Both lines are one phrase, in the letters of the first. */
+  readonly isWrapped?: boolean;
 }
 
 export interface Watch {

@@ -186,7 +186,7 @@ export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, d
     linkShape(pair, input, drawn),
   );
   const gaps = labels.flatMap((label) => boxesOf(label, drawn));
-  const taken = [...drawn.layout.labels.values()].map(({ box }) => box);
+  const taken = [...gaps, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
   return [
     ...borderShapes(borders, input, drawn, gaps),
     ...lines.filter((line) => !isArrow(line)),

@@ -25,15 +25,15 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
     ({ label }) => `${type.title} ${JSON.stringify(label)}`,
     (group, { label }) => {
       if (!label) return;
-      const { x, y, anchor, lines } = label;
+      const { x, y, anchor, lines, isWrapped = false } = label;
       [...(group.node()?.children ?? [])].forEach((text, index) => {
         const line = lines[index];
-        const isFirst = index === 0;
+        const isStrong = index === 0 || isWrapped;
         write(text, line?.text ?? '');
         if (!line) return;
-        setAttribute(text, 'class', `hs-tone-${line.tone}${isFirst ? ' hs-strong' : ''}`);
+        setAttribute(text, 'class', `hs-tone-${line.tone}${isStrong ? ' hs-strong' : ''}`);
         setAttribute(text, 'text-anchor', anchor);
-        setAttribute(text, 'font-size', `${isFirst ? type.title : type.facts}`);
+        setAttribute(text, 'font-size', `${isStrong ? type.title : type.facts}`);
         setAttribute(text, 'x', x.toFixed(1));
         setAttribute(text, 'y', (y + (index - (lines.length - 1) / 2) * type.line).toFixed(1));
       });

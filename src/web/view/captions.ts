@@ -3,13 +3,14 @@
 import { setAttribute, write } from '../../scene/draw/brush';
 import type { Layer } from '../../scene/draw/brush';
 import { isCrowd } from '../../scene/diagram/flights';
+import { boxesOf } from '../../scene/diagram/gaps';
 import { overlaps, polar, touchesCircle } from '../../scene/diagram/geometry';
 import type { Box, Point } from '../../scene/diagram/geometry';
 import type { Layout } from '../../scene/diagram/layout';
 import type { Motion, Mover } from '../../scene/diagram/motion';
 import { lengthOf, pointAt } from '../../scene/diagram/paths';
 import { saidIn } from '../../scene/diagram/said';
-import type { Tone } from '../../scene/diagram/shapes';
+import type { NodeShape, Tone } from '../../scene/diagram/shapes';
 import type { SaidKind, StageInput } from '../../scene/diagram/stage';
 import type { Measure, TypeScale } from '../../scene/diagram/type';
 
@@ -112,13 +113,15 @@ interface Worded {
   readonly layout: Layout;
   readonly type: TypeScale;
   readonly measure: Measure;
+  /** An urgent label may stand outside the places of the layout. */
+  readonly nodes?: readonly NodeShape[];
   /** The captions of the last frame. A word keeps its place while its message passes by. */
   readonly before: readonly Caption[];
 }
 
-/** On a phone, where not even the nodes have labels, the messages have no words. */
+/** On a phone, where the nodes have no places for labels, the messages have no words. */
 export function captionsOf(motion: Motion, worded: Worded): Caption[] {
-  const { input, layout, type, measure, before } = worded;
+  const { input, layout, type, measure, before, nodes = [] } = worded;
   if (layout.detail === 'labels' && layout.labels.size === 0) return [];
   const { texts, playing } = input;
   const speaking = speakers(motion, input);
@@ -127,6 +130,7 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
       playing && drawnOn === layout && speaking.some((mover) => mover.key === key),
   );
   const taken = kept.map(({ at, width, size }) => boxOf(at, width, size * 1.2));
+  if (speaking.length > 0) taken.push(...nodes.flatMap(({ label }) => (label ? boxesOf(label, worded) : [])));
   return speaking.flatMap(({ key, kind, from, about, path, progress }) => {
     const same = kept.find((caption) => caption.key === key);
     if (same && same.playing === playing) return [same];

@@ -59,7 +59,7 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: Worded, truth: 
   ],
   [/ · suspected$/, ({ name }, truth) => truth.seated.some((by) => heldDown(by, truth).includes(name))],
   [/^loading$|^로딩 중$/, ({ name }, truth) => truth.server(name).persistence.loading !== null],
-  [/^unaware$|^새 마스터 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
+  [/^unaware$|^페일오버 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
   [
     /^\d+ s behind$|^\d+초 뒤처짐$/,
     ({ name }, truth) => keyCount(truth.server(name)) > 0 || truth.server(name).master?.state === 'connected',

@@ -5,10 +5,11 @@ import { describeMistake, isMistake, parseTranscript, runTranscript } from '../.
 import { createPlacing, place } from '../placing';
 import { scene } from '../scene';
 import type { Scene } from '../shapes';
+import type { StageInput } from '../stage';
 import { roughly, typeScale } from '../type';
 import { moment } from './cluster';
 
-export function sceneAfter(...lines: readonly string[]): Scene {
+export function inputAfter(...lines: readonly string[]): StageInput {
   const script = parseTranscript(lines.join('\n'));
   const made: Simulation[] = [];
   const done = isMistake(script)
@@ -19,10 +20,16 @@ export function sceneAfter(...lines: readonly string[]): Scene {
   if (isMistake(done)) throw new Error(describeMistake(done));
   const simulation = made[0] as Simulation;
   const { nodes, sentinels, ring, cuts } = simulation.survey();
-  const input = {
+  return {
     ...moment({ nodes: [...nodes, ...sentinels], ring, cuts }),
     deployment: simulation.config.deployment,
   };
-  const layout = place(createPlacing(), input, { width: 985, height: 538 }, roughly);
+}
+
+export function sceneOn(input: StageInput, size: { width: number; height: number }): Scene {
+  const layout = place(createPlacing(), input, size, roughly);
   return scene({ input, layout, type: typeScale(layout.width, 'light'), exchange: null });
 }
+
+export const sceneAfter = (...lines: readonly string[]): Scene =>
+  sceneOn(inputAfter(...lines), { width: 985, height: 538 });

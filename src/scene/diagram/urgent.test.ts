@@ -1,0 +1,76 @@
+// On a phone, the label that explains the headline is shown, and covers nothing.
+import { describe, expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { boxesOf } from './gaps';
+import { overlaps, touchesCircle } from './geometry';
+import type { Scene } from './shapes';
+import { inputAfter, sceneOn } from './testdata/played';
+import { roughly, typeScale } from './type';
+
+const phone = { width: 390, height: 348 };
+const start = 'rate=10 reads=50% seed=7; run until=2s';
+const watched = (more: string) => `sentinel ${more} down-after-milliseconds=2000 ${start}`;
+const cluster = (masters: number) =>
+  `cluster masters=${masters} replicas=1 cluster-node-timeout=2000 ${start}`;
+
+function collisions({ nodes, layout }: Scene): string[] {
+  const drawn = { type: typeScale(layout.width, 'light'), measure: roughly };
+  const lines = nodes.flatMap(({ name, label }) =>
+    (label ? boxesOf(label, drawn) : []).map((box) => ({ name, box })),
+  );
+  const circles = [...nodes, { ...layout.geometry, r: layout.geometry.ring }];
+  return lines.flatMap(({ name, box }) =>
+    box.left < 0 ||
+    box.top < 0 ||
+    box.right > layout.width ||
+    box.bottom > layout.height ||
+    circles.some((circle) => touchesCircle(box, circle)) ||
+    lines.some((other) => other.name !== name && overlaps(box, other.box))
+      ? name
+      : [],
+  );
+}
+
+const stillWrites = /still takes writes|아직 쓰기를 받음/;
+const deposed = /does not know it yet|unaware|새 마스터를 아직 감지 못함|페일오버 미감지/;
+const apart = (name: string, count: number): string =>
+  `cut ${name} w1 | ${Array.from({ length: count }, (_, at) => `n${at + 1}`)
+    .filter((other) => other !== name)
+    .join(' ')}`;
+
+const cases: readonly (readonly [node: string, says: RegExp, transcript: string])[] = [
+  ['n1', stillWrites, `${watched('replicas=2')}; cut n1 w1 | n2 n3 s1 s2 s3; run for=12s`],
+  ['n1', stillWrites, `${watched('replicas=2')}; cut n1 s1 w1 | n2 n3 s2 s3; kill n3; run for=12s`],
+  [
+    'n1',
+    stillWrites,
+    `${watched('replicas=4 sentinels=5')}; cut n1 n5 s1 s2 w1 | n2 n3 n4 s3 s4 s5; kill n4; run for=12s`,
+  ],
+  ['n1', /cut off|단절/, `${cluster(3)}; ${apart('n1', 6)}; kill n5; freeze n6; run for=1s`],
+  ...[3, 5].flatMap((masters) =>
+    Array.from({ length: masters }, (_, at) => {
+      const name = `n${at + 1}`;
+      return [name, deposed, `${cluster(masters)}; ${apart(name, 2 * masters)}; run for=8s`] as const;
+    }),
+  ),
+];
+
+describe('a phone', () => {
+  test.each(cases)('shows at %s %s after: %s', (name, says, transcript) => {
+    const input = inputAfter(...transcript.split('; '));
+    for (const words of [en, ko]) {
+      const texts = input.deployment === 'cluster' ? words.stage : words.slotless.stage;
+      const scene = sceneOn({ ...input, texts }, phone);
+      const lines = scene.nodes.find((node) => node.name === name)?.label?.lines ?? [];
+      expect(lines.map(({ text }) => text).join(' ')).toMatch(says);
+      expect(collisions(scene)).toEqual([]);
+    }
+  });
+
+  test('adds no label for a dead master, which its outline shows', () => {
+    const input = inputAfter(...`${cluster(3)}; kill n1; run for=1s`.split('; '));
+    const { nodes, layout } = sceneOn(input, phone);
+    expect(nodes.filter(({ name, label }) => label && !layout.labels.has(name))).toEqual([]);
+  });
+});
