@@ -45,6 +45,7 @@ export type OfferKind =
   | 'unpause'
   | 'priority'
   | 'monitor'
+  | 'create'
   | 'meetAll'
   | 'assign'
   | 'closeSlots'

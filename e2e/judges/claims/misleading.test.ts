@@ -224,6 +224,22 @@ describe('the death of a master with an open slot', () => {
   });
 });
 
+test.each([
+  ['before the cluster is created', 'cluster formed=no rate=20; run for=1s; kill n2; run for=3s'],
+  [
+    'while their owner is frozen',
+    'cluster masters=1 replicas=0 spares=1 rate=20; run for=9s; freeze n1; run for=4s',
+  ],
+])('a server outside the cluster is not told to take all slots %s', (_, lines) => {
+  expect(suggested(lines)).toEqual([expect.stringMatching(/^(Bring n2 back|Thaw n1)$/)]);
+});
+
+test('empty servers are made a cluster by the first suggestion', () => {
+  const { pressed, blocker } = followNextActs(screenAfter('cluster formed=no rate=20; run for=1s'));
+  expect(pressed).toEqual(['Create the cluster']);
+  expect(blocker).toBeNull();
+});
+
 describe('after a master has returned without its disk', () => {
   const emptied = `${cluster}; run for=10s; kill n1; run for=0.3s; restart n1 disk=no; run for=0.3s`;
 

@@ -54,6 +54,7 @@ export const offers: OfferTexts = {
     priority: ({ who }) => `Raise the replica-priority of ${who} from 0`,
     unpause: ({ who }) => `End the pause of ${who}`,
     monitor: ({ who, whom }) => `Make ${who} watch ${whom}`,
+    create: () => 'Create the cluster',
     meetAll: () => 'Introduce the nodes to each other',
     assign: ({ who }) => `Give ${who} the slots that no node claims`,
     closeSlots: ({ who }) => `Cancel the slot migration on ${who}`,

@@ -52,6 +52,7 @@ export const offers: OfferTexts = {
     priority: ({ who }) => `${who} 승격 허용(replica-priority)`,
     unpause: ({ who }) => `${who} 쓰기 보류 해제`,
     monitor: ({ who, whom }) => `${who}의 감시 대상을 ${josa(whom, '으로/로')} 지정`,
+    create: () => '클러스터 만들기',
     meetAll: () => '노드끼리 연결(MEET)',
     assign: ({ who }) => `담당 없는 슬롯을 ${who}에 할당`,
     closeSlots: ({ who }) => `${who} 슬롯 이동 취소`,

@@ -1,7 +1,7 @@
 // Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
 import { hasSlots } from '../diagram/servers';
 import type { Range, ServerView } from '../run';
-import { canTalk, isMaster, isStranger, obeys, offer, placeOf, say } from './offer';
+import { canTalk, isMaster, isStranger, obeys, offer, operate, placeOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
@@ -21,6 +21,20 @@ export function introductions(context: OfferContext): readonly Offer[] {
       .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
   });
   return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
+}
+
+/** It belongs to no cluster. With slots, it would be a cluster of its own. */
+export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
+
+/** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
+export function creations({ servers }: OfferContext): readonly Offer[] {
+  const isReady = (node: ServerView): boolean =>
+    isOutside(node) && obeys(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
+  if (servers.length < 3 || !servers.every(isReady)) return [];
+  const names = servers.map(({ name }) => name);
+  return [
+    offer('create', {}, operate('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1')),
+  ];
 }
 
 const common = (some: readonly Range[], others: readonly Range[]): Range[] =>

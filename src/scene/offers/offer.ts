@@ -59,6 +59,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
     'forget',
     'rebalance',
     'repair',
+    'create',
     'meetAll',
     'assign',
     'closeSlots',

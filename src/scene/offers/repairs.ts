@@ -3,7 +3,7 @@
 import { chainedTo, hasSlots } from '../diagram/servers';
 import type { NodeView, OutageCause, ServerView } from '../run';
 import { cluster, promotions as takeovers } from './clusterOffers';
-import { assignings, closings, introductions, isOrphan } from './clusterRepairs';
+import { assignings, closings, creations, introductions, isOrphan, isOutside } from './clusterRepairs';
 import { restorings } from './networkOffers';
 import { healings } from './networkRepairs';
 import {
@@ -127,11 +127,20 @@ function inCluster(context: OfferContext): readonly Offer[] {
   const { servers, ring } = context;
   const believed = new Set(ring.flatMap(({ owner, blocker }) => (blocker?.cause === 'noOwner' ? owner : [])));
   const rank = (node: ServerView): number => 2 * Number(believed.has(node.name)) + Number(hasSlots(node));
+  const creating = creations(context);
+  // A server outside the cluster gets slots only as the last resort.
+  const mayBeOutside =
+    creating.length === 0 &&
+    context.cuts.length === 0 &&
+    servers.every((node) => isUp(node) && !node.relations.operated);
   // Another master would get the slots without their keys.
   const masters = servers.some((node) => isOrphan(node, context))
     ? []
-    : servers.filter(isMaster).toSorted((a, b) => rank(b) - rank(a));
+    : servers
+        .filter((node) => isMaster(node) && (mayBeOutside || !isOutside(node)))
+        .toSorted((a, b) => rank(b) - rank(a));
   return [
+    ...creating,
     ...introductions(context),
     ...rescues(context),
     // A node takes no owner from gossip for a slot that it imports.

@@ -132,6 +132,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   ),
   joinAsReplica: all(isDone, follows),
   meet: ({ who, whom }, after) => isKnownTo(who, whom, after) && isKnownTo(whom, who, after),
+  create: (_, after) => acquaintances(after) > acquaintances(after.before),
   meetAll: (_, after) => acquaintances(after) > acquaintances(after.before),
   assign: ({ who }, after) =>
     slotCount(who, after) > slotCount(who, after.before) &&
