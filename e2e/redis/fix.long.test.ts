@@ -117,7 +117,10 @@ withRedis.test(
     expect(planFix(placed(await paste(first, 'CLUSTER NODES'), zones)).outcome).toBe('needless');
     expect(await ask(third, 'CONFIG GET cluster-migration-barrier')).toContain('"0"');
     const again = await runScript(folder, script);
-    expect(again).toEqual({ isOk: false, output: expect.stringContaining('not as expected') });
+    expect(again).toEqual({
+      isOk: false,
+      output: expect.stringMatching(/Stopped: \S+ is a (?:replica|master)/),
+    });
     expect(again.output).not.toContain('Step 1');
 
     await Promise.all(all.filter(({ port }) => zones[port] === 'a').map(kill));
@@ -142,6 +145,19 @@ withRedis.test('the script stops at an error reply, and runs with the password',
   for (const server of all) await ask(server, 'CONFIG SET masterauth secret requirepass secret');
   expect(await runScript(folder, script)).toEqual({ isOk: false, output: expect.stringContaining('NOAUTH') });
   expect(await runScript(folder, script, { REDISCLI_AUTH: 'secret' })).toMatchObject({ isOk: true });
+});
+
+withRedis.test('the script names a slot that was opened after the paste', slow, async () => {
+  const { all, folder } = await start('cluster masters=3 replicas=1 cluster-node-timeout=2000ms');
+  const [first, second] = all as [Server, Server];
+  const zones = { 7000: 'a', 7003: 'b', 7001: 'a', 7004: 'c', 7002: 'c', 7005: 'a' };
+  const model = placed(await paste(first, 'CLUSTER NODES'), zones);
+  const [target] = /[\da-f]{40}/.exec(await ask(second, 'CLUSTER MYID')) ?? [];
+  await ask(first, `CLUSTER SETSLOT 33 MIGRATING ${target}`);
+  expect(await runScript(folder, fixScript(model, planFix(model)))).toEqual({
+    isOk: false,
+    output: expect.stringMatching(/Stopped: slot 33 is open on \S+:7000: .*\nNothing was changed/),
+  });
 });
 
 withRedis.test(

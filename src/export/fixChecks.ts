@@ -79,5 +79,13 @@ can_replace() {
       sign=\${sign#rdb_last_bgsave_status}
     fi
   fi
-  [ -z "$sign" ] || fail "$1 would refuse writes as a master: see $sign in its INFO."
+  case $sign in
+    '') return 0 ;;
+    aof_last_write_status) cause='it cannot write its append-only file' ;;
+    paused_actions) cause='its clients are paused' ;;
+    maxmemory) cause='its memory is full' ;;
+    maxclients) cause="it allows fewer clients than $2 has" ;;
+    *) cause='its last snapshot has failed' ;;
+  esac
+  fail "$1 would refuse writes as a master: $cause. See $sign in its INFO."
 }`;

@@ -70,13 +70,28 @@ ask() {
 # send HOST:PORT COMMAND...: stops unless the reply is OK
 send() {
   answer=$(ask "$@")
-  [ "$answer" = OK ] || fail "$*: $answer"
+  [ "$answer" = OK ] || { address=$1 && shift && fail "$address answers $* with: $answer"; }
 }
 
-# field HOST:PORT NAME: a field of INFO replication
-field() { ask "$1" INFO replication | sed -n "s/^$2://p"; }
+# look HOST:PORT COMMAND...: keeps the reply in $seen
+look() { seen=$(ask "$@"); }
 
-expect() { "$@" || fail "the deployment is not as expected ($*). Paste it again for a new plan."; }
+# field NAME: a field of the INFO in $seen
+field() { printf '%s\\n' "$seen" | sed -n "s/^$1://p"; }
+
+# differs WORDS: how a check fails, with what it has found
+differs() {
+  found=$1
+  return 1
+}
+
+# expect CHECK...: if a server does not answer, ask has said so
+expect() {
+  found=
+  "$@" && return
+  [ -n "$found" ] || exit 1
+  fail "$found. Paste the deployment again for a new plan."
+}
 
 # wait_for WHAT CHECK...
 wait_for() {
@@ -84,12 +99,27 @@ wait_for() {
   shift
   deadline=$(($(date +%s) + \${WAIT_SECONDS:-600}))
   until "$@" 2>/dev/null; do
-    [ "$(date +%s)" -lt "$deadline" ] || "$@" || fail "waited \${WAIT_SECONDS:-600} s for $what"
+    found=
+    [ "$(date +%s)" -lt "$deadline" ] || "$@" || fail "waited \${WAIT_SECONDS:-600} s for $what\${found:+: $found}."
     sleep 1
   done
 }
 
-is_master() { [ "$(field "$1" role)" = master ]; }`.slice(1);
+is_master() {
+  look "$1" INFO replication || return 1
+  [ "$(field role)" = master ] || differs "$1 is a replica of $(field master_host):$(field master_port), not a master"
+}
+
+# is_linked HOST:PORT: it is a replica that has finished its copy
+is_linked() {
+  look "$1" INFO replication || return 1
+  source=$(field master_host):$(field master_port)
+  if [ "$(field master_link_status)" = up ]; then return 0
+  elif [ "$(field role)" = master ]; then differs "$1 is a master, not a replica"
+  elif [ "$(field master_sync_in_progress)" = 1 ]; then differs "$1 is still copying $source"
+  else differs "$1 has no link to its master $source"
+  fi
+}`.slice(1);
 
 export const CLUSTER = `
 # node_id HOST:PORT PASTED_ID: prints the id, which must be the pasted one if the text had it
@@ -99,28 +129,40 @@ node_id() {
   printf '%s\\n' "$id"
 }
 
-own_line() { ask "$1" CLUSTER NODES | awk '$3 ~ /myself/'; }
+own_line() { printf '%s\\n' "$seen" | awk '$3 ~ /myself/'; }
 
 # is_serving HOST:PORT MASTERS: it has slots, none of them is being moved, and the cluster is up with that many masters
 is_serving() {
-  own_line "$1" | awk 'NF > 8 && $NF !~ /]$/ { ok = 1 } END { exit !ok }' &&
-    [ "$(ask "$1" CLUSTER INFO | grep -c -x -e cluster_state:ok -e "cluster_size:$2")" = 2 ]
+  look "$1" CLUSTER NODES || return 1
+  open=$(own_line | tr ' ' '\\n' | sed -n 's/^[[]\\([0-9]*\\)-.*/\\1/p' | sed -n 1p)
+  [ -z "$open" ] || differs "slot $open is open on $1: its move has not ended" || return 1
+  [ -n "$(own_line | cut -d ' ' -f 9)" ] || differs "$1 has no slots" || return 1
+  look "$1" CLUSTER INFO || return 1
+  [ "$(field cluster_state)" = ok ] || differs "$1 says that the cluster is down" || return 1
+  [ "$(field cluster_size)" = "$2" ] || differs "$1 counts $(field cluster_size) masters with slots, not $2"
 }
 
 # is_replica_of HOST:PORT MASTER_ID: and it has finished its copy
 is_replica_of() {
-  [ "$(own_line "$1" | cut -d ' ' -f 4)" = "$2" ] && [ "$(field "$1" master_link_status)" = up ]
+  look "$1" CLUSTER NODES || return 1
+  followed=$(own_line | cut -d ' ' -f 4)
+  is_linked "$1" || return 1
+  [ "$followed" = "$2" ] || differs "$1 is a replica of $source, not of the node with the id $2"
 }
 
-knows_master() { ask "$1" CLUSTER NODES | awk -v id="$2" '$1 == id && $3 ~ /master/ { ok = 1 } END { exit !ok }'; }
+knows_master() {
+  look "$1" CLUSTER NODES || return 1
+  printf '%s\\n' "$seen" | awk -v id="$2" '$1 == id && $3 ~ /master/ { ok = 1 } END { exit !ok }' ||
+    differs "it lists no master with the id $2"
+}
 
 # Every node has heard who copies whom. Opinions on nodes that are down do not count.
 nodes_agree() {
   first=
   for node in $nodes; do
-    table=$(ask "$node" CLUSTER NODES) || return 1
-    view=$(printf '%s\\n' "$table" | awk -v ids="$ids" 'index(ids, $1) { print $1, $4 }' | sort | cksum)
-    [ "$view" = "\${first:=$view}" ] || return 1
+    look "$node" CLUSTER NODES || return 1
+    view=$(printf '%s\\n' "$seen" | awk -v ids="$ids" 'index(ids, $1) { print $1, $4 }' | sort | cksum)
+    [ "$view" = "\${first:=$view}" ] || differs "\${nodes%% *} and $node differ on who copies whom" || return 1
   done
 }
 
@@ -164,7 +206,10 @@ resume_migration() {
 export const SENTINEL = `
 # is_replica_of HOST:PORT MASTER_HOST:PORT: and it has finished its copy. Both have the same history then.
 is_replica_of() {
-  [ "$(field "$1" master_link_status)" = up ] && [ "$(field "$1" master_replid)" = "$(field "$2" master_replid)" ]
+  is_linked "$1" || return 1
+  copied=$(field master_replid)
+  look "$2" INFO replication || return 1
+  [ "$copied" = "$(field master_replid)" ] || differs "$1 is a replica of $source, and does not have the history of $2"
 }
 
 # Sentinels may have another password than the servers.
@@ -176,7 +221,8 @@ as_sentinel() (
 
 # would_choose SENTINEL RUN_ID: that replica alone has the lowest priority above 0. A sentinel reads priorities every 10 s.
 would_choose() {
-  as_sentinel ask "$1" SENTINEL REPLICAS "$MASTER_NAME" | awk -v wanted="$2" '
+  seen=$(as_sentinel ask "$1" SENTINEL REPLICAS "$MASTER_NAME") || return 1
+  printf '%s\\n' "$seen" | awk -v wanted="$2" '
     NR % 2 { key = $0; next }
     key == "runid" { id = $0 }
     key == "flags" { is_up = ($0 == "slave") }
@@ -184,7 +230,8 @@ would_choose() {
       if (id == wanted) own = $0 + 0
       else if (!rival || $0 + 0 < rival) rival = $0 + 0
     }
-    END { exit !(own && (!rival || own < rival)) }'
+    END { exit !(own && (!rival || own < rival)) }' ||
+    differs "$1 does not list it as the running replica with the lowest replica-priority above 0"
 }
 
 # sentinel_failover SENTINEL REPLICA

@@ -84,6 +84,14 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     expect([otherRole.status, otherId.status]).toEqual([1, 1]);
     expect(otherRole.sent + otherId.sent).not.toMatch(/SET|REPLICATE/);
   });
+  test.each([
+    ['is a replica of 10.9.9.9:1, not a master', 'role:slave master_host:10.9.9.9 master_port:1'],
+    ['is a master, not a replica', 'role:master'],
+    ['does not answer INFO replication', '; exit 1'],
+  ])('says once, in words, why it stops: %s', (cause, reply) => {
+    const { stderr } = run(highQuorum, `*INFO*) printf '%s\\n' ${reply} ;;`);
+    expect(stderr).toMatch(new RegExp(`^Stopped: \\S+ ${cause}.*\\nNothing was changed.\\n$`));
+  });
   test('gives up a wait, and sends no failover before the sentinel prefers the planned replica', () => {
     const { status, stderr, sent } = run(groupIn('a a b | a a b'));
     expect({ status, stderr }).toEqual({
