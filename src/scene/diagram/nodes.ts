@@ -58,7 +58,10 @@ function titlesOf(seat: Seat, roles: readonly string[], request: Marked): readon
   return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
 }
 
-/** The longest wording that has room. With room for one line only, the state comes first, or the role while all is well. */
+/**
+ * The longest wording that has room. With room for one line only, the state comes first, or the role while all is well.
+ * A name that the node cannot show stays, in the colour of the state.
+ */
 function labelOf(
   name: string,
   seat: Seat,
@@ -76,7 +79,9 @@ function labelOf(
   );
   const first: Line[] = role === undefined ? [] : [{ text: role, tone: 'ink' }];
   const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf(status) }];
-  const shown = lines > 1 ? [...first, ...second] : isUsual(status) || second.length === 0 ? first : second;
+  const named: Line[] = isLong(name) ? first.map(({ text }) => ({ text, tone: toneOf(status) })) : [];
+  const alone = isUsual(status) ? first : ([named, second].find(({ length }) => length > 0) ?? first);
+  const shown = lines > 1 ? [...first, ...second] : alone;
   if (shown.length === 0) return null;
   const widths = shown.map(({ text }, at) =>
     at === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts),

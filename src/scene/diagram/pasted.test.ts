@@ -94,6 +94,14 @@ test.each([[[2, 1, 3, 1, 2]], [Array<number>(6).fill(2)]])(
   },
 );
 
+test.each([250, 270, 290, 420])('a dead master keeps its name on a phone, in %i px', (height) => {
+  const servers = cluster([1, 1, 1]).map(({ zone: _, ...server }) => server);
+  const { nodes, ring } = create({ servers, rate: 0 }, 1).survey();
+  const damaged = nodes.map((node, at) => (at < 2 ? ({ ...node, process: 'dead' } as const) : node));
+  const picture = pictureOf(servers, { width: 390, height }, moment({ nodes: damaged, ring }));
+  expect(picture.nodes.slice(0, 2).map(({ label }) => label?.lines[0]?.text)).toEqual(['cache-0', 'cache-1']);
+});
+
 describe('tags', () => {
   test.each([
     [6, phone],

@@ -6,6 +6,7 @@ import type { Box, Circle } from './geometry';
 import { gapOf, isFree } from './labels';
 import type { Surroundings } from './labels';
 import { surroundingsOf } from './layout';
+import { isLong } from './marks';
 import type { Drawn } from './pill';
 import type { Line, NodeLabel, NodeShape } from './shapes';
 import type { StateKind, Status, WatchKind, WatchStatus } from './stage';
@@ -67,7 +68,8 @@ function wordingsOf({ shape, status, titles, states }: Worded): Wording[] {
     { lines: [toned(state)] },
     { lines: halves(state).map(toned), isWrapped: true },
   ]);
-  return [...titled, ...(shape.caption === '' ? [] : alone)].filter(({ lines }) => lines.length > 0);
+  const needsTitle = shape.caption === '' || (isLong(shape.name) && shape.label !== null);
+  return [...titled, ...(needsTitle ? [] : alone)].filter(({ lines }) => lines.length > 0);
 }
 
 const boxOf = (label: NodeLabel, drawn: Drawn): Box =>
