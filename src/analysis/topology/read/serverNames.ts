@@ -4,6 +4,7 @@ import { isIp } from './sighting';
 import type { Pod, Sighting } from './sighting';
 
 const LONGEST = 40;
+const USUAL_PORT = 6379;
 const isTaken = (name: string): boolean => /^(?:[cpswz]\d+|op|clients|outside)$/.test(name);
 
 /** `pods`: that of each server, if it is known. */
@@ -91,7 +92,9 @@ function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
     if (isOneMachine) return port > 0 ? `${port}` : '';
     const isShort = needsPort || host.includes(':');
     const end = isShort ? (ends.get(host) ?? host) : host;
-    return needsPort ? `${end}-${port}` : end;
+    // A lone server may have neighbours on its machine that the text does not show.
+    const isOneOfSeveral = servers.length === 1 && port > 0 && port !== USUAL_PORT;
+    return needsPort || isOneOfSeveral ? `${end}-${port}` : end;
   });
 }
 
