@@ -101,6 +101,7 @@ test('a guess is named, and an answer or more text changes the verdict', async (
   await expect(node(page, 'cache-1')).toHaveAttribute('data-process', 'dead');
   await expect(page.locator('.stage')).toContainText('as pasted');
   await expect(page.locator('.yours-now')).toContainText('CLUSTER FAILOVER TAKEOVER');
+  await expect(page.locator('.yours-now code').first()).toBeInViewport();
 
   await press(page, /assumptions$/);
   const guess = page.locator('.yours-assumptions li').filter({ hasText: 'suspected' });

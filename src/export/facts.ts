@@ -7,7 +7,7 @@ import { endOf, endOfRestart, losesData } from '../analysis/study/result';
 import { findingsOf } from '../analysis/topology/findings';
 import type { Step } from '../analysis/topology/findings';
 import type { Catalogue } from '../i18n/catalogue';
-import { findingText, noFindingsText } from '../i18n/findings';
+import { findingText, noFindingsText, urgencyOf } from '../i18n/findings';
 import { restartResultOf, resultOf, verdictNow } from '../runs/rows';
 import type { Judged } from '../runs/rows';
 import { RULES } from '../runs/share/rules';
@@ -41,7 +41,7 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
     fix: fixOf(audit, words),
     findings: findingsOf(model).map((finding) => ({
       ...findingText(words.findings, finding),
-      severity: finding.severity,
+      severity: urgencyOf(finding),
       commands: finding.mend.map((step) => commandLine(words, step)),
     })),
     noFindings: noFindingsText(words.findings, audit.isPlaced),

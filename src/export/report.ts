@@ -2,7 +2,7 @@
 // Boundary: arranges texts that the caller has; document.ts is what both forms are made of, and facts.ts fills it.
 import type { ReportTexts } from '../i18n/report';
 import type { End } from '../analysis/study/result';
-import type { Severity } from '../analysis/topology/findings';
+import type { Urgency } from '../i18n/findings';
 import type { Block, Document, Tone } from './document';
 import { htmlOf } from './html';
 import { markdownOf } from './markdown';
@@ -53,7 +53,7 @@ export interface ReportAssumption {
 }
 
 export interface ReportFinding {
-  readonly severity: Severity;
+  readonly severity: Urgency;
   readonly title: string;
   readonly cost: string;
   readonly rule: string;
@@ -102,7 +102,12 @@ export function reportOf(
   return { markdown: markdownOf(document), html: htmlOf(document) };
 }
 
-const severe: Readonly<Record<Severity, Tone>> = { down: 'bad', risk: 'warning', hint: 'plain' };
+const severe: Readonly<Record<Urgency, Tone>> = {
+  down: 'bad',
+  unjudged: 'warning',
+  risk: 'warning',
+  hint: 'plain',
+};
 const ending: Readonly<Record<End, Tone>> = {
   down: 'bad',
   lost: 'bad',

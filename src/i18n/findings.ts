@@ -3,6 +3,7 @@
 import type { Audit } from '../analysis/audit';
 import type { Fix, FixStep, Missing } from '../analysis/audit/fix';
 import type { ManagedService } from '../analysis/topology';
+import type { Symptom } from '../analysis/topology/topology';
 import type { Finding, FindingType, Severity, Step } from '../analysis/topology/findings';
 
 /** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
@@ -50,7 +51,7 @@ export interface FindingTexts {
   readonly none: string;
   readonly noneUnplaced: (unknown: 'hosts' | 'zones' | 'both') => string;
   readonly fix: FixTexts;
-  readonly severities: Readonly<Record<Severity, string>>;
+  readonly severities: Readonly<Record<Urgency, string>>;
   /** Where a command is typed. */
   readonly where: (step: Step) => string;
   readonly cost: string;
@@ -62,17 +63,52 @@ export interface FindingTexts {
   readonly afterRepair: string;
   /** What to do about any finding of a managed service. */
   readonly askProvider: (provider: ManagedService) => string;
-  readonly of: { readonly [Type in FindingType]: (finding: Finding<Type>) => FindingText };
+  readonly of: { readonly [Type in FindingType]: (finding: Finding<Type>) => FindingText & ToDo };
 }
 
+/** `afterwards` is read below the commands, so that they stay in sight. */
+export interface ToDo {
+  readonly todo: string;
+  readonly afterwards?: string;
+}
+
+export function findingParts<Type extends FindingType>(
+  texts: FindingTexts,
+  finding: Finding<Type>,
+): FindingText & ToDo {
+  const { afterwards, ...text } = texts.of[finding.type](finding);
+  if (finding.isDeferred) return { ...text, todo: texts.afterRepair };
+  return finding.provider ? { ...text, todo: texts.askProvider(finding.provider) } : { ...text, afterwards };
+}
+
+/** With all that is to do in one paragraph. */
 export function findingText<Type extends FindingType>(
   texts: FindingTexts,
   finding: Finding<Type>,
 ): FindingText {
-  const text = texts.of[finding.type](finding);
-  if (finding.isDeferred) return { ...text, todo: texts.afterRepair };
-  return finding.provider ? { ...text, todo: texts.askProvider(finding.provider) } : text;
+  const { afterwards, ...text } = findingParts(texts, finding);
+  return afterwards ? { ...text, todo: `${text.todo} ${afterwards}` } : text;
 }
+
+/** What a finding is labelled as. Trouble that cannot be judged is no risk of a later fault: it may be an outage now. */
+export type Urgency = Severity | 'unjudged';
+
+/** Signs that tell what would happen later. */
+const latent: ReadonlySet<Symptom['kind']> = new Set([
+  'badSetting',
+  'riskySetting',
+  'blockedCommand',
+  'blockedFix',
+  'noQuorum',
+  'noGoodReplica',
+  'fullMemory',
+  'loopback',
+]);
+
+export const urgencyOf = (finding: Finding): Urgency =>
+  finding.type === 'unexplained' && finding.severity === 'risk' && !latent.has(finding.symptom.kind)
+    ? 'unjudged'
+    : finding.severity;
 
 /** A part of a language's `of`. */
 export type TextsOf<Type extends FindingType> = Pick<FindingTexts['of'], Type>;

@@ -1,12 +1,12 @@
 // The shape of a language's texts for the report about a deployment.
 import type { End } from '../analysis/study/result';
-import type { Severity } from '../analysis/topology/findings';
+import type { Urgency } from './findings';
 
 export interface ReportTexts {
   /** As `lang` of HTML. */
   readonly language: string;
   readonly findings: (count: number) => string;
-  readonly severities: Readonly<Record<Severity, string>>;
+  readonly severities: Readonly<Record<Urgency, string>>;
   readonly cost: string;
   readonly rule: string;
   readonly todo: string;

@@ -85,6 +85,8 @@ export interface FindingData {
     readonly to: string;
     readonly gone: boolean;
     readonly unreachable: Names;
+    /** Running masters serve all slots, so `unreachable` need no promotion. */
+    readonly areSlotless?: boolean;
   };
 
   // Masters and replicas.

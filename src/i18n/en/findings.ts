@@ -26,7 +26,9 @@ const sentences = (...all: readonly (string | false)[]): string =>
 const notServed = (slots: readonly Range[]): string =>
   `The keys of ${slotsOf(slots)} are refused, and by default all others are, too.`;
 const firstBringBack = (unreachable: readonly string[]): string =>
-  `First bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters. Promote the replica of a dead master before you start that master, or the replica may lose its data.`;
+  `Promote the replica of a dead master before you start that master, or the replica may lose its data. Then bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters.`;
+const clearSlotless = (unreachable: readonly string[]): string =>
+  `redis-cli fixes slots only while it reaches all masters, even those without slots, such as ${names(unreachable)}. Start ${them(unreachable)} again, or remove ${them(unreachable)} with CLUSTER FORGET on every node. Then paste the cluster again.`;
 
 const places = {
   shell: 'in a shell',
@@ -41,7 +43,12 @@ export const findings: FindingTexts = {
   noneUnplaced: (unknown) =>
     `No finding so far, but the ${unknown === 'both' ? 'hosts and zones' : unknown} are unknown: a master may share one with its replicas.`,
   fix,
-  severities: { down: 'Failing now', risk: 'At the next fault', hint: 'Worth knowing' },
+  severities: {
+    down: 'Failing now',
+    unjudged: 'Cannot be judged',
+    risk: 'At the next fault',
+    hint: 'Worth knowing',
+  },
   where: (step) =>
     (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])) +
     (step.mayBeDead ? ', if it answers' : ''),
@@ -82,7 +89,7 @@ export const findings: FindingTexts = {
         managed: 'A managed service replaces masters by rules of its own.',
         soon: 'A replica takes over within seconds, unless its data is older than cluster-replica-validity-factor allows.',
       }[why],
-      todo: failedMasterToDo({ master, slots, why, ...others }),
+      ...failedMasterToDo({ master, slots, why, ...others }),
     }),
     cutOff: ({ servers, mend }) => ({
       title: `${names(servers)} ${does(servers)} not reach a majority of the masters`,
@@ -123,13 +130,13 @@ export const findings: FindingTexts = {
       rule: 'When the two hear each other, the one with the smaller config epoch gives up the slots and deletes their keys.',
       todo: 'Open the bus port (the port + 10,000) between them, in both directions. If it is open, read both again: the texts may be of different times.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, mend }) => ({
+    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, mend }) => ({
       title: `The move of ${slotsOf(slots)} from ${from} to ${to} has not ended`,
       cost: 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
       rule: 'Only the two masters know about the move. Their replicas do not, and nothing ends it by itself.',
       todo:
         mend.length === 0 && unreachable.length > 0
-          ? firstBringBack(unreachable)
+          ? (areSlotless ? clearSlotless : firstBringBack)(unreachable)
           : gone
             ? 'One side is gone. This leaves the slots with the other one.'
             : 'If no reshard is running, this ends the move, or brings the keys back to the owner.',
@@ -144,7 +151,7 @@ export const findings: FindingTexts = {
       title: `The master ${finding.master} does not answer`,
       cost: 'If it is down for the clients, too, no write is possible until it is back or a replica has replaced it.',
       rule: 'A replica becomes the master only when sentinels or a person promote it.',
-      todo: masterDownToDo(finding),
+      ...masterDownToDo(finding),
     }),
     fewMasters: ({ masters }) => ({
       title:

@@ -2,6 +2,7 @@
 import { promotesFirst } from '../../analysis/audit/recovery';
 import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
 import type { Finding } from '../../analysis/topology/findings';
+import type { ToDo } from '../findings';
 import { names } from './fix';
 
 const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
@@ -11,8 +12,7 @@ const dangers: Readonly<Record<Persistence, string>> = {
   none: 'it has no persistence, so it would come back empty, and its replicas would delete their data, too.',
   snapshot:
     'it would come back with its last snapshot, and all later writes would be lost, on its replicas too.',
-  unknown:
-    'the text does not show whether it saves its data. Look for appendonly yes in its configuration: without that, it comes back empty or with an old snapshot, and its replicas delete what it lacks.',
+  unknown: 'unless it has appendonly yes, it can wipe its replicas.',
   aof: 'it may lack its last writes, and its replicas would then drop them, too.',
 };
 
@@ -60,11 +60,13 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
 };
 
-export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
+export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const { master, replicas, why, mayBeEmpty, recovery } = finding;
   const [heir = ''] = replicas;
   if (mayBeEmpty)
-    return `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`;
+    return {
+      todo: `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`,
+    };
   const usual = {
     noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up.`,
     noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
@@ -74,18 +76,19 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
     managed: 'Look again in a minute.',
     soon: `Look again in a few seconds. If nothing has changed, this makes ${heir} the master, however old its data is.`,
   }[why];
-  if (!recovery || why === 'suspected' || why === 'managed') return usual;
-  if (!promotesFirst(recovery)) return why === 'forbidden' ? usual : sentences(checkFiles(master), usual);
+  if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
+  if (!promotesFirst(recovery))
+    return { todo: why === 'forbidden' ? usual : sentences(checkFiles(master), usual) };
   const promote =
     why === 'noMajority'
-      ? `The node that was asked may itself be cut off, so check from another host: if ${master} still runs somewhere, writes to it are lost. Then promote first: this makes ${heir} the master without a vote.`
+      ? `Check from another host that it is dead: if it still runs, writes to it are lost. Then promote first: this makes ${heir} the master without a vote.`
       : why === 'oldData'
         ? `Promote first: this makes ${heir} the master, however old its data is.`
         : usual;
-  return sentences(keepStopped(recovery, master), promote, startAfter(master, false));
+  return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
 }
 
-export function masterDownToDo(finding: Finding<'masterDown'>): string {
+export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const { master, replicas, neverSynced, mend, recovery } = finding;
   const doubt =
     neverSynced.length > 0 &&
@@ -95,17 +98,18 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     mend.length > 1 && `After CONFIG SET, wait 10 s for the sentinels to see the new priority. ${tooEarly}`;
   const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
   if (recovery && promotesFirst(recovery))
-    return sentences(
-      doubt,
-      keepStopped(recovery, master),
-      isManual
-        ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
-        : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells one to, without a vote. First ${stillNamed}. ${inProgress}`,
-      pause,
-      tell,
-      startAfter(master, isManual),
-    );
-  return sentences(
+    return {
+      todo: sentences(
+        doubt,
+        keepStopped(recovery, master),
+        isManual
+          ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
+          : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells one to, without a vote. First ${stillNamed}.`,
+        pause,
+      ),
+      afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
+    };
+  const todo = sentences(
     doubt || sentences(recovery && checkFiles(master), `Start ${master} again.`),
     replicas.length > 0 &&
       (mend.length > 0
@@ -113,6 +117,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
     pause,
   );
+  return { todo };
 }
 
 /** For a master that has lost its address and has no running replica. `holders` run alone with keys of its slots. */

@@ -20,7 +20,9 @@ const sentences = (...all: readonly (string | false)[]): string =>
 const notServed = (slots: readonly Range[]): string =>
   `${slotsOf(slots)}의 키를 읽거나 쓸 수 없고, 기본 설정에서는 클러스터 전체가 요청을 거부합니다.`;
 const firstBringBack = (unreachable: readonly string[]): string =>
-  `먼저 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다. 종료된 마스터에 레플리카가 있다면 데이터가 지워지지 않도록 레플리카부터 승격하세요.`;
+  `종료된 마스터에 레플리카가 있다면 데이터가 지워지지 않도록 레플리카부터 승격하세요. 그다음 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다.`;
+const clearSlotless = (unreachable: readonly string[]): string =>
+  `redis-cli는 슬롯이 없는 마스터까지 모두 연결될 때만 슬롯을 복구합니다. 슬롯이 없는 ${josa(names(unreachable), '을/를')} 다시 시작하거나 모든 노드에서 CLUSTER FORGET 명령으로 제거한 뒤 출력을 다시 붙여 넣으세요.`;
 
 const places = {
   shell: '셸',
@@ -35,7 +37,7 @@ export const findings: FindingTexts = {
   noneUnplaced: (unknown) =>
     `발견된 항목은 없지만 ${{ hosts: '호스트', zones: '존', both: '호스트와 존' }[unknown]} 정보가 없습니다. 마스터와 레플리카가 같은 곳에 있을 수 있습니다.`,
   fix,
-  severities: { down: '현재 장애', risk: '장애 시 위험', hint: '참고' },
+  severities: { down: '현재 장애', unjudged: '판단 불가', risk: '장애 시 위험', hint: '참고' },
   where: (step) =>
     (step.address ? `${step.on} (${step.address})` : (step.on ?? places[placeOf(step)])) +
     (step.mayBeDead ? ', 응답하는 경우' : ''),
@@ -76,7 +78,7 @@ export const findings: FindingTexts = {
         managed: '관리형 서비스는 자체 규칙으로 페일오버합니다.',
         soon: '레플리카는 보통 몇 초 안에 승격되지만, 데이터가 cluster-replica-validity-factor 기준보다 오래되면 승격되지 않습니다.',
       }[why],
-      todo: failedMasterToDo({ master, slots, why, ...others }),
+      ...failedMasterToDo({ master, slots, why, ...others }),
     }),
     cutOff: ({ servers, mend }) => ({
       title: `${names(servers)}에서 마스터 과반수와 통신 불가`,
@@ -117,13 +119,13 @@ export const findings: FindingTexts = {
       rule: '두 마스터가 다시 통신하면 config epoch가 작은 쪽이 슬롯을 넘기고 해당 키를 삭제합니다.',
       todo: '두 노드 사이에서 포트 번호에 10000을 더한 버스 포트가 양방향으로 열려 있는지 확인하세요. 열려 있다면 출력 시점이 서로 달랐을 수 있으니 다시 확인하세요.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, mend }) => ({
+    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, mend }) => ({
       title: `${slotsOf(slots)} 이동 미완료(${from} → ${to})`,
       cost: '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
       rule: '이동 상태는 두 마스터에만 있고 레플리카에는 복제되지 않으며, 중단된 이동은 저절로 끝나지 않습니다.',
       todo:
         mend.length === 0 && unreachable.length > 0
-          ? firstBringBack(unreachable)
+          ? (areSlotless ? clearSlotless : firstBringBack)(unreachable)
           : gone
             ? '한쪽 노드가 없습니다. 아래 명령은 남은 쪽이 슬롯을 맡도록 정리합니다.'
             : '진행 중인 리샤딩이 없다면 아래 명령으로 이동을 마치거나 키를 원래 마스터로 되돌리세요.',
@@ -138,7 +140,7 @@ export const findings: FindingTexts = {
       title: `마스터 ${finding.master} 응답 없음`,
       cost: '클라이언트에서도 연결되지 않는다면, 복구되거나 레플리카가 승격될 때까지 쓰기가 불가능합니다.',
       rule: '레플리카는 센티널이나 운영자가 승격해야만 마스터가 됩니다.',
-      todo: masterDownToDo(finding),
+      ...masterDownToDo(finding),
     }),
     fewMasters: ({ masters }) => ({
       title: `슬롯을 가진 마스터 ${masters.length}대뿐(${names(masters)})`,

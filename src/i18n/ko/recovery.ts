@@ -3,6 +3,7 @@ import { promotesFirst } from '../../analysis/audit/recovery';
 import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
 import { josa } from '../josa';
 import type { Finding } from '../../analysis/topology/findings';
+import type { ToDo } from '../findings';
 import { names } from './fix';
 
 const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
@@ -11,8 +12,7 @@ const sentences = (...parts: readonly (string | false | null | undefined)[]): st
 const dangers: Readonly<Record<Persistence, string>> = {
   none: '디스크에 저장하지 않으므로 빈 상태로 시작하고, 레플리카의 데이터까지 지워집니다.',
   snapshot: '마지막 스냅샷으로 시작하므로 그 뒤의 쓰기가 레플리카에서도 유실됩니다.',
-  unknown:
-    '입력한 내용으로는 디스크 저장 여부를 알 수 없습니다. 설정에 appendonly yes가 있는지 확인하세요. 없다면 빈 상태나 오래된 스냅샷으로 시작하고, 마스터에 없는 데이터는 레플리카에서도 지워집니다.',
+  unknown: 'appendonly yes 설정이 없다면 레플리카의 데이터까지 지워질 수 있습니다.',
   aof: '마지막 쓰기가 빠진 채 시작하면 레플리카에서도 그 쓰기가 유실됩니다.',
 };
 
@@ -57,11 +57,13 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
 };
 
-export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
+export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const { master, replicas, why, mayBeEmpty, recovery } = finding;
   const [heir = ''] = replicas;
   if (mayBeEmpty)
-    return `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`;
+    return {
+      todo: `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`,
+    };
   const usual = {
     noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다.`,
     noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
@@ -71,18 +73,19 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): string {
     managed: '1분 뒤에 다시 확인하세요.',
     soon: `몇 초 뒤에 다시 확인하세요. 그대로라면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
   }[why];
-  if (!recovery || why === 'suspected' || why === 'managed') return usual;
-  if (!promotesFirst(recovery)) return why === 'forbidden' ? usual : sentences(checkFiles(master), usual);
+  if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
+  if (!promotesFirst(recovery))
+    return { todo: why === 'forbidden' ? usual : sentences(checkFiles(master), usual) };
   const promote =
     why === 'noMajority'
-      ? `조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다. 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`
+      ? `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다. 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`
       : why === 'oldData'
         ? `먼저 아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 데이터가 오래됐어도 승격됩니다.`
         : usual;
-  return sentences(keepStopped(recovery, master), promote, startAfter(master, false));
+  return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
 }
 
-export function masterDownToDo(finding: Finding<'masterDown'>): string {
+export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const { master, replicas, neverSynced, mend, recovery } = finding;
   const doubt =
     neverSynced.length > 0 &&
@@ -93,17 +96,18 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
     `CONFIG SET 명령 뒤에는 새 우선순위가 센티널에 반영되도록 10초 기다리세요. ${tooEarly}`;
   const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
   if (recovery && promotesFirst(recovery))
-    return sentences(
-      doubt,
-      keepStopped(recovery, master),
-      isManual
-        ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
-        : `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. 명령을 실행할 센티널에서 ${stillNamed} ${inProgress}`,
-      pause,
-      tell,
-      startAfter(master, isManual),
-    );
-  return sentences(
+    return {
+      todo: sentences(
+        doubt,
+        keepStopped(recovery, master),
+        isManual
+          ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
+          : `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. 명령을 실행할 센티널에서 ${stillNamed}`,
+        pause,
+      ),
+      afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
+    };
+  const todo = sentences(
     doubt || sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요.`),
     replicas.length > 0 &&
       (mend.length > 0
@@ -111,6 +115,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): string {
         : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
     pause,
   );
+  return { todo };
 }
 
 /** For a master that has lost its address and has no running replica. `holders` run alone with keys of its slots. */

@@ -106,7 +106,10 @@ export const openSlots: Rule = (facts) =>
     const close = source && !side(to) && runs(from) ? slots.map((slot) => stable(source, slot)) : null;
     const { unreachable, mend } = byRedisCli(facts);
     const isDown = now.rule === 'openSlot' && slots.includes(now.slot);
-    const found = { slots: rangesOf(slots), from, to, gone, unreachable, mend: close ?? mend };
+    const areSlotless =
+      now.rule === 'served' &&
+      unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
+    const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend: close ?? mend };
     return { type: 'openSlots', severity: isDown ? 'down' : 'risk', ...found };
   });
 

@@ -9,7 +9,7 @@ import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn } from '../output';
 import { readReported } from '../reported/read';
 import { gateOf, thresholdIn } from './gate';
-import { reportOf } from './report';
+import { reportOf, withAdviceOnce } from './report';
 import { printReport } from './text';
 import { measure, usualRuns } from './trials';
 
@@ -32,7 +32,9 @@ export async function audit(args: Arguments): Promise<number> {
   const gate = gateOf(reported, audited, results, threshold);
   const report = reportOf({ reported, audit: audited, results, fix, gate });
   process.stdout.write(
-    flags.has('json') ? `${JSON.stringify(report)}\n` : printable(printReport(report, script)),
+    flags.has('json')
+      ? `${JSON.stringify(report)}\n`
+      : printable(printReport(withAdviceOnce(report, audited), script)),
   );
   if (script !== undefined) save(script, fixScript(model, fix));
   warn([

@@ -25,7 +25,7 @@ const dead = sample('dead-without-disk');
 test.each([
   ['no persistence', dead, /^Do not start .* come back empty/],
   ['snapshots', dead.replace(/^save\n\n/m, 'save\n3600 1\n'), /^Do not start .* last snapshot/],
-  ['unknown settings', dead.replace(/^save\n\n/m, ''), /^Do not start .* Look for appendonly yes/],
+  ['unknown settings', dead.replace(/^save\n\n/m, ''), /^Do not start .* unless it has appendonly yes/],
   [
     'an append-only file',
     dead.replace('appendonly\nno', 'appendonly\nyes').replaceAll('aof_enabled:0', 'aof_enabled:1'),

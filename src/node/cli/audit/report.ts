@@ -9,8 +9,9 @@ import { findingsOf } from '../../../analysis/topology/findings';
 import type { Finding, Step } from '../../../analysis/topology/findings';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../i18n/en/findings';
+import { checkFiles, keepStopped } from '../../../i18n/en/recovery';
 import { yours } from '../../../i18n/en/yours';
-import { findingText } from '../../../i18n/findings';
+import { findingText, urgencyOf } from '../../../i18n/findings';
 import { restsOnGuess } from '../../../i18n/verdict';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
@@ -55,6 +56,18 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
     unread: topology.unread.map(({ line, why }) => ({ place: reported.placeOf(line), why })),
     refused: reported.refused,
   };
+}
+
+/** For a person: where a finding warns of starting a lost master, the verdict does not give the same advice before it. */
+export function withAdviceOnce(report: Report, audit: Audit): Report {
+  const isRepeated = findingsOf(audit.model).some((one) => {
+    if ((one.type !== 'failedMaster' && one.type !== 'masterDown') || !one.recovery) return false;
+    const { todo } = findingText(words, one);
+    return todo.includes(keepStopped(one.recovery, one.master)) || todo.includes(checkFiles(one.master));
+  });
+  const remedy = yours.remedyNow(audit);
+  if (!isRepeated || remedy === '') return report;
+  return { ...report, verdict: { ...report.verdict, text: report.verdict.text.replace(` ${remedy}`, '') } };
 }
 
 const isFatal = (model: Model, result: LossResult): boolean =>
@@ -116,7 +129,8 @@ const commandOf = ({ on, address, mayBeDead, argv }: Step) => ({
 function findingOf(finding: Finding) {
   const { title, cost, todo } = findingText(words, finding);
   const { type, severity, mend } = finding;
-  return { type, severity, title, text: cost, todo, commands: mend.map(commandOf) };
+  const label = words.severities[urgencyOf(finding)];
+  return { type, severity, label, title, text: cost, todo, commands: mend.map(commandOf) };
 }
 
 const fixOf = (fix: Fix, hasFatalLoss: boolean) => ({

@@ -16,13 +16,15 @@ const section = (title: string, lines: Lines): Lines =>
 /** `script` is the file in which the fix is saved. */
 export function printReport(report: Report, script: string | undefined): string {
   const { verdict, ignored, unread, refused } = report;
+  const losses = section('Losses', lossLines(report));
+  const findings = section('Findings', findingLines(report));
+  const isIncident = report.findings.some(({ severity }) => severity === 'down');
   return [
     `${verdict.title}.`,
     verdict.text,
     yours.rules,
     ...section('Sentinels', sentinelLines(report)),
-    ...section('Losses', lossLines(report)),
-    ...section('Findings', findingLines(report)),
+    ...(isIncident ? [...findings, ...losses] : [...losses, ...findings]),
     ...section('Fix', fixLines(report, script)),
     ...section('Assumptions (change one with --assume KEY=VALUE)', assumptionLines(report)),
     ...section('Ignored', ignoredInShort(ignored)),
@@ -66,8 +68,8 @@ function lossLines({ losses }: Report): Lines {
 
 function findingLines({ findings, placed }: Report): Lines {
   if (findings.length === 0) return [noFindingsText(words, placed)];
-  return findings.flatMap(({ severity, title, text, todo, commands }) => [
-    `${words.severities[severity]}: ${title}`,
+  return findings.flatMap(({ label, title, text, todo, commands }) => [
+    `${label}: ${title}`,
     ...indent([text, todo, ...indent(commands.map(printStep))]),
   ]);
 }

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { Audit } from '../../../analysis/audit';
 import { findingsOf } from '../../../analysis/topology/findings';
-import { findingText, noFindingsText } from '../../../i18n/findings';
+import { findingParts, noFindingsText, urgencyOf } from '../../../i18n/findings';
 import { useWords } from '../../ui/words';
 import { Commands } from './Commands';
 
@@ -15,15 +15,16 @@ export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: A
       <h3>{texts.heading(findings.length)}</h3>
       <ul className="yours-findings">
         {findings.map((finding) => {
-          const { title, cost, rule, todo } = findingText(texts, finding);
+          const { title, cost, rule, todo, afterwards } = findingParts(texts, finding);
           return (
             <li key={JSON.stringify(finding)} data-end={finding.severity}>
               <strong>{title}</strong>
-              <span className="unseen">{texts.severities[finding.severity]}</span>
+              <span className="unseen">{texts.severities[urgencyOf(finding)]}</span>
               <p>{cost}</p>
               <p className="muted">{rule}</p>
               <p>{todo}</p>
               <Commands steps={finding.mend} />
+              {afterwards && <p>{afterwards}</p>}
             </li>
           );
         })}

@@ -1,8 +1,8 @@
-// The first row of a deployment that is in trouble now: what is wrong, and the commands that end it.
+// The top of the panel for a deployment that is in trouble now: what is wrong, and the commands that end it.
 import { useMemo } from 'react';
 import type { Audit, Verdict } from '../../../analysis/audit';
 import { findingsOf } from '../../../analysis/topology/findings';
-import { findingText } from '../../../i18n';
+import { findingParts } from '../../../i18n/findings';
 import { useWords } from '../../ui/words';
 import { Commands } from './Commands';
 
@@ -24,23 +24,26 @@ export function NowItem({ audit }: { readonly audit: Audit }) {
   );
   if (!isTroubled) return null;
   return (
-    <li className="yours-now" data-end={verdict.type === 'failingOver' ? 'back' : 'down'}>
-      <strong>{words.yours.now}</strong>
-      {findings.length === 0 && (
-        <p>
-          {words.yours.verdict(audit).line} {words.yours.remedyNow(audit)}
-        </p>
-      )}
-      {findings.map((finding) => {
-        const { title, todo } = findingText(words.findings, finding);
-        return (
-          <div key={title} className="yours-more">
-            <p>{title}</p>
-            <p className="muted">{todo}</p>
-            <Commands steps={finding.mend} />
-          </div>
-        );
-      })}
-    </li>
+    <ul className="yours-losses yours-incident">
+      <li className="yours-now" data-end={verdict.type === 'failingOver' ? 'back' : 'down'}>
+        <strong>{words.yours.now}</strong>
+        {findings.length === 0 && (
+          <p>
+            {words.yours.verdict(audit).line} {words.yours.remedyNow(audit)}
+          </p>
+        )}
+        {findings.map((finding) => {
+          const { title, todo, afterwards } = findingParts(words.findings, finding);
+          return (
+            <div key={title} className="yours-more">
+              <p>{title}</p>
+              <p className="yours-small">{todo}</p>
+              <Commands steps={finding.mend} />
+              {afterwards && <p className="yours-small">{afterwards}</p>}
+            </div>
+          );
+        })}
+      </li>
+    </ul>
   );
 }

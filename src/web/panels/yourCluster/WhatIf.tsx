@@ -1,4 +1,4 @@
-// What each loss would do, below what the verdict assumes: the present state, a row for each loss, and the rolling restarts.
+// Trouble of the present first; then what the verdict assumes, a row for each loss, and the rolling restarts.
 import { faults, stops } from '../../../analysis/audit';
 import type { Audit } from '../../../analysis/audit';
 import { ask, paste, resume, stop } from '../../store/yours';
@@ -71,6 +71,7 @@ export function WhatIf({ audit }: Props) {
   return (
     <>
       <PasteNotice />
+      <NowItem audit={audit} />
       <p className="muted yours-small">
         {texts.from(config.servers.length, topology)} {!isKept && texts.notKept}{' '}
         <button type="button" className="term" onClick={() => paste('new')}>
@@ -79,19 +80,20 @@ export function WhatIf({ audit }: Props) {
       </p>
       <Deciding audit={audit} />
       <Assumptions audit={audit} />
-      <div className="yours-rows">
-        {caveat && <p className="yours-small">{caveat}</p>}
-        {!isDown && <Fault />}
-        <ul className="yours-losses">
-          <NowItem audit={audit} />
-          {losses.map((row) => (
-            <LossItem key={row.key} audit={audit} row={row} hasFix={row === fixed && !topology.managed} />
-          ))}
-          {restarts.map((row) => (
-            <RestartItem key={row.key} audit={audit} row={row} />
-          ))}
-        </ul>
-      </div>
+      {(!isDown || losses.length + restarts.length > 0) && (
+        <div className="yours-rows">
+          {caveat && <p className="yours-small">{caveat}</p>}
+          {!isDown && <Fault />}
+          <ul className="yours-losses">
+            {losses.map((row) => (
+              <LossItem key={row.key} audit={audit} row={row} hasFix={row === fixed && !topology.managed} />
+            ))}
+            {restarts.map((row) => (
+              <RestartItem key={row.key} audit={audit} row={row} />
+            ))}
+          </ul>
+        </div>
+      )}
       {isDown && <p className="muted">{texts.noRows}</p>}
       {!isDown && <Choose audit={audit} />}
       {losses.some(({ outside }) => outside) && config.deployment !== 'replication' && (

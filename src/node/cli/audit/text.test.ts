@@ -1,0 +1,29 @@
+// What `hashslot audit` prints for a person in an incident.
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { reportedIn } from '../reported/read';
+import { hashslot } from '../testdata/program';
+
+const printed = async (name: string): Promise<string> =>
+  (await hashslot(['audit', join(import.meta.dirname, `testdata/${name}.txt`), '--runs', '0'])).out;
+
+test('the warning is printed once, before the command', async () => {
+  const text = await printed('dead-without-disk');
+  expect(text.match(/Do not start/g)).toHaveLength(1);
+  expect(text).toMatch(/Failing now.*\n.*\n +Do not start/);
+});
+
+test('trouble that cannot be judged is not put off to the next fault', async () => {
+  const text = await printed('disagreeing-check');
+  expect(text).toContain('Cannot be judged: redis-cli --cluster check says');
+  expect(text).toContain('without slots, such as 13-23005');
+  expect(text).not.toContain('Promote the replica');
+});
+
+test.each([
+  [7001, '127.0.0.1-7001'],
+  [6379, '127.0.0.1'],
+])('a lone master on port %i is named %s', (port, name) => {
+  const text = `127.0.0.1:${port}> INFO replication\n# Replication\nrole:master\nconnected_slaves:0\n`;
+  expect(reportedIn([{ name: 'info.txt', text }], {}).model.config.servers).toMatchObject([{ name }]);
+});
