@@ -61,6 +61,8 @@ export interface FindingTexts {
   readonly readAgain: string;
   /** What to do about a finding whose remedy must wait. */
   readonly afterRepair: string;
+  /** The same, while replicas have the last copy of the data. */
+  readonly afterLastCopy: string;
   /** What to do about any finding of a managed service. */
   readonly askProvider: (provider: ManagedService) => string;
   readonly of: { readonly [Type in FindingType]: (finding: Finding<Type>) => FindingText & ToDo };
@@ -77,6 +79,7 @@ export function findingParts<Type extends FindingType>(
   finding: Finding<Type>,
 ): FindingText & ToDo {
   const { afterwards, ...text } = texts.of[finding.type](finding);
+  if (finding.awaitsLastCopy) return { ...text, todo: texts.afterLastCopy };
   if (finding.isDeferred) return { ...text, todo: texts.afterRepair };
   return finding.provider ? { ...text, todo: texts.askProvider(finding.provider) } : { ...text, afterwards };
 }

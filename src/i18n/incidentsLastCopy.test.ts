@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { hideNames, modelOf } from '../analysis/audit';
 import { planFix } from '../analysis/audit/fix';
 import { findingsOf } from '../analysis/topology/findings';
 import { findings as words } from './en/findings';
@@ -23,7 +24,16 @@ ${plain.replaceAll('cluster_enabled:0', 'cluster_enabled:1').replaceAll('mode:st
 const withKeys = (keys: number): string =>
   plain.replace('# Keyspace\n', `# Keyspace\ndb0:keys=${keys},expires=0,avg_ttl=0\n`);
 
+const uncounted = plain.replaceAll(/# Keyspace\n(?:db0.*\n)?/g, '');
+const counted = (reply: (port: number, keys: number) => string, left = 0): string =>
+  [uncounted, reply(23_020, left), reply(23_021, 500), reply(23_022, 500)].join('\n');
+const atPrompt = (port: number, keys: number): string => `127.0.0.1:${port}> DBSIZE\n(integer) ${keys}`;
+const inShell = (port: number, keys: number): string =>
+  `$ redis-cli -a secret -p ${port} dbsize\nWarning: Using a password may not be safe.\n${keys}`;
+
 test.each([
+  ['by DBSIZE at a prompt', counted(atPrompt), 'REPLICAOF NO ONE'],
+  ['by DBSIZE in a shell', counted(inShell, 7), 'REPLICAOF NO ONE'],
   ['under sentinels', watched, 'SENTINEL FAILOVER'],
   ['under sentinels, a second time', file('empty-master2'), 'SENTINEL FAILOVER'],
   ['in plain replication', plain, 'REPLICAOF NO ONE'],
@@ -35,7 +45,8 @@ test.each([
   expect(line).toMatch(/deletes.*SAVE/);
   expect(line).not.toContain('guess');
   const findings = findingsOf(model);
-  expect(findings).toMatchObject([{ severity: 'down', mend: [] }]);
+  expect(findings[0]).toMatchObject({ type: 'reportedDown', severity: 'down', mend: [] });
+  expect(findings.filter(({ type }) => type === 'unsynced' || type === 'cannotCopy')).toEqual([]);
   for (const language of [words, korean])
     expect(findings.map((one) => findingText(language, one).todo).join()).toContain(promotion);
   expect(planFix(model)).toMatchObject({ steps: [], missing: [] });
@@ -43,6 +54,9 @@ test.each([
 
 test.each([
   ['the text does not show the keys of the master', plain.replace('# Keyspace\n', '')],
+  ['DBSIZE shows the same keys', counted(atPrompt, 500)],
+  ['DBSIZE has counted another database', counted(atPrompt).replace('23020> DBSIZE', '23020[1]> DBSIZE')],
+  ['a later DBSIZE shows the keys', `${counted(atPrompt)}\n${atPrompt(23_020, 500)}`],
   ['the master has loaded its data', withKeys(490)],
   ['the master has not restarted', withKeys(7).replace('uptime_in_seconds:12', 'uptime_in_seconds:9000')],
   [
@@ -55,4 +69,29 @@ test.each([
   const unsynced = findingsOf(model).filter(({ type }) => type === 'unsynced');
   for (const language of [words, korean])
     expect(unsynced.map((one) => findingText(language, one).todo).join()).toContain('DBSIZE');
+});
+
+test('with hidden names, too, nothing says to repair the link', () => {
+  const model = modelOf(hideNames(audited(watched).model.topology).topology);
+  expect('config' in model && findingsOf(model).filter(({ type }) => type === 'unsynced')).toEqual([]);
+});
+
+test('DBSIZE is read', () => {
+  expect(audited(counted(inShell)).model.topology.unread).toEqual([]);
+});
+
+test('other findings stay, and a remedy that could cost the last copy waits', () => {
+  const [d, e, f, g] = ['d', 'e', 'f', '1'].map((digit) => digit.repeat(40));
+  const others = `0-5000
+${d} 127.0.0.1:23023@33023 master,fail - 0 1 2 disconnected 5001-10000
+${e} 127.0.0.1:23024@33024 master - 0 1 3 connected 10001-16383
+${f} 127.0.0.1:23025@33025 slave,fail ${a} 0 1 1 disconnected
+${g} 127.0.0.1:23026@33026 slave,nofailover ${d} 0 1 2 connected`;
+  const findings = findingsOf(audited(cluster.replace('0-16383', others)).model);
+  expect(findings.slice(0, 2)).toMatchObject([
+    { type: 'reportedDown' },
+    { type: 'failedMaster', mend: [{ on: '23026' }] },
+  ]);
+  const stopped = findings.filter(({ type }) => type === 'replicaDown');
+  expect(stopped.map((one) => findingText(words, one).todo).join()).toMatch(/^Change nothing.*last copy/);
 });

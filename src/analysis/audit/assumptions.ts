@@ -12,7 +12,7 @@ export type ServersKey =
   | 'suspected'
   /** No text shows them as down, but it may be too old or have no flag for that. The listed ones are dead. */
   | 'down'
-  /** Replicas that have not replaced their dead master. The listed ones never will: their data is too old. */
+  /** Replicas that have not replaced their dead master, or have just lost their link. The listed ones never will: their data is too old. */
   | 'stuck'
   /** Replicas whose link is down or unknown. The listed ones are not in sync with their master. */
   | 'unsynced'

@@ -3,6 +3,7 @@
 import type { Partition, Refusal, Server, SourceName, Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
+import { possibleAddressesOf } from './inferredSlots';
 import { sentinelName } from './members';
 import type { Members } from './members';
 import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth';
@@ -127,6 +128,7 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
     sentinel: command(unknown[0] === servers[0]?.name ? 'SENTINEL masters' : `SENTINEL replicas ${watched}`),
     replication: command('INFO replication', unknown[0]),
   };
+  const [address] = possibleAddressesOf(topology, suspected[0] ?? '');
   const doubtful = [...unknown, ...unheard];
   // NOQUORUM says how many are left, not which.
   const unusable = sentinelsThatAre(false).slice(usableSentinels(topology) ?? Infinity);
@@ -139,7 +141,7 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
       value: suspected.join(),
       isGuess: true,
       ask: {
-        ...command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', suspected[0]),
+        ...command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', address ?? suspected[0]),
         mayBeDead: true,
       },
     }),

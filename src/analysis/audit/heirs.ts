@@ -5,6 +5,7 @@ import type { PlacedServer } from '../../engine/servers';
 import type { Refusal } from '../topology';
 import type { Health } from './health';
 import { canTakeOver, directiveOf } from './layout';
+import type { Layout } from './layout';
 
 /** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
 export interface Refusing {
@@ -15,13 +16,18 @@ export interface Refusing {
   readonly isChance?: true;
 }
 
-/** The replicas of which one is promoted. Sentinels take one with the lowest priority. */
-export function firstChoices(replicas: readonly PlacedServer[], config: Config): readonly PlacedServer[] {
+/** The replicas of which one is promoted. Sentinels take one with the lowest priority, and of those the one with the most data. */
+export function firstChoices(
+  replicas: readonly PlacedServer[],
+  { config, unsynced }: Layout,
+): readonly PlacedServer[] {
   const rankOf = (replica: PlacedServer): number =>
     config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
   const able = replicas.filter((replica) => canTakeOver(replica, config));
   const best = Math.min(...able.map(rankOf));
-  return able.filter((replica) => rankOf(replica) === best);
+  const first = able.filter((replica) => rankOf(replica) === best);
+  const inSync = first.filter(({ name }) => !unsynced.includes(name));
+  return config.deployment === 'sentinel' && inSync.length > 0 ? inSync : first;
 }
 
 /** Null if every candidate would take writes. Trials cannot tell who wins, since the text has no offsets of that moment. */

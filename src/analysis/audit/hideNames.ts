@@ -65,7 +65,14 @@ export function hideNames(
       kind,
       line,
       sign,
-      name: name && HIDDEN,
+      // The findings must know whose link they may not repair.
+      name:
+        kind === 'lastCopy'
+          ? name
+              .split(', ')
+              .map((one) => hiding.name(one))
+              .join(', ')
+          : name && HIDDEN,
     })),
     managed,
     ignored: hideIgnored(topology, hiding),

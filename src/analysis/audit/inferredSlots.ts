@@ -23,8 +23,9 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
   const usual = (SLOTS - free.length) / servers.filter(({ slots }) => slots.length > 0).length;
   const even = Math.ceil(free.length / silent.length);
   // More addresses have refused than these masters have, and more slots are missing: a master without a replica is dead, too.
+  const unplaced = silent.filter(({ port }) => port === 0);
   const hasMore =
-    ignored.filter(({ what }) => what === 'server').length > silent.length && even > 1.25 * usual;
+    ignored.filter(({ what }) => what === 'server').length > unplaced.length && even > 1.25 * usual;
   const share = hasMore ? Math.ceil(usual) : even;
   return servers.map((server) => {
     const index = silent.indexOf(server);
@@ -49,6 +50,18 @@ export function mayMissMasters(topology: Topology): boolean {
   const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(countOf));
   const owned = all.reduce((sum, server) => sum + countOf(server), 0);
   return owned < SLOTS || all.some((server) => countOf(server) > 1.25 * most);
+}
+
+/** Of a master that is known only by its id: the addresses that have refused redis-cli. The text does not say which is its own. */
+export function possibleAddressesOf({ servers, read, ignored }: Topology, name: string): readonly string[] {
+  const server = servers.find((one) => one.name === name);
+  if (server?.state !== 'unreachable' || server.port !== 0 || !read.includes('cluster check')) return [];
+  const taken = new Set(
+    servers.flatMap(({ ip, hostname, port }) => [`${ip}:${port}`, `${hostname}:${port}`]),
+  );
+  return ignored.flatMap((one) =>
+    one.what === 'server' && one.name.includes(':') && !taken.has(one.name) ? one.name : [],
+  );
 }
 
 /** Slots in order, as ranges. */

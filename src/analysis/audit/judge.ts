@@ -116,10 +116,7 @@ const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string)
 const candidatesIn = (layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] =>
   [...lost]
     .filter((name) => layout.serving.has(name))
-    .map((master) => [
-      master,
-      firstChoices(leftOf(layout, lost, master), layout.config).map(({ name }) => name),
-    ]);
+    .map((master) => [master, firstChoices(leftOf(layout, lost, master), layout).map(({ name }) => name)]);
 
 /** Q6. Each sentinel goes by its own quorum and by the sentinels that it knows, so the one left that needs fewest decides. */
 export function votesNeeded(layout: Layout, lost: ReadonlySet<string>): number {
@@ -181,7 +178,7 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
     if (!master) return [];
     const replicas = leftOf(layout, lost, name);
     const isReplaced = lost.has(name);
-    const candidates = isReplaced ? firstChoices(replicas, config) : [master];
+    const candidates = isReplaced ? firstChoices(replicas, layout) : [master];
     const count = (next: PlacedServer): number =>
       isReplaced
         ? replicas.length - 1 + leftOf(layout, lost, next.name).length

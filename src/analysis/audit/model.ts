@@ -9,6 +9,7 @@ import { assumeEarlier } from './earlier';
 import { healthOf } from './health';
 import type { Health } from './health';
 import { membersOf, sentinelName } from './members';
+import { brieflyUnlinkedIn } from './staleReplicas';
 import { successorsIn } from './successors';
 import { pastOf } from './past';
 import { placesOf } from './placement';
@@ -73,6 +74,8 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   const settings = settingsOf(topology, members, health, gaps);
   const places = placesOf(topology, members, answers, gaps);
   const successors = successorsIn(members, health, settings);
+  const downAfterMs = Number(settings.fields['down-after-milliseconds']);
+  const brieflyUnlinked = brieflyUnlinkedIn(topology, members, { ...health, downAfterMs }, gaps);
   const servers = members.servers.map((server) => {
     const { name, master, slots, epoch } = server;
     return {
@@ -82,7 +85,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
       epoch: epoch ?? 0,
       ...places.get(name),
       parameters: { ...settings.own.get(name) },
-      ...pastOf(server, { topology, deployment, health, settings }),
+      ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
     };
   });
   const sentinels = members.sentinels.map((_, i) => ({

@@ -14,6 +14,8 @@ interface Known {
   readonly deployment: Topology['deployment'];
   readonly health: Health;
   readonly settings: ModelSettings;
+  /** They may still be promoted, so a cut alone stands in for their lost link. */
+  readonly brieflyUnlinked: readonly string[];
 }
 
 export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlinked' | 'full'> {
@@ -29,7 +31,7 @@ function unlinkedFor({ name, master, linkDownSeconds }: Server, known: Known): P
   const { deployment, health } = known;
   const limit = oldestSeconds(name, known);
   const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
-  const isBehind = health.unsynced.includes(name);
+  const isBehind = health.unsynced.includes(name) && !known.brieflyUnlinked.includes(name);
   const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
   if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';
   if (!isBarred && !(isBehind && limit < Infinity)) return undefined;

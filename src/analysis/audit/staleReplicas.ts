@@ -38,6 +38,28 @@ function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boole
   return 1000 * (linkDownSeconds ?? 0) > 10 * watched.downAfterMs + watched.downForMs;
 }
 
+/**
+ * Replicas without a link that sentinels would promote if the master failed now. They flag it after one down-after-milliseconds,
+ * which leaves nine of the ten. That lasts only as long as the link has not been down for longer, so it is a guess.
+ */
+export function brieflyUnlinkedIn(
+  topology: Topology,
+  { servers, deployment }: Members,
+  { unsynced, downAfterMs }: { readonly unsynced: readonly string[]; readonly downAfterMs: number },
+  gaps: Assumptions,
+): readonly string[] {
+  if (deployment !== 'sentinel' || hasNoGoodReplica(topology)) return [];
+  const limitMs = 9 * Math.min(downAfterMs, ...(topology.watched?.differing?.downAfterMs ?? []));
+  const isBrief = ({ linkDownSeconds }: Server): boolean =>
+    linkDownSeconds !== null && linkDownSeconds >= 0 && 1000 * linkDownSeconds < limitMs;
+  const names = servers
+    .filter((one) => one.master === servers[0]?.name && unsynced.includes(one.name) && isBrief(one))
+    .filter(({ settings }) => settings['replica-priority'] !== '0')
+    .map(({ name }) => name);
+  const tooOld = gaps.assumeServers({ key: 'stuck', names, value: '', isGuess: true });
+  return names.filter((name) => !tooOld.includes(name));
+}
+
 /** In a cluster, its own INFO shows why it does not stand. With a factor of 0, any data will do. */
 const isExplained = (heir: Server, topology: Topology): boolean =>
   topology.deployment === 'cluster' &&

@@ -5,6 +5,7 @@ import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
 import { cannotCopy } from './rules/copies';
+import { besideLastCopy } from './rules/lastCopy';
 import * as masters from './rules/masters';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
@@ -71,15 +72,17 @@ export function findingsOf(model: Model): readonly Finding[] {
   const facts = factsOf(model);
   // A failover, or a restart of the old master or of a sentinel, could demote the master that works.
   if (failoverUnderWay(model.topology) ?? promotionIn(model.topology)) return masters.symptom(facts);
-  // Many remedies would reconnect or restart the replicas that hold the data.
-  if (lastCopyIn(model.topology)) return masters.symptom(facts).slice(0, 1);
   // The replicas of the real master would seem to be missing.
   const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
   // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.
   const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
   const found = fitting.flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)));
   const { managed } = model.topology;
-  const all = managed ? ofProvider(found, managed) : explainedOnce(afterRepair(found));
+  const usual = managed ? ofProvider(found, managed) : explainedOnce(afterRepair(found));
+  const lastCopy = lastCopyIn(model.topology);
+  const all = lastCopy
+    ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
+    : usual;
   return order
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({

@@ -9,7 +9,7 @@ export type Severity = 'down' | 'risk' | 'hint';
 
 /** A command that mends something. Steps are in order. */
 export interface Step {
-  /** A server's name. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
+  /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
   readonly on: string | null;
   /** Of a sentinel, if a text has it. */
   readonly address?: string;
@@ -58,6 +58,8 @@ export interface FindingData {
     readonly replicas: Names;
     readonly why: Stuck;
     readonly recovery?: Recovery | null;
+    /** It is known only by its id, and is at one of these. */
+    readonly addresses?: Names;
     /** Even the best replica has never synced. */
     readonly mayBeEmpty?: true;
   };
@@ -103,11 +105,18 @@ export interface FindingData {
   readonly twoMasters: { readonly masters: Names; readonly alone: Names };
   readonly fewMasters: { readonly masters: Names };
   /** `down`: their replicas that do not run. `left`: masters that still have no replica after the mend. */
-  readonly noReplica: { readonly masters: Names; readonly down: Names; readonly left: Names };
+  readonly noReplica: {
+    readonly masters: Names;
+    readonly down: Names;
+    readonly left: Names;
+    /** Dead masters without slots, which they may have replaced. */
+    readonly replaced?: Names;
+  };
   readonly unfitReplica: { readonly replica: string; readonly master: string | null; readonly why: Unfit };
   readonly noFailover: Barred;
   readonly priorityZero: Barred;
-  readonly unsynced: Barred;
+  /** `heirs`: those that sentinels would promote now, all the same. */
+  readonly unsynced: Barred & { readonly heirs?: Names };
   /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
   readonly cannotCopy: {
     readonly servers: Names;
@@ -208,5 +217,7 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly provider?: ManagedService;
     /** Its remedy must wait until nothing is failing. It has no commands then. */
     readonly isDeferred?: true;
+    /** The same, until the last copy of the data is safe. */
+    readonly awaitsLastCopy?: true;
   } & FindingData[T];
 }[Type];

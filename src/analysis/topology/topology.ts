@@ -14,6 +14,7 @@ export const sources = [
   'SENTINEL sentinels',
   'SENTINEL get-master-addr-by-name',
   'ROLE',
+  'DBSIZE',
   'CONFIG GET',
   'cluster check',
   'sentinel.conf',

@@ -57,6 +57,8 @@ export const findings: FindingTexts = {
   todo: 'What to do',
   readAgain: 'Paste the output again after each change: the other commands may then differ.',
   afterRepair: 'Change nothing here yet. Repair what is failing now, then paste the output again.',
+  afterLastCopy:
+    'Change nothing here yet. Rescue the last copy of the data first, then paste the output again.',
   askProvider: (provider) =>
     `${provider} runs these servers. Look at them in its console, and make any change there.`,
   of: {
@@ -73,10 +75,13 @@ export const findings: FindingTexts = {
         soon: `${master} has failed, and no replica has replaced it yet`,
         managed: `${master} is down`,
       }[why],
-      cost:
+      cost: sentences(
         why === 'suspected'
           ? `If it is down, the keys of ${slotsOf(slots)} are not served until a replica takes over.`
           : notServed(slots),
+        others.addresses !== undefined &&
+          `${master} is a node id. Its address is among those that redis-cli could not connect to: ${names(others.addresses)}. CLUSTER NODES on a running node tells which.`,
+      ),
       rule: {
         noReplica: 'Only a running replica of the failed master can take over its slots.',
         noMajority:
@@ -162,14 +167,21 @@ export const findings: FindingTexts = {
       rule: 'An election needs the votes of a majority of all masters with slots. The failed one counts, but cannot vote.',
       todo: 'Add a third master and a replica with redis-cli --cluster add-node, then give it slots with --cluster rebalance --cluster-use-empty-masters.',
     }),
-    noReplica: ({ masters, down, left, mend }) => ({
+    noReplica: ({ masters, down, left, mend, replaced }) => ({
       title: `${names(masters)} ${has(masters)} no ${down.length > 0 ? 'running ' : ''}replica`,
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its data is missing until it is started again.`,
       rule: 'Only a running replica can take the place of a failed master.',
       todo: sentences(
         down.length > 0 && `Start ${names(down)} again.`,
-        mend.length > 0 && 'These commands of the fix move servers here that are not missed elsewhere.',
-        left.length > 0 && down.length === 0 && `Add a replica for ${names(left)}.`,
+        replaced !== undefined &&
+          `Start ${names(replaced)} again, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
+        mend.length > 0 &&
+          `${replaced ? 'If that is not possible, these' : 'These'} commands of the fix move servers here that are not missed elsewhere.`,
+        left.length > 0 &&
+          down.length === 0 &&
+          (replaced
+            ? 'Add a replica only where one is still missing after that.'
+            : `Add a replica for ${names(left)}.`),
       ),
     }),
     unfitReplica: ({ replica, master, why, mend }) => ({
@@ -243,10 +255,11 @@ export const findings: FindingTexts = {
             ? 'If you do not mean to give it slots, this makes it a replica.'
             : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',
     }),
-    unsynced: ({ replicas, masters }) => ({
+    unsynced: ({ replicas, masters, heirs }) => ({
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,
-      cost:
-        masters.length > 0
+      cost: heirs
+        ? `If the master fails now, the sentinels may promote ${names(heirs)}, and the writes since the link broke are lost. Once the link has been down for about nine times down-after-milliseconds, they no longer do.`
+        : masters.length > 0
           ? `${names(masters)} ${has(masters)} no replica in sync that can take over.`
           : 'Fewer replicas can take over when a master fails.',
       rule: 'A replica that has been without its master for too long is not promoted. Nor is one that has never finished a copy, except by sentinels: they promote it even if it is empty.',

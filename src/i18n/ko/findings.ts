@@ -46,6 +46,7 @@ export const findings: FindingTexts = {
   todo: '조치',
   readAgain: '하나를 조치할 때마다 출력을 다시 붙여 넣으세요. 나머지 명령이 달라질 수 있습니다.',
   afterRepair: '아직 변경하지 마세요. 현재 장애를 먼저 복구한 뒤 출력을 다시 붙여 넣으세요.',
+  afterLastCopy: '아직 변경하지 마세요. 마지막 남은 데이터 사본을 먼저 확보한 뒤 출력을 다시 붙여 넣으세요.',
   askProvider: (provider) =>
     `${provider} 서비스가 관리하는 서버입니다. 해당 콘솔에서 상태를 확인하고 변경하세요.`,
   of: {
@@ -62,10 +63,13 @@ export const findings: FindingTexts = {
         managed: `${master} 장애`,
         soon: `${master} 장애, 아직 승격된 레플리카 없음`,
       }[why],
-      cost:
+      cost: sentences(
         why === 'suspected'
           ? `실제 장애라면 레플리카가 승격될 때까지 ${slotsOf(slots)}의 키를 읽거나 쓸 수 없습니다.`
           : notServed(slots),
+        others.addresses !== undefined &&
+          `${josa(master, '은/는')} 노드 ID입니다. 주소는 redis-cli가 접속하지 못한 ${names(others.addresses)} 중 하나이며, 실행 중인 노드의 CLUSTER NODES 출력에서 확인할 수 있습니다.`,
+      ),
       rule: {
         noReplica: '장애가 난 마스터의 슬롯은 실행 중인 레플리카만 넘겨받을 수 있습니다.',
         noMajority:
@@ -148,14 +152,21 @@ export const findings: FindingTexts = {
       rule: '승격에는 슬롯을 가진 마스터 과반수의 표가 필요한데, 장애가 난 마스터는 전체 수에 포함되지만 투표할 수 없습니다.',
       todo: 'redis-cli --cluster add-node로 세 번째 마스터와 레플리카를 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.',
     }),
-    noReplica: ({ masters, down, left, mend }) => ({
+    noReplica: ({ masters, down, left, mend, replaced }) => ({
       title: `${names(masters)}에 ${down.length > 0 ? '실행 중인 ' : ''}레플리카 없음`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 다시 시작할 때까지 그 데이터를 쓸 수 없습니다.`,
       rule: '장애가 난 마스터는 실행 중인 레플리카만 대신할 수 있습니다.',
       todo: sentences(
         down.length > 0 && `${josa(names(down), '을/를')} 다시 시작하세요.`,
-        mend.length > 0 && '아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.',
-        left.length > 0 && down.length === 0 && `${names(left)}에 레플리카를 추가하세요.`,
+        replaced !== undefined &&
+          `${josa(names(replaced), '을/를')} 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
+        mend.length > 0 &&
+          `${replaced ? '다시 시작할 수 없다면 ' : ''}아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.`,
+        left.length > 0 &&
+          down.length === 0 &&
+          (replaced
+            ? '그래도 레플리카가 없는 마스터에만 레플리카를 추가하세요.'
+            : `${names(left)}에 레플리카를 추가하세요.`),
       ),
     }),
     unfitReplica: ({ replica, master, why, mend }) => ({
@@ -234,10 +245,11 @@ export const findings: FindingTexts = {
             ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
             : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',
     }),
-    unsynced: ({ replicas, masters }) => ({
+    unsynced: ({ replicas, masters, heirs }) => ({
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,
-      cost:
-        masters.length > 0
+      cost: heirs
+        ? `지금 마스터에 장애가 나면 센티널이 ${josa(names(heirs), '을/를')} 승격할 수 있고, 연결이 끊긴 뒤의 쓰기는 유실됩니다. 끊긴 시간이 down-after-milliseconds 값의 약 9배를 넘으면 승격하지 않습니다.`
+        : masters.length > 0
           ? `${names(masters)}에는 동기화된 상태로 승격할 수 있는 레플리카가 없습니다.`
           : '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '마스터와 너무 오래 끊긴 레플리카는 승격되지 않습니다. 첫 복제를 끝내지 못한 레플리카도 마찬가지지만, 센티널은 이런 레플리카를 비어 있어도 승격합니다.',

@@ -11,6 +11,8 @@ import type { Finding, Info, Owner, Sighting } from './sighting';
 import type { IgnoredFact, Settings } from '../topology';
 
 export interface Facts {
+  /** The server behind a prompt, also where only its other outputs tell. */
+  readonly ofOwner: Locate;
   /** In the order of the servers. */
   readonly own: readonly OwnFacts[];
   readonly shared: Settings;
@@ -71,6 +73,7 @@ export function factsOf(
     ignored: [...ignored].map((name) => ({ what: 'field', name })),
     contrary,
     infos: ofInfo,
+    ofOwner,
   };
 }
 

@@ -17,7 +17,7 @@ interface Heading {
 
 const none: Heading = { title: null, owner: null, command: '' };
 const LOOKED_AT = 1000;
-const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|cat .*)/i;
+const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat .*)/i;
 
 /** What redis-cli and kubectl print between a command line and its output. */
 const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
@@ -55,7 +55,8 @@ export function withHeadings(findings: readonly Finding[]): readonly Finding[] {
       return [{ type: 'source', source: 'CONFIG GET' }];
     if (finding.type === 'settings')
       return [{ ...finding, owner: ownerOf(/conf/i), isFile: finding.isFile && !isReply }];
-    if (finding.type === 'unknownCommand') return [{ ...finding, owner: heading.owner }];
+    if (finding.type === 'unknownCommand' || finding.type === 'keyCount')
+      return [{ ...finding, owner: heading.owner }];
     if (finding.type === 'info') {
       // A second server's INFO follows without a title of its own.
       if (hasRole && finding.info.fields.has('role')) heading = none;

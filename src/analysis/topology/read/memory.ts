@@ -8,11 +8,15 @@ const FULL = 0.99;
 
 const databasesIn = (fields: Info['fields']) => [...fields].filter(([name]) => /^db\d+$/.test(name));
 
-/** In all databases. Null if the text does not show them. */
-export function keysIn({ fields, hasKeyspace }: Info): number | null {
-  const counts = databasesIn(fields).map(([, text]) => toCount(/\bkeys=(\d+)/.exec(text)?.[1]));
-  if (counts.includes(null) || (counts.length === 0 && !hasKeyspace)) return null;
-  return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
+/** By the number of each database that has any. Null if the text does not show them. */
+export function keysIn({ fields, hasKeyspace }: Info): ReadonlyMap<number, number> | null {
+  const counts = new Map<number, number>();
+  for (const [name, text] of databasesIn(fields)) {
+    const keys = toCount(/\bkeys=(\d+)/.exec(text)?.[1]);
+    if (keys === null) return null;
+    counts.set(Number(name.slice('db'.length)), keys);
+  }
+  return counts.size > 0 || hasKeyspace ? counts : null;
 }
 
 /** The share of maxmemory that is used; 0 without a limit. */

@@ -4,6 +4,7 @@ import { readCheck } from './check';
 import { withLatestViews } from './clusterViews';
 import { readConfFile } from './confFile';
 import { isLogLine, isPrompt } from './damage';
+import { readDbsize } from './dbsize';
 import { withHeadings } from './headings';
 import { readInfo } from './info';
 import { readKubeNodes } from './kubeNodes';
@@ -15,6 +16,7 @@ import { readReplies } from './replies';
 import { withPromotedMasters } from './sentinelFailover';
 import { readNoMasters } from './sentinelViews';
 import type { Finding, Taken } from './sighting';
+import { withSilentMasters } from './silentMasters';
 
 /** Lines that one reader has taken together. */
 export interface Block {
@@ -24,7 +26,7 @@ export interface Block {
 
 export function findingsIn(lines: readonly Line[]): readonly Finding[] {
   const found = blocksIn(lines).flatMap((block) => block.found);
-  return withPromotedMasters(withoutMasks(withLatestViews(withHeadings(found))));
+  return withPromotedMasters(withoutMasks(withLatestViews(withSilentMasters(withHeadings(found)))));
 }
 
 export function blocksIn(lines: readonly Line[]): readonly Block[] {
@@ -50,6 +52,7 @@ export function blocksIn(lines: readonly Line[]): readonly Block[] {
 
 function readAt(lines: readonly Line[], at: number, { number, text }: Line): Taken | null {
   const taken =
+    readDbsize(lines, at) ??
     readNodes(lines, at) ??
     readCheck(lines, at) ??
     readInfo(lines, at) ??

@@ -141,6 +141,14 @@ export type Finding =
       readonly command: string;
       readonly owner: Owner | null;
     }
+  /** A reply to DBSIZE. */
+  | {
+      readonly type: 'keyCount';
+      readonly line: number;
+      readonly owner: Owner | null;
+      readonly database: number;
+      readonly keys: number;
+    }
   | { readonly type: 'pod'; readonly line: number; readonly pod: Pod }
   | { readonly type: 'kubeNode'; readonly line: number; readonly node: KubeNode }
   /** A prompt, a title or a sentence. headings.ts leaves of it the host that is `named`. */

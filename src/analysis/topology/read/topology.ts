@@ -2,6 +2,7 @@
 // Boundary: text in, data out. findings.ts says what is wrong with the deployment.
 import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
+import { withoutReported } from './errors';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
 import { secondDeploymentIn } from './foreign';
@@ -127,14 +128,14 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
       ...facts.ignored,
     ]),
     read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
-    unread: unreadLines(lines, found, [...merged.contrary, ...facts.contrary]),
+    unread: unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]),
   };
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
   const earlier = earlierIn(found, lines, unlisted.sources);
-  symptoms.push(...lastCopiesIn(known, facts.infos));
+  symptoms.push(...lastCopiesIn(known, facts, found));
   return withHazards({ ...known, ...earlier, symptoms }, { ...evidence, infos: facts.infos });
 }
 

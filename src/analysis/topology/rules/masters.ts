@@ -4,7 +4,7 @@ import type { PlacedServer } from '../../../engine/servers';
 import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
 import { keyHoldersOf } from '../../audit/keyHolders';
-import { areSlotsGuessed, mayMissMasters, rangesOf } from '../../audit/inferredSlots';
+import { areSlotsGuessed, mayMissMasters, possibleAddressesOf, rangesOf } from '../../audit/inferredSlots';
 import { canTakeOver } from '../../audit/layout';
 import { recoveryOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
@@ -37,11 +37,13 @@ export const failedMasters: Rule = (facts) =>
       const mend = why === 'suspected' ? [] : replicas.slice(0, 1).map((heir) => ({ on: heir.name, argv }));
       const known = areSlotsGuessed(facts.model, name) ? [] : slots;
       const found = { master: name, slots: known, replicas: namesOf(replicas), why, mend };
+      const addresses = possibleAddressesOf(facts.model.topology, name);
       const mayBeEmpty = mend.some(({ on }) => facts.model.neverSynced.includes(on));
       return {
         type: 'failedMaster',
         severity: 'down',
         ...found,
+        ...(addresses.length > 0 && { addresses }),
         recovery: recoveryOf(facts.layout, [], name),
         ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
       };

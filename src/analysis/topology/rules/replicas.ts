@@ -2,6 +2,7 @@
 // Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../../engine/servers';
 import { allowStep } from '../../audit/fix/commands';
+import { firstChoices } from '../../audit/heirs';
 import { judge } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
 import { canTakeOver, minReplicasOf } from '../../audit/layout';
@@ -25,8 +26,20 @@ export const noReplica: Rule = (facts) => {
     );
     return left.length < masters.length;
   });
-  return [{ type: 'noReplica', severity: 'risk', masters, down, left, mend }];
+  const replaced = replacedBy(facts, masters);
+  const found = { masters, down, left, mend, ...(replaced.length > 0 && { replaced }) };
+  return [{ type: 'noReplica', severity: 'risk', ...found }];
 };
+
+/** Dead masters without slots. A successor has a later config epoch than the master that it has replaced. */
+function replacedBy({ model, layout, reported, runs, isCluster }: Facts, masters: readonly string[]) {
+  const latest = Math.max(...masters.map((name) => reported.get(name)?.epoch ?? Infinity));
+  return namesOf(isCluster ? model.config.servers : []).filter((name) => {
+    const { role, state, epoch } = reported.get(name) ?? {};
+    const isIdle = role === 'master' && !layout.serving.has(name) && !layout.masterOf.has(name);
+    return isIdle && !runs(name) && state !== 'noaddr' && (epoch ?? 0) < latest;
+  });
+}
 
 /** The running replicas that `test` holds for, and whether a master, host or zone is then lost for good. */
 function barred(facts: Facts, test: (replica: PlacedServer) => boolean) {
@@ -59,7 +72,11 @@ export const noFailover: Rule = (facts) => {
 
 export const unsynced: Rule = (facts) => {
   const found = barred(facts, ({ name }) => facts.model.unsynced.includes(name));
-  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, mend: [] }] : [];
+  const chosen = mastersOf(facts).flatMap(({ name }) => firstChoices(heirsOf(facts, name), facts.layout));
+  const isWatched = facts.model.config.deployment === 'sentinel';
+  const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
+  const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
+  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, mend: [] }] : [];
 };
 
 const MIN_REPLICAS = 'min-replicas-to-write';
