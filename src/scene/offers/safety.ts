@@ -377,3 +377,16 @@ export function suggestionText(offer: Offer, context: OfferContext, texts: Offer
   const name = texts.names[offer.kind](offer);
   return isSafe(offer, context) ? name : texts.costly(name);
 }
+
+/** They put another server in the master's place. */
+const crowning: ReadonlySet<OfferKind> = new Set([
+  'promote',
+  'promoteUnasked',
+  'promoteUnvoted',
+  'replace',
+  'repoint',
+]);
+
+/** The text of an entry in a node's menu or details. A change of master warns as it would as a suggestion. */
+export const entryText = (offer: Offer, context: OfferContext, texts: OfferTexts): string =>
+  crowning.has(offer.kind) ? suggestionText(offer, context, texts) : texts.names[offer.kind](offer);

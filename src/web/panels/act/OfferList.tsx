@@ -8,8 +8,9 @@ import { useWords } from '../../ui/words';
 import { carryOut } from './carryOut';
 import { Lines } from './Lines';
 import { isGrave, isIn } from '../../../scene/offers/offer';
-import type { Offer } from '../../../scene/offers/offer';
+import type { Offer, OfferContext } from '../../../scene/offers/offer';
 import { offersFor, offersForAll } from '../../../scene/offers/offers';
+import { entryText } from '../../../scene/offers/safety';
 import { WaitForm } from './WaitForm';
 import { useOfferContext } from './useOfferContext';
 import { isZoneName } from '../../../engine/names';
@@ -17,7 +18,7 @@ import { isZoneName } from '../../../engine/names';
 const keyOf = ({ who, whom, amount }: Offer): string => `${who} ${whom} ${amount}`;
 
 /** Offers of one kind: one button, with a choice if there are several. */
-function Row({ offers }: { readonly offers: readonly Offer[] }) {
+function Row({ offers, context }: { readonly offers: readonly Offer[]; readonly context: OfferContext }) {
   const { offers: texts } = useWords();
   const [wanted, choose] = useState('');
   const offer = offers.find((each) => keyOf(each) === wanted) ?? offers[0];
@@ -26,7 +27,7 @@ function Row({ offers }: { readonly offers: readonly Offer[] }) {
   return (
     <li data-offer={offer.kind}>
       <button type="button" className={isGrave(offer) ? 'danger' : undefined} onClick={() => carryOut(offer)}>
-        {name}
+        {entryText(offer, context, texts)}
       </button>
       {offers.length > 1 && (
         <select
@@ -78,7 +79,7 @@ export function Offers({ node = null }: { readonly node?: NodeView | null }) {
                 <WaitForm node={node} />
               </li>
             ) : (
-              <Row key={`${some[0]?.kind} ${some[0]?.who}`} offers={some} />
+              <Row key={`${some[0]?.kind} ${some[0]?.who}`} offers={some} context={context} />
             ),
           )}
         </ul>
