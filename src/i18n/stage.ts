@@ -1,6 +1,13 @@
 // The words on the stage: two lines beside a node, captions of messages, labels of cuts.
 // Boundary: types only; the view knows how much room there is.
-import type { Blocker, Range, SentinelView, ServerCondition, ServerView } from '../engine/survey/view';
+import type {
+  Blocker,
+  NodeView,
+  Range,
+  SentinelView,
+  ServerCondition,
+  ServerView,
+} from '../engine/survey/view';
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
@@ -150,6 +157,10 @@ export const seconds = (us: number): string =>
   us < 950_000 ? tenths(us) : String(Math.round(us / 1_000_000));
 /** A write takes up to this long to reach a replica, µs. */
 export const isStale = (behind: number | null): behind is number => behind !== null && behind >= 50_000;
+
+/** Bytes are counted against a replica's own master. They understate the lag if that is not the master with the writes. */
+export const hidesBytes = (master: NodeView | undefined, behind: number | null): boolean =>
+  isStale(behind) && !(master?.role === 'master' && master.slots.length > 0);
 
 /** A replica without a link and without keys lacks everything: the age of the oldest write would say nothing. */
 export const hasCopiedNothing = ({ linkUp, keys }: ServerView): boolean => !linkUp && keys === 0;

@@ -1,4 +1,4 @@
-// How stale a replica is: the age of the oldest acknowledged write that its master has and the replica has not applied.
+// How stale a replica is: the age of the oldest acknowledged write of its group that the replica has not applied.
 // Source: SPEC W9. Boundary: reads the ledger's rows and both servers; no process ever sees the result.
 import { contains } from './copies';
 import { rowAt, rowCount } from './rows';
@@ -7,22 +7,43 @@ import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 
-/** W9. In µs; 0 if no acknowledged write is missing. Rows of one history are in the order of their offsets. */
+/** What a replica is compared with: the head of its chain, and the master that acts for its group or shard. */
+export interface Leaders {
+  readonly head: SeenServer | null;
+  readonly acting: SeenServer | null;
+}
+
+/** W9. In µs; 0 if no acknowledged write is missing. */
 export function stalenessOf(
   kept: Kept,
   world: Observed,
   replica: SeenServer,
-  master: SeenServer | null,
+  { head, acting }: Leaders,
 ): number {
+  const isLed = acting !== null && acting.status !== 'dead' && acting.server.master === null;
+  const others = isLed ? [acting] : replica.cluster === null ? serversOf(world) : [];
+  // Each may have a history of its own, so each needs a search of its own.
+  const ages = others
+    .filter(({ name, status }) => status !== 'dead' && name !== replica.name && name !== head?.name)
+    .map((other) => ageAgainst(kept, world, replica, other));
+  // A dead master counts with its disk, also if the chain has broken below it.
+  if (acting?.status === 'dead' && acting.name !== head?.name)
+    ages.push(ageAgainst(kept, world, replica, acting));
+  return Math.max(ageAgainst(kept, world, replica, head), ...ages);
+}
+
+/** Rows of one history are in the order of their offsets. */
+function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: SeenServer | null): number {
+  if (master === null) return 0;
   const { rows, histories } = kept;
   const heads = headsFor(world, master);
   // An overwritten write is never marked as lost (W5), so only a copy shows that it still exists.
-  const holders = master?.status === 'dead' ? [replica, ...serversOf(world)] : [];
+  const holders = master.status === 'dead' ? [replica, ...serversOf(world)] : [];
   const isOn = (servers: readonly SeenServer[], write: Write): boolean =>
     servers.some(({ server }) => contains(histories, server, write));
   const matters = (write: Write): boolean =>
     !rows.losses.has(write.number) &&
-    (isOn(heads, write) || (write.by === master?.name && isOn(holders, write)));
+    (isOn(heads, write) || (write.by === master.name && isOn(holders, write)));
   let oldest: Write | null = null;
   let from = 0;
   let to = rowCount(rows);
@@ -43,8 +64,7 @@ export function stalenessOf(
 }
 
 /** The servers whose writes it should have: its master or, if that is dead and there is no cluster, every running master. */
-function headsFor(world: Observed, master: SeenServer | null): readonly SeenServer[] {
-  if (master === null) return [];
+function headsFor(world: Observed, master: SeenServer): readonly SeenServer[] {
   if (master.status !== 'dead') return [master];
   return master.cluster === null
     ? serversOf(world).filter(({ server, status }) => status !== 'dead' && server.master === null)

@@ -5,6 +5,7 @@ import type { CheckerState, PromiseChecks, Violation, Watch } from '../checkers'
 import type { Ledger } from '../checkers/ledger';
 import { atRest } from '../checkers/rest';
 import { stalenessOf } from '../checkers/staleness';
+import type { Leaders } from '../checkers/staleness';
 import { isServer } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import type { ClientState } from '../client/state';
@@ -273,8 +274,8 @@ export function wholeLedger(run: RunState): readonly LedgerRow[] {
 }
 
 /** W9. The age of the oldest acknowledged write that a replica lacks, µs. */
-export const staleness = (run: RunState, replica: SeenServer, master: SeenServer | null): number =>
-  stalenessOf(stateOf(run).checkers.ledger, run, replica, master);
+export const staleness = (run: RunState, replica: SeenServer, leaders: Leaders): number =>
+  stalenessOf(stateOf(run).checkers.ledger, run, replica, leaders);
 
 /** The counters that every kind of client has. */
 type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'>;

@@ -29,7 +29,8 @@ export const countSynced = (run: RunState, master: ServerView, servers: readonly
     (one) =>
       one.master === master.name &&
       one.lag !== null &&
-      (one.behind ?? TOO_LATE) < TOO_LATE &&
+      ((master.role === 'master' && one.lag === 0 && one.behind !== null) ||
+        (one.behind ?? TOO_LATE) < TOO_LATE) &&
       !areApart(run, one, master),
   ).length;
 

@@ -1,6 +1,7 @@
 // What an observer reads off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: reads every node and changes nothing; no process ever sees the result.
 import { headOf } from '../checkers/staleness';
+import type { Leaders } from '../checkers/staleness';
 import { mastersIn, nodesOf, serversOf } from '../checkers/world';
 import type { SeenNode, SeenServer } from '../checkers/world';
 import { iAmMaster, myMaster, quorum } from '../cluster/cluster';
@@ -20,7 +21,8 @@ import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
-import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, staleness, totals } from './observers';
+import { behindOf, lagOf } from './lag';
+import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, totals } from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
 import { toInstant } from './candidacy';
@@ -93,10 +95,11 @@ function serverViews(run: RunState, config: Config, master: number): ServerAlone
   const masterOf = mastersIn(servers);
   const cut = cutProcesses(run.paths);
   const endpoint = listenerAt(run, run.endpoint ?? monitorOf(run).master);
+  const acting = servers.find(({ index }) => index === master) ?? null;
   return servers.map((seen) => ({
     ...blank,
     ...(config.deployment !== 'sentinel' && { isEndpoint: seen.index === endpoint }),
-    ...ownView(run, seen, masterOf(seen), headOf(seen, masterOf)),
+    ...ownView(run, seen, masterOf(seen), { head: headOf(seen, masterOf), acting }),
     ...lastRole(rolesOf(run), seen),
     spare: rolesOf(run).spares.has(seen.name),
     sentinelOutlook: seen.index === master ? sentinelOutlook(run) : null,
@@ -193,12 +196,7 @@ type OwnView = Pick<
 >;
 
 /** What a server shows about itself, in a cluster or not. */
-function ownView(
-  run: RunState,
-  seen: SeenServer,
-  master: SeenServer | null,
-  head: SeenServer | null = master,
-): OwnView {
+function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, leaders: Leaders): OwnView {
   const { index, name, status, server, cluster } = seen;
   const episode = status === 'up' ? inEffect(monitorOf(run).episodes[index], run.now) : null;
   const lag = lagOf(seen, master);
@@ -212,7 +210,12 @@ function ownView(
     master: master?.name ?? null,
     offset: replicationOffset(server),
     lag,
-    behind: behindOf(run, seen, head, head === master ? lag : null),
+    behind: behindOf(
+      run,
+      seen,
+      leaders,
+      master?.name === leaders.acting?.name && master === leaders.head ? lag : null,
+    ),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
     outOfMemory: status === 'up' && isOutOfMemory(server),
@@ -270,6 +273,14 @@ interface Whole {
   readonly config: Config;
 }
 
+/** The master itself, unless another node of its shard has taken its slots. */
+function actingFor(run: RunState, master: SeenNode | null, { byId, claims }: Whole): SeenNode | null {
+  if (master === null || claims.slots.has(master.cluster.id)) return master;
+  const shard = shardOf(run, master.index);
+  const owners = [...claims.slots.keys()].flatMap((id) => byId.get(id) ?? []);
+  return owners.find(({ index }) => shardOf(run, index) === shard) ?? master;
+}
+
 function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
   const { index, status, cluster } = each;
   const doubt = whole.doubts.get(cluster.id);
@@ -279,7 +290,7 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
   const state = doubt?.failed ? 'failed' : doubt ? 'suspected' : status;
   return {
     ...blank,
-    ...ownView(run, each, master),
+    ...ownView(run, each, master, { head: master, acting: actingFor(run, master, whole) }),
     ...placementOf(whole.config, each.name),
     id: run.texts[cluster.id] ?? '',
     shard: shardOf(run, index),
@@ -302,24 +313,6 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
     cutOff: whole.cut.has(index),
     memory: status === 'dead' ? 0 : memoryUse(each.server).total,
   };
-}
-
-function lagOf({ status, server }: SeenServer, master: SeenServer | null): number | null {
-  if (status !== 'up' || master?.status !== 'up' || !isReplica(server) || !replicaLink(server).up)
-    return null;
-  return Math.max(0, replicationOffset(master.server) - replicationOffset(server));
-}
-
-/** A replica that has all bytes has all writes. */
-function behindOf(
-  run: RunState,
-  seen: SeenServer,
-  master: SeenServer | null,
-  lag: number | null,
-): number | null {
-  const { status, server } = seen;
-  if (status === 'dead' || !isReplica(server) || copyProgress(server) !== null) return null;
-  return lag === 0 ? 0 : staleness(run, seen, master);
 }
 
 function electionOf(run: RunState, { status, node, cluster }: SeenNode): ElectionView | null {

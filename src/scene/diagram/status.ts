@@ -1,6 +1,6 @@
 // What to say of a node: its role, the one thing that matters now, and how many suspect it.
 // Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
-import { hasCopiedNothing, isStale } from '../../i18n/stage';
+import { hasCopiedNothing, hidesBytes, isStale } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../run';
 import { cutTest, divisionOf } from './cuts';
 import { isServer } from './servers';
@@ -131,6 +131,27 @@ function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContex
   return writers === null ? 'up' : `${writers === 'none' ? 'no' : writers}Writes`;
 }
 
+/** The replica and the servers above it, up to the head of its chain. Replicas may follow each other in a circle. */
+function chainOf(node: ServerView, { nodes }: StatusContext): readonly ServerView[] {
+  const chain = new Set([node]);
+  for (const { role, master } of chain) {
+    const above = role === 'replica' ? nodes.get(master ?? '') : undefined;
+    if (above && isServer(above)) chain.add(above);
+  }
+  return [...chain];
+}
+
+/** All links up to a running master stand, and no living server has acknowledged writes that this master lacks. */
+const isFedByAll = (chain: readonly ServerView[], { nodes }: StatusContext): boolean =>
+  chain.at(-1)?.role === 'master' &&
+  chain.every(
+    ({ process, role, linkUp, relations }) =>
+      process === 'up' &&
+      (role === 'replica'
+        ? linkUp
+        : relations.lacksWritesOf.every((name) => nodes.get(name)?.process === 'dead')),
+  );
+
 function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: StatusContext): StateKind {
   const master = world.nodes.get(node.master ?? '');
   if (world.walled.has(node.name)) return 'cutOff';
@@ -139,6 +160,9 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   const isCut = world.cutFrom(node).length > 0;
   if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
   if (node.copying !== null && !isCut) return 'copying';
+  const chain = chainOf(node, world);
+  const isHeadless = chain.some(({ role, process }) => role === 'master' && process === 'dead');
+  if (isHeadless && master.role === 'replica' && isStale(behind)) return 'lacksWrites';
   // No failover helps a replica whose chain is broken.
   const isStranded = master.process === 'dead' && master.role === 'replica';
   if ((master.process === 'up' || isStranded) && !node.linkUp && !isCut) return 'parted';
@@ -148,9 +172,7 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   if (isStale(behind) && !hasDiverged)
     return master.process === 'dead' || hasCopiedNothing(node) ? 'lacksWrites' : 'behind';
   if (isCut) return 'linkCut';
-  const hasMaster =
-    master.role === 'master' || [...world.nodes.values()].some(({ role }) => role === 'master');
-  return lag === null || !hasMaster ? 'up' : 'keepsUp';
+  return lag !== null && !isStale(behind) && isFedByAll(chain, world) ? 'keepsUp' : 'up';
 }
 
 function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {
@@ -180,7 +202,17 @@ export function statusOf(
   const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
   const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
   const age = hasCopiedNothing(node) ? null : behind;
-  return { offset, lag, behind: age, doubt, blocker, readsFail: readBlocker !== undefined, kind, others };
+  const bytes = hidesBytes(world.nodes.get(node.master ?? ''), behind) ? null : lag;
+  return {
+    offset,
+    lag: bytes,
+    behind: age,
+    doubt,
+    blocker,
+    readsFail: readBlocker !== undefined,
+    kind,
+    others,
+  };
 }
 
 /** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */

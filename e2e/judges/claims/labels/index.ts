@@ -16,6 +16,7 @@ import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
+import { lagClauses } from './lag';
 import { watchKinds } from './sentinels';
 import { accusers, states } from './servers';
 import { isCutOff, standings } from './shared';
@@ -56,7 +57,12 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
     {
       kind: `role:${standing}`,
       text: (words) => `${name}: ${stage(words).role(node, standing)}`,
-      check: () => firstFalse({ ...standings[standing](said, truth), ...spoken(node, world, truth) }),
+      check: () =>
+        firstFalse({
+          ...standings[standing](said, truth),
+          ...spoken(node, world, truth),
+          ...lagClauses(said, truth),
+        }),
     },
     {
       kind: status.kind,

@@ -11,6 +11,9 @@ const findings = (screen: Screen): string[] =>
   labels.statements(screen).flatMap((each) => each.check() ?? each.checkInFork?.() ?? []);
 
 const promoted = `${replicas}; kill n1; node n2 REPLICAOF NO ONE`;
+const follow = 'node n3 REPLICAOF 127.0.0.1 7001; node n4 REPLICAOF 127.0.0.1 7002; run for=12s';
+const chain = `replication replicas=4 rate=20 seed=7; ${follow}`;
+const watchedChain = `sentinel replicas=4 down-after-milliseconds=2000 rate=20 seed=7; run for=1s; ${follow}`;
 const bigKey = `${cluster}; node n1 SADD b ${Array.from({ length: 2500 }, (_, n) => n).join(' ')}; cpu n1 elements-per-ms=1`;
 
 test.each<[what: string, lines: string, said: string[]]>([
@@ -87,6 +90,30 @@ test.each<[what: string, lines: string, said: string[]]>([
     `${watched}; cut n1 w1 | *; run for=8s; client c1 SET a 1`,
     ['n1: still takes writes', ': takes some writes'],
   ],
+  ['a chain is whole', chain, ['n4: keeps up']],
+  ['the middle of a chain is dead', `${chain}; kill n2; run for=5s`, ['n4: 5 s behind', 'n5: keeps up']],
+  ...['kill n2', 'freeze n2', 'cut n1 | n2'].map((fault): [string, string, string[]] => [
+    `the master dies after "${fault}" in a chain`,
+    `${chain}; ${fault}; run for=5s; kill n1; run for=1s`,
+    ['n3: lacks some writes', 'n4: lacks some writes'],
+  ]),
+  [
+    'the middle of a chain is promoted',
+    `${chain}; node n2 REPLICAOF NO ONE; run for=5s`,
+    ['n3: 5 s behind', 'n4: 5 s behind', 'n5: keeps up'],
+  ],
+  ['then the master dies', `${chain}; node n2 REPLICAOF NO ONE; run for=5s; kill n1; run for=1s`, []],
+  [
+    'a replica follows a replaced master',
+    `${watched}; cut n1 n3 | n2 s1 s2 s3 w1; run for=15s`,
+    ['n2 is the master'],
+  ],
+  [
+    'a replica follows a replaced master of a cluster',
+    'cluster masters=3 replicas=2 cluster-node-timeout=2000 rate=50 seed=7; run for=2s; cut n1 n4 | *; run for=15s',
+    [],
+  ],
+  ['sentinels watch a broken chain', `${watchedChain}; kill n2; run for=3s; kill n1; run for=1s`, []],
   ['too few replicas', noReplicas, ['n2: refuses writes: too few replicas']],
   ['no memory', full, ['n1: refuses writes: out of memory']],
   ['a big key is deleted', `${bigKey}; node n1 DEL b wait=no; run for=1s`, ['n1: busy with DEL']],

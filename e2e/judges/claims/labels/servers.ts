@@ -7,6 +7,7 @@ import { memoryUse } from '../../../../src/engine/server';
 import type { Request } from '../../../../src/engine/server/messages';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { StateKind } from '../../../../src/i18n/stage';
+import { UNDER_WAY, isFedByMaster, lackedFor } from './lag';
 import { segmentsOf, shared, unserved, wasReplaced } from './shared';
 import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
@@ -247,12 +248,16 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   lacksWrites: ({ name, screen }) => ({
     'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
   }),
-  keepsUp: ({ name }, truth) => ({
-    'its link is up':
-      linkOf(name, truth)?.state === 'connected' && !truth.isApart(name, truth.masterOf(name) ?? ''),
-    'its master runs': truth.isUp(truth.masterOf(name) ?? ''),
-    'it is well': isWell(name, truth),
-  }),
+  keepsUp(said, truth) {
+    const { name } = said;
+    return {
+      'its link is up':
+        linkOf(name, truth)?.state === 'connected' && !truth.isApart(name, truth.masterOf(name) ?? ''),
+      'it has the writes of its group': lackedFor(said, truth) < UNDER_WAY,
+      'a running master feeds it': isFedByMaster(name, truth),
+      'it is well': isWell(name, truth),
+    };
+  },
   up: ({ name, node }, truth) => ({
     'it is well': isWell(name, truth),
     'its link is as said': node.linkUp === (linkOf(name, truth)?.state === 'connected'),

@@ -1,6 +1,6 @@
 // Figures of a node that change with every frame, read from the frame's packed numbers.
 import { tenths } from '../../../i18n';
-import { hasCopiedNothing } from '../../../i18n/stage';
+import { hasCopiedNothing, hidesBytes } from '../../../i18n/stage';
 import type { Catalogue, DetailsTexts } from '../../../i18n';
 import type { NodeView, Latest, ServerView } from '../../store';
 import { METRIC_STRIDE } from '../../../worker/protocol';
@@ -38,8 +38,9 @@ export function lagText(
   const behind = behindIn(latest, node);
   const isEmpty = node.role === 'replica' && hasCopiedNothing(node);
   if (behind > 0 && (isEmpty || hasDeadMaster(latest, node))) return facts.lacksWrites;
+  const master = latest.nodes.find(({ name }) => node.role === 'replica' && name === node.master);
   const parts = [
-    ...(Number.isNaN(bytes) ? [] : [facts.bytes(number(bytes))]),
+    ...(Number.isNaN(bytes) || hidesBytes(master, behind) ? [] : [facts.bytes(number(bytes))]),
     ...(Number.isNaN(behind) ? [] : [facts.behind(tenths(behind))]),
   ];
   return parts.join(' · ') || '–';
