@@ -22,6 +22,7 @@ test.each([
   ['an old master that returns while a client is being told its address', 10_914],
   ['a thawed master that refreshes its stale replicas', 433],
   ['a forced failover while the master takes writes', 789],
+  ['an empty server that accepts no more connections', 349],
   ['a replica that has just been restarted', 20_124],
   ['a second master that hides its priority of 0', 20_346],
 ])('the page says nothing false about %s', (_, seed) => {

@@ -1,8 +1,9 @@
 // Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
 import { hasSlots } from '../diagram/servers';
 import type { Range, ServerView } from '../run';
-import { canTalk, isMaster, isStranger, obeys, offer, operate, placeOf, say } from './offer';
+import { canTalk, isMaster, isPrompt, isStranger, obeys, offer, operate, placeOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { unlockings } from './serverRepairs';
 
 /** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
 export function introductions(context: OfferContext): readonly Offer[] {
@@ -27,10 +28,14 @@ export function introductions(context: OfferContext): readonly Offer[] {
 export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
 
 /** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
-export function creations({ servers }: OfferContext): readonly Offer[] {
+export function creations(context: OfferContext): readonly Offer[] {
+  const { servers } = context;
   const isReady = (node: ServerView): boolean =>
-    isOutside(node) && obeys(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
+    isOutside(node) && isPrompt(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
   if (servers.length < 3 || !servers.every(isReady)) return [];
+  // redis-cli must be able to connect to each of them.
+  const locked = servers.filter((node) => node.relations.locked || !obeys(node));
+  if (locked.length > 0) return locked.flatMap((node) => unlockings(node, context));
   const names = servers.map(({ name }) => name);
   return [
     offer('create', {}, operate('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1')),
