@@ -80,7 +80,7 @@ export const fix: FixTexts = {
       impossible:
         lacks.length === 1 && lacks[0]?.type === 'reset'
           ? 'Sentinels that are down still count. No server has to be added.'
-          : `No failover or move of a replica is enough. It needs more servers.${unlisted(after)}`,
+          : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
       down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
       blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
       openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',

@@ -85,11 +85,11 @@ describe('what is missing', () => {
     [
       'a bx, b c, c a',
       [
-        { type: 'replica', masters: ['m1'] },
         { type: 'repair', names: ['r1'] },
+        { type: 'replica', masters: ['m1'] },
       ],
     ],
-    ['a b, a c~, b a', [{ type: 'domain' }, { type: 'replica' }, { type: 'repair', names: ['r2'] }]],
+    ['a b, a c~, b a', [{ type: 'repair', names: ['r2'] }, { type: 'domain' }, { type: 'replica' }]],
   ])('in %s', (layout, missing) => {
     expect(planFix(clusterIn(layout))).toMatchObject({ outcome: 'impossible', steps: [], missing });
   });

@@ -130,5 +130,5 @@ function missingIn(model: Model, layout: Layout, domains: Domains): readonly Mis
   const names = [...unusableIn(layout)].filter((name) =>
     layout.voters.has(name) ? lacksSentinels : lacksServers,
   );
-  return names.length > 0 ? [...missing, { type: 'repair', names }] : missing;
+  return names.length > 0 ? [{ type: 'repair', names }, ...missing] : missing;
 }
