@@ -137,7 +137,7 @@ export const chapters: ChapterTexts = {
     },
     'split-brain': {
       title: 'The network is about to be cut',
-      line: 'One client stays on the side of the old master. Both sides take writes then, and one side loses them.',
+      line: 'The clients stay with n1 and keep writing to it. The other side promotes a replica, so these writes will be lost.',
     },
     'split-brain-limited': {
       title: 'The network is about to be cut',
@@ -165,7 +165,7 @@ export const chapters: ChapterTexts = {
     },
     'sentinel-zones': {
       title: 'A sentinel in each of three zones',
-      line: 'Kill a whole zone: the sentinels of the two others are a majority and replace the master.',
+      line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',
     },
   },
   at,

@@ -140,7 +140,7 @@ export const chapters: ChapterTexts = {
     },
     'split-brain': {
       title: '곧 네트워크가 끊깁니다',
-      line: '클라이언트 하나가 이전 마스터 쪽에 남습니다. 양쪽 모두 쓰기를 받지만 한쪽의 쓰기는 유실됩니다.',
+      line: '클라이언트는 n1 쪽에 남아 계속 씁니다. 반대쪽에서 레플리카가 승격되므로 이 쓰기는 유실됩니다.',
     },
     'split-brain-limited': {
       title: '곧 네트워크가 끊깁니다',
@@ -168,7 +168,7 @@ export const chapters: ChapterTexts = {
     },
     'sentinel-zones': {
       title: '존마다 센티널 1대',
-      line: '존 하나를 통째로 종료해도 남은 센티널 2대가 과반수라서 새 마스터를 정합니다.',
+      line: '마스터가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 마스터를 정합니다.',
     },
   },
   at,

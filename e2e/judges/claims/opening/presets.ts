@@ -29,6 +29,8 @@ const lost = ({ simulation }: Fork): number => simulation.ledger().lost;
 const keysOf = ({ simulation }: Fork): number => simulation.survey().nodes[0]?.keys ?? 0;
 const refuses = ({ notes }: Fork): boolean =>
   notes.some((note) => note.type === 'clientError' && note.error.startsWith('NOREPLICAS'));
+const onlyFirstWrites = ({ simulation }: Fork): boolean =>
+  simulation.wholeLedger().every(({ by }) => by === 'n1');
 const healed = [20, 'heal', 30];
 
 /** Null for a preset without a paragraph of its own. */
@@ -56,7 +58,12 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
     return after([3], () => offsets() === before)(copy, screen);
   },
   'min-replicas': after(['kill n2', 5], refuses),
-  'split-brain': after(healed, (copy) => noted('+promoted-slave')(copy) && lost(copy) > 500),
+  'split-brain': (copy, screen) =>
+    after([20], onlyFirstWrites)(copy, screen) &&
+    after(['heal', 30], () => noted('+promoted-slave')(copy) && lost(copy) > 500)(copy, {
+      ...screen,
+      look: { ...screen.look, at: copy.simulation.now },
+    }),
   'split-brain-limited': after(healed, (copy) => refuses(copy) && lost(copy) < 250),
   'six-masters-two-replicas': after(['kill n1', 30], noted('promoted')),
   smallest: after(['kill n1', 30], (copy) => noted('fail')(copy) && !noted('promoted')(copy)),
