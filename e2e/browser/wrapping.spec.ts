@@ -111,3 +111,15 @@ test('two worlds on a laptop both have labels', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
   await expect(page.locator('.hs-label')).toHaveCount(12);
 });
+
+test('a closed drawer shows no half of a counter @long', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=sentinel&speed=5');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(page.getByRole('button', { name: 'Bring n1 back' })).toBeInViewport({ ratio: 1 });
+  const counter = page.locator('.counter').first();
+  await expect(counter).not.toBeInViewport({ ratio: 0.9 });
+  await expect(counter).toHaveCSS('opacity', '0');
+  await page.locator('.panels').evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
+  await expect(counter).toHaveCSS('opacity', '1');
+});

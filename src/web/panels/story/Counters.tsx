@@ -8,6 +8,7 @@ import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
 import { useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { markCut } from './markCut';
 
 /** All counters, in the order in which two runs are compared. */
 export const metrics = [
@@ -51,7 +52,7 @@ function Counter({ of, isBad, children }: CounterProps) {
   const words = useWords();
   const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [of, words]);
   return (
-    <div className="counter" data-figure={of} data-bad={isBad}>
+    <div ref={markCut} className="counter" data-figure={of} data-bad={isBad}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />

@@ -39,10 +39,11 @@ function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): nu
   return tops.find((top) => top >= hidden) ?? toWholeLine(story, ceiling, hidden);
 }
 
-/** A little more, where the edge would slice a line of the last chapter. */
+/** A little more, where the edge would slice a line of the last chapter or of a step to come. */
 function toWholeLine(story: HTMLElement, ceiling: number, hidden: number): number {
   const latest = story.querySelector(LATEST) ?? story;
-  const texts = document.createTreeWalker(latest, NodeFilter.SHOW_TEXT);
+  const texts = document.createTreeWalker(latest.closest('.chapters') ?? story, NodeFilter.SHOW_TEXT);
+  texts.currentNode = latest;
   const range = document.createRange();
   let edge = ceiling + hidden;
   while (texts.nextNode()) {
