@@ -5,10 +5,10 @@ import { hasSlots } from '../diagram/servers';
 import { newcomerMeetings } from './clusterOffers';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
-import { isMaster, isReached, isReplica, isUp, replicasOf } from './offer';
+import { actingMaster, isMaster, isReached, isReplica, isUp, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
-import { curesIn, mendings } from './repairs';
+import { curesIn, mendings, revivals } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 
@@ -47,6 +47,15 @@ function guidedKill(
   return [...hit.flatMap(lifeOffers), ...zoneOffers(context)].filter(fits(first));
 }
 
+/** The sentinels sit out a failed attempt, and can be told not to. One more of them may only fail too, and prolong the wait. */
+function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext): readonly Offer[] {
+  const delay = actingMaster(context)?.sentinelOutlook?.delay;
+  if (delay?.why !== 'retry' || !delay.isLong || !repairs.some(({ kind }) => kind === 'replace'))
+    return repairs;
+  const idle = context.sentinels.flatMap(revivals);
+  return repairs.filter((offer) => !idle.some(fits(offer)));
+}
+
 export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
@@ -58,7 +67,10 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   ];
   const broken = guided(mendings(context));
   const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
-  const repairs = [...(isServed ? [] : guided(curesIn(context))), ...broken].slice(0, mostExamined);
+  const repairs = withoutIdleSentinels(
+    [...(isServed ? [] : guided(curesIn(context))), ...broken],
+    context,
+  ).slice(0, mostExamined);
   const isRisky = repairs.some((offer) => !isHarmless(offer, context));
   const saving = isRisky ? precautions(context) : [];
   const all = [...repairs, ...saving];
