@@ -200,6 +200,10 @@ export type ChapterSummary =
   | {
       readonly type: 'lost';
       readonly reasons: readonly LossReason[];
+      /** The server that had the last copy, if it has copied over all of them. */
+      readonly copier: string | null;
+      /** If it had acknowledged them itself: when it last stopped being a master, µs. */
+      readonly masterUntil: number | null;
       readonly before: number;
       readonly writes: number;
     }

@@ -55,8 +55,9 @@ function topicOf(note: Note, command: number): string {
     case 'pfail':
       return `${note.type} ${note.about} ${note.context?.isMaster}`;
     case 'clusterDown':
-    case 'writeLost':
       return `${note.type} ${note.why}`;
+    case 'writeLost':
+      return `${note.type} ${note.why} ${note.why === 'copiedOver' ? `${note.process} ${note.by}` : ''}`;
     case 'slotsUpdated':
       return `${note.type} ${note.context?.master ?? ''}`;
     case 'slotOpened':

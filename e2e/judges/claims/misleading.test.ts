@@ -374,3 +374,22 @@ test.each([26, 30, 35, 60])(
     expect(followNextActs(screen)).toEqual({ pressed: ['Bring n3 back'], blocker: null });
   },
 );
+
+const three =
+  'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7; run until=2s';
+
+test('one more sentinel is not suggested while the others wait to retry', () => {
+  const screen = screenAfter(`${three}; kill n1; kill s1; kill s2; run until=55s; restart s1; run for=8s`);
+  expect(followNextActs(screen)).toEqual({ pressed: ['Let the sentinels replace n1'], blocker: null });
+});
+
+test('a sentinel that learns of the new master late gets a chapter of its own', () => {
+  const story = storyAfter(`${three}; cut n1 s1 w1 | *; run until=20s; heal; run for=5s`);
+  expect(story).toMatch(/s2 and s3 name n\d as the master[^]*s1 names n\d as the master/);
+});
+
+test('the loss after a forced failover names the master that went on taking writes', () => {
+  expect(storyAfter(`${three}; node s1 SENTINEL FAILOVER mymaster; run for=25s`)).toMatch(
+    /n1 stayed a master until [\d.]+\ss and took them from connected clients/,
+  );
+});

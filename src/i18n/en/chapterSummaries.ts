@@ -5,7 +5,7 @@ import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { followed, unanswered } from './clientChapters';
 import { count, length, list, number } from './format';
-import { whyLost } from './lostWrites';
+import { lossLine } from './lostWrites';
 import { isClientName } from '../../engine/names';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
@@ -335,7 +335,7 @@ export const summaries: ChapterTexts['summaries'] = {
       const write = `${before > 0 ? 'more ' : ''}acknowledged write`;
       return `${count(writes, `${write} is`, `${write}s are`)} lost`;
     },
-    line: ({ reasons, writes }) => whyLost(reasons, writes),
+    line: (lost) => lossLine(lost, at),
   },
   moved: {
     title({ from, to, step }) {

@@ -1,5 +1,6 @@
 // Why acknowledged writes were lost, in English.
 import type { LossReason } from '../../engine/survey/view';
+import type { SummaryOf } from '../chapters';
 
 const losses = {
   unreplicated: 'The master had said OK, but no running replica had them yet.',
@@ -47,7 +48,24 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   reset: 'Some were only on a server that was reset.',
 };
 
-export function whyLost(reasons: readonly LossReason[], writes: number): string {
+function whyLost(reasons: readonly LossReason[], writes: number): string {
   const whole = writes === 1 ? singleLosses : losses;
   return reasons.map((why) => (reasons.length > 1 ? partialLosses : whole)[why]).join(' ');
 }
+
+function whoCopied(node: string, until: string | null, writes: number): string {
+  const them = writes === 1 ? 'it' : 'them';
+  const copied = `replaced its data with that of a server without ${them}.`;
+  return until === null
+    ? `Only ${node} still had ${them}. Then ${node} ${copied}`
+    : `${node} stayed a master until ${until} and took ${them} from connected clients. As a replica, ${node} then ${copied}`;
+}
+
+/** `at` words an instant. */
+export const lossLine = (
+  { reasons, writes, copier, masterUntil }: SummaryOf<'lost'>,
+  at: (us: number) => string,
+): string =>
+  copier === null
+    ? whyLost(reasons, writes)
+    : whoCopied(copier, masterUntil === null ? null : at(masterUntil), writes);

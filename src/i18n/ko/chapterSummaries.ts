@@ -5,7 +5,7 @@ import { josa } from '../josa';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { length, list, number } from './format';
-import { whyLost } from './lostWrites';
+import { lossLine } from './lostWrites';
 import { isClientName } from '../../engine/names';
 
 const done: Readonly<Record<Did, string>> = {
@@ -309,7 +309,7 @@ export const summaries: ChapterTexts['summaries'] = {
   lost: {
     title: ({ writes, before }) =>
       `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
-    line: ({ reasons }) => whyLost(reasons),
+    line: (lost) => lossLine(lost, at),
   },
   moved: {
     title({ from, to, step }) {

@@ -1,5 +1,7 @@
 // Why acknowledged writes were lost, in Korean.
 import type { LossReason } from '../../engine/survey/view';
+import type { SummaryOf } from '../chapters';
+import { josa } from '../josa';
 
 const losses = {
   unreplicated: '마스터가 OK로 응답했지만, 실행 중인 레플리카에는 복제되지 않았습니다.',
@@ -31,5 +33,17 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   reset: '일부는 RESET으로 초기화된 서버에만 있었습니다.',
 };
 
-export const whyLost = (reasons: readonly LossReason[]): string =>
+const whyLost = (reasons: readonly LossReason[]): string =>
   reasons.map((why) => (reasons.length > 1 ? partialLosses : losses)[why]).join(' ');
+
+const whoCopied = (node: string, until: string | null): string =>
+  until === null
+    ? `${node}에만 남아 있던 쓰기입니다. ${josa(node, '이/가')} 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`
+    : `${josa(node, '이/가')} ${until}까지 마스터로 남아, 접속해 있던 클라이언트에게서 받은 쓰기입니다. 레플리카가 된 뒤 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`;
+
+/** `at` words an instant. */
+export const lossLine = (
+  { reasons, copier, masterUntil }: SummaryOf<'lost'>,
+  at: (us: number) => string,
+): string =>
+  copier === null ? whyLost(reasons) : whoCopied(copier, masterUntil === null ? null : at(masterUntil));

@@ -180,6 +180,8 @@ export const sentinelClaims = {
     'they name it': added(by, before?.by).every(
       (name) => (promotedBy(at, name) ?? nameAt(at, groupOf(at, name)?.address)) === to,
     ),
+    'each began to at about its time':
+      added(by, before?.by).length === 0 || stateOf(at).now - at.chapter.at < 4_000_000,
     'these are all': !isAll || isSameSet(by, namesOfKind(at, 'sentinel')),
   }),
   converted: ({ node, master }, at) => ({

@@ -130,12 +130,21 @@ export const serverClaims = {
       'it sees no other replica there': from === null || isOrphan(),
     };
   },
-  lost({ reasons }, at) {
+  lost({ reasons, copier, masterUntil }, at) {
     const rows = at.run.simulation.wholeLedger().filter(({ lostAt }) => lostAt === at.chapter.at);
     const isFound = (why: (typeof reasons)[number]): boolean =>
       rows.some(({ lost }) => lost === why || (why === 'memoryOnly' && lost === 'unreplicated'));
     return {
       'the ledger has lost writes for these reasons': reasons.length > 0 && reasons.every(isFound),
+      'that server had the last copies':
+        copier === null ||
+        notesOf(at, 'writeLost').every((note) => note.at !== at.chapter.at || note.process === copier),
+      'it took them before it became a replica':
+        masterUntil === null ||
+        (rows.every((row) => row.by === copier && (row.sentAt ?? row.at) <= masterUntil) &&
+          notesOf(at, 'demoted', 'becameReplica').some(
+            (note) => note.process === copier && note.at === masterUntil,
+          )),
       ...reasonClauses(at),
     };
   },

@@ -126,10 +126,17 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   }
 }
 
+/** Sentinels tell each other of a new master every two seconds. One that learns of it later than this was held up, µs. */
+const SPREADS_WITHIN = 3_000_000;
+
+const names = ({ notes }: Gathered, note: Note): boolean =>
+  notes.some(({ process }) => process === note.process);
+
 /** The same action on several processes is one chapter, as long as the time beside it is that of each. */
 function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
   const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
   if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
+  if (chapter.type === 'told') return note.at - chapter.notes[0].at <= SPREADS_WITHIN || names(chapter, note);
   return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
 }
 

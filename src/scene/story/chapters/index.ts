@@ -22,7 +22,21 @@ export function chaptersOf(
       ? [{ key: `${type} ${own[0].n}`, at: timeOf(gathered, summary), notes: own, summary }]
       : [];
   });
-  return chapters.toSorted(byTime);
+  return chapters.map((chapter) => withDemotion(chapter, notes)).toSorted(byTime);
+}
+
+/** A former master loses its own writes some time after it has become a replica. */
+function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
+  const { summary, at } = chapter;
+  if (summary.type !== 'lost' || !chapter.notes.every((note) => 'by' in note && note.by === summary.copier))
+    return chapter;
+  const demotion = notes.findLast(
+    (note) =>
+      note.process === summary.copier &&
+      note.at <= at &&
+      (note.type === 'demoted' || (note.type === 'becameReplica' && note.context?.isMaster)),
+  );
+  return { ...chapter, summary: { ...summary, masterUntil: demotion?.at ?? null } };
 }
 
 /** The page gets only the first notes of a loss. So a chapter counts up to the next one, and the last up to the counter. */

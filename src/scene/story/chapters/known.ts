@@ -19,6 +19,8 @@ export interface Known {
   /** The nodes that have taken over, and the masters that sentinels have replaced. */
   readonly successors: Set<string>;
   readonly replaced: Set<string>;
+  /** The replica that each leader has promoted, until its own switch. */
+  readonly announced: Map<string, string>;
   /** Numbers of the notes of a person's commands. */
   readonly asked: Set<number>;
   /** Those among them that do not start redis-cli --cluster. */
@@ -37,6 +39,7 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   declared: new Set(),
   successors: new Set(),
   replaced: new Set(),
+  announced: new Map(),
   asked: new Set(),
   byHand: new Set(),
   setUp: new Set(),
@@ -71,11 +74,16 @@ function learnMajority(outnumbered: Set<string>, note: Note): void {
   else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
 }
 
-export function learn(
-  { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand }: Known,
-  note: Note,
-): void {
+function learnLeader(announced: Map<string, string>, { type, process, context }: Note): void {
+  if (type === '+failover-state-reconf-slaves' && context?.master) announced.set(process, context.master);
+  else if (['+switch-master', '+reset-master', '-monitor', 'restarted'].includes(type))
+    announced.delete(process);
+}
+
+export function learn(known: Known, note: Note): void {
+  const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
   learnMajority(outnumbered, note);
+  learnLeader(known.announced, note);
   switch (note.type) {
     case 'killed':
     case 'unplugged':

@@ -118,10 +118,17 @@ function operatorEndPlace(_: Note, { open, byHand }: Known): Place | null {
   return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
 }
 
+/** A leader has named the new master since the promotion, so its own switch is no news. */
+function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Place | null {
+  if (announced.get(process) !== to) return opens('told', to);
+  const place = joins('told', to);
+  return open.get(keyOf(place))?.notes.some((note) => note.process === process) ? place : null;
+}
+
 /** The writes that are lost in one instant are one chapter, whatever their reasons. */
-const lostPlace = ({ at, why }: NoteOf<'writeLost'>, known: Known): Choice => [
+const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, known: Known): Choice => [
   into(latest(known, 'lost', ({ notes }) => notes[0].at === at)),
-  opens('lost', why),
+  opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
 ];
 
 /** While nodes are missing, these errors only repeat what the story has told. */
@@ -209,7 +216,7 @@ const places: Places = {
   '+slave-reconf-sent-be': choosing,
   '-failover-abort-slave-timeout': choosing,
   '-failover-abort-no-good-slave': (note) => begins('noneChosen', note.process),
-  '+switch-master': (note) => opens('told', note.to),
+  '+switch-master': switchPlace,
   '+convert-to-slave': ({ about }, { replaced }) => [
     joins('replaced', about),
     opens(replaced.has(about) ? 'replaced' : 'converted', about),

@@ -163,7 +163,16 @@ const summarizers: Summarizers<NotedType> = {
     const reasons = notes.map(({ why, process, by }) =>
       why === 'unreplicated' && process !== by ? 'memoryOnly' : why,
     );
-    return { reasons: [...new Set(reasons)], before: notes[0]?.context?.lostBefore ?? 0, writes: 0 };
+    const [copier = null, other] = processesOf(chapter.notes);
+    const isCopied =
+      other === undefined && all(chapter, 'writeLost').every(({ why }) => why === 'copiedOver');
+    return {
+      reasons: [...new Set(reasons)],
+      copier: isCopied ? copier : null,
+      masterUntil: null,
+      before: notes[0]?.context?.lostBefore ?? 0,
+      writes: 0,
+    };
   },
   added: ({ about }) => ({ node: about }),
   joined: ({ about }) => ({ node: about }),
