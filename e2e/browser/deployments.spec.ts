@@ -62,14 +62,14 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await kill(page, 'n1');
   await expect(sentence(page)).toContainText('requests fail until it is back');
   await node(page, 'n1').click();
-  await button(page, 'Bring n1 back').click();
+  await page.locator('.node-menu').getByRole('button', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
   await act(page, 'n1', 'Log the writes of n1 to an append-only file');
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
   await kill(page, 'n1');
   await node(page, 'n1').click();
-  await button(page, 'Bring n1 back').click();
+  await page.locator('.node-menu').getByRole('button', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText(
     /n1 came back with \d+ keys? It loaded its append-only file/,
     told,

@@ -21,6 +21,7 @@ export type OfferKind =
   | 'follow'
   | 'replace'
   | 'repoint'
+  | 'switchOver'
   // Members of a cluster, and their slots.
   | 'join'
   | 'joinAsReplica'

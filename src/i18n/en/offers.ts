@@ -29,6 +29,7 @@ export const offers: OfferTexts = {
     follow: ({ who, whom }) => `Make ${who} a replica of ${whom}`,
     replace: ({ who }) => `Let the sentinels replace ${who}`,
     repoint: ({ who }) => `Point the clients at ${who}`,
+    switchOver: ({ who }) => `Make ${who} the master and point the clients at it`,
     join: ({ who }) => `Add ${who} to the cluster`,
     joinAsReplica: ({ who, whom }) => `Add ${who} as a replica of ${whom}`,
     meet: ({ who, whom }) => `Introduce ${who} to ${whom}`,

@@ -56,6 +56,18 @@ function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext):
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
+/** Clients wait to be told of a new master. A replica that returns without writes of its own neither serves them nor saves anything. */
+function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
+  if (!repairs.some(({ kind }) => kind === 'repoint')) return repairs;
+  const idle = servers
+    .filter(
+      ({ process, relations }) =>
+        process === 'dead' && relations.startsAsReplicaOf !== null && !relations.hasLastCopy,
+    )
+    .flatMap(revivals);
+  return repairs.filter((offer) => !idle.some(fits(offer)));
+}
+
 export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
@@ -68,7 +80,7 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   const broken = guided(mendings(context));
   const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
   const repairs = withoutIdleSentinels(
-    [...(isServed ? [] : guided(curesIn(context))), ...broken],
+    isServed ? broken : withoutIdleReplicas([...guided(curesIn(context)), ...broken], context),
     context,
   ).slice(0, mostExamined);
   const isRisky = repairs.some((offer) => !isHarmless(offer, context));

@@ -48,7 +48,17 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
     'masterauth',
     'priority',
   ],
-  role: ['repoint', 'promote', 'promoteUnasked', 'promoteUnvoted', 'replace', 'follow', 'detach', 'monitor'],
+  role: [
+    'repoint',
+    'switchOver',
+    'promote',
+    'promoteUnasked',
+    'promoteUnvoted',
+    'replace',
+    'follow',
+    'detach',
+    'monitor',
+  ],
   members: [
     'add',
     'join',

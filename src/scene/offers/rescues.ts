@@ -10,7 +10,7 @@ import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 import { revivals } from './repairs';
 import { unlockings } from './serverRepairs';
-import { detachings, promotions, replacings } from './slotlessOffers';
+import { detachings, promotions, replacings, switchings } from './slotlessOffers';
 
 const few = 8;
 
@@ -86,11 +86,17 @@ const pressing = (context: OfferContext): readonly Danger[] =>
       !context.isApart(keeper.name, master.name),
   );
 
+/** Until the clients leave the emptied master, it takes more writes that cannot be kept together with the replica's. */
+const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
+  context.deployment === 'replication' && master.isEndpoint && keeper.keys >= master.keys
+    ? switchings(keeper, context)
+    : [];
+
 /** What saves a replica that is about to be overwritten. */
 export const urgentRescues = (context: OfferContext): readonly Offer[] =>
   pressing(context)
     .slice(0, 1)
-    .flatMap((danger) => rescues(danger, context).slice(0, 1));
+    .flatMap((danger) => [...withClients(danger, context), ...rescues(danger, context)].slice(0, 1));
 
 /** The replica comes from another shard. If it took over, it would overwrite the keys of its new master. */
 const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): boolean =>

@@ -1,9 +1,10 @@
-// Whether an offer is known to keep all acknowledged writes. A suggestion that is not carries a warning. Pure.
+// Whether an offer is known to keep all acknowledged writes. offerText.ts warns of one that is not. Pure.
 // The rule: each server whose data may prevail after the offer has all writes of each server that would give way to it.
-// Boundary: engine/survey/holdings.ts says where the writes are. A suggested kill is a fault on purpose, and gets no warning.
-import type { OfferKind, OfferTexts } from '../../i18n/offers';
+// Boundary: engine/survey/holdings.ts says where the writes are.
+import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
+import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
 import { disputesIn, isReplacedMasterNamed, sharesSlots } from './disputes';
 import {
   actingMaster,
@@ -19,80 +20,6 @@ import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 import type { Reach } from './reach';
 import { leavesSteady } from './steadiness';
-
-/** The data of any of `winners` may replace those of all `losers`. */
-interface Contest {
-  readonly winners: readonly ServerView[];
-  readonly losers: readonly ServerView[];
-}
-
-const shardOf = (node: ServerView, { servers }: OfferContext): readonly ServerView[] =>
-  servers.filter(({ shard }) => shard === node.shard);
-
-const failsOver = ({ deployment }: OfferContext): boolean =>
-  deployment === 'cluster' || deployment === 'sentinel';
-
-/** What the servers of one shard may do by themselves once processes run or meet again. */
-function contestsIn(shard: readonly ServerView[], reach: Reach, context: OfferContext): readonly Contest[] {
-  const { touches, wakes, runs, joins } = reach;
-  const named = (wanted: string | null) => shard.find(({ name }) => name === wanted);
-  const owner = shard.find(hasSlots);
-  const isBack = owner !== undefined && wakes(owner);
-  // Sentinels replace a master that calls itself a replica.
-  const isVacant =
-    failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isBack));
-  // It has won an election of which the others have not heard.
-  const isNewer = (node: ServerView): boolean =>
-    context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
-  // Without a cluster, redis.conf gives a server its role when it starts.
-  const startsAsMaster = ({ process, relations }: ServerView): boolean =>
-    context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
-  // A replaced master that hears of its absent heir becomes a replica, and a candidate like any other.
-  const stepsDown = (node: ServerView): boolean =>
-    context.deployment === 'cluster' && isVacant && node !== owner && node.claims !== null && touches(node);
-  const mayLead = (node: ServerView): boolean =>
-    isMaster(node) || startsAsMaster(node)
-      ? (runs(node) && (isNewer(node) || stepsDown(node))) ||
-        (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
-      : joins(node) && (isVacant || (isBack && node.election !== null));
-  // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
-  // It may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
-  function getsCopy(node: ServerView): boolean {
-    const source = named(node.relations.startsAsReplicaOf);
-    return !source || (runs(source) && !context.isApart(node.name, source.name));
-  }
-  const leaders = [
-    ...shard.filter(mayLead).map((node) => named(node.relations.startsAsReplicaOf) ?? node),
-    ...shard.filter((node) => wakes(node) && (node.chosen || (mayLead(node) && !getsCopy(node)))),
-  ];
-  const copies = (node: ServerView): boolean =>
-    runs(node) && (isReplica(node) || failsOver(context) || node.relations.startsAsReplicaOf !== null);
-  const isMoved = (node: ServerView): boolean =>
-    [node, owner, named(node.master)].some((each) => each && touches(each));
-  const isAboutToCopy = (node: ServerView): boolean =>
-    isReplica(node) && node.master === owner?.name && !node.linkUp && !node.cutOff;
-  const copiers = shard.filter((node) => copies(node) && (isMoved(node) || isAboutToCopy(node)));
-  const isAlive = (node: ServerView): boolean => runs(node) || node.process === 'frozen';
-  function givesCopies(node: ServerView): boolean {
-    const above = named(node.process === 'dead' ? node.relations.startsAsReplicaOf : node.master);
-    return runs(node) && (!above || isAlive(above));
-  }
-  // A replica copies its own master, even if clients take the replica for the master.
-  const sources = shard.flatMap((node) => {
-    const master = named(node.master);
-    const mayCopy = master && givesCopies(master) && isAlive(node) && (touches(node) || touches(master));
-    return mayCopy ? [{ winners: [master], losers: [node] }] : [];
-  });
-  return [
-    { winners: leaders, losers: shard },
-    { winners: owner && runs(owner) ? [owner] : [], losers: copiers },
-    ...sources,
-  ];
-}
-
-/** No server ends up with fewer writes than another one had. */
-const keepsAll = ({ winners, losers }: Contest): boolean =>
-  winners.every((winner) => !losers.some((loser) => lacksWritesOf(winner, loser)));
 
 type Proof = (offer: Offer, context: OfferContext) => boolean;
 
@@ -315,6 +242,9 @@ const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
       lacksWritesOf(one, node),
   );
 
+/** The cluster can do without its data. */
+const isSpared = about((node) => !node.relations.hasLastCopy);
+
 const always: Proof = () => true;
 
 /** An offer of any other kind is never known to be safe. */
@@ -325,6 +255,25 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: always,
   meet: always,
+  add: always,
+  wait: always,
+  keepNothing: always,
+  keepRdb: always,
+  keepAof: always,
+  // These four are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
+  join: always,
+  joinAsReplica: always,
+  empty: always,
+  rebalance: always,
+  remove: isSpared,
+  forget: isSpared,
+  restartEmpty: about(
+    (node, context, offer) =>
+      isCovered(node, context) &&
+      !node.isEndpoint &&
+      replicasOf(node, context).every((one) => isCovered(one, context)) &&
+      reunites({ ...offer, kind: 'restart' }, context),
+  ),
   restart: reunites,
   thaw: reunites,
   heal: reunites,
@@ -338,6 +287,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   promoteUnasked: crowns,
   promoteUnvoted: crowns,
   repoint: crowns,
+  switchOver: crowns,
   priority: crowns,
   guard: opens,
   memory: opens,
@@ -348,7 +298,9 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   moveBack: reboots,
   follow: about((node, context, { whom }) => {
     const master = serverNamed(context, whom);
-    return master !== undefined && mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
+    if (!master) return false;
+    if (isReplica(node) && node.linkUp && isCovered(node, context)) return true;
+    return mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
   }),
   replace: about((node, context) =>
     context.sentinels.every(({ relations }) =>
@@ -366,27 +318,16 @@ export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
   proofs[offer.kind]?.(offer, context) ?? false;
 
 /** They change no role, no vote and no link between members. */
-const inert: ReadonlySet<OfferKind> = new Set(['kill', 'meet']);
+const inert: ReadonlySet<OfferKind> = new Set([
+  'kill',
+  'meet',
+  'add',
+  'wait',
+  'keepNothing',
+  'keepRdb',
+  'keepAof',
+]);
 
 export const isSafe = (offer: Offer, context: OfferContext): boolean =>
   isHarmless(offer, context) &&
   (inert.has(offer.kind) || !failsOver(context) || leavesSteady(offer, context));
-
-/** The text of a suggestion's button. */
-export function suggestionText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
-  const name = texts.names[offer.kind](offer);
-  return isSafe(offer, context) ? name : texts.costly(name);
-}
-
-/** They put another server in the master's place. */
-const crowning: ReadonlySet<OfferKind> = new Set([
-  'promote',
-  'promoteUnasked',
-  'promoteUnvoted',
-  'replace',
-  'repoint',
-]);
-
-/** The text of an entry in a node's menu or details. A change of master warns as it would as a suggestion. */
-export const entryText = (offer: Offer, context: OfferContext, texts: OfferTexts): string =>
-  crowning.has(offer.kind) ? suggestionText(offer, context, texts) : texts.names[offer.kind](offer);

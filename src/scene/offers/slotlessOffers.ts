@@ -154,6 +154,14 @@ export const repointings = (node: ServerView): readonly Offer[] =>
     ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
     : [];
 
+/** A replica leaves its master, and takes the clients along. */
+export const switchings = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  node.isEndpoint === false && !node.cutOff && !node.relations.locked
+    ? detachings(node, context).map(({ actions }) =>
+        offer('switchOver', { who: node }, ...actions, { type: 'repoint', id: node.name }),
+      )
+    : [];
+
 export function followings(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!mayChange(node, context)) return [];
   const own = behind(node, context);

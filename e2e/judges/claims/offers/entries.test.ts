@@ -1,19 +1,32 @@
-// An entry of a node's menu that changes the master warns if it may lose acknowledged writes.
+// An entry of a node's menu warns if it may lose acknowledged writes, just as a suggestion does.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { offersFor } from '../../../../src/scene/offers/offers';
-import { entryText } from '../../../../src/scene/offers/safety';
+import { offerText } from '../../../../src/scene/offers/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
-import { contextOf } from './press';
+import { allOffers, contextOf } from './press';
 
 const broken =
   'replication replicas=4 rate=20; node n3 REPLICAOF 127.0.0.1 7001; node n4 REPLICAOF 127.0.0.1 7002; run for=12s; kill n2; run for=5s; kill n1; run for=1s';
+const stale =
+  'replication replicas=2 rate=100 reads=50% seed=7; run for=1s; link n1 n3 latency=2s; run for=4s; kill n1; run for=1s; node n3 REPLICAOF NO ONE; run for=3s; repoint n3; run for=1s';
+const parted =
+  'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 failover-timeout=180000 rate=100 reads=50% seed=7; run until=2s; cut n3 | n1; run until=5s; cut n2 | s1 s2 s3; run until=9s; kill n1; run until=29s; heal';
 const warned = (name: string): string => `${name} (may lose acknowledged writes)`;
 
 test.each<[what: string, lines: string, name: string, entry: string]>([
   ['a stale end of a chain', broken, 'n4', warned('Make n4 the master')],
   ['a replica with every write', broken, 'n5', 'Make n5 the master'],
   ['a forced failover of a running master', watched, 'n1', warned('Let the sentinels replace n1')],
+  ['a replica that is ahead of the new master', stale, 'n2', warned('Make n2 a replica of n3')],
+  ['a replica that the sentinels passed over', parted, 'n2', warned('Make n2 a replica of n3')],
+  [
+    'an empty disk for the only server',
+    'standalone appendonly=yes rate=10; run for=3s; kill n1',
+    'n1',
+    warned('Bring n1 back with an empty disk'),
+  ],
   ['a planned failover', replicas, 'n2', 'Make n2 the master'],
   ['a manual failover in a cluster', cluster, 'n4', 'Make n4 the master'],
 ])('%s', (_, lines, name, entry) => {
@@ -21,5 +34,33 @@ test.each<[what: string, lines: string, name: string, entry: string]>([
   const offers = context.servers
     .filter((node) => node.name === name)
     .flatMap((node) => offersFor(node, context));
-  expect(offers.map((offer) => entryText(offer, context, words))).toContain(entry);
+  expect(offers.map((offer) => offerText(offer, context, words))).toContain(entry);
 });
+
+test.each<[what: string, lines: string, warnings: string[]]>([
+  ['calm replicas', replicas, []],
+  ['calm sentinels', watched, []],
+  ['a calm cluster', cluster, []],
+  [
+    'a promotion by hand',
+    `${replicas}; kill n1; run for=1s; node n2 REPLICAOF NO ONE; repoint n2; run for=1s`,
+    [warned('Make n2 a replica of n3')],
+  ],
+  ['a failover by sentinels', `${watched}; kill n1; run for=15s`, []],
+  ['a failover in a cluster', `${cluster}; kill n1; run for=8s`, []],
+  ['a master that is back as a replica', `${cluster}; kill n1; run for=8s; restart n1; run for=12s`, []],
+])('no needless warning: %s', (_, lines, warnings) => {
+  const context = contextOf(screenAfter(lines).run.simulation);
+  // These do not wait for the running master, so its last writes are lost.
+  const forced = new Set(['replace', 'promoteUnasked', 'promoteUnvoted']);
+  const texts = allOffers(context)
+    .filter(({ kind }) => !forced.has(kind))
+    .map((offer) => offerText(offer, context, words));
+  expect(texts.filter((text) => text.endsWith(warned('')))).toEqual(warnings);
+});
+
+test.each(['act/NodeMenu', 'act/NodeActions', 'act/OfferList', 'story/NextActions'])(
+  '%s takes the text of its buttons from offerText',
+  (file) =>
+    expect(readFileSync(`src/web/panels/${file}.tsx`, 'utf8')).toContain('{offerText(offer, context, '),
+);

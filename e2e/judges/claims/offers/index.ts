@@ -2,12 +2,14 @@
 import { nodesOf } from '../../../../src/engine/checkers/world';
 import { myMaster } from '../../../../src/engine/cluster/cluster';
 import { NOBODY, ownerOf } from '../../../../src/engine/cluster/slots';
+import { offers as english } from '../../../../src/i18n/en/offers';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/scene/offers/context';
-import { suggestionText } from '../../../../src/scene/offers/safety';
+import { offerText } from '../../../../src/scene/offers/offerText';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { isIn } from '../../../../src/scene/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { offersFor } from '../../../../src/scene/offers/offers';
 import { promptIn } from '../../../../src/scene/offers/prompt';
 import { isAtRest } from '../../../../src/scene/story/chapters/ahead';
 import { oneOf } from '../../randomWorld';
@@ -16,7 +18,7 @@ import { comingOn } from '../ahead';
 import type { ClaimJudge, Statement } from '../claim';
 import { whyDestructive } from './lastCopy';
 import { outcomes } from './outcomes';
-import { allOffers, followNextActs, press } from './press';
+import { allOffers, followNextActs, press, textOf } from './press';
 
 /** An offer is pressed at one of so many screens. */
 const PRESS_EVERY = 8;
@@ -69,7 +71,7 @@ function wayBack(screen: Screen): readonly Statement[] {
 const lastCopies = (screen: Screen, context: OfferContext, next: readonly Offer[]): readonly Statement[] =>
   (!isCommandUnderWay(screen) && isAtRest(comingOn(screen)) ? next : []).map((offer, at) => ({
     kind: 'lastCopy',
-    text: (words) => `${suggestionText(offer, context, words.offers)} (keeps what can be kept)`,
+    text: (words) => `${offerText(offer, context, words.offers)} (keeps what can be kept)`,
     check: () => null,
     checkInFork: () => whyDestructive(screen, offer, at === 0),
   }));
@@ -84,6 +86,18 @@ function hasHeir({ run, look }: Screen): boolean {
     const hasKeys = look.nodes.some((node) => node.name === name && node.keys > 0);
     return status === 'up' && hasKeys && own.length > 0 && own.every(({ owner }) => owner === null);
   });
+}
+
+/** A suggestion that the menus also have, with other words. Two ways to do the same must not differ in their warning. */
+function whyUnlikeMenu(context: OfferContext, next: readonly Offer[]): string | null {
+  const said = (offer: Offer): string => offerText(offer, context, english);
+  const entries = context.nodes
+    .filter(({ name }) => next.some(({ who }) => who === name))
+    .flatMap((node) => offersFor(node, context));
+  const other = entries.find((entry) =>
+    next.some((offer) => textOf(offer) === textOf(entry) && said(offer) !== said(entry)),
+  );
+  return other ? `the menu says "${said(other)}"` : null;
 }
 
 export const offers: ClaimJudge = {
@@ -103,7 +117,9 @@ export const offers: ClaimJudge = {
         check() {
           if (next.some(({ kind }) => kind === 'assign') && hasHeir(screen))
             return 'a replica still has the keys';
-          return harms && look.ring.some(({ served }) => !served) ? 'writes fail already' : null;
+          return harms && look.ring.some(({ served }) => !served)
+            ? 'writes fail already'
+            : whyUnlikeMenu(context, next);
         },
       },
       ...wayBack(screen),

@@ -6,6 +6,7 @@ import { nextOffers } from '../../../../src/scene/offers/next';
 import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/scene/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
 import { mostWanted, offersFor } from '../../../../src/scene/offers/offers';
+import { urgentRescues } from '../../../../src/scene/offers/rescues';
 import { actionOf } from '../../randomRun';
 import {
   allMoved,
@@ -181,6 +182,7 @@ const moments = [
   `${replicas}; kill n1; run for=1s`,
   `${replicas}; kill n1; node n2 REPLICAOF NO ONE; run for=1s`,
   `${replicas}; node n2 CONFIG SET masterauth x; node n1 CLIENT KILL TYPE replica; run for=2s`,
+  `${replicas}; kill n1; run for=1s; restart n1; run for=1s`,
   named,
   `${watched}; node s3 SENTINEL REMOVE mymaster`,
   `${watched}; node n2 CONFIG SET replica-priority 0; run for=1s`,
@@ -193,7 +195,7 @@ test('every offer is accepted, and does what it says', () => {
     const screen = screenAfter(lines);
     const context = contextOf(screen.run.simulation);
     const offers = moments.includes(lines)
-      ? distinct(context)
+      ? [...distinct(context), ...urgentRescues(context)]
       : [...nextOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
     return offers.flatMap((offer) => {
       // The effect of a setting does not depend on the state of the world.

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { offer as made } from '../../../../src/scene/offers/offer';
-import { isSafe, suggestionText } from '../../../../src/scene/offers/safety';
+import { offerText } from '../../../../src/scene/offers/offerText';
+import { isSafe } from '../../../../src/scene/offers/safety';
 import { actionOf } from '../../randomRun';
 import { comingOn } from '../ahead';
 import { screenAfter } from '../labels/screenAfter';
@@ -84,7 +85,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
   const next = nextOffers(context, null);
-  expect(next.map((offer) => suggestionText(offer, context, words))).toEqual(suggested);
+  expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
   ).toEqual([]);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { noMetrics, statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
-import { suggestionText } from '../../../../src/scene/offers/safety';
+import { offerText } from '../../../../src/scene/offers/offerText';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { offer as made } from '../../../../src/scene/offers/offer';
 import { changesIn, nothingSent } from '../../../../src/worker/changes';
@@ -37,11 +37,16 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
     ['Make n4 the master without a vote', wipe],
   ],
   ['the death of the replica that the sentinels chose', stuck, ['Let the sentinels replace n1', wipe]],
+  [
+    'the promotion of the stale end of a chain',
+    'replication replicas=4 rate=20; node n3 REPLICAOF 127.0.0.1 7001; node n4 REPLICAOF 127.0.0.1 7002; run for=12s; kill n2; run for=5s; kill n1; run for=1s; node n4 REPLICAOF NO ONE; run for=1s',
+    [`Point the clients at n4 ${warning}`, wipe],
+  ],
   ['a second master', `${replicas}; node n2 REPLICAOF NO ONE; run for=2s`, ['Make n2 a replica of n1']],
   [
     'a master that is back empty',
     `${replicas}; kill n1; run for=1s; restart n1; run for=1s`,
-    ['Detach n2 from n1'],
+    [`Make n2 the master and point the clients at it ${warning}`],
   ],
   [
     'a master of a cluster that is back empty',
@@ -86,7 +91,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
   const next = nextOffers(context, preset ?? null);
-  expect(next.map((offer) => suggestionText(offer, context, words))).toEqual(suggested);
+  expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
   ).toEqual([]);

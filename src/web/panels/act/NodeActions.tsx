@@ -5,6 +5,7 @@ import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
+import { offerText } from '../../../scene/offers/offerText';
 import { placeOf, promptIn } from '../../../scene/offers/prompt';
 import { useOfferContext } from './useOfferContext';
 
@@ -20,7 +21,7 @@ function Prompt({ layout }: { readonly layout: Layout }) {
   return (
     <Beside layout={layout} node={placeOf(offer, context)} className="prompt">
       <button type="button" className="primary danger" onClick={() => carryOut(offer)}>
-        {texts.names[offer.kind](offer)}
+        {offerText(offer, context, texts)}
       </button>
     </Beside>
   );

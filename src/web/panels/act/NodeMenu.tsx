@@ -14,7 +14,7 @@ import { MenuKeys } from './MenuKeys';
 import { isGrave } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 import { mostWanted, offersFor } from '../../../scene/offers/offers';
-import { entryText } from '../../../scene/offers/safety';
+import { offerText } from '../../../scene/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
@@ -65,7 +65,7 @@ export function NodeMenu({ layout, node, close }: Props) {
             className={isGrave(offer) ? 'danger' : undefined}
             onClick={() => act(offer)}
           >
-            {entryText(offer, context, texts)}
+            {offerText(offer, context, texts)}
           </button>
         ))}
         <button type="button" className="quiet" onClick={showAll}>

@@ -10,7 +10,7 @@ import { Lines } from './Lines';
 import { isGrave, isIn } from '../../../scene/offers/offer';
 import type { Offer, OfferContext } from '../../../scene/offers/offer';
 import { offersFor, offersForAll } from '../../../scene/offers/offers';
-import { entryText } from '../../../scene/offers/safety';
+import { offerText } from '../../../scene/offers/offerText';
 import { WaitForm } from './WaitForm';
 import { useOfferContext } from './useOfferContext';
 import { isZoneName } from '../../../engine/names';
@@ -27,7 +27,7 @@ function Row({ offers, context }: { readonly offers: readonly Offer[]; readonly 
   return (
     <li data-offer={offer.kind}>
       <button type="button" className={isGrave(offer) ? 'danger' : undefined} onClick={() => carryOut(offer)}>
-        {entryText(offer, context, texts)}
+        {offerText(offer, context, texts)}
       </button>
       {offers.length > 1 && (
         <select

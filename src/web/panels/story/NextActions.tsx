@@ -1,6 +1,6 @@
 // The next suggestions, below the story, as soon as it has come to rest.
 import { carryOut } from '../act/carryOut';
-import { suggestionText } from '../../../scene/offers/safety';
+import { offerText } from '../../../scene/offers/offerText';
 import { nextOffers } from '../../../scene/offers/next';
 import { useOfferContext } from '../act/useOfferContext';
 import { useRunState } from '../../ui/runStores';
@@ -35,7 +35,7 @@ export function NextActions({
           className={index === 0 ? 'primary' : 'soft'}
           onClick={() => carryOut(offer)}
         >
-          {suggestionText(offer, context, offers)}
+          {offerText(offer, context, offers)}
         </button>
       ))}
       {chapters.some(isAct) && (
