@@ -43,6 +43,11 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
     `${cluster}; node n2 CLUSTER SETSLOT 0 IMPORTING <n1>; node n4 CLUSTER FAILOVER; run for=5s`,
     ['Cancel the slot migration on n2'],
   ],
+  [
+    'servers that are no cluster yet',
+    'cluster masters=3 replicas=0 formed=no rate=10; run for=1s',
+    ['Create the cluster'],
+  ],
   ['no memory', full, ['Take the memory limit off n1']],
   ['a cut link', `${cluster}; cut w1 | n1; run for=1s`, ['Heal the link between n1 and the client']],
   ['a slow link', `${replicas}; link w1 n1 latency=3s`, ['Restore the link between n1 and the client']],
