@@ -41,7 +41,9 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   ],
   cutOff: [{ servers: ['n1'] }, { servers: ['n1', 'n2'] }],
   lostAddress: [
-    { master: 'n1', slots, replicas: [], holders: ['n4'] },
+    { master: 'n1', slots, replicas: [], holders: ['n4'], down: ['n5'], isFailed: true },
+    { master: 'n1', slots, replicas: [], down: ['n5'] },
+    { master: 'n1', slots, replicas: ['n4'], isForgotten: true },
     { master: 'n1', slots, replicas: [], holders: ['n4', 'n5'] },
     { master: 'n1', slots, replicas: [] },
     { master: 'n1', slots: many, replicas: ['n4'] },
@@ -197,6 +199,8 @@ const missing: readonly Missing[] = [
   { type: 'domain', of: 'host', have: 1, need: 3, masters: 3 },
   { type: 'domain', of: 'zone', have: 3, need: 4, masters: 4 },
   { type: 'repair', names: five },
+  { type: 'masterless', names: five, areDown: true },
+  { type: 'masterless', names: five, areDown: false },
   { type: 'copy', replica: 'n4', master: 'n1', why: 'version' },
 ];
 const steps: readonly FixStep[] = [

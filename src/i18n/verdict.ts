@@ -2,7 +2,7 @@
 // The page, the report and `hashslot audit` say the same ones.
 import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
-import { keyHoldersOf } from '../analysis/audit/keyHolders';
+import { isIdGone, keyHoldersOf, strandedIn, unelectableOf } from '../analysis/audit/keyHolders';
 import { sentinelName } from '../analysis/audit/members';
 import { lastCopyIn } from '../analysis/audit/symptoms';
 import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, Verdict } from '../analysis/audit';
@@ -179,17 +179,24 @@ export const emptyHeirs = ({ layout }: Audit, ruling: Audit['now']): readonly st
     ? layout.neverSynced.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
     : [];
 
-/** One of these masters has no running replica. */
-export const lacksHeir = ({ layout }: Audit, masters: readonly string[]): boolean =>
-  masters.some((master) =>
-    (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)),
+/** Those of the masters whose id is gone and that have no running replica: who may have their keys. Null if there are none. */
+export function heirless({ model, layout }: Audit, masters: readonly string[]) {
+  const replicasOf = (master: string) => (layout.replicas.get(master) ?? []).map(({ name }) => name);
+  const lost = masters.filter(
+    (master) =>
+      isIdGone(model, layout, master) && replicasOf(master).every((name) => layout.dead.includes(name)),
   );
+  const holders = lost.flatMap((master) => keyHoldersOf(model.topology, master).map(({ name }) => name));
+  return lost.length > 0 ? { holders, down: lost.flatMap(replicasOf) } : null;
+}
 
-/** The servers that run alone with keys of those masters that have no running replica. */
-export const holdersIn = (audit: Audit, masters: readonly string[]): readonly string[] =>
-  masters
-    .filter((master) => lacksHeir(audit, [master]))
-    .flatMap((master) => keyHoldersOf(audit.model.topology, master).map(({ name }) => name));
+/** The running servers that may have the only copy of some keys, in a state for which the rules know no safe command. */
+export function beyondRules({ model, layout, now }: Audit): readonly string[] {
+  if (now.rule === 'unowned') return strandedIn(model);
+  return now.rule === 'noAddress'
+    ? now.masters.flatMap((master) => unelectableOf(model, layout, master))
+    : [];
+}
 
 /** The sentinels that flag the running master as down, if the texts tell which. */
 export const missingMaster = ({ model }: Audit): readonly string[] =>

@@ -117,6 +117,8 @@ function hideServer(server: Server, hiding: Hiding): Server {
     slots: server.slots,
     epoch: server.epoch,
     state: server.state,
+    ...(server.hasNoAddress && { hasNoAddress: true }),
+    ...(server.isMasterForgotten && { isMasterForgotten: true }),
     migrating: server.migrating.map(hideSlot),
     importing: server.importing.map(hideSlot),
     offset: server.offset,

@@ -6,6 +6,7 @@ import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
 import { cannotCopy } from './rules/copies';
 import { besideLastCopy } from './rules/lastCopy';
+import { lostAddresses } from './rules/lostAddresses';
 import * as masters from './rules/masters';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
@@ -23,7 +24,7 @@ export type * from './findingsData';
 /** In the order in which findings of one severity are listed. */
 const rules: readonly Rule[] = [
   masters.failedMasters,
-  masters.lostAddresses,
+  lostAddresses,
   slots.unownedSlots,
   slots.twoOwners,
   masters.twoMasters,

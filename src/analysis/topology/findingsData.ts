@@ -71,9 +71,20 @@ export interface FindingData {
     readonly mayBeEmpty?: true;
     /** No replica runs, and these servers run alone with keys of the slots. */
     readonly holders?: Names;
+    /** No replica runs, and these are down. */
+    readonly down?: Names;
+    /** The old id is flagged `fail`, too. */
+    readonly isFailed?: true;
+    /** Some nodes have forgotten the old id, so the replicas get no votes. */
+    readonly isForgotten?: true;
   };
   /** redis-cli fixes slots only while all masters answer: `unreachable` do not. */
-  readonly unownedSlots: { readonly slots: readonly Range[]; readonly unreachable: Names };
+  readonly unownedSlots: {
+    readonly slots: readonly Range[];
+    readonly unreachable: Names;
+    /** Running replicas of a forgotten master, which may have the keys. */
+    readonly stranded?: Names;
+  };
   /** `loser` has the smaller config epoch, null if both have the same. */
   readonly twoOwners: {
     readonly slots: readonly Range[];

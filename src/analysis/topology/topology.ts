@@ -119,6 +119,10 @@ export interface Server extends Placement {
   readonly epoch: number | null;
   /** `fail?` = suspected by the server that was asked. `noaddr`, `handshake` as in CLUSTER NODES. `unreachable` = no more is known. */
   readonly state: 'ok' | 'fail?' | 'fail' | 'noaddr' | 'handshake' | 'unreachable';
+  /** It has the state `fail` and is flagged `noaddr`, too: no process has its id any more. */
+  readonly hasNoAddress?: true;
+  /** One node names its master, and another does not know that master. */
+  readonly isMasterForgotten?: true;
   /** Open slots: the server gives them to another one, or gets them. `other` is a name, an id that no server has, or `?`. */
   readonly migrating: readonly OpenSlot[];
   readonly importing: readonly OpenSlot[];

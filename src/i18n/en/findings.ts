@@ -9,7 +9,8 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
-import { failedMasterToDo, masterDownToDo, withoutHeir } from './recovery';
+import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string => {
   const [first] = ranges;
@@ -105,29 +106,44 @@ export const findings: FindingTexts = {
           ? 'Check with CLUSTER MYID that each new address is a node of this cluster. This tells the nodes where the others are now, and keeps all data. Do the same for any other node that has moved.'
           : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. A master without appendonly yes comes back with less than its replicas have, and they drop the rest: save their data first, with redis-cli --rdb. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
     }),
-    lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty, holders }) => ({
+    lostAddress: ({
+      master,
+      slots,
+      replicas,
+      replicas: [heir],
+      mend,
+      mayBeEmpty,
+      isFailed,
+      isForgotten,
+      ...left
+    }) => ({
       title: `${master} has lost its address, but still owns ${slotsOf(slots)}`,
-      cost: 'No key in these slots can be read or written, although CLUSTER INFO says ok.',
-      rule: 'A server has a new id after CLUSTER RESET HARD or without its nodes.conf, and the old id never counts as failed.',
+      cost: isFailed
+        ? notServed(slots)
+        : 'No key in these slots can be read or written, although CLUSTER INFO says ok.',
+      rule: 'A server has a new id after CLUSTER RESET HARD or without its nodes.conf, and the old id never answers again.',
       todo:
         heir === undefined
-          ? withoutHeir(holders, mend.length > 0)
-          : mayBeEmpty
-            ? `Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty. Look for the data of ${master} on its disk or in a backup first.`
-            : mend.length > 0
-              ? `This makes ${heir} the master. Then read again, and remove the old id.`
-              : `First bring back the other masters. Then send CLUSTER FAILOVER FORCE to ${heir}.`,
+          ? withoutHeir(left, mend.length > 0)
+          : isForgotten
+            ? saveFirst(replicas)
+            : mayBeEmpty
+              ? `Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty. Look for the data of ${master} on its disk or in a backup first.`
+              : mend.length > 0
+                ? `This makes ${heir} the master. Then read again, and remove the old id.`
+                : `First bring back the other masters. Then send CLUSTER FAILOVER FORCE to ${heir}.`,
     }),
-    unownedSlots: ({ slots, unreachable, mend }) => ({
+    unownedSlots: ({ slots, unreachable, stranded, mend }) => ({
       title: `No master owns ${slotsOf(slots)}`,
       cost: notServed(slots),
       rule: 'With cluster-require-full-coverage yes, the default, a cluster serves keys only while every slot has an owner.',
-      todo:
-        unreachable.length > 0
+      todo: stranded
+        ? saveFirst(stranded)
+        : unreachable.length > 0
           ? firstBringBack(unreachable)
           : mend.length === 0
             ? 'This text may not show their owner. Add CLUSTER NODES from other running nodes before you assign any slot.'
-            : 'Check that CLUSTER NODES on another node says the same. If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none: keys on a server outside the cluster are given up. It also closes open slots.',
+            : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none: keys on a server outside the cluster are given up. It also closes open slots.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${list(masters)} both claim ${slotsOf(slots)}`,

@@ -61,10 +61,18 @@ function missing(what: Missing): string {
       return `${what.heir} would replace ${what.master}, and min-replicas-to-write would drop from ${what.from} to ${what.to}. Give both the value that you want first.`;
     case 'reset':
       return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
+    case 'masterless':
+      return what.areDown
+        ? rejoin(what.names)
+        : `First send CLUSTER REPLICATE to ${names(what.names)}, with the id of a master that lacks a replica, which may be enough. That replaces the data there, so check DBSIZE and save what you need.`;
     case 'repair':
       return `Bring back ${names(what.names)} first, which may be enough: servers that are down or not in sync are not counted.`;
   }
 }
+
+/** For a replica that was down while the others forgot its master. */
+export const rejoin = (servers: readonly string[]): string =>
+  `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`;
 
 export const fix: FixTexts = {
   heading: 'The fix',
@@ -78,9 +86,11 @@ export const fix: FixTexts = {
       complete: `After ${commands(steps.length)}, no single server, known host or known zone stops it.${caveat(after)}`,
       partial: `After ${commands(steps.length)}, fewer losses stop it. The others need more servers.${unlisted(after)}`,
       impossible:
-        lacks.length === 1 && lacks[0]?.type === 'reset'
-          ? 'Sentinels that are down still count. No server has to be added.'
-          : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
+        lacks[0]?.type === 'masterless'
+          ? `A replica without a known master is not counted. Give it a master first, then paste the output again.${unlisted(after)}`
+          : lacks.length === 1 && lacks[0]?.type === 'reset'
+            ? 'Sentinels that are down still count. No server has to be added.'
+            : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
       down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
       blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
       openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',

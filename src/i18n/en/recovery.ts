@@ -4,6 +4,7 @@ import type { Persistence, Promotion, Recovery } from '../../analysis/audit/reco
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { names } from './fix';
+import { beforeFix } from './lostSlots';
 
 const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
@@ -68,7 +69,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       todo: `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`,
     };
   const usual = {
-    noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up.`,
+    noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
     noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
     forbidden: `This makes ${heir} the master.`,
     oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
@@ -118,16 +119,4 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
     pause,
   );
   return { todo };
-}
-
-/** For a master that has lost its address and has no running replica. `holders` run alone with keys of its slots. */
-export function withoutHeir(holders: readonly string[] = [], hasSteps = false): string {
-  const givenUp = 'redis-cli --cluster fix gives the slots to other masters, and their keys are given up.';
-  if (holders.length === 0)
-    return `No running replica has the data. First look for a server that runs alone with these keys, or has them on its disk, and add its CLUSTER NODES. Only if there is none, remove the old id with CLUSTER FORGET on every node: then ${givenUp}`;
-  const [verb, it] = holders.length === 1 ? ['runs', 'it'] : ['run', 'the one with the newest data'];
-  const how = hasSteps
-    ? 'with these commands, in this order. Before Redis 7.0, use CLUSTER ADDSLOTS with each slot.'
-    : 'in this order: CLUSTER FORGET with the old id on every node, then there CLUSTER ADDSLOTS for the slots that it lacks, and CLUSTER MEET.';
-  return `${names(holders)} ${verb} alone and ${holders.length === 1 ? 'has' : 'have'} keys of these slots. Copy the data files, then give the slots back to ${it} ${how} An earlier CLUSTER MEET can delete the keys. Do not use redis-cli --cluster fix: it gives the slots to other masters, and their keys are given up.`;
 }

@@ -1,9 +1,10 @@
 // English: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
-import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
+import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
-import { checkFiles, keepStopped, promotions, stillNamed, withoutHeir } from './recovery';
+import { beforeFix, withoutHeir } from './lostSlots';
+import { checkFiles, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -107,6 +108,10 @@ export function whyOf(audit: Audit, loss: Loss): string {
 }
 
 function usualToDo(audit: Audit, ruling: Ruling): string {
+  const lost =
+    (ruling.rule === 'noAddress' || (ruling.rule === 'noReplica' && ruling === audit.now)) &&
+    heirless(audit, ruling.masters);
+  if (lost) return withoutHeir(lost);
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
     return `Bring back the lost servers with their data. Do not promote ${few(empty)}: a replica that has never synced may be empty.`;
@@ -139,11 +144,9 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return 'If addresses have changed, send CLUSTER MEET with the new ones. Otherwise open the bus port between the nodes. Force no failover.';
     case 'noAddress':
-      return lacksHeir(audit, ruling.masters)
-        ? withoutHeir(holdersIn(audit, ruling.masters))
-        : 'Force a failover on a replica.';
+      return 'Force a failover on a replica.';
     case 'unowned':
-      return 'Give the slots to a master: redis-cli --cluster fix. Their keys on a server outside the cluster are then given up.';
+      return `${beforeFix} Only then give the slots to a master with that command.`;
     case 'openSlot':
       return `Close the move on ${ruling.other} with CLUSTER SETSLOT, or with redis-cli --cluster fix.`;
     case 'refusing':

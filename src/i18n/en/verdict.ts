@@ -6,6 +6,7 @@ import type { Summary } from '../../analysis/study/summary';
 import type { Symptom } from '../../analysis/topology';
 import { isStaleView } from '../../analysis/topology/topology';
 import {
+  beyondRules,
   areNumbers,
   fatalPairs,
   isOwnerAway,
@@ -19,6 +20,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
 import { lastCopyVerdict } from './lastCopy';
+import { saveFirst } from './lostSlots';
 import { staleVerdict } from './staleViews';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
@@ -207,14 +209,16 @@ export const verdict: VerdictTexts = {
     return unknown && `Not all ${unknown} are known, and one failure may take several servers along.`;
   },
   remedyNow: (audit) =>
-    isOwnerAway(audit)
-      ? sentences(
-          beforeStart(audit),
-          'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
-        )
-      : stops(audit.now) && audit.verdict.type !== 'reportedDown'
-        ? toDo(audit, audit.now)
-        : '',
+    beyondRules(audit).length > 0
+      ? saveFirst(beyondRules(audit))
+      : isOwnerAway(audit)
+        ? sentences(
+            beforeStart(audit),
+            'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
+          )
+        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
+          ? toDo(audit, audit.now)
+          : '',
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'

@@ -10,7 +10,8 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { list, number } from './format';
-import { failedMasterToDo, masterDownToDo, withoutHeir } from './recovery';
+import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string =>
   ranges.length === 0 ? '담당 슬롯' : `슬롯 ${rangesText(ranges, (more) => `외 ${number(more)}개 구간`)}`;
@@ -93,29 +94,44 @@ export const findings: FindingTexts = {
           ? '먼저 CLUSTER MYID 명령으로 새 주소가 모두 이 클러스터의 노드인지 확인하세요. 아래 명령은 데이터를 그대로 두고 노드 주소만 갱신합니다. 주소가 바뀐 노드가 더 있으면 같은 방법으로 연결하세요.'
           : '노드 사이의 버스 포트(포트 + 10,000) 연결을 양방향으로 확인하고, 종료된 노드는 다시 시작하세요. appendonly yes가 아닌 마스터를 시작하면 레플리카의 데이터까지 유실될 수 있으니 먼저 redis-cli --rdb로 백업하세요. 주소가 바뀌었다면 한 노드에서 나머지 노드의 새 주소로 CLUSTER MEET 명령을 실행하세요.',
     }),
-    lostAddress: ({ master, slots, replicas: [heir], mend, mayBeEmpty, holders }) => ({
+    lostAddress: ({
+      master,
+      slots,
+      replicas,
+      replicas: [heir],
+      mend,
+      mayBeEmpty,
+      isFailed,
+      isForgotten,
+      ...left
+    }) => ({
       title: `주소를 잃은 ${josa(master, '이/가')} 아직 ${slotsOf(slots)} 담당`,
-      cost: 'CLUSTER INFO는 ok로 표시되지만 이 슬롯의 키는 읽거나 쓸 수 없습니다.',
-      rule: 'CLUSTER RESET HARD를 실행하거나 nodes.conf가 사라지면 노드 ID가 바뀌며, 이전 ID는 장애로 판정되지 않습니다.',
+      cost: isFailed
+        ? notServed(slots)
+        : 'CLUSTER INFO는 ok로 표시되지만 이 슬롯의 키는 읽거나 쓸 수 없습니다.',
+      rule: 'CLUSTER RESET HARD를 실행하거나 nodes.conf가 사라지면 노드 ID가 바뀌며, 이전 ID는 다시 응답하지 않습니다.',
       todo:
         heir === undefined
-          ? withoutHeir(holders, mend.length > 0)
-          : mayBeEmpty
-            ? `${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요. 먼저 디스크나 백업에 ${master}의 데이터가 남아 있는지 확인하세요.`
-            : mend.length > 0
-              ? `아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 그다음 출력을 다시 붙여 넣고 이전 ID를 제거하세요.`
-              : `먼저 다른 마스터를 복구한 뒤 ${heir}에서 CLUSTER FAILOVER FORCE를 실행하세요.`,
+          ? withoutHeir(left, mend.length > 0)
+          : isForgotten
+            ? saveFirst(replicas)
+            : mayBeEmpty
+              ? `${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요. 먼저 디스크나 백업에 ${master}의 데이터가 남아 있는지 확인하세요.`
+              : mend.length > 0
+                ? `아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 그다음 출력을 다시 붙여 넣고 이전 ID를 제거하세요.`
+                : `먼저 다른 마스터를 복구한 뒤 ${heir}에서 CLUSTER FAILOVER FORCE를 실행하세요.`,
     }),
-    unownedSlots: ({ slots, unreachable, mend }) => ({
+    unownedSlots: ({ slots, unreachable, stranded, mend }) => ({
       title: `${slotsOf(slots)} 담당 마스터 없음`,
       cost: notServed(slots),
       rule: 'cluster-require-full-coverage가 기본값인 yes이면 모든 슬롯에 담당 마스터가 있어야 요청을 처리합니다.',
-      todo:
-        unreachable.length > 0
+      todo: stranded
+        ? saveFirst(stranded)
+        : unreachable.length > 0
           ? firstBringBack(unreachable)
           : mend.length === 0
             ? '이 출력에 담당 마스터가 빠졌을 수 있습니다. 슬롯을 할당하기 전에 실행 중인 다른 노드의 CLUSTER NODES 출력을 추가하세요.'
-            : '다른 노드의 CLUSTER NODES 출력도 같은지 먼저 확인하세요. 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. 아니라면 아래 명령이 슬롯마다 키가 남아 있는 마스터에 할당하고, 키가 없으면 임의의 마스터에 할당합니다. 클러스터 밖의 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리합니다.',
+            : `다른 노드의 CLUSTER NODES 출력도 같은지 확인하세요. ${beforeFix} 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. 아니라면 아래 명령이 슬롯마다 키가 남아 있는 마스터에 할당하고, 키가 없으면 임의의 마스터에 할당합니다. 클러스터 밖의 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리합니다.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${slotsOf(slots)} 담당 마스터 중복: ${list(masters)}`,

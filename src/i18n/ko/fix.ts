@@ -59,10 +59,18 @@ function missing(what: Missing): string {
       return `${what.master} 대신 ${josa(what.heir, '을/를')} 승격하면 min-replicas-to-write 값이 ${what.from}대에서 ${what.to}대로 낮아집니다. 먼저 두 서버의 값을 원하는 값으로 맞추세요.`;
     case 'reset':
       return `종료된 센티널(${names(what.names)})도 과반수 계산에 포함되므로 복구하세요. 더 이상 쓰지 않는다면 실행 중인 센티널마다 30초 간격으로 SENTINEL RESET ${what.watched} 명령을 실행하세요.`;
+    case 'masterless':
+      return what.areDown
+        ? rejoin(what.names)
+        : `먼저 ${names(what.names)}에서 레플리카가 부족한 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하면 해결될 수도 있습니다. 기존 데이터는 지워지므로 DBSIZE를 확인하고 필요하면 백업하세요.`;
     case 'repair':
       return `먼저 ${josa(names(what.names), '을/를')} 복구하면 해결될 수도 있습니다. 종료됐거나 동기화되지 않은 서버는 계산에서 제외했습니다.`;
   }
 }
+
+/** For a replica that was down while the others forgot its master. */
+export const rejoin = (servers: readonly string[]): string =>
+  `${josa(names(servers), '을/를')} 기존 nodes.conf 파일 그대로 시작하지 마세요. 이전 마스터의 ID가 되살아나 슬롯을 다시 가져갈 수 있습니다. 더 최근의 쓰기가 남아 있을 수 있으니 nodes.conf 파일과 데이터 파일을 안전한 곳으로 옮기세요. 그다음 빈 서버로 시작해 CLUSTER MEET, CLUSTER REPLICATE 명령을 실행하고, 모든 노드에서 CLUSTER FORGET 명령으로 이 서버의 이전 ID를 제거하세요.`;
 
 export const fix: FixTexts = {
   heading: '해결 방법',
@@ -76,9 +84,11 @@ export const fix: FixTexts = {
       complete: `명령 ${number(steps.length)}개를 실행하면 서버 한 대나 확인된 호스트, 존 하나를 잃어도 중단되지 않습니다.${caveat(after)}`,
       partial: `명령 ${number(steps.length)}개로 중단되는 경우를 줄일 수 있습니다. 나머지는 서버를 추가해야 합니다.${unlisted(after)}`,
       impossible:
-        lacks.length === 1 && lacks[0]?.type === 'reset'
-          ? '종료된 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.'
-          : `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. ${lacks[0]?.type === 'repair' ? '정상 서버가 더 필요합니다.' : '서버를 추가해야 합니다.'}${unlisted(after)}`,
+        lacks[0]?.type === 'masterless'
+          ? `마스터를 알 수 없는 레플리카는 계산에서 제외했습니다. 먼저 마스터를 지정한 뒤 다시 붙여 넣으세요.${unlisted(after)}`
+          : lacks.length === 1 && lacks[0]?.type === 'reset'
+            ? '종료된 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.'
+            : `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. ${lacks[0]?.type === 'repair' ? '정상 서버가 더 필요합니다.' : '서버를 추가해야 합니다.'}${unlisted(after)}`,
       down: '현재 이상이 있습니다. 점검 결과에 따라 먼저 복구한 뒤 다시 붙여 넣으세요.',
       blocked: '필요한 명령을 아직 안전하게 실행할 수 없습니다. 서버를 먼저 준비한 뒤 다시 붙여 넣으세요.',
       openSlot: '이동 중인 슬롯이 있습니다. 이동을 끝낸 뒤 다시 붙여 넣으세요.',

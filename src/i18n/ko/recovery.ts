@@ -5,6 +5,7 @@ import { josa } from '../josa';
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { names } from './fix';
+import { beforeFix } from './lostSlots';
 
 const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
@@ -65,7 +66,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       todo: `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`,
     };
   const usual = {
-    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다.`,
+    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
     noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
     forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
     oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
@@ -116,15 +117,4 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
     pause,
   );
   return { todo };
-}
-
-/** For a master that has lost its address and has no running replica. `holders` run alone with keys of its slots. */
-export function withoutHeir(holders: readonly string[] = [], hasSteps = false): string {
-  if (holders.length === 0)
-    return '데이터가 있는 레플리카가 없습니다. 먼저 이 키를 가진 채 혼자 실행 중이거나 디스크에 키가 남은 서버를 찾아 그 서버의 CLUSTER NODES 출력을 추가하세요. 그런 서버가 없을 때만 모든 노드에서 CLUSTER FORGET 명령으로 이전 ID를 제거한 뒤 redis-cli --cluster fix로 슬롯을 다른 마스터에 할당하세요. 그러면 이 슬롯의 키는 포기하게 됩니다.';
-  const it = holders.length === 1 ? '이 서버' : '데이터가 가장 최신인 서버';
-  const how = hasSteps
-    ? '아래 명령을 순서대로 실행하면 됩니다. Redis 7.0 이전에서는 CLUSTER ADDSLOTS 명령에 슬롯을 나열하세요.'
-    : '모든 노드에서 CLUSTER FORGET 명령으로 이전 ID를 제거하고, 그 서버에서 CLUSTER ADDSLOTS 명령으로 빠진 슬롯을 추가한 다음 CLUSTER MEET 명령을 실행하면 됩니다.';
-  return `${josa(names(holders), '이/가')} 이 슬롯의 키를 가진 채 혼자 실행 중입니다. 데이터 파일을 복사해 둔 뒤 ${it}에 슬롯을 돌려주세요. ${how} CLUSTER MEET 명령을 먼저 실행하면 키가 삭제될 수 있습니다. redis-cli --cluster fix는 슬롯을 다른 마스터에 할당해 키를 포기하게 되므로 쓰지 마세요.`;
 }

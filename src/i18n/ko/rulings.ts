@@ -2,9 +2,10 @@
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
-import { deadInLoss, emptyHeirs, holdersIn, lacksHeir, missingMaster, recoveryShare } from '../verdict';
+import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
-import { checkFiles, keepStopped, promotions, stillNamed, withoutHeir } from './recovery';
+import { beforeFix, withoutHeir } from './lostSlots';
+import { checkFiles, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -112,6 +113,10 @@ export function whyOf(audit: Audit, loss: Loss): string {
 }
 
 function usualToDo(audit: Audit, ruling: Ruling): string {
+  const lost =
+    (ruling.rule === 'noAddress' || (ruling.rule === 'noReplica' && ruling === audit.now)) &&
+    heirless(audit, ruling.masters);
+  if (lost) return withoutHeir(lost);
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
     return `종료된 서버를 기존 데이터로 복구하세요. ${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`;
@@ -144,11 +149,9 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
     case 'noAddress':
-      return lacksHeir(audit, ruling.masters)
-        ? withoutHeir(holdersIn(audit, ruling.masters))
-        : '레플리카에서 강제로 페일오버하세요.';
+      return '레플리카에서 강제로 페일오버하세요.';
     case 'unowned':
-      return 'redis-cli --cluster fix로 슬롯을 마스터에 할당하세요. 클러스터 밖의 서버에 남은 키는 포기하게 됩니다.';
+      return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
     case 'openSlot':
       return `${ruling.other}에서 CLUSTER SETSLOT이나 redis-cli --cluster fix로 슬롯 이동을 끝내세요.`;
     case 'refusing':

@@ -7,6 +7,7 @@ import type { Symptom } from '../../analysis/topology';
 import { isStaleView } from '../../analysis/topology/topology';
 import { josa } from '../josa';
 import {
+  beyondRules,
   areNumbers,
   fatalPairs,
   isOwnerAway,
@@ -20,6 +21,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from './format';
 import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
 import { lastCopyVerdict } from './lastCopy';
+import { saveFirst } from './lostSlots';
 import { staleVerdict } from './staleViews';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
@@ -196,14 +198,16 @@ export const verdict: VerdictTexts = {
     );
   },
   remedyNow: (audit) =>
-    isOwnerAway(audit)
-      ? sentences(
-          beforeStart(audit),
-          '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.',
-        )
-      : stops(audit.now) && audit.verdict.type !== 'reportedDown'
-        ? toDo(audit, audit.now)
-        : '',
+    beyondRules(audit).length > 0
+      ? saveFirst(beyondRules(audit))
+      : isOwnerAway(audit)
+        ? sentences(
+            beforeStart(audit),
+            '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.',
+          )
+        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
+          ? toDo(audit, audit.now)
+          : '',
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'

@@ -80,5 +80,7 @@ export type Missing =
     }
   /** These sentinels are dead, and count towards the majority until the others forget them. */
   | { readonly type: 'reset'; readonly names: Names; readonly watched: string }
+  /** Replicas of a master that no node knows. Those that run can be given a master; those that are down must join anew. */
+  | { readonly type: 'masterless'; readonly names: Names; readonly areDown: boolean }
   /** Not used, because they are down or not in sync. They may be the servers that are missing. */
   | { readonly type: 'repair'; readonly names: Names };

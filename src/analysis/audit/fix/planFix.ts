@@ -2,6 +2,7 @@
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
 import { verdictOf } from '../audit';
 import { judge, stops } from '../judge';
+import { masterlessIn } from '../keyHolders';
 import { directiveOf, layoutOf, minReplicasOf } from '../layout';
 import type { Layout } from '../layout';
 import { singleLossesOf } from '../losses';
@@ -127,8 +128,13 @@ function missingIn(model: Model, layout: Layout, domains: Domains): readonly Mis
       : missingAfterReset(model, layout, domains);
   const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
   const lacksServers = missing.some(({ type }) => type !== 'sentinel');
-  const names = [...unusableIn(layout)].filter((name) =>
-    layout.voters.has(name) ? lacksSentinels : lacksServers,
-  );
-  return names.length > 0 ? [{ type: 'repair', names }, ...missing] : missing;
+  const masterless = lacksServers ? masterlessIn(model.topology) : [];
+  const unattached = [false, true].flatMap((areDown): readonly Missing[] => {
+    const some = masterless.filter((name) => model.dead.includes(name) === areDown);
+    return some.length > 0 ? [{ type: 'masterless', names: some, areDown }] : [];
+  });
+  const names = [...unusableIn(layout)]
+    .filter((name) => !masterless.includes(name))
+    .filter((name) => (layout.voters.has(name) ? lacksSentinels : lacksServers));
+  return [...unattached, ...(names.length > 0 ? [{ type: 'repair', names } as const] : []), ...missing];
 }

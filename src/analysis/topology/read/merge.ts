@@ -90,6 +90,8 @@ function join(known: Sighting, seen: Sighting): Sighting {
     epoch: first.epoch ?? second.epoch,
     // A server that has printed one of the texts runs, whoever cannot reach it.
     state: hasAnswered && (worse === 'unreachable' || worse === 'fail?') ? 'ok' : worse,
+    ...((known.hasNoAddress ?? seen.hasNoAddress) && { hasNoAddress: true }),
+    ...((known.isMasterForgotten ?? seen.isMasterForgotten) && { isMasterForgotten: true }),
     migrating: union(known.migrating, seen.migrating),
     importing: union(known.importing, seen.importing),
     offset: known.offset ?? seen.offset,

@@ -122,6 +122,8 @@ export function readNodeLine(line: number, words: readonly string[]): ReadNode {
     slots: ranges,
     epoch: toCount(epoch),
     state: flags.includes('noaddr') && isGhost ? 'noaddr' : stateOf(flags, link === 'connected'),
+    ...(flags.includes('noaddr') && { hasNoAddress: true }),
+    ...(isReplica && masterId === '-' && { isMasterForgotten: true }),
     heardAtMs: Math.max(Number(ping), Number(pong)),
     migrating: open.filter(({ isLeaving }) => isLeaving).map(({ slot, id }) => ({ slot, id })),
     importing: open.filter(({ isLeaving }) => !isLeaving).map(({ slot, id }) => ({ slot, id })),

@@ -34,6 +34,10 @@ export interface Sighting {
   readonly failoverFlag?: 'promoted' | 'attaching';
   /** Only in CLUSTER SHARDS: a replica is called loading, and its master has written nothing yet. */
   readonly mayBeLoading?: true;
+  /** Only in CLUSTER NODES: the flag `noaddr`, which `state` hides behind `fail`. */
+  readonly hasNoAddress?: true;
+  /** Only in CLUSTER NODES: a replica with `-` for its master. */
+  readonly isMasterForgotten?: true;
   readonly migrating: readonly SeenOpenSlot[];
   readonly importing: readonly SeenOpenSlot[];
   readonly offset: number | null;

@@ -240,6 +240,8 @@ function serversOf(
     slots: seen.role === 'replica' ? [] : (seen.slots ?? []).toSorted(([one], [other]) => one - other),
     epoch: seen.epoch,
     state: seen.state,
+    ...(seen.hasNoAddress && seen.state === 'fail' && { hasNoAddress: true }),
+    ...(seen.isMasterForgotten && seen.master && { isMasterForgotten: true }),
     migrating: named(seen.migrating),
     importing: named(seen.importing),
     offset: seen.offset,

@@ -3,16 +3,16 @@
 import type { PlacedServer } from '../../../engine/servers';
 import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
-import { keyHoldersOf } from '../../audit/keyHolders';
-import { areSlotsGuessed, mayMissMasters, possibleAddressesOf, rangesOf } from '../../audit/inferredSlots';
+import { isIdGone } from '../../audit/keyHolders';
+import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../../audit/inferredSlots';
 import { canTakeOver } from '../../audit/layout';
 import { recoveryOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
-import type { Range, Server, Symptom } from '../topology';
-import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';
+import type { Symptom } from '../topology';
+import { canElect, heirsOf, namesOf } from './rules';
 import type { Facts, Rule } from './rules';
 
-const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
+export const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => !runs(name));
 
 function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[]): Stuck {
@@ -28,7 +28,7 @@ function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[
 
 export const failedMasters: Rule = (facts) =>
   deadMasters(facts)
-    .filter(({ name }) => facts.isCluster && !facts.model.noAddress.includes(name))
+    .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
     .map(({ name, slots }) => {
       const replicas = heirsOf(facts, name);
       const why = whyStuck(facts, name, replicas);
@@ -48,50 +48,6 @@ export const failedMasters: Rule = (facts) =>
         ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
       };
     });
-
-/** After RESET HARD or the loss of nodes.conf, the process has another id. No node declares the old id failed. */
-export const lostAddresses: Rule = (facts) =>
-  deadMasters(facts)
-    .filter(({ name }) => facts.isCluster && facts.model.noAddress.includes(name))
-    .map(({ name, slots }) => {
-      const replicas = namesOf(heirsOf(facts, name));
-      const holders = replicas.length > 0 ? [] : keyHoldersOf(facts.model.topology, name);
-      if (holders.length > 0) {
-        const found = { master: name, slots, replicas, holders: namesOf(holders) };
-        return { type: 'lostAddress', severity: 'down', ...found, mend: giveBack(facts, name, holders) };
-      }
-      // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
-      const mayBeEmpty = facts.model.neverSynced.includes(replicas[0] ?? '');
-      const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
-      const mend = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
-      const found = { master: name, slots, replicas, mend, ...(mayBeEmpty && { mayBeEmpty }) };
-      return { type: 'lostAddress', severity: 'down', ...found };
-    });
-
-const slotsIn = (ranges: readonly Range[]): readonly number[] =>
-  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
-
-/** The old id goes first: the holder's epoch is lower, so it would lose the slots, and delete their keys. */
-function giveBack(facts: Facts, master: string, [holder, ...others]: readonly Server[]): readonly Step[] {
-  const { id, slots = [] } = facts.reported.get(master) ?? {};
-  const join = holder ? meet(facts, holder.name) : [];
-  const isOnly = facts.model.noAddress.filter((name) => facts.layout.serving.has(name)).length === 1;
-  if (!holder || others.length > 0 || !id || !isOnly || join.length === 0) return [];
-  const own = new Set(slotsIn(holder.slots));
-  const missing = rangesOf(slotsIn(slots).filter((slot) => !own.has(slot)))
-    .flat()
-    .map(String);
-  // The call must begin at a node that knows the others.
-  const servers = facts.model.topology.servers.filter(
-    ({ name }) => facts.layout.serving.has(name) && name !== holder.name,
-  );
-  const joined = { ...facts, model: { ...facts.model, topology: { ...facts.model.topology, servers } } };
-  return [
-    ...toCluster(joined, 'call', 'CLUSTER', 'FORGET', id),
-    ...(missing.length > 0 ? [{ on: holder.name, argv: ['CLUSTER', 'ADDSLOTSRANGE', ...missing] }] : []),
-    ...join,
-  ];
-}
 
 export const masterDown: Rule = (facts) =>
   (facts.isCluster ? [] : deadMasters(facts)).map(({ name }) => {

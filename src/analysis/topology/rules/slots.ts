@@ -2,6 +2,7 @@
 // Source: src/engine/SPEC.md (E, S, M), and redis-cli 7.0.15 --cluster fix, tried on real clusters.
 import { rangesOf } from '../../audit/inferredSlots';
 import { mayHaveOwners } from '../../audit/assumptions';
+import { strandedIn } from '../../audit/keyHolders';
 import type { Finding, Step } from '../findingsData';
 import type { Range, Server } from '../topology';
 import { rivalsIn } from './masters';
@@ -34,6 +35,9 @@ export const unownedSlots: Rule = (facts) => {
   }
   if (next < slotCount) slots.push([next, slotCount - 1]);
   const found = byRedisCli(facts);
+  const stranded = strandedIn(facts.model);
+  if (stranded.length > 0)
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, mend: [] }];
   const mend = mayHaveOwners(facts.model) ? [] : found.mend;
   return [{ type: 'unownedSlots', severity: 'down', slots, ...found, mend }];
 };
