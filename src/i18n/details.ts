@@ -66,8 +66,9 @@ export interface DetailsTexts {
     readonly waitsUntil: (clock: string, rank: number) => string;
     readonly votes: (votes: number, needed: number, epoch: number) => string;
     readonly behind: (seconds: string) => string;
-    /** In place of the seconds, while its master is dead. */
+    /** In place of the seconds, where no lag is measured. */
     readonly lacksWrites: string;
+    readonly followsOld: string;
     readonly bytes: (bytes: string) => string;
   };
   readonly table: { readonly caption: string; readonly name: string };

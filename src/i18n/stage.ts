@@ -1,13 +1,6 @@
 // The words on the stage: two lines beside a node, captions of messages, labels of cuts.
 // Boundary: types only; the view knows how much room there is.
-import type {
-  Blocker,
-  NodeView,
-  Range,
-  SentinelView,
-  ServerCondition,
-  ServerView,
-} from '../engine/survey/view';
+import type { Blocker, Range, SentinelView, ServerCondition, ServerView } from '../engine/survey/view';
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
@@ -18,6 +11,14 @@ export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 
 
 /** What can be said of servers and sentinels alike. */
 export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';
+
+/** What is said of a replica in place of a lag. */
+export type LagNote = 'lacksWrites' | 'followsOld';
+
+/** The figures that may be shown, or the words in their place. */
+export interface StatedLag extends Pick<NodeMetrics, 'lag' | 'behind'> {
+  readonly lagNote?: LagNote | null;
+}
 
 /** The one thing that a server's second line says. */
 export type StateKind =
@@ -51,7 +52,7 @@ export type StateKind =
   | 'noMaster'
   | 'parted'
   | 'behind'
-  | 'lacksWrites'
+  | LagNote
   | 'keepsUp'
   // Nothing but its role.
   | 'up';
@@ -65,7 +66,7 @@ export interface WatchStatus {
   readonly others: readonly string[];
 }
 
-export interface Status extends NodeMetrics, Omit<WatchStatus, 'kind'> {
+export interface Status extends NodeMetrics, StatedLag, Omit<WatchStatus, 'kind'> {
   readonly kind: StateKind;
   readonly doubt: Doubt | null;
   /** Why writes to its slots fail, or to some of them. */
@@ -146,6 +147,7 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'empty',
   'behind',
   'lacksWrites',
+  'followsOld',
   'says',
   'tilt',
 ] as const);
@@ -157,10 +159,6 @@ export const seconds = (us: number): string =>
   us < 950_000 ? tenths(us) : String(Math.round(us / 1_000_000));
 /** A write takes up to this long to reach a replica, µs. */
 export const isStale = (behind: number | null): behind is number => behind !== null && behind >= 50_000;
-
-/** Bytes are counted against a replica's own master. They understate the lag if that is not the master with the writes. */
-export const hidesBytes = (master: NodeView | undefined, behind: number | null): boolean =>
-  isStale(behind) && !(master?.role === 'master' && master.slots.length > 0);
 
 /** A replica without a link and without keys lacks everything: the age of the oldest write would say nothing. */
 export const hasCopiedNothing = ({ linkUp, keys }: ServerView): boolean => !linkUp && keys === 0;

@@ -2,6 +2,7 @@
 import { create } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { Instant, TimedAction } from '../../engine/record';
+import type { ServerView } from '../../engine/survey/view';
 
 export interface Course {
   readonly config: Config;
@@ -28,6 +29,10 @@ const STEPS = [100_000, 200_000, 250_000, 500_000];
 const larger = (a: number | null, b: number | null): number | null =>
   a === null || b === null ? (a ?? b) : Math.max(a, b);
 
+/** W9. A replica that has copied nothing lacks everything: the age of the oldest write would say nothing. */
+const measuredLag = ({ unmeasured, linkUp, keys, behind }: ServerView): number | null =>
+  unmeasured || (!linkUp && keys === 0 && behind !== 0) ? null : behind;
+
 /** What the run shows at each step, and at its end. Counts are those of the last second, so they are never scaled up. */
 function* readings({ config, seed, timeline, end }: Course, step: number): Generator<Sample> {
   const simulation = create(config, seed);
@@ -44,7 +49,7 @@ function* readings({ config, seed, timeline, end }: Course, step: number): Gener
     const { totals, nodes } = simulation.survey();
     const before = earlier.shift() ?? nothing;
     earlier.push(totals);
-    const behind = nodes.map((node) => node.behind).reduce(larger, null);
+    const behind = nodes.map(measuredLag).reduce(larger, null);
     yield {
       at,
       requests: totals.requests - before.requests,

@@ -32,6 +32,15 @@ export function stalenessOf(
   return Math.max(ageAgainst(kept, world, replica, head), ...ages);
 }
 
+/** W9. Lost writes count here: no other server needs to have it. */
+export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
+  for (let at = rowCount(rows) - 1; at >= 0; at--) {
+    const write = rowAt(rows, at);
+    if (write?.by === master.name) return !contains(histories, replica.server, { ...write, db: -1 });
+  }
+  return false;
+}
+
 /** Rows of one history are in the order of their offsets. */
 function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: SeenServer | null): number {
   if (master === null) return 0;

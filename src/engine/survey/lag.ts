@@ -1,9 +1,11 @@
 // How far a replica is behind, in bytes and in time. Source: SPEC W9. Boundary: reads only.
+import { lacksLastWrite } from '../checkers/staleness';
 import type { Leaders } from '../checkers/staleness';
 import type { SeenServer } from '../checkers/world';
 import type { RunState } from '../kernel/state';
 import { copyProgress, isReplica, replicaLink, replicationOffset } from '../server';
-import { staleness } from './observers';
+import { ledgerOf, pastOf, staleness } from './observers';
+import type { ServerView } from './view';
 
 export function lagOf({ status, server }: SeenServer, master: SeenServer | null): number | null {
   if (status !== 'up' || master?.status !== 'up' || !isReplica(server) || !replicaLink(server).up)
@@ -21,4 +23,19 @@ export function behindOf(
   const { status, server } = seen;
   if (status === 'dead' || !isReplica(server) || copyProgress(server) !== null) return null;
   return lag === 0 ? 0 : staleness(run, seen, leaders);
+}
+
+/** A chain that is broken at a replica still has its lag, since the acting master goes on. */
+export function whyUnmeasured(
+  run: RunState,
+  seen: SeenServer,
+  { head, acting }: Leaders,
+): NonNullable<ServerView['unmeasured']> | null {
+  if (seen.status === 'dead' || !isReplica(seen.server)) return null;
+  const master = head !== null && !isReplica(head.server) ? head : acting;
+  if (master === null) return 'unled';
+  const isActing = master.name === acting?.name;
+  if (!isActing && pastOf(run).replaced.has(master.name)) return 'followsOld';
+  if (master.status === 'dead') return lacksLastWrite(ledgerOf(run), seen, master) ? 'lacksWrites' : 'unled';
+  return isActing && !isReplica(master.server) ? null : 'unled';
 }

@@ -21,7 +21,7 @@ import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
-import { behindOf, lagOf } from './lag';
+import { behindOf, lagOf, whyUnmeasured } from './lag';
 import { copyLoopsOf, cutsOf, monitorOf, rolesOf, shardOf, totals } from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
@@ -128,6 +128,7 @@ const blank: ServerView = {
   offset: 0,
   lag: null,
   behind: null,
+  unmeasured: null,
   linkUp: false,
   refusesWrites: false,
   condition: null,
@@ -179,6 +180,7 @@ type OwnView = Pick<
   | 'offset'
   | 'lag'
   | 'behind'
+  | 'unmeasured'
   | 'linkUp'
   | 'refusesWrites'
   | 'outOfMemory'
@@ -216,6 +218,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
       leaders,
       master?.name === leaders.acting?.name && master === leaders.head ? lag : null,
     ),
+    unmeasured: whyUnmeasured(run, seen, leaders),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
     outOfMemory: status === 'up' && isOutOfMemory(server),

@@ -57,6 +57,11 @@ export interface ServerView extends ProcessView {
   readonly lag: number | null;
   /** W9. Age of the oldest acknowledged write that it lacks, µs; null for masters, dead servers, and during a full copy. */
   readonly behind: number | null;
+  /**
+   * W9. Set if a replica's figures are no lag, because it does not follow a living master that acts for its group: it follows a
+   * replaced master, or lacks the last write that its dead master acknowledged, or neither.
+   */
+  readonly unmeasured?: 'followsOld' | 'lacksWrites' | 'unled' | null;
   readonly linkUp: boolean;
   /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
   readonly refusesWrites: boolean;

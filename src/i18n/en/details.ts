@@ -58,6 +58,7 @@ export const details: DetailsTexts = {
     bytes: (bytes) => `${bytes} B`,
     behind: (seconds) => `${seconds} s`,
     lacksWrites: 'lacks writes',
+    followsOld: 'follows the old master',
   },
   table: { caption: 'All nodes in the picture', name: 'Node' },
   all: 'All nodes',

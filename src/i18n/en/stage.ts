@@ -1,7 +1,7 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
 import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
-import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import type { StatedLag, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { list, namedSlots, number } from './format';
 
@@ -25,10 +25,14 @@ export const stateOf = (node: NodeView): string =>
       ? `suspected by ${node.suspicions}, ${node.needed} needed`
       : `suspected by ${node.suspicions} of ${node.needed} needed`;
 
+const lagNotes = { lacksWrites: 'lacks some writes', followsOld: 'follows the old master' };
+
 /** What it lacks of what clients were told. */
-export const lagOf = ({ lag, behind }: NodeMetrics): string =>
+export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
-    ? ''
+    ? lagNote
+      ? lagNotes[lagNote]
+      : ''
     : `${[
         ...(lag === null ? [] : [`${lag} bytes`]),
         ...(behind === null ? [] : [`${tenths(behind)} seconds`]),
@@ -153,7 +157,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noMaster: () => ['cannot find its master', 'no master'],
   parted: () => ['not replicating'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
-  lacksWrites: () => ['lacks some writes', 'lacks writes'],
+  lacksWrites: () => [lagNotes.lacksWrites, 'lacks writes'],
+  followsOld: () => [lagNotes.followsOld, 'follows old master'],
   keepsUp: () => [],
   up: () => [],
 };

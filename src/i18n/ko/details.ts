@@ -58,6 +58,7 @@ export const details: DetailsTexts = {
     votes: (votes, needed, epoch) => `에포크 ${epoch} 선거, ${needed}표 중 ${votes}표`,
     behind: (seconds) => `${seconds}초`,
     lacksWrites: '쓰기 누락',
+    followsOld: '이전 마스터를 따름',
     bytes: (bytes) => `${bytes} B`,
   },
   table: { caption: '화면에 표시된 모든 노드', name: '노드' },

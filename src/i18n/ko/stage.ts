@@ -2,7 +2,7 @@
 import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import { josa } from '../josa';
-import type { NodeMetrics, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import type { StatedLag, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { list, number } from './format';
 
@@ -38,10 +38,14 @@ export const stateOf = (node: NodeView): string =>
       ? `장애 의심 ${node.suspicions}대, ${node.needed}대 필요`
       : `장애 의심, 필요한 ${node.needed}대 중 ${node.suspicions}대`;
 
+const lagNotes = { lacksWrites: '일부 쓰기 누락', followsOld: '이전 마스터를 따름' };
+
 /** What it lacks of what clients were told. */
-export const lagOf = ({ lag, behind }: NodeMetrics): string =>
+export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
-    ? ''
+    ? lagNote
+      ? lagNotes[lagNote]
+      : ''
     : `${[
         ...(lag === null ? [] : [`${lag}바이트`]),
         ...(behind === null ? [] : [`${tenths(behind)}초`]),
@@ -156,7 +160,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   noMaster: () => ['마스터를 찾지 못함', '마스터 없음'],
   parted: () => ['복제 연결 대기'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
-  lacksWrites: () => ['일부 쓰기 누락', '쓰기 누락'],
+  lacksWrites: () => [lagNotes.lacksWrites, '쓰기 누락'],
+  followsOld: () => [lagNotes.followsOld, '이전 마스터 따름'],
   keepsUp: () => [],
   up: () => [],
 };

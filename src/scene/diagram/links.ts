@@ -3,6 +3,7 @@
 import { pathThrough, polar, turnTo } from './geometry';
 import type { Geometry } from './geometry';
 import { isStale } from '../../i18n/stage';
+import { statedLag } from './lag';
 import { metricsOf } from './metrics';
 import type { Layout } from './layout';
 import { arrowHead, lengthOf, pathBetween, pointAt, stretch } from './paths';
@@ -52,6 +53,7 @@ export function linkShapes(
 ): LinkShape[] {
   const isCut = cutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
+  const byName = new Map(nodes.map((node) => [node.name, node]));
   return nodes.flatMap((node) => {
     if (node.role !== 'replica' || node.master === null) return [];
     const { name, master, shard } = node;
@@ -62,7 +64,8 @@ export function linkShapes(
     const length = lengthOf(path);
     const size = Math.min(head, length * 0.5);
     const end = Math.max(0, 1 - (size * 0.8) / length);
-    const state = stateOf(node, metricsOf(node, metrics).behind, isCut(master, name));
+    const { behind } = statedLag(node, metricsOf(node, metrics), (other) => byName.get(other));
+    const state = stateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * end : 0;
     const [middle, before] = [pointAt(path, 0.5), pointAt(path, 0.46)];

@@ -1,8 +1,10 @@
 // What to say of a node: its role, the one thing that matters now, and how many suspect it.
 // Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
-import { hasCopiedNothing, hidesBytes, isStale } from '../../i18n/stage';
+import { isStale } from '../../i18n/stage';
+import type { StatedLag } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../run';
 import { cutTest, divisionOf } from './cuts';
+import { statedLag } from './lag';
 import { isServer } from './servers';
 import type { Look, Tone } from './shapes';
 import type {
@@ -131,28 +133,7 @@ function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContex
   return writers === null ? 'up' : `${writers === 'none' ? 'no' : writers}Writes`;
 }
 
-/** The replica and the servers above it, up to the head of its chain. Replicas may follow each other in a circle. */
-function chainOf(node: ServerView, { nodes }: StatusContext): readonly ServerView[] {
-  const chain = new Set([node]);
-  for (const { role, master } of chain) {
-    const above = role === 'replica' ? nodes.get(master ?? '') : undefined;
-    if (above && isServer(above)) chain.add(above);
-  }
-  return [...chain];
-}
-
-/** All links up to a running master stand, and no living server has acknowledged writes that this master lacks. */
-const isFedByAll = (chain: readonly ServerView[], { nodes }: StatusContext): boolean =>
-  chain.at(-1)?.role === 'master' &&
-  chain.every(
-    ({ process, role, linkUp, relations }) =>
-      process === 'up' &&
-      (role === 'replica'
-        ? linkUp
-        : relations.lacksWritesOf.every((name) => nodes.get(name)?.process === 'dead')),
-  );
-
-function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: StatusContext): StateKind {
+function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, world: StatusContext): StateKind {
   const master = world.nodes.get(node.master ?? '');
   if (world.walled.has(node.name)) return 'cutOff';
   if (node.relations.manualFailover) return 'takesOver';
@@ -160,19 +141,14 @@ function ofReplica(node: ServerView, { behind, lag }: NodeMetrics, world: Status
   const isCut = world.cutFrom(node).length > 0;
   if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
   if (node.copying !== null && !isCut) return 'copying';
-  const chain = chainOf(node, world);
-  const isHeadless = chain.some(({ role, process }) => role === 'master' && process === 'dead');
-  if (isHeadless && master.role === 'replica' && isStale(behind)) return 'lacksWrites';
+  if (lagNote === 'followsOld' || (lagNote && master.role === 'replica' && node.unmeasured)) return lagNote;
   // No failover helps a replica whose chain is broken.
   const isStranded = master.process === 'dead' && master.role === 'replica';
   if ((master.process === 'up' || isStranded) && !node.linkUp && !isCut) return 'parted';
-  // With writes that the new master lacks, it is as much ahead as behind.
-  const hasDiverged = node.relations.hasLastCopy && master.relations.replaced;
-  // Under a dead master it falls no further behind: the writes that it lacks only get older.
-  if (isStale(behind) && !hasDiverged)
-    return master.process === 'dead' || hasCopiedNothing(node) ? 'lacksWrites' : 'behind';
+  if (lagNote) return lagNote;
+  if (isStale(behind)) return 'behind';
   if (isCut) return 'linkCut';
-  return lag !== null && !isStale(behind) && isFedByAll(chain, world) ? 'keepsUp' : 'up';
+  return behind === null ? 'up' : 'keepsUp';
 }
 
 function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {
@@ -193,26 +169,17 @@ export const noMetrics: NodeMetrics = { offset: 0, lag: null, behind: null };
 /** Without `doubt`, it says how the server is, whatever the others believe. */
 export function statusOf(
   node: ServerView,
-  { offset, lag, behind }: NodeMetrics,
+  metrics: NodeMetrics,
   doubt: Doubt | null,
   world: StatusContext,
 ): Status {
   const { blocker = null, readBlocker } = world.segments.get(node.name)?.find(({ served }) => !served) ?? {};
-  const kind = kindOf(node, { offset, lag, behind, doubt, blocker }, world);
+  const stated = statedLag(node, metrics, (name) => world.nodes.get(name));
+  const seen = { offset: metrics.offset, ...stated, doubt, blocker };
+  const kind = kindOf(node, seen, world);
   const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
   const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
-  const age = hasCopiedNothing(node) ? null : behind;
-  const bytes = hidesBytes(world.nodes.get(node.master ?? ''), behind) ? null : lag;
-  return {
-    offset,
-    lag: bytes,
-    behind: age,
-    doubt,
-    blocker,
-    readsFail: readBlocker !== undefined,
-    kind,
-    others,
-  };
+  return { ...seen, readsFail: readBlocker !== undefined, kind, others };
 }
 
 /** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */

@@ -6,7 +6,8 @@ import { MARGIN, withTimeAxis } from './timeAxis';
 export interface Point {
   /** µs. */
   readonly at: number;
-  readonly value: number;
+  /** Null leaves a gap. */
+  readonly value: number | null;
 }
 
 interface Line {
@@ -28,8 +29,8 @@ export function drawLine(element: SVGSVGElement, { points, width, height, now, o
   const shape = area<Point>(
     ({ at }) => x(at / SECOND),
     height,
-    ({ value }) => y(value),
-  );
+    ({ value }) => y(value ?? 0),
+  ).defined(({ value }) => value !== null);
   const svg = withTimeAxis(element, x, width, height).on('click', (event: MouseEvent) =>
     onPick(Math.round(x.invert(pointer(event, element)[0]) * SECOND)),
   );

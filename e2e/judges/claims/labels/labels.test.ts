@@ -100,7 +100,7 @@ test.each<[what: string, lines: string, said: string[]]>([
   [
     'the middle of a chain is promoted',
     `${chain}; node n2 REPLICAOF NO ONE; run for=5s`,
-    ['n3: 5 s behind', 'n4: 5 s behind', 'n5: keeps up'],
+    ['n3: lacks some writes', 'n4: lacks some writes', 'n5: keeps up'],
   ],
   ['then the master dies', `${chain}; node n2 REPLICAOF NO ONE; run for=5s; kill n1; run for=1s`, []],
   [
@@ -112,6 +112,26 @@ test.each<[what: string, lines: string, said: string[]]>([
     'a replica follows a replaced master of a cluster',
     'cluster masters=3 replicas=2 cluster-node-timeout=2000 rate=50 seed=7; run for=2s; cut n1 n4 | *; run for=15s',
     [],
+  ],
+  [
+    'the master of two lagging replicas dies',
+    'cluster masters=3 replicas=2 rate=200 reads=50% seed=7; run until=1s; link n1 n4 loss=70%; link n1 n5 loss=50%; run until=5s; kill n1; run for=3s',
+    ['n4: lacks some writes', 'n5: lacks some writes', 'n5 lacks acknowledged writes'],
+  ],
+  [
+    'a replica is in step with an old master that came back empty',
+    `${replicas}; kill n1; run for=2s; restart n1; node n2 REPLICAOF NO ONE; run for=10s; repoint n2; run for=2s`,
+    ['n3: follows the old master'],
+  ],
+  [
+    'an old master has writes that the new one lacks',
+    `${watched}; cut n1 w1 | n2 n3 s1 s2 s3; run for=15s`,
+    [],
+  ],
+  [
+    'a replica with writes of its own follows a dead old master',
+    'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 failover-timeout=180000 rate=100 reads=50% seed=7; run until=2s; cut n3 | n1; run until=5s; cut n2 | s1 s2 s3; run until=9s; kill n1; run until=29s; heal; run until=60s',
+    ['n2: follows the old master'],
   ],
   ['sentinels watch a broken chain', `${watchedChain}; kill n2; run for=3s; kill n1; run for=1s`, []],
   ['too few replicas', noReplicas, ['n2: refuses writes: too few replicas']],
@@ -152,9 +172,9 @@ test.each<[what: string, lines: string, said: string[]]>([
       .map((each) => each.text(words))
       .join('\n'),
   );
+  expect(findings(screen)).toEqual([]);
   for (const text of said) expect(english).toContain(text);
   expect(`${english}${korean}`).not.toMatch(/undefined|null|NaN/);
-  expect(findings(screen)).toEqual([]);
 });
 
 test('the judge rejects "takes all writes" of a master without memory', () => {

@@ -1,5 +1,9 @@
 // The claim of "keeps up" and of every stated lag: they measure a replica against its group, not against the server before it.
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { lagOf } from '../../../../src/i18n/en/stage';
+import { lagText } from '../../../../src/web/panels/details/metrics';
+import { METRIC_STRIDE } from '../../../../src/worker/protocol';
 import type { Clauses } from '../headlines/truth';
 import type { Said } from './shared';
 import type { Truth } from './truth';
@@ -22,14 +26,52 @@ export function lackedFor({ name, node, screen }: Said, truth: Truth): number {
   return lacked ? state.now - lacked.at : 0;
 }
 
-/** What the accessible name and the details say in figures. */
+/** The server at the head of its chain. */
+export function headAbove(name: string, truth: Truth): string {
+  const chain = new Set([name]);
+  for (const each of chain) if (truth.server(each).master !== null) chain.add(truth.masterOf(each) ?? each);
+  return [...chain].at(-1) ?? name;
+}
+
+/** What the details and the table of nodes say. */
+function detailsOf({ node, screen }: Said): string {
+  const metrics = new Float64Array((node.index + 1) * METRIC_STRIDE);
+  metrics.set([node.offset, node.lag ?? NaN, node.keys, 0, node.behind ?? NaN], node.index * METRIC_STRIDE);
+  return lagText(en, en.details.facts, { nodes: screen.look.nodes, metrics }, node);
+}
+
+/** What the label, the accessible name, the details and the table say of a lag. The link's mark has the label's figure. */
 export function lagClauses(said: Said, truth: Truth): Clauses {
-  const { lag, behind } = said.status;
-  if (lag === null && behind === null) return {};
-  const age = lackedFor(said, truth);
+  const { name, node, status, screen } = said;
+  if (node.role !== 'replica' || node.process === 'dead') return {};
+  const { lag, behind, kind } = status;
+  const [spoken, details] = [lagOf(status), detailsOf(said)];
+  const hasFigure = /\d/.test(spoken + details);
+  const head = headAbove(name, truth);
+  const owner = screen.look.ring.find(({ shard }) => shard === node.shard)?.owner ?? head;
+  // A cluster's replica that has just started has not yet turned to its master.
+  const isHeadMaster = head !== name && truth.server(head).master === null;
+  const isHeadless = isHeadMaster && truth.process(head).status === 'dead';
+  const isAstray = isHeadMaster && head !== owner;
+  const from = Math.max(1, totals(truth.state).writesAcknowledged - LATEST + 1);
+  const last = ledgerRows(truth.state, { from, count: LATEST }).findLast(({ by }) => by === head);
+  const age = hasFigure ? lackedFor(said, truth) : 0;
   return {
+    'its name and its details agree': [/\d/, /lacks/, /old master/].every(
+      (part) => part.test(spoken) === part.test(details),
+    ),
+    'its lag is measured against the living master of its group': !hasFigure || !(isHeadless || isAstray),
+    'the chart leaves out what is not measured': Boolean(node.unmeasured) || !(isHeadless || isAstray),
+    'its label agrees with its figures': !hasFigure || kind !== 'up',
     'it lacks no write that is older than its lag': behind === null || age <= behind,
     'it is 0 bytes behind': lag !== 0 || age < UNDER_WAY,
+    'it says that it lacks the last write of its dead master':
+      !isHeadless || !last?.lost || node.copying !== null || /lacks|old master/.test(details),
+    'it follows the old master': !/old master/.test(details) || isAstray,
+    'its label says that it follows the old master':
+      kind !== 'up' ||
+      !isAstray ||
+      !screen.look.nodes.some((one) => one.name === head && one.relations.replaced),
   };
 }
 

@@ -7,7 +7,7 @@ import { memoryUse } from '../../../../src/engine/server';
 import type { Request } from '../../../../src/engine/server/messages';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { StateKind } from '../../../../src/i18n/stage';
-import { UNDER_WAY, isFedByMaster, lackedFor } from './lag';
+import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';
 import { segmentsOf, shared, unserved, wasReplaced } from './shared';
 import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
@@ -248,6 +248,15 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   lacksWrites: ({ name, screen }) => ({
     'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
   }),
+  followsOld({ name, screen }, truth) {
+    const head = headAbove(name, truth);
+    return {
+      'its chain ends at a replaced master':
+        truth.server(head).master === null &&
+        wasReplaced(head, screen) &&
+        segmentsOf(head, screen).length === 0,
+    };
+  },
   keepsUp(said, truth) {
     const { name } = said;
     return {

@@ -55,7 +55,7 @@ function Chart({ texts, kind, samples }: ChartProps) {
   useEffect(() => {
     const element = drawing.current;
     const width = Math.round(element?.parentElement?.clientWidth ?? 0);
-    const points = samples.map((sample) => ({ at: sample.at, value: sample[kind] ?? 0 }));
+    const points = samples.map((sample) => ({ at: sample.at, value: sample[kind] }));
     if (element && width > 0) drawLine(element, { points, width, height: HEIGHT, now, onPick: pick });
   }, [samples, kind, now, pick]);
   return (

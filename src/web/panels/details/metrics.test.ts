@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../i18n/en';
 import { METRIC_STRIDE } from '../../../worker/protocol';
-import type { Latest, ServerView } from '../../store';
+import type { ServerView } from '../../store';
 import { lagText } from './metrics';
 
 /** n3 copies n2, which copies n1. */
@@ -13,17 +13,18 @@ function lagOfN3(dead: string, behind: number): string {
       name,
       master,
       role: master ? 'replica' : 'master',
+      unmeasured: dead === 'n1' ? 'unled' : null,
       process: name === dead ? 'dead' : 'up',
     } as ServerView;
   });
   const metrics = new Float64Array(3 * METRIC_STRIDE).fill(Number.NaN);
   metrics[2 * METRIC_STRIDE + 4] = behind;
-  return lagText(en, en.details.facts, { nodes, metrics } as unknown as Latest, nodes[2] as ServerView);
+  return lagText(en, en.details.facts, { nodes, metrics }, nodes[2] as ServerView);
 }
 
 test('a replica falls no further behind a dead master', () => {
   expect([lagOfN3('n1', 2e6), lagOfN3('n1', 9e6)]).toEqual(['lacks writes', 'lacks writes']);
-  expect(lagOfN3('n1', 0)).toBe('0.0 s');
+  expect(lagOfN3('n1', 0)).toBe('–');
 });
 
 test('it does fall behind a running master when the replica between them is dead', () => {

@@ -1,0 +1,40 @@
+// What may be said of a replica's lag. The label, the accessible name, the link's mark, the details and the table all ask here.
+// Source: SPEC W9. Boundary: pure. A figure is given only if it is measured against the writes of the group.
+import { hasCopiedNothing, isStale } from '../../i18n/stage';
+import type { LagNote, StatedLag } from '../../i18n/stage';
+import { isServer } from './servers';
+import type { NodeMetrics, NodeView, ServerView } from './stage';
+
+type Named = (name: string) => NodeView | undefined;
+
+const without = (lagNote: LagNote | null): StatedLag => ({ lag: null, behind: null, lagNote });
+
+export function statedLag(
+  node: ServerView,
+  { lag, behind }: Pick<NodeMetrics, 'lag' | 'behind'>,
+  named: Named,
+): StatedLag {
+  const { unmeasured } = node;
+  if (unmeasured === 'followsOld' || unmeasured === 'lacksWrites') return without(unmeasured);
+  if (!isStale(behind)) {
+    const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, named);
+    return keepsUp ? { lag, behind, lagNote: null } : without(null);
+  }
+  if (unmeasured || hasCopiedNothing(node)) return without('lacksWrites');
+  // Bytes are counted against its own master. They understate the lag in a chain.
+  return { lag: named(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
+}
+
+/** All links up to a running master stand, and no living server has acknowledged writes that this master lacks. */
+function isFedByAll(node: ServerView, named: Named): boolean {
+  // Replicas may follow each other in a circle.
+  const chain = new Set([node]);
+  for (const { process, role, master, linkUp, relations } of chain) {
+    if (process !== 'up') return false;
+    if (role === 'master') return relations.lacksWritesOf.every((name) => named(name)?.process === 'dead');
+    const above = named(master ?? '');
+    if (!linkUp || !above || !isServer(above)) return false;
+    chain.add(above);
+  }
+  return false;
+}
