@@ -88,9 +88,7 @@ const pressing = (context: OfferContext): readonly Danger[] =>
 
 /** Until the clients leave the emptied master, it takes more writes that cannot be kept together with the replica's. */
 const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
-  context.deployment === 'replication' && master.isEndpoint && keeper.keys >= master.keys
-    ? switchings(keeper, context)
-    : [];
+  context.deployment === 'replication' && master.isEndpoint ? switchings(keeper, context) : [];
 
 /** What saves a replica that is about to be overwritten. */
 export const urgentRescues = (context: OfferContext): readonly Offer[] =>
