@@ -13,10 +13,18 @@ const LATEST = 40;
 /** A write may take this long to reach a replica that keeps up, µs. */
 export const UNDER_WAY = 50_000;
 
+/** The master of its group. A replaced master that has kept slots from an interrupted move still leads its own replicas. */
+function ownerFor({ name, node, screen }: Said, truth: Truth): string | null {
+  const head = headAbove(name, truth);
+  const own = screen.look.ring.filter(({ shard }) => shard === node.shard);
+  return (own.find(({ owner }) => owner === head) ?? own[0])?.owner ?? null;
+}
+
 /** The age of the oldest recent write that it lacks, and that the group's master has. Without a living master, any server counts. */
-export function lackedFor({ name, node, screen }: Said, truth: Truth): number {
+export function lackedFor(said: Said, truth: Truth): number {
+  const { name } = said;
   const { state } = truth;
-  const owner = screen.look.ring.find(({ shard }) => shard === node.shard)?.owner;
+  const owner = ownerFor(said, truth);
   const isLed = owner && truth.process(owner).status !== 'dead' && truth.server(owner).master === null;
   const holders = isLed ? [owner] : truth.slotted ? [] : truth.named('server');
   const from = Math.max(1, totals(state).writesAcknowledged - LATEST + 1);
@@ -48,7 +56,7 @@ export function lagClauses(said: Said, truth: Truth): Clauses {
   const [spoken, details] = [lagOf(status), detailsOf(said)];
   const hasFigure = /\d/.test(spoken + details);
   const head = headAbove(name, truth);
-  const owner = screen.look.ring.find(({ shard }) => shard === node.shard)?.owner ?? head;
+  const owner = ownerFor(said, truth) ?? head;
   // A cluster's replica that has just started has not yet turned to its master.
   const isHeadMaster = head !== name && truth.server(head).master === null;
   const isHeadless = isHeadMaster && truth.process(head).status === 'dead';
