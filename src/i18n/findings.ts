@@ -4,7 +4,7 @@ import type { Audit } from '../analysis/audit';
 import type { Fix, FixStep, Missing } from '../analysis/audit/fix';
 import type { ManagedService } from '../analysis/topology';
 import type { Symptom } from '../analysis/topology/topology';
-import type { Finding, FindingType, Severity, Step } from '../analysis/topology/findings';
+import type { Finding, FindingType, PromotionCheck, Severity, Step } from '../analysis/topology/findings';
 
 /** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
 export function placeOf({ argv: [program, verb] }: Step): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
@@ -45,6 +45,8 @@ export interface FixTexts {
   readonly stillFatal: string;
 }
 
+export type LostMaster = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;
+
 export interface FindingTexts {
   readonly heading: (count: number) => string;
   /** Only where every host and zone is known: `noFindingsText` chooses. */
@@ -65,6 +67,8 @@ export interface FindingTexts {
   readonly afterLastCopy: string;
   /** What to do about any finding of a managed service. */
   readonly askProvider: (provider: ManagedService) => string;
+  /** In place of a promotion that the texts do not show to be safe. */
+  readonly beforePromotion: (finding: LostMaster, check: PromotionCheck) => ToDo;
   readonly of: { readonly [Type in FindingType]: (finding: Finding<Type>) => FindingText & ToDo };
 }
 
@@ -81,7 +85,9 @@ export function findingParts<Type extends FindingType>(
   const { afterwards, ...text } = texts.of[finding.type](finding);
   if (finding.awaitsLastCopy) return { ...text, todo: texts.afterLastCopy };
   if (finding.isDeferred) return { ...text, todo: texts.afterRepair };
-  return finding.provider ? { ...text, todo: texts.askProvider(finding.provider) } : { ...text, afterwards };
+  if (finding.provider) return { ...text, todo: texts.askProvider(finding.provider) };
+  const { check } = finding;
+  return { ...text, ...(check ? texts.beforePromotion(finding as LostMaster, check) : { afterwards }) };
 }
 
 /** With all that is to do in one paragraph. */

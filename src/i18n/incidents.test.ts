@@ -118,7 +118,8 @@ test('a node that knows no others gets no verdict', () => {
 
 test('two masters that --cluster check leaves out are replaced by their replicas', () => {
   const { commands, advice } = audited(file('check-down'));
-  expect(commands).toEqual(['CLUSTER FAILOVER TAKEOVER', 'CLUSTER FAILOVER TAKEOVER']);
+  expect(commands).toEqual(['DBSIZE', 'INFO replication', 'DBSIZE', 'INFO replication']);
+  expect(advice).toContain('Otherwise send CLUSTER FAILOVER TAKEOVER');
   expect(advice).not.toMatch(/FORGET|third master|cluster fix/);
 });
 

@@ -90,7 +90,7 @@ ${g} 127.0.0.1:23026@33026 slave,nofailover ${d} 0 1 2 connected`;
   const findings = findingsOf(audited(cluster.replace('0-16383', others)).model);
   expect(findings.slice(0, 2)).toMatchObject([
     { type: 'reportedDown' },
-    { type: 'failedMaster', mend: [{ on: '23026' }] },
+    { type: 'failedMaster', check: { replicas: ['23026'] } },
   ]);
   const stopped = findings.filter(({ type }) => type === 'replicaDown');
   expect(stopped.map((one) => findingText(words, one).todo).join()).toMatch(/^Change nothing.*last copy/);

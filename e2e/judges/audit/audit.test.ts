@@ -1,7 +1,7 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
 import { checkPasting } from './pasting';
-import { checkRecovery } from './recovery';
+import { checkRecovery, checkRestartedReplica } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
@@ -21,6 +21,12 @@ test.each([1, 2, 3, 4, 92])('recovery advice brings the service back with its da
   const counts = new Map<string, number>();
   expect(checkRecovery(seed, counts)).toEqual([]);
   expect(counts.size).toBeGreaterThan(0);
+});
+
+test.each([2, 4, 6])('no empty or stale replica is promoted, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkRestartedReplica(seed, counts).map(({ kind }) => kind)).toEqual([]);
+  expect(counts.get('findings')).toBeGreaterThan(0);
 });
 
 test.each([1, 4, 60])('texts that are pasted one by one say what they say together, seed %i', (seed) => {

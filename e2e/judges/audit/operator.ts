@@ -1,6 +1,7 @@
 // A person who follows advice to the letter: sentence by sentence, and a second choice only while the service is still down.
 // Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
 import type { Instant, ServerView, Simulation } from '../../../src/engine';
+import { formatReply } from '../../../src/runs/rediscli';
 import { actionOf } from '../randomRun';
 
 export interface Scene {
@@ -91,6 +92,43 @@ function repeatFailover(scene: Scene): void {
   }
 }
 
+/** The running replicas of each dead master, the highest offset first. If the commands ask some for DBSIZE, only these. */
+function compared(scene: Scene, { commands }: Advice) {
+  const asked = commands.flatMap((line) => /^node (\S+) DBSIZE$/.exec(line)?.[1] ?? []);
+  const running = serversOf(scene).filter(
+    (one) => isUp(one) && (asked.length === 0 || asked.includes(one.name)),
+  );
+  return serversOf(scene).flatMap((master) => {
+    const replicas = running
+      .filter((one) => one.master === master.name)
+      .toSorted((a, b) => b.offset - a.offset);
+    return isUp(master) || replicas.length === 0 ? [] : { master, replicas };
+  });
+}
+
+function hasKeys(scene: Scene, { name }: ServerView): boolean {
+  let keys = '';
+  scene.simulation.listen({
+    note: (note) => {
+      if (note.type === 'reply') keys = formatReply(note.reply, ['DBSIZE']);
+    },
+  });
+  send(scene, name, 'DBSIZE');
+  scene.simulation.listen(null);
+  return !/\b0$/.test(keys.trim());
+}
+
+function startIfEmpty(scene: Scene, advice: Advice): void {
+  for (const { master, replicas } of compared(scene, advice))
+    if (!replicas.some((one) => hasKeys(scene, one))) act(scene, `restart ${master.name}`);
+}
+
+function promoteBest(scene: Scene, sentence: string, advice: Advice): void {
+  const [command = ''] = /CLUSTER FAILOVER [A-Z]+/.exec(sentence) ?? [];
+  for (const { replicas } of compared(scene, advice)) send(scene, replicas[0]?.name ?? '', command);
+  wait(scene, 2);
+}
+
 type Deed = (scene: Scene, sentence: string, advice: Advice) => void;
 
 const deeds: readonly (readonly [RegExp, Deed])[] = [
@@ -101,8 +139,9 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
       wait(scene, 2);
     },
   ],
-  [/CLUSTER FAILOVER TAKEOVER on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER TAKEOVER')],
-  [/CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],
+  [/^Otherwise (?=.*CLUSTER FAILOVER)/, promoteBest],
+  [/^(?!Otherwise).*CLUSTER FAILOVER TAKEOVER on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER TAKEOVER')],
+  [/^(?!Otherwise).*CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],
   [
     /send it SENTINEL FAILOVER/,
     (scene) => send(scene, sentinelsOf(scene).find(isUp)?.name ?? '', 'SENTINEL FAILOVER mymaster'),
@@ -119,7 +158,7 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
       }
     },
   ],
-  [/^(?:Then s|S)tart |[Bb]ring (?:back the lost|the lost servers|the replicas)/, start],
+  [/^(?:Then s|In that case, s|S)tart |[Bb]ring (?:back the lost|the lost servers|the replicas)/, start],
 ];
 
 /** Longer than a failover with the timeouts of drawWorld.ts. */
@@ -127,6 +166,7 @@ const PATIENCE_S = 12;
 
 export function follow(scene: Scene, advice: Advice): void {
   for (const sentence of advice.text.split(/(?<=\.) /)) {
+    if (/^If (?:all are|it is) empty/.test(sentence)) startIfEmpty(scene, advice);
     const fitting = deeds.filter(([words]) => words.test(sentence));
     if (fitting.length === 0 || sentence.startsWith('Do not start')) continue;
     const isSecondChoice = /^(?:If|Only if|Unless) /.test(sentence);

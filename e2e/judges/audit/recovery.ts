@@ -49,9 +49,10 @@ const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
 });
 
 /** Half of the writes come after the last snapshot. */
-function worldWithData(seed: number): TrueWorld {
+function worldWithData(seed: number, disk?: Config['parameters']): TrueWorld {
   const chance = chanceFrom(seed);
-  const config = configOf(seed, chance);
+  const drawn = configOf(seed, chance);
+  const config = { ...drawn, parameters: { ...drawn.parameters, ...disk } };
   const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
   act(scene, 'workload rate=30');
   wait(scene, 3);
@@ -76,8 +77,9 @@ function keysIn(world: TrueWorld, role?: 'master'): ReadonlySet<string> {
   return new Set(text.match(/"[^"]+"/g));
 }
 
-function modelIn(world: TrueWorld): Model | null {
-  const whole = /^(?:CLUSTER NODES|INFO of all|SENTINEL masters, replicas, sentinels)/;
+const WHOLE = /^(?:CLUSTER NODES|INFO of all|SENTINEL masters, replicas, sentinels)/;
+
+function modelIn(world: TrueWorld, whole = WHOLE): Model | null {
   const [, text = ''] = [...textsOf(world)].findLast(([format]) => whole.test(format)) ?? [];
   const topology = topologyOf(text);
   const model = topology && modelOf(topology);
@@ -93,9 +95,9 @@ function adviceOf(world: TrueWorld, model: Model, text: string, mend: Steps = []
 type Steps = ReturnType<typeof findingsOf>[number]['mend'];
 
 /** By the place where it is said. A what-if row is read before the loss. */
-function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[]) {
+function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[], format?: RegExp) {
   const said = new Map<string, readonly Advice[]>();
-  const [healthy, damaged] = [modelIn(before), modelIn(after)];
+  const [healthy, damaged] = [modelIn(before), modelIn(after, format)];
   if (healthy) {
     const audit = auditOf(healthy);
     const names = [...twinsOf(before, healthy)].flatMap(([name, twin]) =>
@@ -143,8 +145,60 @@ export function checkRecovery(seed: number, counts = new Map<string, number>()):
   for (const name of lost) act(damage, `${fault} ${name}`);
   wait(damage, oneOf(chance, [0.5, 8, 8, 25]));
   const after = frozen(damage, chance);
-  const had = keysIn(after);
-  return [...allAdvice(before, after, lost)].flatMap(([place, all]) => {
+  const outage = { seed, after, had: keysIn(after), fault };
+  return followAll(outage, allAdvice(before, after, lost), counts);
+}
+
+/**
+ * A cluster loses its majority, and one replica has been restarted: empty, or with old data beside a fresh one. CLUSTER NODES
+ * shows neither. The lost masters have all keys in their files, so none may be lost.
+ */
+export function checkRestartedReplica(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const before = worldWithData(seed, { save: '', appendonly: 'no' });
+  const { simulation, chance, survey } = before;
+  const masters = survey.nodes.filter(({ slots }) => slots.length > 0);
+  const replicasOf = (name: string) => survey.nodes.filter(({ master }) => master === name);
+  const [master, ...others] = masters.toSorted(
+    (a, b) => replicasOf(b.name).length - replicasOf(a.name).length,
+  );
+  const replicas = replicasOf(master?.name ?? '');
+  if (simulation.config.deployment !== 'cluster' || !master || replicas.length === 0) return [];
+  const damage = { simulation, lines: [...before.lines] };
+  const restarted = oneOf(chance, replicas).name;
+  if (replicas.length > 1) send(damage, restarted, 'SAVE');
+  act(damage, `kill ${restarted}`);
+  for (const rate of [30, 0]) {
+    act(damage, `workload rate=${rate}`);
+    wait(damage, 3);
+  }
+  const written = frozen(damage, chance);
+  const had = keysIn(written, 'master');
+  simulation.restore(written.present);
+  const lost = [master, ...others.slice(0, others.length >> 1)].map(({ name }) => name);
+  for (const name of lost) send(damage, name, 'SAVE');
+  for (const name of lost) act(damage, `kill ${name}`);
+  act(damage, `restart ${restarted}`);
+  wait(damage, 8);
+  const after = frozen(damage, chance);
+  const said = allAdvice(before, after, lost, /^CLUSTER NODES(?! of all)/);
+  return followAll({ seed, after, had, fault: 'kill' }, said, counts);
+}
+
+interface Outage {
+  readonly seed: number;
+  readonly after: TrueWorld;
+  /** The keys that must be there in the end. */
+  readonly had: ReadonlySet<string>;
+  readonly fault: string;
+}
+
+function followAll(
+  { seed, after, had, fault }: Outage,
+  said: ReadonlyMap<string, readonly Advice[]>,
+  counts: Map<string, number>,
+): readonly Finding[] {
+  const { simulation, chance } = after;
+  return [...said].flatMap(([place, all]) => {
     simulation.restore(after.present);
     const scene = { simulation, lines: [...after.lines] };
     for (const advice of all) follow(scene, advice);

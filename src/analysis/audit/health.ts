@@ -68,7 +68,11 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     partition: topology.partition,
     stuck,
     neverSynced: namesOf(
-      replicas.filter(({ link, linkDownSeconds }) => link === 'down' && linkDownSeconds === -1),
+      replicas.filter(
+        (one) =>
+          (one.link === 'down' && one.linkDownSeconds === -1) ||
+          (deployment === 'cluster' && !runs(one.master) && hasCopiedNothing(one, servers)),
+      ),
     ),
     abstaining,
     notCounting: notCountingIn(members, dead, gaps),
@@ -89,6 +93,10 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     moves: deployment === 'cluster' ? movesIn(topology, servers, gaps) : [],
   };
 }
+
+/** CLUSTER SHARDS shows a restarted replica at offset 0, and the last offset of its dead master. */
+const hasCopiedNothing = ({ offset, master, usage }: Server, servers: readonly Server[]): boolean =>
+  offset === 0 && !usage?.keys && servers.some((one) => one.name === master && (one.offset ?? 0) > 0);
 
 const STOP_WRITES = 'stop-writes-on-bgsave-error';
 

@@ -57,9 +57,12 @@ describe('a failed master', () => {
     );
     expect(one('failedMaster', reported)).toMatchObject({ why: 'noMajority' });
     expect(mend('failedMaster', reported)).toEqual([
-      'r1> CLUSTER FAILOVER TAKEOVER',
-      'r2> CLUSTER FAILOVER TAKEOVER',
+      'r1> DBSIZE',
+      'r1> INFO replication',
+      'r2> DBSIZE',
+      'r2> INFO replication',
     ]);
+    expect(one('failedMaster', reported)).toMatchObject({ check: { command: 'CLUSTER FAILOVER TAKEOVER' } });
   });
   test('that is only suspected is not replaced by force, and is a hint if a person knows that it runs', () => {
     const reported = sixNodes(master('m1', [thirds[0]], { state: 'fail?' }));
@@ -93,7 +96,9 @@ describe('slots', () => {
   test('of a master that has lost its address go to its replica', () => {
     const reported = sixNodes(master('m1', [thirds[0]], { state: 'noaddr' }));
     expect(found(reported)).toEqual(['lostAddress']);
-    expect(mend('lostAddress', reported)).toEqual(['r1> CLUSTER FAILOVER FORCE']);
+    expect(one('lostAddress', reported)).toMatchObject({
+      check: { replicas: ['r1'], command: 'CLUSTER FAILOVER FORCE' },
+    });
   });
   test('are open once, whichever side says so', () => {
     const from = master('m1', [thirds[0]], { migrating: [{ slot: 7, other: 'm2' }] });

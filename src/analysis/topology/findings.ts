@@ -1,6 +1,6 @@
 // What is wrong with a deployment, the gravest first, and the commands that fix it.
 // Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
-import { sentinelAddress } from '../audit/members';
+import { addressOf, sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
@@ -10,9 +10,10 @@ import { lostAddresses } from './rules/lostAddresses';
 import * as masters from './rules/masters';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
+import { withPromotionChecked } from './rules/promotion';
 import * as replicas from './rules/replicas';
 import { factsOf } from './rules/rules';
-import type { Rule } from './rules/rules';
+import type { Facts, Rule } from './rules/rules';
 import * as sentinels from './rules/sentinels';
 import * as servers from './rules/servers';
 import * as settings from './rules/settings';
@@ -77,7 +78,9 @@ export function findingsOf(model: Model): readonly Finding[] {
   const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
   // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.
   const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
-  const found = fitting.flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)));
+  const found = fitting
+    .flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)))
+    .map((one) => withPromotionChecked(one, facts));
   const { managed } = model.topology;
   const usual = managed ? ofProvider(found, managed) : explainedOnce(afterRepair(found));
   const lastCopy = lastCopyIn(model.topology);
@@ -88,8 +91,16 @@ export function findingsOf(model: Model): readonly Finding[] {
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({
       ...one,
-      mend: one.mend.map((step) => ({ ...step, ...sentinelAddress(model.topology, step.on) })),
+      mend: one.mend.map((step) => ({ ...step, ...addressFor(facts, step.on) })),
     }));
+}
+
+function addressFor({ model, reported }: Facts, name: string | null): { readonly address?: string } {
+  const server = reported.get(name ?? '');
+  if (!server) return sentinelAddress(model.topology, name);
+  const ip = server.ip || server.hostname;
+  const address = ip && server.port !== 0 && addressOf({ ip, port: server.port });
+  return address && address !== name ? { address } : {};
 }
 
 /**

@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { findingsIn } from './testdata/findingsIn';
 import {
+  checksOf,
   cluster,
   master,
   mendOf,
   replica,
   sixNodes,
-  stepText,
   thirds,
   topology,
 } from './testdata/findingsSample';
@@ -59,7 +59,7 @@ test('04 two masters, one suspected: the other cannot even declare it failed', (
     },
     { type: 'fewMasters', masters: ['216', '178'] },
   ]);
-  expect(mendOf(found, 'failedMaster')).toEqual(['18> CLUSTER FAILOVER TAKEOVER']);
+  expect(checksOf(found)).toEqual(['18, 219? CLUSTER FAILOVER TAKEOVER']);
 });
 
 test('05 a failover during a reshard: some slots stay with the failed master, and its successor stands alone', () => {
@@ -112,7 +112,7 @@ test('07 a master after RESET HARD: its slots are lost, although CLUSTER INFO sa
   ];
   const found = findingsIn(cluster(...nodes));
   expect(found).toMatchObject([{ type: 'lostAddress', master: '6c1c60', slots: [first], replicas: ['245'] }]);
-  expect(found[0]?.mend.map(stepText)).toEqual(['245> CLUSTER FAILOVER FORCE']);
+  expect(checksOf(found)).toEqual(['245? CLUSTER FAILOVER FORCE']);
 });
 
 test('10 CLUSTER SHARDS after a failover: the old master is away, so the new one has no replica', () => {

@@ -11,7 +11,7 @@ export type Severity = 'down' | 'risk' | 'hint';
 export interface Step {
   /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
   readonly on: string | null;
-  /** Of a sentinel, if a text has it. */
+  /** If a text has it, and it is not the name. */
   readonly address?: string;
   /** It is asked in order to learn whether it runs. */
   readonly mayBeDead?: true;
@@ -213,6 +213,17 @@ export interface FindingData {
   readonly downAfter: { readonly ms: number };
 }
 
+/** The texts do not show that the replica to promote has data, and the most of these running `replicas`. */
+export interface PromotionCheck {
+  readonly command: string;
+  readonly replicas: Names;
+  /** All are known to have no keys, so there is nothing to ask. */
+  readonly areEmpty: boolean;
+  readonly masterOffset: number | null;
+  /** Too few masters run for the command to work. */
+  readonly needsVotes: boolean;
+}
+
 export type FindingType = keyof FindingData;
 
 export type Finding<Type extends FindingType = FindingType> = {
@@ -230,5 +241,7 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly isDeferred?: true;
     /** The same, until the last copy of the data is safe. */
     readonly awaitsLastCopy?: true;
+    /** Its commands only ask; the promotion depends on the answers. */
+    readonly check?: PromotionCheck;
   } & FindingData[T];
 }[Type];

@@ -65,7 +65,9 @@ describe('plain replication', () => {
   });
   test('does not replace its master by itself', () => {
     const reported = plain(master('a', [], { state: 'unreachable' }), replica('b', 'a'));
-    expect(findingsIn(reported)).toMatchObject([{ type: 'masterDown', replicas: ['b'], mend: [] }]);
+    expect(findingsIn(reported)).toMatchObject([
+      { type: 'masterDown', replicas: ['b'], check: { command: 'REPLICAOF NO ONE' } },
+    ]);
   });
 });
 
@@ -131,12 +133,14 @@ describe('sentinels', () => {
       sentinels: sentinels('10.0.1.2', '10.0.1.3').map((one) => ({ ...one, isDown: one.ip === '10.0.1.3' })),
     });
     expect(findingsIn(reported, {}, { stuck: 'b' })).toMatchObject([
-      { type: 'masterDown', mend: [] },
+      { type: 'masterDown', check: { command: 'REPLICAOF NO ONE' } },
       { type: 'sentinelDown', mend: [] },
     ]);
   });
   test('can be asked to replace a master', () => {
-    const reported = watching({ servers: [master('a', [], { state: 'fail' }), replica('b', 'a')] });
+    const reported = watching({
+      servers: [master('a', [], { state: 'fail' }), replica('b', 'a', { offset: 900 })],
+    });
     expect(mendOf(findingsIn(reported), 'masterDown')).toEqual(['s1> SENTINEL FAILOVER mymaster']);
   });
 });

@@ -148,6 +148,8 @@ export interface Usage {
   /** Bytes that count towards maxmemory. */
   readonly memory?: number;
   readonly clients?: number;
+  /** By INFO keyspace or DBSIZE. */
+  readonly keys?: number;
   /** connected_slaves */
   readonly replicas?: number;
   /** min_slaves_good_slaves, which is printed only while min-replicas-to-write is above 0. */

@@ -10,6 +10,7 @@ import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string => {
@@ -62,6 +63,7 @@ export const findings: FindingTexts = {
     'Change nothing here yet. Rescue the last copy of the data first, then paste the output again.',
   askProvider: (provider) =>
     `${provider} runs these servers. Look at them in its console, and make any change there.`,
+  beforePromotion,
   of: {
     ...placementFindings,
     ...sentinelFindings,

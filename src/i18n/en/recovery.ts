@@ -6,7 +6,7 @@ import type { ToDo } from '../findings';
 import { names } from './fix';
 import { beforeFix } from './lostSlots';
 
-const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
 const dangers: Readonly<Record<Persistence, string>> = {
@@ -32,29 +32,32 @@ export function keepStopped(
 export const checkFiles = (master = 'each lost master'): string =>
   `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
 
-const first = 'Check from another host that it is dead, then promote a replica first:';
+/** Before a promotion in advice that names no replica. */
+export const checkReplicas =
+  'run DBSIZE and INFO replication on its running replicas. If all are empty or far behind, promote nothing: start the master with its files instead. Otherwise promote the one with the highest slave_repl_offset';
+const first = `Check from another host that it is dead, and ${checkReplicas} first:`;
 /** A second failover can promote a replica that lacks the writes since the first. */
 export const stillNamed =
   'check that SENTINEL get-master-addr-by-name on that sentinel still names the dead master';
-const inProgress = 'If it answers INPROG, wait, and check again before you repeat it.';
+export const inProgress = 'If it answers INPROG, wait, and check again before you repeat it.';
 const forced = `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
-const byHand = 'REPLICAOF NO ONE on the one with the most data. Point the other replicas';
+const byHand = 'REPLICAOF NO ONE on it. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
 const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
 const asReplica =
   'Start the old master only with replicaof and the new master’s address in its configuration.';
 
-const tellSentinels =
+export const tellSentinels =
   'Give each sentinel the new address with SENTINEL REMOVE and SENTINEL MONITOR, and set its password and timeouts again; correct the file of a stopped one before it starts.';
 
-const startAfter = (master: string, isManual: boolean): string =>
+export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `Start ${master} again only after it has been replaced.`;
 
 export const promotions: Readonly<Record<Promotion, string>> = {
   automatic: 'Start the lost servers again only after the failover, to be ready for the next loss.',
-  takeover: `${first} CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one. ${whenListed}`,
-  force: `${first} CLUSTER FAILOVER FORCE on a replica of each lost master that is not replaced. ${whenListed}`,
+  takeover: `${first} CLUSTER FAILOVER TAKEOVER on that replica of each lost master. ${whenListed}`,
+  force: `${first} CLUSTER FAILOVER FORCE on that replica of each lost master that is not replaced. ${whenListed}`,
   sentinel: `${first} ${forced} ${whenNamed}`,
   priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, ${forced} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand} and the clients at it. ${asReplica}`,

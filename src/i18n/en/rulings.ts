@@ -4,7 +4,7 @@ import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
-import { checkFiles, keepStopped, promotions, stillNamed } from './recovery';
+import { checkFiles, checkReplicas, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -120,18 +120,18 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'open':
       return 'Start the lost servers again, to be ready for the next loss.';
     case 'noMajority':
-      return `Start the lost servers again. If they do not come back: ${
+      return `Start the lost servers again. If a master does not come back, ${checkReplicas}: ${
         ruling.voters === 'masters'
-          ? 'CLUSTER FAILOVER TAKEOVER on a replica of each lost master that has one.'
+          ? 'CLUSTER FAILOVER TAKEOVER on that replica of each lost master.'
           : ruling.voters === 'sentinels' && ruling.have > 0
             ? `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`
-            : 'REPLICAOF NO ONE on a replica, if one is left. Then point the other replicas and the clients at it.'
+            : 'REPLICAOF NO ONE on it. Then point the other replicas and the clients at it.'
       }`;
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
         return 'Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty.';
       return ruling.barred.length > 0
-        ? 'Start the lost servers again, or promote a replica by hand. It may lack recent writes.'
+        ? `Start the lost servers again. If a master does not come back, ${checkReplicas} by hand. It may lack recent writes.`
         : 'Start the lost servers again. Only what they saved to disk is left.';
     case 'emptyHeir':
       return `Set replica-priority 0 on ${few(ruling.heirs)} until the first sync has ended, and check masterauth and the network. After such a failover, copy the old master’s files before you start it again.`;
@@ -144,7 +144,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return 'If addresses have changed, send CLUSTER MEET with the new ones. Otherwise open the bus port between the nodes. Force no failover.';
     case 'noAddress':
-      return 'Force a failover on a replica.';
+      return `For each such master, ${checkReplicas}: CLUSTER FAILOVER FORCE on that replica.`;
     case 'unowned':
       return `${beforeFix} Only then give the slots to a master with that command.`;
     case 'openSlot':

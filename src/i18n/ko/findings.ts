@@ -11,6 +11,7 @@ import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { list, number } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
 const slotsOf = (ranges: readonly Range[]): string =>
@@ -50,6 +51,7 @@ export const findings: FindingTexts = {
   afterLastCopy: '아직 변경하지 마세요. 마지막 남은 데이터 사본을 먼저 확보한 뒤 출력을 다시 붙여 넣으세요.',
   askProvider: (provider) =>
     `${provider} 서비스가 관리하는 서버입니다. 해당 콘솔에서 상태를 확인하고 변경하세요.`,
+  beforePromotion,
   of: {
     ...placementFindings,
     ...sentinelFindings,

@@ -7,7 +7,7 @@ import type { ToDo } from '../findings';
 import { names } from './fix';
 import { beforeFix } from './lostSlots';
 
-const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
 const dangers: Readonly<Record<Persistence, string>> = {
@@ -32,26 +32,29 @@ export function keepStopped(
 export const checkFiles = (master = '종료된 마스터'): string =>
   `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
 
-const first = '다른 호스트에서도 장애인지 확인한 뒤 레플리카부터 승격하세요.';
+/** Before a promotion in advice that names no replica. */
+export const checkReplicas =
+  '실행 중인 레플리카마다 DBSIZE와 INFO replication 결과를 확인하세요. 모두 비어 있거나 크게 뒤처져 있다면 승격하지 말고 마스터를 기존 데이터 파일로 시작하세요. 데이터가 있다면 slave_repl_offset 값이 가장 큰 레플리카부터 승격하세요.';
+const first = `다른 호스트에서도 장애인지 확인한 뒤 ${checkReplicas}`;
 export const stillNamed = 'SENTINEL get-master-addr-by-name 결과가 아직 종료된 마스터인지 먼저 확인하세요.';
-const inProgress = 'INPROG 오류가 나오면 잠시 기다렸다가 주소부터 다시 확인하세요.';
+export const inProgress = 'INPROG 오류가 나오면 잠시 기다렸다가 주소부터 다시 확인하세요.';
 const forced = `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 수 있습니다.';
-const byHand = '데이터가 가장 많은 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
+const byHand = '그 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
 const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 뒤에만 다시 시작하세요.';
 const asReplica = '이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요.';
 
-const tellSentinels =
+export const tellSentinels =
   '센티널마다 SENTINEL REMOVE와 SENTINEL MONITOR 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일을 고치세요.';
 
-const startAfter = (master: string, isManual: boolean): string =>
+export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요.`;
 
 export const promotions: Readonly<Record<Promotion, string>> = {
   automatic: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
-  takeover: `${first} 종료된 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER TAKEOVER를 실행하면 됩니다. ${whenListed}`,
-  force: `${first} 교체되지 않은 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다. ${whenListed}`,
+  takeover: `${first} 종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하면 됩니다. ${whenListed}`,
+  force: `${first} 교체되지 않은 마스터마다 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다. ${whenListed}`,
   sentinel: `${first} ${forced} ${whenNamed}`,
   priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 센티널에 반영되도록 10초 기다리세요. 그다음 ${forced} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand}와 클라이언트가 그 서버에 접속하게 하세요. ${asReplica}`,

@@ -5,7 +5,7 @@ import { josa } from '../josa';
 import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
-import { checkFiles, keepStopped, promotions, stillNamed } from './recovery';
+import { checkFiles, checkReplicas, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -125,18 +125,18 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'open':
       return '다음 장애에 대비해 종료된 서버를 다시 시작하세요.';
     case 'noMajority':
-      return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${
+      return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} ${
         ruling.voters === 'masters'
-          ? '종료된 마스터마다 남은 레플리카 하나에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
+          ? '종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
           : ruling.voters === 'sentinels' && ruling.have > 0
             ? `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`
-            : '남은 레플리카 하나에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
+            : '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
       }`;
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
         return 'masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요.';
       return ruling.barred.length > 0
-        ? '종료된 서버를 다시 시작하거나 레플리카를 직접 승격하세요. 레플리카에는 최근 쓰기가 없을 수 있습니다.'
+        ? `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`
         : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
     case 'emptyHeir':
       return `첫 동기화가 끝날 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크를 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
@@ -149,7 +149,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
     case 'noAddress':
-      return '레플리카에서 강제로 페일오버하세요.';
+      return `${checkReplicas} 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다.`;
     case 'unowned':
       return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
     case 'openSlot':

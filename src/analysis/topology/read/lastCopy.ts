@@ -49,6 +49,22 @@ export function lastCopiesIn(
   return [{ kind: 'lastCopy', line, sign: promotions[deployment], name }];
 }
 
+/** Outside a cluster, a DBSIZE of 0 says nothing of the other databases. */
+export function withKeyCounts(
+  { deployment, servers }: Pick<Topology, 'deployment' | 'servers'>,
+  placed: Placed,
+  found: readonly Finding[],
+): readonly Server[] {
+  const data = dataIn(placed, found);
+  return servers.map((server, index) => {
+    const own = data.get(index);
+    if (!own || server.role !== 'replica' || own.fields.get('loading') === '1') return server;
+    const keys = [...own.keys.values()].reduce((sum, count) => sum + count, 0);
+    const isCounted = keys > 0 || own.isWhole || (deployment === 'cluster' && own.keys.has(0));
+    return isCounted ? { ...server, usage: { ...server.usage, keys } } : server;
+  });
+}
+
 /** By the index of the server. Of two counts, the later one holds. */
 function dataIn({ infos, ofOwner }: Placed, found: readonly Finding[]): ReadonlyMap<number, Data> {
   const data = new Map<number, Data>();

@@ -9,7 +9,7 @@ import { secondDeploymentIn } from './foreign';
 import { withHazards } from './hazards';
 import { unprovenMasters, withOneAddress } from './identity';
 import { onNodes } from './kubeNodes';
-import { lastCopiesIn } from './lastCopy';
+import { lastCopiesIn, withKeyCounts } from './lastCopy';
 import { cleanLines, MOST_LINES } from './lines';
 import type { Line } from './lines';
 import { withMissingLinks } from './links';
@@ -136,7 +136,10 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
   const earlier = earlierIn(found, lines, unlisted.sources);
   symptoms.push(...lastCopiesIn(known, facts, found));
-  return withHazards({ ...known, ...earlier, symptoms }, { ...evidence, infos: facts.infos });
+  return withHazards(
+    { ...known, servers: withKeyCounts(known, facts, found), ...earlier, symptoms },
+    { ...evidence, infos: facts.infos },
+  );
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {

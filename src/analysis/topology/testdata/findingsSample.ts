@@ -66,6 +66,9 @@ export const threeZones = { m1: 'a', m2: 'b', m3: 'c', r1: 'b', r2: 'c', r3: 'a'
 export const typesOf = (found: readonly Finding[]): readonly string[] => found.map(({ type }) => type);
 
 export const stepText = ({ on, argv }: Step): string => `${on ?? '$'}> ${argv.join(' ')}`;
+/** The promotions that wait for a check: `r1, r2? CLUSTER FAILOVER FORCE`. */
+export const checksOf = (found: readonly Finding[]): readonly string[] =>
+  found.flatMap(({ check }) => (check ? `${check.replicas.join(', ')}? ${check.command}` : []));
 /** `r1> CLUSTER FAILOVER`; `$>` is a shell, or every sentinel. */
 export const mendOf = (found: readonly Finding[], type: string): readonly string[] =>
   found.filter((one) => one.type === type).flatMap(({ mend }) => mend.map(stepText));

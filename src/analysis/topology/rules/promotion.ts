@@ -1,0 +1,69 @@
+// Every finding that advises a promotion passes here. It keeps its command only if the texts show that the replica has data, and
+// the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in src/i18n.
+import { firstChoices } from '../../audit/heirs';
+import type { Finding, PromotionCheck, Step } from '../findingsData';
+import type { Server } from '../topology';
+import { canElect, heirsOf, namesOf } from './rules';
+import type { Facts } from './rules';
+
+/** A replica that lacks more bytes than this, or half of all, is far behind. */
+const FAR_BYTES = 1024 * 1024;
+
+type Lost = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;
+
+const isLost = (one: Finding): one is Lost =>
+  one.type === 'failedMaster' || one.type === 'lostAddress' || one.type === 'masterDown';
+
+/** Null if the finding advises none. */
+function commandOf(finding: Lost, facts: Facts): string | null {
+  if (finding.replicas.length === 0) return null;
+  const step = finding.mend.find(({ argv }) => argv[1] === 'FAILOVER');
+  if (step) return step.argv.join(' ');
+  if (finding.type === 'masterDown') return 'REPLICAOF NO ONE';
+  const waitsForVotes =
+    finding.type === 'lostAddress' && !finding.mayBeEmpty && !finding.isForgotten && !canElect(facts);
+  return waitsForVotes && finding.mend.length === 0 ? 'CLUSTER FAILOVER FORCE' : null;
+}
+
+const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
+
+/** A server that has never replicated reports the offset 0 or 1. */
+function isProven({ reported }: Facts, heir: string, rivals: readonly string[], master: string): boolean {
+  const { offset = null, usage } = reported.get(heir) ?? {};
+  const hasData = usage?.keys === undefined ? (offset ?? 0) > 1 : usage.keys > 0;
+  const written = reported.get(master)?.offset ?? 0;
+  const isFarBehind = offset !== null && written - offset > Math.min(FAR_BYTES, written / 2);
+  const isBeaten = (name: string): boolean =>
+    isEmpty(reported.get(name)) || (reported.get(name)?.offset ?? Infinity) <= (offset ?? -1);
+  return hasData && !isFarBehind && rivals.every((name) => name === heir || isBeaten(name));
+}
+
+const questions = (on: string): readonly Step[] => [
+  { on, argv: ['DBSIZE'] },
+  { on, argv: ['INFO', 'replication'] },
+];
+
+export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
+  if (!isLost(finding)) return finding;
+  const command = commandOf(finding, facts);
+  if (command === null) return finding;
+  const { master } = finding;
+  const running = heirsOf(facts, master);
+  const replicas = namesOf(running);
+  // Sentinels choose for themselves, by priority first.
+  const chosen = command.startsWith('SENTINEL') ? firstChoices(running, facts.layout)[0]?.name : undefined;
+  const heir = chosen ?? finding.replicas[0] ?? '';
+  const rivals = replicas.filter(
+    (name) => !facts.model.neverSynced.includes(name) || (facts.reported.get(name)?.offset ?? 0) > 1,
+  );
+  if (isProven(facts, heir, rivals, master)) return finding;
+  const areEmpty = replicas.every((name) => isEmpty(facts.reported.get(name)));
+  const check: PromotionCheck = {
+    command,
+    replicas,
+    areEmpty,
+    masterOffset: facts.reported.get(master)?.offset || null,
+    needsVotes: finding.type === 'lostAddress' && !canElect(facts),
+  };
+  return { ...finding, check, mend: areEmpty ? [] : replicas.flatMap(questions) };
+}
