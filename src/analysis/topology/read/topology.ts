@@ -134,12 +134,9 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
   const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
   const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
-  const earlier = earlierIn(found, lines, unlisted.sources);
+  const more = { servers: withKeyCounts(known, facts, found), ...earlierIn(found, lines, unlisted.sources) };
   symptoms.push(...lastCopiesIn(known, facts, found));
-  return withHazards(
-    { ...known, servers: withKeyCounts(known, facts, found), ...earlier, symptoms },
-    { ...evidence, infos: facts.infos },
-  );
+  return withHazards({ ...known, ...more, symptoms }, { ...evidence, infos: facts.infos });
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
