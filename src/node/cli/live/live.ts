@@ -1,5 +1,5 @@
 // Asks a live server for its deployment, with commands that only read. docs/audit.md lists them.
-// Boundary: the dialled server (replicas.ts asks others), and the text that redis-cli would have printed. No message contains a password.
+// Boundary: one connection, and the text that redis-cli would have printed. No message contains a password.
 import { formatReply } from '../../../runs/rediscli';
 import type { Reply } from '../../../runs/rediscli';
 import { UsageError } from '../options';
@@ -7,7 +7,6 @@ import { connectTo } from './connection';
 import type { Connection } from './connection';
 import { clusterParameters, serverParameters } from './parameters';
 import type { Place } from './place';
-import { askOrphans, isLoopback } from './replicas';
 
 export interface Printed {
   readonly name: string;
@@ -32,9 +31,7 @@ export async function readLive(place: Place): Promise<Printed> {
     const { refused } = dialogue;
     if (!isKnown)
       throw new UsageError(`${connection.name} refuses to list its servers: ${refused.join('; ')}`);
-    const text = withPrompts(dialogue);
-    const infos = await askOrphans(text, connection, place);
-    return { name: connection.name, text: [text, ...infos].join('\n'), refused };
+    return { name: connection.name, text: withPrompts(dialogue), refused };
   } finally {
     connection.close();
   }
@@ -106,6 +103,8 @@ async function askSentinel(dialogue: Dialogue, wanted: string | null): Promise<b
   if (isListed && !isTunnel) dialogue.texts.push(`SENTINEL SENTINELS ${name}\n${ownRecord(connection)}`);
   return true;
 }
+
+const isLoopback = (host: string): boolean => /^(?:127\.|::1$|localhost$)/.test(host);
 
 /** A sentinel lists the others only. */
 function ownRecord({ name, ip, port }: Connection): string {
