@@ -9,7 +9,6 @@ import { findingsOf } from '../../../analysis/topology/findings';
 import type { Finding, Step } from '../../../analysis/topology/findings';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../i18n/en/findings';
-import { checkFiles, keepStopped } from '../../../i18n/en/recovery';
 import { yours } from '../../../i18n/en/yours';
 import { findingText, urgencyOf } from '../../../i18n/findings';
 import { restsOnGuess } from '../../../i18n/verdict';
@@ -58,16 +57,14 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
   };
 }
 
-/** For a person: where a finding warns of starting a lost master, the verdict does not give the same advice before it. */
+const LOST: readonly Finding['type'][] = ['failedMaster', 'masterDown', 'lostAddress', 'unownedSlots'];
+
+/** For a person: a finding about lost slots or a lost master knows its case best, so the verdict gives no advice before it. */
 export function withAdviceOnce(report: Report, audit: Audit): Report {
-  const isRepeated = findingsOf(audit.model).some((one) => {
-    if ((one.type !== 'failedMaster' && one.type !== 'masterDown') || !one.recovery) return false;
-    const { todo } = findingText(words, one);
-    return todo.includes(keepStopped(one.recovery, one.master)) || todo.includes(checkFiles(one.master));
-  });
   const remedy = yours.remedyNow(audit);
-  if (!isRepeated || remedy === '') return report;
-  return { ...report, verdict: { ...report.verdict, text: report.verdict.text.replace(` ${remedy}`, '') } };
+  if (remedy === '' || !findingsOf(audit.model).some(({ type }) => LOST.includes(type))) return report;
+  const text = report.verdict.text.replace(remedy, 'The findings below say what to do.');
+  return { ...report, verdict: { ...report.verdict, text } };
 }
 
 const isFatal = (model: Model, result: LossResult): boolean =>

@@ -13,6 +13,16 @@ test('the warning is printed once, before the command', async () => {
   expect(text).toMatch(/Failing now.*\n.*\n +Do not start/);
 });
 
+test.each([
+  ['lone-master', 'An earlier CLUSTER MEET can delete the keys'],
+  ['half-forgotten', 'The only copy of the keys may be there'],
+  ['import-infos', 'Keys that have moved already'],
+])('the advice for %s is printed once', async (name, advice) => {
+  const file = join(import.meta.dirname, `../../../analysis/topology/testdata/incidents/${name}.txt`);
+  const { out } = await hashslot(['audit', file, '--runs', '0']);
+  expect(out.split(advice)).toHaveLength(2);
+});
+
 test('trouble that cannot be judged is not put off to the next fault', async () => {
   const text = await printed('disagreeing-check');
   expect(text).toContain('Cannot be judged: redis-cli --cluster check says');

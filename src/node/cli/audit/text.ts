@@ -66,11 +66,12 @@ function lossLines({ losses }: Report): Lines {
   ];
 }
 
-function findingLines({ findings, placed }: Report): Lines {
+function findingLines({ findings, placed, verdict }: Report): Lines {
   if (findings.length === 0) return [noFindingsText(words, placed)];
+  const once = (text: string): string => (verdict.text.includes(text) ? '' : text);
   return findings.flatMap(({ label, title, text, todo, commands }) => [
     `${label}: ${title}`,
-    ...indent([text, todo, ...indent(commands.map(printStep))]),
+    ...indent([once(text), once(todo), ...indent(commands.map(printStep))]),
   ]);
 }
 
