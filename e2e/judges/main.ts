@@ -5,7 +5,7 @@ import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { checkPasting } from './audit/pasting';
-import { checkRecovery, checkRestartedReplica } from './audit/recovery';
+import { checkRecovery, checkReloadedReplicas, checkRestartedReplica } from './audit/recovery';
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
 import { checkClaims } from './checkClaims';
@@ -79,6 +79,7 @@ function verdicts(): void {
     { name: 'scenarios', check: checkScenarios },
     { name: 'recovery', check: checkRecovery },
     { name: 'restarted-replica', check: checkRestartedReplica },
+    { name: 'reloaded-replicas', check: checkReloadedReplicas },
     { name: 'pasting', check: checkPasting },
   ]);
   const findings = judges.flatMap(({ name, check }) => {

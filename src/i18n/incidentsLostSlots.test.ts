@@ -44,7 +44,7 @@ test('a lone node that also claims a slot of another master is given no higher e
 test.each(['demoted-master', 'half-forgotten'])('%s is beyond the rules: the data is saved first', (name) => {
   const { both, commands } = advice(file(name));
   expect(commands).toEqual([]);
-  for (const text of both) expect(text).toMatch(/13-23005.*beyond the rules.*DBSIZE.*--rdb/);
+  for (const text of both) expect(text).toMatch(/13-23005.*beyond the rules.*DBSIZE.*SAVE/);
 });
 
 test('--cluster fix comes with a warning and a check', () => {

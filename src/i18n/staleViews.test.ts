@@ -31,7 +31,7 @@ test.each([
 ])('%s: the importing master is down, and its slot is to be closed', (name, on) => {
   const audit = audited(file(name));
   expect(audit.title).toBe(`The keys of ${on} are down now`);
-  expect(audit.steps).toEqual([{ on, argv: ['CLUSTER', 'SETSLOT', '3300', 'STABLE'] }]);
+  expect(audit.steps).toMatchObject([{ on, argv: ['CLUSTER', 'SETSLOT', '3300', 'STABLE'] }]);
   expect(audit.model.topology.unread).toEqual([]);
   expect(audit.line).not.toContain('guess');
   expect(korean.verdict(audit).line).toContain('SETSLOT 3300 STABLE');

@@ -176,7 +176,7 @@ export const strangersIn = ({ deployment, ignored }: Topology): readonly string[
 /** Replicas that have never synced, and that the usual advice for this ruling could promote. */
 export const emptyHeirs = ({ layout }: Audit, ruling: Audit['now']): readonly string[] =>
   ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'
-    ? layout.neverSynced.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
+    ? layout.mayBeEmpty.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
     : [];
 
 /** Those of the masters whose id is gone and that have no running replica: who may have their keys. Null if there are none. */

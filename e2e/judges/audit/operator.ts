@@ -150,7 +150,7 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
   [/REPLICAOF NO ONE/, promoteByHand],
   [/SENTINEL MONITOR/, repointSentinels],
   [
-    /[Tt]his (?:makes|tells)/,
+    /[Tt]his makes/,
     (scene, _, { commands }) => {
       for (const line of commands) {
         act(scene, `${line} wait=no`);

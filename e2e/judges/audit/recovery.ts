@@ -79,9 +79,9 @@ function keysIn(world: TrueWorld, role?: 'master'): ReadonlySet<string> {
 
 const WHOLE = /^(?:CLUSTER NODES|INFO of all|SENTINEL masters, replicas, sentinels)/;
 
-function modelIn(world: TrueWorld, whole = WHOLE): Model | null {
+function modelIn(world: TrueWorld, whole = WHOLE, more = ''): Model | null {
   const [, text = ''] = [...textsOf(world)].findLast(([format]) => whole.test(format)) ?? [];
-  const topology = topologyOf(text);
+  const topology = topologyOf(`${text}\n${more}`);
   const model = topology && modelOf(topology);
   return model && 'config' in model ? model : null;
 }
@@ -95,10 +95,10 @@ function adviceOf(world: TrueWorld, model: Model, text: string, mend: Steps = []
 type Steps = ReturnType<typeof findingsOf>[number]['mend'];
 
 /** By the place where it is said. A what-if row is read before the loss. */
-function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[], format?: RegExp) {
+function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[], format?: RegExp, more = '') {
   const said = new Map<string, readonly Advice[]>();
-  const [healthy, damaged] = [modelIn(before), modelIn(after, format)];
-  if (healthy) {
+  const [healthy, damaged] = [modelIn(before), modelIn(after, format, more)];
+  if (healthy && lost.length > 0) {
     const audit = auditOf(healthy);
     const names = [...twinsOf(before, healthy)].flatMap(([name, twin]) =>
       lost.includes(twin.name) ? name : [],
@@ -182,6 +182,25 @@ export function checkRestartedReplica(seed: number, counts = new Map<string, num
   const after = frozen(damage, chance);
   const said = allAdvice(before, after, lost, /^CLUSTER NODES(?! of all)/);
   return followAll({ seed, after, had, fault: 'kill' }, said, counts);
+}
+
+/** A master dies with an old snapshot or none, and all its replicas are restarted with their files, which have every key. */
+export function checkReloadedReplicas(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const before = worldWithData(seed, { save: seed % 2 === 0 ? '3600 1' : '', appendonly: 'no' });
+  const { simulation, chance, survey } = before;
+  const master = survey.nodes.find((one) => one.slots.length > 0)?.name ?? '';
+  const replicas = survey.nodes.filter((one) => one.master === master).map(({ name }) => name);
+  if (replicas.length === 0) return [];
+  const damage = { simulation, lines: [...before.lines] };
+  const lost = [master, ...survey.sentinels.slice(1).map(({ name }) => name)];
+  for (const name of replicas) send(damage, name, 'SAVE');
+  for (const name of [...lost, ...replicas]) act(damage, `kill ${name}`);
+  for (const name of replicas) act(damage, `restart ${name}`);
+  wait(damage, 8);
+  const after = frozen(damage, chance);
+  const more = `${askAll(after, 'INFO replication')}\n${askAll(after, 'DBSIZE')}`;
+  const said = allAdvice(before, after, [], WHOLE, more);
+  return followAll({ seed, after, had: keysIn(after), fault: 'kill' }, said, counts);
 }
 
 interface Outage {

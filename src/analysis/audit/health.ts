@@ -25,8 +25,10 @@ export interface Health extends SentinelHealth {
   readonly unsynced: Names;
   /** Running replicas of a dead master whose data is too old for a failover. */
   readonly stuck: Names;
-  /** Running replicas whose link has never been up since they started. They may be empty. */
+  /** Running replicas whose link has never been up since they started. They have only what they loaded from their files. */
   readonly neverSynced: Names;
+  /** Those of them for which the text shows no data. */
+  readonly mayBeEmpty: Names;
   /** Running servers that refuse writes, or would as masters. */
   readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];
   /** One slot for each two masters that move slots. `isMigrating` is false if only the target has begun. */
@@ -61,19 +63,19 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const unsure = doubtful.filter((replica) => !tooOld.includes(replica));
   const guessed = unsure.filter((replica) => unlinked.includes(replica));
   const untold = [...guessed, ...unsure].find((replica) => !isLinkKnown(replica));
+  const neverSynced = replicas.filter(
+    (one) =>
+      (one.link === 'down' && one.linkDownSeconds === -1) ||
+      (deployment === 'cluster' && !runs(one.master) && hasCopiedNothing(one, servers)),
+  );
   return {
     stopped,
     dead: [...dead],
     noAddress: namesOf(servers.filter(({ state }) => state === 'noaddr')),
     partition: topology.partition,
     stuck,
-    neverSynced: namesOf(
-      replicas.filter(
-        (one) =>
-          (one.link === 'down' && one.linkDownSeconds === -1) ||
-          (deployment === 'cluster' && !runs(one.master) && hasCopiedNothing(one, servers)),
-      ),
-    ),
+    neverSynced: namesOf(neverSynced),
+    mayBeEmpty: namesOf(neverSynced.filter((one) => !showsData(one))),
     abstaining,
     notCounting: notCountingIn(members, dead, gaps),
     ...sentinelHealthOf(topology, members, dead, stuck),
@@ -93,6 +95,10 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     moves: deployment === 'cluster' ? movesIn(topology, servers, gaps) : [],
   };
 }
+
+/** A server that has never replicated reports the offset 0 or 1. A snapshot brings its offset along. */
+export const showsData = ({ usage, offset }: Partial<Server>): boolean =>
+  usage?.keys === undefined ? (offset ?? 0) > 1 : usage.keys > 0;
 
 /** CLUSTER SHARDS shows a restarted replica at offset 0, and the last offset of its dead master. */
 const hasCopiedNothing = ({ offset, master, usage }: Server, servers: readonly Server[]): boolean =>

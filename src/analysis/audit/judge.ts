@@ -64,8 +64,8 @@ export type Ruling =
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
   | Refusing;
 
-/** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. */
-export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced';
+/** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. restarted: never synced, but has data. */
+export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'restarted';
 
 /** Some keys cannot be written until a person acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
@@ -144,13 +144,19 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   const who =
     config.deployment === 'cluster' ? 'masters' : config.deployment === 'sentinel' ? 'sentinels' : 'none';
   const { masters, slots } = affected(gone);
-  // A person could promote any replica, but one that has never synced would be an empty master.
+  // Sentinels promote a replica that has never synced. Once its master is dead, one with data is the best that is left.
+  const unproven = emptyHeirsAmong(gone.flatMap(left), config);
+  const heirs = unproven.filter(
+    (name) => layout.mayBeEmpty.includes(name) || !layout.dead.includes(masterOf.get(name) ?? ''),
+  );
+  // A person could promote any replica, but one that has never synced may be an empty master.
   const isHeir = (replica: PlacedServer): boolean =>
-    who === 'none' ? !layout.neverSynced.includes(replica.name) : canTakeOver(replica, config);
+    who === 'none'
+      ? !layout.mayBeEmpty.includes(replica.name)
+      : canTakeOver(replica, config) || unproven.includes(replica.name);
   if (have < need && (who !== 'none' || gone.some((master) => left(master).some(isHeir))))
     return { rule: 'noMajority', voters: who, masters, have, need };
   if (overdue) return { rule: 'overdue', masters, ms: overdue.ms };
-  const heirs = emptyHeirsAmong(gone.flatMap(left), config);
   if (heirs.length > 0) return { rule: 'emptyHeir', masters, heirs };
   const ending = gone.filter((master) => !left(master).some(isHeir));
   if (ending.length > 0) {
@@ -162,8 +168,8 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   return { rule: 'open', masters, slots, kind: [voters.size, have, ...counts].join(' ') };
 }
 
-function barrierOf({ config, stuck, unsynced, neverSynced }: Layout, name: string): Barrier {
-  if (neverSynced.includes(name)) return 'neverSynced';
+function barrierOf({ config, stuck, unsynced, neverSynced, mayBeEmpty }: Layout, name: string): Barrier {
+  if (neverSynced.includes(name)) return mayBeEmpty.includes(name) ? 'neverSynced' : 'restarted';
   if (stuck.includes(name)) return 'stuck';
   if (unsynced.includes(name)) return 'unsynced';
   return config.deployment === 'cluster' ? 'noFailover' : 'priority';

@@ -34,12 +34,12 @@ function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly
 
 /** After the loss of `names`, beside those that are dead; for one master, or for all. Null if a start can wipe no replica. */
 export function recoveryOf(layout: Layout, names: readonly string[] = [], only?: string): Recovery | null {
-  const { serving, replicas, neverSynced, stuck, unsynced } = layout;
+  const { serving, replicas, neverSynced, mayBeEmpty, stuck, unsynced } = layout;
   const lost = new Set([...layout.dead, ...names]);
   const shards = (only === undefined ? [...lost] : [only]).flatMap((name) => {
     const master = serving.get(name);
     const heirs = (replicas.get(name) ?? []).filter(
-      (one) => !lost.has(one.name) && !neverSynced.includes(one.name),
+      (one) => !lost.has(one.name) && !mayBeEmpty.includes(one.name),
     );
     return master && heirs.length > 0 ? { master, heirs } : [];
   });
@@ -47,7 +47,7 @@ export function recoveryOf(layout: Layout, names: readonly string[] = [], only?:
   const persistence = persistences.find((one) => kept.has(one));
   if (!persistence) return null;
   const isBehind = shards.some(({ heirs }) =>
-    heirs.every(({ name }) => stuck.includes(name) || unsynced.includes(name)),
+    heirs.every(({ name }) => [stuck, unsynced, neverSynced].some((names) => names.includes(name))),
   );
   return { persistence, promotion: promotionOf(layout, lost, shards), isBehind };
 }

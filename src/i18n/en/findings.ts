@@ -39,6 +39,8 @@ const places = {
   server: 'on a server',
 };
 
+const ifRunning = 'If a server runs and counts as down, check its password and the network.';
+
 export const findings: FindingTexts = {
   heading: (n) => count(n, 'finding', 'findings'),
   none: 'Nothing is wrong in what these texts show.',
@@ -106,7 +108,7 @@ export const findings: FindingTexts = {
       todo:
         mend.length > 0
           ? 'Check with CLUSTER MYID that each new address is a node of this cluster. This tells the nodes where the others are now, and keeps all data. Do the same for any other node that has moved.'
-          : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. A master without appendonly yes comes back with less than its replicas have, and they drop the rest: save their data first, with redis-cli --rdb. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
+          : 'Check the bus port (the port + 10,000) between the nodes, in both directions, and start any that do not run. A master without appendonly yes comes back with less than its replicas have, and they drop the rest: first run SAVE on them, and copy the files. If addresses have changed, send one node CLUSTER MEET with the new address of each other node.',
     }),
     lostAddress: ({
       master,
@@ -190,7 +192,7 @@ export const findings: FindingTexts = {
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its data is missing until it is started again.`,
       rule: 'Only a running replica can take the place of a failed master.',
       todo: sentences(
-        down.length > 0 && `Start ${names(down)} again.`,
+        down.length > 0 && `Start ${names(down)} again. ${ifRunning}`,
         replaced !== undefined &&
           `Start ${names(replaced)} again, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
         mend.length > 0 &&
@@ -245,7 +247,7 @@ export const findings: FindingTexts = {
       title: `${names(replicas)} ${does(replicas)} not answer`,
       cost: 'One replica fewer can take over when the master fails.',
       rule: 'A failed replica stays known, and copies what it has missed when it is back.',
-      todo: `Start ${them(replicas)} again.`,
+      todo: `Start ${them(replicas)} again. ${ifRunning}`,
     }),
     handshake: ({ servers }) => ({
       title: `${names(servers)} ${has(servers)} not answered CLUSTER MEET`,

@@ -5,10 +5,10 @@ type Names = readonly string[];
 
 /** Goes with every advice to give slots away with redis-cli --cluster fix. */
 export const beforeFix =
-  'redis-cli --cluster fix can wipe the keys of these slots, also on nodes of the cluster. First run DBSIZE on every server that may hold them, replicas too, and save the data of each that has keys with redis-cli --rdb.';
+  'redis-cli --cluster fix can wipe the keys of these slots, also on nodes of the cluster. First run DBSIZE on every server that may hold them, replicas too, and on each that has keys, run SAVE and copy the file.';
 
 export const saveFirst = (servers: Names): string =>
-  `Nodes have forgotten the master of ${names(servers)}. This state is beyond the rules of this audit, so it gives no command. The only copy of the keys may be there: first run DBSIZE on each, and save the data with redis-cli --rdb. Until then, restart nothing and send no CLUSTER REPLICATE. CLUSTER FAILOVER FORCE gets no vote from those nodes, and redis-cli --cluster fix can wipe the keys.`;
+  `Nodes have forgotten the master of ${names(servers)}. This state is beyond the rules of this audit, so it gives no command. The only copy of the keys may be there: first run DBSIZE on each, then run SAVE there and copy the file. Until then, restart nothing and send no CLUSTER REPLICATE. CLUSTER FAILOVER FORCE gets no vote from those nodes, and redis-cli --cluster fix can wipe the keys.`;
 
 function findKeys(down: Names): string {
   const start =

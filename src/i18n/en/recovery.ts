@@ -23,7 +23,7 @@ export function keepStopped(
 ): string {
   if (isExplained) return `Keep ${master} stopped as well, for the same reason.`;
   const behind = isBehind
-    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files'}.`
+    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files. If their repl-offset (see redis-check-rdb) is above the replica’s, start the master with them instead'}.`
     : '';
   return `Do not start ${master} yet, and do not let it restart by itself: ${dangers[persistence]}${behind}`;
 }
@@ -31,6 +31,10 @@ export function keepStopped(
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = 'each lost master'): string =>
   `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
+
+/** A replica that has never synced may still have loaded keys from its files. */
+export const countFirst = (replicas: string): string =>
+  `First run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
 
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =
@@ -69,7 +73,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const [heir = ''] = replicas;
   if (mayBeEmpty)
     return {
-      todo: `Check whether ${master} runs, and start it with its data. Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty.`,
+      todo: `Check whether ${master} runs. Do not promote ${heir}: it has never synced since it started, and may be empty. ${countFirst(heir)} Otherwise start ${master} with its data.`,
     };
   const usual = {
     noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
@@ -96,7 +100,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const { master, replicas, neverSynced, mend, recovery } = finding;
   const doubt =
     neverSynced.length > 0 &&
-    `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.`;
+    `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.${replicas.length === 0 ? ` ${countFirst(names(neverSynced))} Otherwise start ${master} with its data.` : ''}`;
   const isManual = mend.length === 0;
   const pause =
     mend.length > 1 && `After CONFIG SET, wait 10 s for the sentinels to see the new priority. ${tooEarly}`;
@@ -108,7 +112,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
         keepStopped(recovery, master),
         isManual
           ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
-          : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this tells one to, without a vote. First ${stillNamed}.`,
+          : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}.`,
         pause,
       ),
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
@@ -117,7 +121,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
     doubt || sentences(recovery && checkFiles(master), `Start ${master} again.`),
     replicas.length > 0 &&
       (mend.length > 0
-        ? `If the sentinels do not replace it by themselves, this tells one to, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`
+        ? `If the sentinels do not replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
     pause,
   );

@@ -4,7 +4,7 @@ import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
-import { checkFiles, checkReplicas, keepStopped, promotions, stillNamed } from './recovery';
+import { checkFiles, checkReplicas, countFirst, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -25,6 +25,7 @@ const barriers: Readonly<Record<Barrier, readonly [string, string]>> = {
   priority: ['has replica-priority 0', 'have replica-priority 0'],
   unsynced: ['is not in sync', 'are not in sync'],
   neverSynced: ['has never synced since it started', 'have never synced since they started'],
+  restarted: ['has not synced since it was restarted', 'have not synced since they were restarted'],
   stuck: [
     'has not taken over, so its data is probably too old',
     'have not taken over, so their data is probably too old',
@@ -77,7 +78,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       return noReplica(ruling);
     case 'emptyHeir':
-      return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty. Sentinels promote such a replica all the same, and the other servers then copy it.`;
+      return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       if (ruling.heirs)
         return `${they(ruling.heirs, 'has', 'have')} min-replicas-to-write ${ruling.need} and ${ruling.isChance ? 'may' : 'would'} be promoted, with too few replicas left to take writes (NOREPLICAS).`;
@@ -114,7 +115,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
   if (lost) return withoutHeir(lost);
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
-    return `Bring back the lost servers with their data. Do not promote ${few(empty)}: a replica that has never synced may be empty.`;
+    return `Do not promote ${few(empty)}: a replica that has never synced may be empty. ${countFirst(few(empty))} Otherwise bring back the lost servers with their data.`;
   switch (ruling.rule) {
     case 'served':
     case 'open':
@@ -129,7 +130,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
       }`;
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
-        return 'Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty.';
+        return `Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty. ${countFirst('such a replica')}`;
       return ruling.barred.length > 0
         ? `Start the lost servers again. If a master does not come back, ${checkReplicas} by hand. It may lack recent writes.`
         : 'Start the lost servers again. Only what they saved to disk is left.';

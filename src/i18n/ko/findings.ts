@@ -33,6 +33,8 @@ const places = {
   server: '서버 중 1대',
 };
 
+const ifRunning = '이미 실행 중인데도 장애로 표시된다면 비밀번호와 네트워크를 확인하세요.';
+
 export const findings: FindingTexts = {
   heading: (n) => `점검 결과 ${number(n)}건`,
   none: '입력한 내용에서 문제를 찾지 못했습니다.',
@@ -94,7 +96,7 @@ export const findings: FindingTexts = {
       todo:
         mend.length > 0
           ? '먼저 CLUSTER MYID 명령으로 새 주소가 모두 이 클러스터의 노드인지 확인하세요. 아래 명령은 데이터를 그대로 두고 노드 주소만 갱신합니다. 주소가 바뀐 노드가 더 있으면 같은 방법으로 연결하세요.'
-          : '노드 사이의 버스 포트(포트 + 10,000) 연결을 양방향으로 확인하고, 종료된 노드는 다시 시작하세요. appendonly yes가 아닌 마스터를 시작하면 레플리카의 데이터까지 유실될 수 있으니 먼저 redis-cli --rdb로 백업하세요. 주소가 바뀌었다면 한 노드에서 나머지 노드의 새 주소로 CLUSTER MEET 명령을 실행하세요.',
+          : '노드 사이의 버스 포트(포트 + 10,000) 연결을 양방향으로 확인하고, 종료된 노드는 다시 시작하세요. appendonly yes가 아닌 마스터를 시작하면 레플리카의 데이터까지 유실될 수 있으니 먼저 레플리카에서 SAVE를 실행해 파일을 복사해 두세요. 주소가 바뀌었다면 한 노드에서 나머지 노드의 새 주소로 CLUSTER MEET 명령을 실행하세요.',
     }),
     lostAddress: ({
       master,
@@ -175,7 +177,7 @@ export const findings: FindingTexts = {
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 다시 시작할 때까지 그 데이터를 쓸 수 없습니다.`,
       rule: '장애가 난 마스터는 실행 중인 레플리카만 대신할 수 있습니다.',
       todo: sentences(
-        down.length > 0 && `${josa(names(down), '을/를')} 다시 시작하세요.`,
+        down.length > 0 && `${josa(names(down), '을/를')} 다시 시작하세요. ${ifRunning}`,
         replaced !== undefined &&
           `${josa(names(replaced), '을/를')} 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
         mend.length > 0 &&
@@ -233,7 +235,7 @@ export const findings: FindingTexts = {
       title: `레플리카 ${names(replicas)} 응답 없음`,
       cost: '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '장애가 난 레플리카는 노드 목록에 남아 있다가, 다시 시작하면 놓친 데이터를 복제합니다.',
-      todo: `${josa(names(replicas), '을/를')} 다시 시작하세요.`,
+      todo: `${josa(names(replicas), '을/를')} 다시 시작하세요. ${ifRunning}`,
     }),
     handshake: ({ servers }) => ({
       title: `${names(servers)} 핸드셰이크 미완료`,

@@ -6,10 +6,10 @@ type Names = readonly string[];
 
 /** Goes with every advice to give slots away with redis-cli --cluster fix. */
 export const beforeFix =
-  'redis-cli --cluster fix는 클러스터 안의 노드에 남은 이 슬롯의 키까지 삭제할 수 있습니다. 먼저 레플리카를 포함해 키가 있을 만한 모든 서버에서 DBSIZE를 확인하고, 키가 있는 서버는 redis-cli --rdb로 백업하세요.';
+  'redis-cli --cluster fix는 클러스터 안의 노드에 남은 이 슬롯의 키까지 삭제할 수 있습니다. 먼저 레플리카를 포함해 키가 있을 만한 모든 서버에서 DBSIZE를 확인하고, 키가 있는 서버는 SAVE를 실행해 파일을 복사해 두세요.';
 
 export const saveFirst = (servers: Names): string =>
-  `${names(servers)}의 마스터를 모르는 노드가 있습니다. 이 점검의 규칙으로는 판단할 수 없는 상태여서 명령을 제시하지 않습니다. 키가 해당 서버에만 남아 있을 수 있으니 먼저 서버마다 DBSIZE를 확인하고 redis-cli --rdb로 백업하세요. 그 전에는 서버를 다시 시작하거나 CLUSTER REPLICATE 명령을 실행하지 마세요. 마스터를 모르는 노드는 CLUSTER FAILOVER FORCE에 투표하지 않으며, redis-cli --cluster fix는 키를 삭제할 수 있습니다.`;
+  `${names(servers)}의 마스터를 모르는 노드가 있습니다. 이 점검의 규칙으로는 판단할 수 없는 상태여서 명령을 제시하지 않습니다. 키가 해당 서버에만 남아 있을 수 있으니 먼저 서버마다 DBSIZE를 확인하고, SAVE를 실행해 파일을 복사해 두세요. 그 전에는 서버를 다시 시작하거나 CLUSTER REPLICATE 명령을 실행하지 마세요. 마스터를 모르는 노드는 CLUSTER FAILOVER FORCE에 투표하지 않으며, redis-cli --cluster fix는 키를 삭제할 수 있습니다.`;
 
 function findKeys(down: Names): string {
   const start =

@@ -23,7 +23,7 @@ export function keepStopped(
 ): string {
   if (isExplained) return `같은 이유로 ${master}도 아직 시작하지 마세요.`;
   const behind = isBehind
-    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요.'}`
+    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요. redis-check-rdb로 확인한 파일의 repl-offset 값이 레플리카보다 크다면 승격하지 말고 그 파일로 마스터를 시작하세요.'}`
     : '';
   return `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. ${dangers[persistence]}${behind}`;
 }
@@ -31,6 +31,10 @@ export function keepStopped(
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = '종료된 마스터'): string =>
   `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
+
+/** A replica that has never synced may still have loaded keys from its files. */
+export const countFirst = (replicas: string): string =>
+  `먼저 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
 
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =
@@ -66,7 +70,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const [heir = ''] = replicas;
   if (mayBeEmpty)
     return {
-      todo: `${josa(master, '이/가')} 실행 중인지 확인하고, 종료됐다면 기존 데이터로 다시 시작하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요.`,
+      todo: `${josa(master, '이/가')} 실행 중인지 확인하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(heir)} 키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.`,
     };
   const usual = {
     noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
@@ -93,7 +97,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const { master, replicas, neverSynced, mend, recovery } = finding;
   const doubt =
     neverSynced.length > 0 &&
-    `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.`;
+    `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.${replicas.length === 0 ? ` ${countFirst(names(neverSynced))} 키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.` : ''}`;
   const isManual = mend.length === 0;
   const pause =
     mend.length > 1 &&

@@ -5,7 +5,7 @@ import { josa } from '../josa';
 import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
-import { checkFiles, checkReplicas, keepStopped, promotions, stillNamed } from './recovery';
+import { checkFiles, checkReplicas, countFirst, keepStopped, promotions, stillNamed } from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -31,6 +31,7 @@ const barriers: Readonly<Record<Barrier, string>> = {
   priority: 'replica-priority가 0입니다',
   unsynced: '동기화되지 않았습니다',
   neverSynced: '시작한 뒤 한 번도 동기화되지 않았습니다',
+  restarted: '재시작한 뒤 동기화되지 않았습니다',
   stuck: '아직 승격되지 않아 데이터가 너무 오래된 것으로 보입니다',
 };
 
@@ -79,7 +80,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       return noReplica(ruling);
     case 'emptyHeir':
-      return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
+      return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
       if (ruling.heirs)
         return `min-replicas-to-write 값이 ${ruling.need}인 ${josa(few(ruling.heirs), '이/가')} ${ruling.isChance ? '승격될 수 있습니다' : '승격됩니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
@@ -119,7 +120,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
   if (lost) return withoutHeir(lost);
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0)
-    return `종료된 서버를 기존 데이터로 복구하세요. ${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`;
+    return `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(few(empty))} 키가 없다면 종료된 서버를 기존 데이터로 복구하세요.`;
   switch (ruling.rule) {
     case 'served':
     case 'open':
@@ -134,7 +135,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
       }`;
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
-        return 'masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요.';
+        return `masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요. ${countFirst('그런 레플리카')}`;
       return ruling.barred.length > 0
         ? `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`
         : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';

@@ -26,7 +26,7 @@ export const lostAddresses: Rule = (facts) =>
           mend: [],
         };
       // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
-      const mayBeEmpty = facts.model.neverSynced.includes(replicas[0] ?? '');
+      const mayBeEmpty = facts.model.mayBeEmpty.includes(replicas[0] ?? '');
       const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
       const mend = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
       const found = { master: name, slots, replicas, mend, ...(mayBeEmpty && { mayBeEmpty }) };

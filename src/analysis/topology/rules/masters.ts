@@ -16,14 +16,16 @@ export const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => !runs(name));
 
 function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[]): Stuck {
-  const { config, stuck, topology } = facts.model;
+  const { config, stuck, neverSynced, topology } = facts.model;
   if (topology.managed) return 'managed';
   if (replicas.length === 0) return 'noReplica';
   if (!canElect(facts)) return 'noMajority';
   const { state, isPodDown } = facts.reported.get(master) ?? {};
   if (replicas.some((replica) => canTakeOver(replica, config)))
     return state === 'fail' || isPodDown ? 'soon' : 'suspected';
-  return replicas.some(({ name }) => stuck.includes(name)) ? 'oldData' : 'forbidden';
+  return replicas.some(({ name }) => stuck.includes(name) || neverSynced.includes(name))
+    ? 'oldData'
+    : 'forbidden';
 }
 
 export const failedMasters: Rule = (facts) =>
@@ -38,7 +40,7 @@ export const failedMasters: Rule = (facts) =>
       const known = areSlotsGuessed(facts.model, name) ? [] : slots;
       const found = { master: name, slots: known, replicas: namesOf(replicas), why, mend };
       const addresses = possibleAddressesOf(facts.model.topology, name);
-      const mayBeEmpty = mend.some(({ on }) => facts.model.neverSynced.includes(on));
+      const mayBeEmpty = mend.some(({ on }) => facts.model.mayBeEmpty.includes(on));
       return {
         type: 'failedMaster',
         severity: 'down',
@@ -52,7 +54,7 @@ export const failedMasters: Rule = (facts) =>
 export const masterDown: Rule = (facts) =>
   (facts.isCluster ? [] : deadMasters(facts)).map(({ name }) => {
     const all = heirsOf(facts, name);
-    const neverSynced = namesOf(all).filter((one) => facts.model.neverSynced.includes(one));
+    const neverSynced = namesOf(all).filter((one) => facts.model.mayBeEmpty.includes(one));
     const replicas = all.filter((one) => !neverSynced.includes(one.name));
     const found = {
       master: name,
@@ -71,7 +73,11 @@ function forceFailover({ model, layout, runs }: Facts, replicas: readonly Placed
   const heir = replicas.find(({ name }) => !model.stuck.includes(name));
   const on = [...layout.voters].find(runs);
   if (!heir || !watched || on === undefined) return [];
-  const isBarred = !model.overdue && !replicas.some((replica) => canTakeOver(replica, model.config));
+  const isBarred =
+    !model.overdue &&
+    !replicas.some(({ unlinked, ...replica }) =>
+      canTakeOver(unlinked === 'never' ? replica : { ...replica, unlinked }, model.config),
+    );
   const { argv } = allowStep(model, heir.name);
   return [
     ...(isBarred ? [{ on: heir.name, argv }] : []),

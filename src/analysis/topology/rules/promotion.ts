@@ -1,5 +1,6 @@
 // Every finding that advises a promotion passes here. It keeps its command only if the texts show that the replica has data, and
 // the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in src/i18n.
+import { showsData } from '../../audit/health';
 import { firstChoices } from '../../audit/heirs';
 import type { Finding, PromotionCheck, Step } from '../findingsData';
 import type { Server } from '../topology';
@@ -27,15 +28,17 @@ function commandOf(finding: Lost, facts: Facts): string | null {
 
 const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
 
-/** A server that has never replicated reports the offset 0 or 1. */
 function isProven({ reported }: Facts, heir: string, rivals: readonly string[], master: string): boolean {
-  const { offset = null, usage } = reported.get(heir) ?? {};
-  const hasData = usage?.keys === undefined ? (offset ?? 0) > 1 : usage.keys > 0;
+  const { offset = null } = reported.get(heir) ?? {};
   const written = reported.get(master)?.offset ?? 0;
   const isFarBehind = offset !== null && written - offset > Math.min(FAR_BYTES, written / 2);
   const isBeaten = (name: string): boolean =>
     isEmpty(reported.get(name)) || (reported.get(name)?.offset ?? Infinity) <= (offset ?? -1);
-  return hasData && !isFarBehind && rivals.every((name) => name === heir || isBeaten(name));
+  return (
+    showsData(reported.get(heir) ?? {}) &&
+    !isFarBehind &&
+    rivals.every((name) => name === heir || isBeaten(name))
+  );
 }
 
 const questions = (on: string): readonly Step[] => [
@@ -53,9 +56,7 @@ export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
   // Sentinels choose for themselves, by priority first.
   const chosen = command.startsWith('SENTINEL') ? firstChoices(running, facts.layout)[0]?.name : undefined;
   const heir = chosen ?? finding.replicas[0] ?? '';
-  const rivals = replicas.filter(
-    (name) => !facts.model.neverSynced.includes(name) || (facts.reported.get(name)?.offset ?? 0) > 1,
-  );
+  const rivals = replicas.filter((name) => !facts.model.mayBeEmpty.includes(name));
   if (isProven(facts, heir, rivals, master)) return finding;
   const areEmpty = replicas.every((name) => isEmpty(facts.reported.get(name)));
   const check: PromotionCheck = {

@@ -71,7 +71,7 @@ export const mastersOf = ({ layout, runs }: Facts): readonly PlacedServer[] =>
 /** Its running replicas, the one with the most data first. */
 export function heirsOf({ layout, runs, reported }: Facts, master: string): readonly PlacedServer[] {
   const offsetOf = ({ name }: PlacedServer): number =>
-    layout.neverSynced.includes(name) ? -1 : (reported.get(name)?.offset ?? 0);
+    layout.mayBeEmpty.includes(name) ? -1 : (reported.get(name)?.offset ?? 0);
   return (layout.replicas.get(master) ?? [])
     .filter(({ name }) => runs(name))
     .toSorted((a, b) => offsetOf(b) - offsetOf(a));

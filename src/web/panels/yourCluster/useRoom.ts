@@ -1,4 +1,5 @@
-// On a phone, what is read or typed gets the place of the ring, and a new verdict or a run gets it back.
+// On a phone, what is read or typed gets the place of the ring, and a new verdict or a run gets it back. A fix is long, so it
+// moves to the top of the column on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { useYours } from '../../store/yoursState';
@@ -20,8 +21,8 @@ export function useRoom(column: RefObject<HTMLElement | null>): void {
     const onClick = ({ target }: MouseEvent): void => {
       const opened = target instanceof Element && target.closest('[aria-expanded="false"]');
       const isDrawer = element?.closest('.panels')?.querySelector('.grip')?.clientHeight;
-      if (!opened || !isDrawer) return;
-      setDrawer(true);
+      if (!opened || !(isDrawer || opened.closest('.yours-fix'))) return;
+      if (isDrawer) setDrawer(true);
       requestAnimationFrame(() => opened.scrollIntoView({ block: 'start' }));
     };
     element?.addEventListener('click', onClick);
