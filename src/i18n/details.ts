@@ -69,6 +69,7 @@ export interface DetailsTexts {
     /** In place of the seconds, where no lag is measured. */
     readonly lacksWrites: string;
     readonly followsOld: string;
+    readonly ownWrites: string;
     readonly bytes: (bytes: string) => string;
   };
   readonly table: { readonly caption: string; readonly name: string };

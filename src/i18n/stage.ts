@@ -13,7 +13,7 @@ export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 
 export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';
 
 /** What is said of a replica in place of a lag. */
-export type LagNote = 'lacksWrites' | 'followsOld';
+export type LagNote = 'lacksWrites' | 'followsOld' | 'ownWrites';
 
 /** The figures that may be shown, or the words in their place. */
 export interface StatedLag extends Pick<NodeMetrics, 'lag' | 'behind'> {
@@ -148,6 +148,7 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'behind',
   'lacksWrites',
   'followsOld',
+  'ownWrites',
   'says',
   'tilt',
 ] as const);

@@ -1,5 +1,6 @@
 // How stale a replica is: the age of the oldest acknowledged write of its group that the replica has not applied.
 // Source: SPEC W9. Boundary: reads the ledger's rows and both servers; no process ever sees the result.
+import { isLocalMark } from '../server/replication/localWrites';
 import { contains } from './copies';
 import { rowAt, rowCount } from './rows';
 import type { Kept } from './rows';
@@ -50,9 +51,13 @@ function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: Se
   const holders = master.status === 'dead' ? [replica, ...serversOf(world)] : [];
   const isOn = (servers: readonly SeenServer[], write: Write): boolean =>
     servers.some(({ server }) => contains(histories, server, write));
+  // What a writable replica took is in no stream, so others lack it only once that server is their master.
+  const masters = heads.filter(({ server }) => server.master === null);
   const matters = (write: Write): boolean =>
     !rows.losses.has(write.number) &&
-    (isOn(heads, write) || (write.by === master.name && isOn(holders, write)));
+    (isLocalMark(write)
+      ? isOn(masters, write)
+      : isOn(heads, write) || (write.by === master.name && isOn(holders, write)));
   let oldest: Write | null = null;
   let from = 0;
   let to = rowCount(rows);

@@ -4,6 +4,7 @@ import type { Leaders } from '../checkers/staleness';
 import type { SeenServer } from '../checkers/world';
 import type { RunState } from '../kernel/state';
 import { copyProgress, isReplica, replicaLink, replicationOffset } from '../server';
+import { hasLocalWrites } from '../server/replication/localWrites';
 import { ledgerOf, pastOf, staleness } from './observers';
 import type { ServerView } from './view';
 
@@ -32,6 +33,7 @@ export function whyUnmeasured(
   { head, acting }: Leaders,
 ): NonNullable<ServerView['unmeasured']> | null {
   if (seen.status === 'dead' || !isReplica(seen.server)) return null;
+  if (hasLocalWrites(seen.server)) return 'ownWrites';
   const master = head !== null && !isReplica(head.server) ? head : acting;
   if (master === null) return 'unled';
   const isActing = master.name === acting?.name;

@@ -59,9 +59,10 @@ export interface ServerView extends ProcessView {
   readonly behind: number | null;
   /**
    * W9. Set if a replica's figures are no lag, because it does not follow a living master that acts for its group: it follows a
-   * replaced master, or lacks the last write that its dead master acknowledged, or neither.
+   * replaced master, or lacks the last write that its dead master acknowledged, or neither. Or it has taken writes
+   * of its own.
    */
-  readonly unmeasured?: 'followsOld' | 'lacksWrites' | 'unled' | null;
+  readonly unmeasured?: 'followsOld' | 'lacksWrites' | 'ownWrites' | 'unled' | null;
   readonly linkUp: boolean;
   /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
   readonly refusesWrites: boolean;

@@ -59,6 +59,7 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds} s`,
     lacksWrites: 'lacks writes',
     followsOld: 'follows the old master',
+    ownWrites: 'changed locally by clients',
   },
   table: { caption: 'All nodes in the picture', name: 'Node' },
   all: 'All nodes',

@@ -25,7 +25,11 @@ export const stateOf = (node: NodeView): string =>
       ? `suspected by ${node.suspicions}, ${node.needed} needed`
       : `suspected by ${node.suspicions} of ${node.needed} needed`;
 
-const lagNotes = { lacksWrites: 'lacks some writes', followsOld: 'follows the old master' };
+const lagNotes = {
+  lacksWrites: 'lacks some writes',
+  followsOld: 'follows the old master',
+  ownWrites: 'changed locally by clients',
+};
 
 /** What it lacks of what clients were told. */
 export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
@@ -159,6 +163,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
   lacksWrites: () => [lagNotes.lacksWrites, 'lacks writes'],
   followsOld: () => [lagNotes.followsOld, 'follows old master'],
+  ownWrites: () => [lagNotes.ownWrites, 'changed locally'],
   keepsUp: () => [],
   up: () => [],
 };

@@ -59,6 +59,7 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds}초`,
     lacksWrites: '쓰기 누락',
     followsOld: '이전 마스터를 따름',
+    ownWrites: '직접 쓰기로 변경됨',
     bytes: (bytes) => `${bytes} B`,
   },
   table: { caption: '화면에 표시된 모든 노드', name: '노드' },

@@ -38,7 +38,11 @@ export const stateOf = (node: NodeView): string =>
       ? `장애 의심 ${node.suspicions}대, ${node.needed}대 필요`
       : `장애 의심, 필요한 ${node.needed}대 중 ${node.suspicions}대`;
 
-const lagNotes = { lacksWrites: '일부 쓰기 누락', followsOld: '이전 마스터를 따름' };
+const lagNotes = {
+  lacksWrites: '일부 쓰기 누락',
+  followsOld: '이전 마스터를 따름',
+  ownWrites: '직접 쓰기로 변경됨',
+};
 
 /** What it lacks of what clients were told. */
 export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
@@ -162,6 +166,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
   lacksWrites: () => [lagNotes.lacksWrites, '쓰기 누락'],
   followsOld: () => [lagNotes.followsOld, '이전 마스터 따름'],
+  ownWrites: () => [lagNotes.ownWrites, '직접 변경됨'],
   keepsUp: () => [],
   up: () => [],
 };

@@ -15,7 +15,7 @@ export function statedLag(
   named: Named,
 ): StatedLag {
   const { unmeasured } = node;
-  if (unmeasured === 'followsOld' || unmeasured === 'lacksWrites') return without(unmeasured);
+  if (unmeasured && unmeasured !== 'unled') return without(unmeasured);
   if (!isStale(behind)) {
     const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, named);
     return keepsUp ? { lag, behind, lagNote: null } : without(null);

@@ -38,6 +38,11 @@ test.each<[what: string, lines: string, said: string[]]>([
     `${cluster}; kill n1; run for=8s`,
     ['n1: former master', 'n1 is dead, and n4 has taken its place'],
   ],
+  [
+    'a writable replica is emptied, and its master dies',
+    `${replicas}; node n2 CONFIG SET replica-read-only no; node n2 FLUSHALL; run for=2s; kill n1; run for=1s`,
+    ['n2: changed locally by clients', 'n3 has lost its master n1'],
+  ],
   ['a node is frozen', `${cluster}; freeze n1`, ['n1 is frozen: it answers nothing']],
   [
     'one link is cut',

@@ -28,8 +28,17 @@ export function lackedFor(said: Said, truth: Truth): number {
   const isLed = owner && truth.process(owner).status !== 'dead' && truth.server(owner).master === null;
   const holders = isLed ? [owner] : truth.slotted ? [] : truth.named('server');
   const from = Math.max(1, totals(state).writesAcknowledged - LATEST + 1);
+  const isOnlyLocal = (by: string, on: readonly string[]): boolean =>
+    on.length === 1 &&
+    on[0] === by &&
+    truth.server(by).master !== null &&
+    !truth.server(by).parameters['replica-read-only'];
   const lacked = ledgerRows(state, { from, count: LATEST }).find(
-    ({ on, lost }) => lost === null && !on.includes(name) && holders.some((holder) => on.includes(holder)),
+    ({ on, lost, by }) =>
+      lost === null &&
+      !isOnlyLocal(by, on) &&
+      !on.includes(name) &&
+      holders.some((holder) => on.includes(holder)),
   );
   return lacked ? state.now - lacked.at : 0;
 }

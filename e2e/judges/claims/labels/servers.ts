@@ -248,6 +248,11 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   lacksWrites: ({ name, screen }) => ({
     'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
   }),
+  ownWrites: ({ name, screen }, truth) => ({
+    'it is a replica, and has acknowledged a write':
+      truth.server(name).master !== null &&
+      wholeLedger(screen.run.simulation.state).some(({ by }) => by === name),
+  }),
   followsOld({ name, screen }, truth) {
     const head = headAbove(name, truth);
     return {

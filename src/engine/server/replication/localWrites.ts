@@ -1,5 +1,5 @@
 // Marks the writes that clients make on a writable replica. They are in no stream, so they have a history of their own.
-// Source: SPEC W2. Boundary: only the ledger reads these marks.
+// Source: SPEC W2. Boundary: only observers read these marks.
 import { markOf } from '../persistence/rdbFile';
 import type { Change, Mark } from '../persistence/shapes';
 import type { ServerState } from '../state';
@@ -8,6 +8,10 @@ import type { ServerState } from '../state';
 const MOST_ERASURES = 200;
 
 export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
+
+/** W9. Whether it has taken writes as a replica, since its start and its last full copy. */
+export const hasLocalWrites = ({ local, runId }: ServerState): boolean =>
+  local.some(({ replid }) => replid.startsWith(`${runId}@`));
 
 /** W2. A new series begins after each start and each full copy. */
 export function markLocalWrite(server: ServerState, changes: readonly Change[], now: number): Mark {

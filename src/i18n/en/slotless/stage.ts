@@ -24,14 +24,19 @@ const inWords = (node: NodeView, role: string, before: readonly string[], after:
     .filter(Boolean)
     .join(', ');
 
-/** The master comes first. A short form counts those that it does not name. */
+/** The master comes first. A short form counts those that it does not name, and its question mark shows that this is an opinion. */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   if (others.length === verdicts.length)
-    return [`says: ${others.join(', ')} down`, `${others.join(', ')} down`, `${others.length} down`];
-  if (others.length === 0) return [`says: ${follows} down`, `${follows} down`, 'master down'];
+    return [`says: ${others.join(', ')} down`, `${others.join(', ')} down?`, `${others.length} down?`];
+  if (others.length === 0) return [`says: ${follows} down`, `${follows} down?`, 'master down?'];
   const all = [follows, ...others].join(', ');
-  return [`says: ${all} down`, `${all} down`, `${follows} +${others.length} down`, `${verdicts.length} down`];
+  return [
+    `says: ${all} down`,
+    `${all} down?`,
+    `${follows} +${others.length} down?`,
+    `${verdicts.length} down?`,
+  ];
 }
 
 const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
