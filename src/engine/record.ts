@@ -98,6 +98,8 @@ export interface NoteContext {
   readonly isRetry?: boolean;
   /** A workload still waits for a silent server, or has one in its slot table. */
   readonly isWaiting?: boolean;
+  /** Of the nodes that a client is sent to, those whose cluster state is `fail`. */
+  readonly refusing?: readonly string[];
   /** What became of the connection at the only try of a command. */
   readonly connection?: 'closed' | 'refused';
   /** A replica has taken over from the node that is suspected or declared failed. */

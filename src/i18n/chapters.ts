@@ -128,6 +128,8 @@ export type ChapterSummary =
       readonly isBarred: boolean;
       /** A client still uses a silent server. */
       readonly isWaiting: boolean;
+      /** The new master still answers CLUSTERDOWN. */
+      readonly isRefused: boolean;
     }
   | {
       readonly type: 'replaced';
@@ -138,8 +140,8 @@ export type ChapterSummary =
     }
   | ({ readonly type: 'minority' } & Refusing)
   | ({ readonly type: 'uncovered' } & Refusing)
-  /** Masters that saw no majority, and went on refusing after clients had followed a failover. */
-  | { readonly type: 'resumed'; readonly nodes: readonly string[] }
+  /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
+  | { readonly type: 'resumed'; readonly nodes: readonly string[]; readonly why: 'minority' | 'uncovered' }
   | {
       readonly type: 'ordered';
       readonly node: string;

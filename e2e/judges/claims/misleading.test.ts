@@ -380,7 +380,10 @@ const three =
 
 test('one more sentinel is not suggested while the others wait to retry', () => {
   const screen = screenAfter(`${three}; kill n1; kill s1; kill s2; run until=55s; restart s1; run for=8s`);
-  expect(followNextActs(screen)).toEqual({ pressed: ['Let the sentinels replace n1'], blocker: null });
+  expect(followNextActs(screen)).toEqual({
+    pressed: ['Force a failover of n1 without a vote'],
+    blocker: null,
+  });
 });
 
 test('a sentinel that learns of the new master late gets a chapter of its own', () => {

@@ -136,7 +136,8 @@ function verdictsOf(
   for (const input of processAtIndex(run, index).backlog) {
     const packet = input.type === 'message' ? (input.message as BusMessage) : null;
     if (packet?.kind === 'fail') failed.add(packet.about);
-    else if (packet && 'gossip' in packet)
+    // G8. Only the gossip of a master is a failure report.
+    else if (packet && 'gossip' in packet && packet.header.replicaOf === 0)
       for (const entry of packet.gossip) if (gossipFlags(entry) & FAILING) suspect.add(gossipId(entry));
   }
   const named = (ids: ReadonlySet<number>): string[] =>

@@ -56,6 +56,9 @@ function barredAmong({ processes, paths }: RunState, names: readonly string[]): 
   );
 }
 
+const refusingAmong = (run: RunState, names: readonly string[]): readonly string[] =>
+  names.filter((name) => (stateOf(run, name) as Partial<NodeState> | undefined)?.cluster?.state === 'fail');
+
 /** A server that leaves a request unanswered for so long counts as silent, µs. */
 const SILENT_AFTER = 500_000;
 
@@ -267,6 +270,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       nodes[table[slot] ?? -1]?.name === to && exchanges.some((one) => one.slot === slot && one.attempts > 1);
     return {
       barred: barredAmong(run, [to]),
+      refusing: refusingAmong(run, [to]),
       isWaiting: waitsInVain(run),
       isRetry:
         note.how === 'MOVED' &&
@@ -283,7 +287,12 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const names = nodes
       .filter((_, index) => owners.has(index))
       .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []);
-    return { owners: names, barred: barredAmong(run, names), isWaiting: waitsInVain(run) };
+    return {
+      owners: names,
+      barred: barredAmong(run, names),
+      refusing: refusingAmong(run, names),
+      isWaiting: waitsInVain(run),
+    };
   },
   foundMaster: (run) => ({ isWaiting: waitsInVain(run) }),
   gaveUp(_, { after, causes }, previous) {

@@ -3,7 +3,7 @@ import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
-import { followed, unanswered } from './clientChapters';
+import { followed, resumption, unanswered } from './clientChapters';
 import { count, length, list, number } from './format';
 import { lossLine } from './lostWrites';
 import { isClientName } from '../../engine/names';
@@ -235,7 +235,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   resumed: {
     title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
-    line: () => 'A master that saw no majority waits a while before it serves again.',
+    line: ({ why }) => resumption(why),
   },
   ordered: {
     title: ({ node, master }) => `${node} is told to take over from ${master}`,

@@ -186,14 +186,14 @@ export const summaries: ChapterTexts['summaries'] = {
       ),
   },
   followed: {
-    title: ({ to, isBarred, isWaiting }) =>
+    title: ({ to, isBarred, isWaiting, isRefused }) =>
       isBarred
         ? `네트워크 단절로 클라이언트가 ${to}에 연결하지 못합니다`
-        : isWaiting
+        : isWaiting || isRefused
           ? `클라이언트 하나가 ${to} 주소를 안내받습니다`
           : '클라이언트가 새 마스터로 이동합니다',
-    line: ({ by, to, isRedirect }) =>
-      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.`,
+    line: ({ by, to, isRedirect, isRefused }) =>
+      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.${isRefused ? ` ${josa(to, '은/는')} 아직 CLUSTERDOWN 상태입니다.` : ''}`,
   },
   replaced: {
     title: ({ node, master, how }) =>
@@ -215,7 +215,10 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   resumed: {
     title: ({ nodes }) => `${subject(nodes)} CLUSTERDOWN 상태에서 벗어났습니다`,
-    line: () => '과반수와 통신하지 못했던 마스터는 잠시 기다린 뒤 요청을 다시 처리합니다.',
+    line: ({ why }) =>
+      why === 'minority'
+        ? '과반수와 통신하지 못했던 마스터는 잠시 기다린 뒤 요청을 다시 처리합니다.'
+        : 'cluster_state가 ok로 돌아왔습니다.',
   },
   ordered: {
     title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,

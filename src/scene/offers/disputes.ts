@@ -46,6 +46,16 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
   };
 }
 
+/** A trusted master of a cluster whose cuts part it only from its own replicas. Their suspicions do not count. */
+export const missesOnlyReplicas = (master: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  isUp(master) &&
+  hasSlots(master) &&
+  !master.failed &&
+  context.cuts
+    .flatMap(({ from, to }) => (from.includes(master.name) ? to : to.includes(master.name) ? from : []))
+    .every((name) => serverNamed(context, name)?.master === master.name);
+
 /** A sentinel would send clients to a master that the others have replaced. */
 export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);

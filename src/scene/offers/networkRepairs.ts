@@ -23,10 +23,11 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
       isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
     ),
   );
-  // A replica that still hears its failed master lacks only the votes.
+  // A replica that still hears its failed master lacks only the votes. Behind one and the same cut it is not stale.
   const awaitsVotes = ({ name, failed }: ServerView): boolean =>
     context.deployment === 'cluster' &&
     failed &&
+    cuts.length > 1 &&
     cuts.some(({ from, to }) => from.includes(name) || to.includes(name)) &&
     context.servers.some((one) => one.master === name && isUp(one) && one.cutOff);
   const hasOtherCuts = ({ name }: ServerView): boolean =>

@@ -3,9 +3,10 @@
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { newcomerMeetings } from './clusterOffers';
+import { missesOnlyReplicas } from './disputes';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
-import { actingMaster, isMaster, isReached, isReplica, isUp, replicasOf } from './offer';
+import { actingMaster, isMaster, isReached, isReplica, isUp, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
 import { curesIn, mendings, revivals } from './repairs';
@@ -68,6 +69,16 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
+/** It only heals the link between a master and its replica, and clients wait for something else. */
+const isBesideOutage = ({ kind, who, whom }: Offer, context: OfferContext): boolean =>
+  kind === 'healLink' &&
+  context.blockers.length > 0 &&
+  context.blockers.every(({ cause }) => cause !== 'noReplicas') &&
+  [who, whom].some((name) => {
+    const master = serverNamed(context, name);
+    return master !== undefined && missesOnlyReplicas(master, context);
+  });
+
 export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
@@ -87,11 +98,13 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   const saving = isRisky ? precautions(context) : [];
   const all = [...repairs, ...saving];
   const harmless = all.filter((offer) => isHarmless(offer, context));
+  const helpful = harmless.filter((offer) => !isBesideOutage(offer, context));
   const mayKill = isServed && !isRisky && !context.servers.some(isUnsettled);
   const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
   const wanted = [
     ...(mayKill ? guidedKill(steps, broken, context) : []),
-    ...harmless.filter((offer) => isSafe(offer, context)),
+    ...helpful.filter((offer) => isSafe(offer, context)),
+    ...helpful,
     ...harmless,
     // Of the others, a rescue comes first. If no act keeps all writes, service still has to come back.
     ...saving,

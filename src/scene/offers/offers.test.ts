@@ -143,8 +143,8 @@ describe('without a cluster', () => {
   });
   test('sentinels replace the master', () => {
     const watched = context('sentinel', [...group(), sentinel]);
-    expect(menu('n1', watched).slice(0, 2)).toEqual(['Kill n1', 'Let the sentinels replace n1']);
-    expect(menu('s1', watched).slice(0, 2)).toEqual(['Kill s1', 'Let the sentinels replace n1']);
+    expect(menu('n1', watched).slice(0, 2)).toEqual(['Kill n1', 'Force a failover of n1 without a vote']);
+    expect(menu('s1', watched).slice(0, 2)).toEqual(['Kill s1', 'Force a failover of n1 without a vote']);
   });
 });
 

@@ -5,7 +5,7 @@ import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
 import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
-import { disputesIn, isReplacedMasterNamed, sharesSlots } from './disputes';
+import { disputesIn, isReplacedMasterNamed, missesOnlyReplicas, sharesSlots } from './disputes';
 import {
   actingMaster,
   isMaster,
@@ -154,7 +154,7 @@ const reunites: Proof = (offer, context) => {
   const isWaking = failsOver(context) && context.nodes.some(reach.wakes);
   // A master that stays behind a cut may be replaced while it takes writes, once there is a replica or a vote for that.
   const isExposed = (node: ServerView): boolean =>
-    isWaking && hasSlots(node) && reach.runs(node) && node.cutOff;
+    isWaking && hasSlots(node) && reach.runs(node) && node.cutOff && !missesOnlyReplicas(node, context);
   const isConcerned = (node: ServerView): boolean =>
     reach.touches(node) ||
     (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));

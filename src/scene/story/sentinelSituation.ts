@@ -141,6 +141,12 @@ export function unready(group: Group): SlotlessSituation | null {
     : { type: 'unwatched', node };
 }
 
+/** That cuts leave too few sentinels for a failover says more than the cuts themselves. */
+export function sentinelsApart(group: Group): SlotlessSituation | null {
+  const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
+  return isShort && group.cuts.length > 0 && group.atRisk === 0 ? unready(group) : null;
+}
+
 export function watched(group: Group): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (!prospects?.readiness) return null;

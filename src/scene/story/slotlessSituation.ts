@@ -8,7 +8,7 @@ import type { Known } from './facts';
 import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
 import type { Group } from './group';
 import { outageOf, strainOf } from './outage';
-import { doubts, failover, sentinelTrouble, unready, watched } from './sentinelSituation';
+import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
 import type { Tone } from './tone';
 import { wrongPasswordOf } from './wrongPassword';
 
@@ -26,6 +26,7 @@ const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   awayWithRisk,
   sentinelTrouble,
   serverAway,
+  sentinelsApart,
   cutLine,
   replication,
   unready,

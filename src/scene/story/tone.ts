@@ -56,7 +56,12 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
 /** Repairs are not red. */
 const mending = new Set(['thawed', 'restarted', 'emptied']);
 
-export function toneOfSummary(summary: { readonly type: SummaryType; readonly did?: string }): Tone {
+export function toneOfSummary(summary: {
+  readonly type: SummaryType;
+  readonly did?: string;
+  readonly isRefused?: boolean;
+}): Tone {
+  if (summary.isRefused) return 'suspected';
   if (summary.did !== undefined && mending.has(summary.did)) return 'agreed';
   return tones[summary.type];
 }

@@ -1,4 +1,5 @@
 // The claims of the chapters about what people and clients did.
+import type { NodeState } from '../../../../src/engine/cluster/cluster';
 import { keySlot } from '../../../../src/engine';
 import { isAction } from '../../../../src/engine/actions/notes';
 import type { ClientState } from '../../../../src/engine/client/state';
@@ -146,7 +147,7 @@ export const actionClaims = {
         ownerOf(clusterOf(at, note.process).ownership, Number.parseInt(note.slots, 10)) === 0,
     };
   },
-  followed({ by, to, isRedirect, isBarred, isWaiting }, at) {
+  followed({ by, to, isRedirect, isBarred, isWaiting, isRefused }, at) {
     const usesSilent = (name: string): boolean => {
       const { nodes, table, exchanges } = processOf(at, name).state as ClientState;
       const used = new Set([...table, ...exchanges.map(({ node }) => node)]);
@@ -172,6 +173,8 @@ export const actionClaims = {
       'a client is cut off from it':
         !isBarred ||
         namesOfKind(at, 'workload').some((name) => isBlocked(at, name, to) || isBlocked(at, to, name)),
+      'it says whether the new master answers CLUSTERDOWN':
+        isRefused === ((processOf(at, to).state as Partial<NodeState>).cluster?.state === 'fail'),
       'no client stays with a silent server':
         isBarred || isWaiting || !namesOfKind(at, 'workload').some(usesSilent),
       'it has taken over':

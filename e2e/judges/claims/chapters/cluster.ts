@@ -207,10 +207,10 @@ export const clusterClaims = {
       );
     }),
   }),
-  resumed: ({ nodes }, at, before) => ({
+  resumed: ({ nodes, why }, at, before) => ({
     'their state is ok': added(nodes, before?.nodes).every((name) => clusterOf(at, name).state === 'ok'),
-    'they saw no majority': added(nodes, before?.nodes).every(
-      (name) => notesOf(at, 'clusterDown').findLast(({ process }) => process === name)?.why === 'minority',
+    'they were down for that reason': added(nodes, before?.nodes).every(
+      (name) => notesOf(at, 'clusterDown').findLast(({ process }) => process === name)?.why === why,
     ),
   }),
   uncovered: ({ nodes, refusesReads }, at, before) => ({

@@ -18,7 +18,7 @@ const warned = (name: string): string => `${name} (may lose acknowledged writes)
 test.each<[what: string, lines: string, name: string, entry: string]>([
   ['a stale end of a chain', broken, 'n4', warned('Make n4 the master')],
   ['a replica with every write', broken, 'n5', 'Make n5 the master'],
-  ['a forced failover of a running master', watched, 'n1', warned('Let the sentinels replace n1')],
+  ['a forced failover of a running master', watched, 'n1', warned('Force a failover of n1 without a vote')],
   ['a replica that is ahead of the new master', stale, 'n2', warned('Make n2 a replica of n3')],
   ['a replica that the sentinels passed over', parted, 'n2', warned('Make n2 a replica of n3')],
   [

@@ -73,7 +73,7 @@ test.each<[what: string, lines: string, pressed: string[]]>([
   [
     'an empty master behind a cut, with sentinels',
     `${watched.replace('replicas=2', 'replicas=1')}; cut n1 | n2; ${emptied}`,
-    ['Let the sentinels replace n1', 'Heal the link between n1 and n2'],
+    ['Force a failover of n1 without a vote', 'Heal the link between n1 and n2'],
   ],
   [
     'an empty master behind a cut, in a cluster',

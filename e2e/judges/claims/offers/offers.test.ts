@@ -115,7 +115,7 @@ describe('a menu', () => {
 
   test('promotes through the sentinels, since clients would not find another master', () => {
     const context = after(`${watched}; kill s2; kill s3; kill n1; run for=12s`);
-    expect(menu('n1', context)).toEqual(['Bring n1 back', 'Let the sentinels replace n1']);
+    expect(menu('n1', context)).toEqual(['Bring n1 back', 'Force a failover of n1 without a vote']);
   });
 });
 

@@ -36,7 +36,11 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
     `${cluster}; kill n1; kill n2; run for=6s`,
     ['Make n4 the master without a vote', wipe],
   ],
-  ['the death of the replica that the sentinels chose', stuck, ['Let the sentinels replace n1', wipe]],
+  [
+    'the death of the replica that the sentinels chose',
+    stuck,
+    ['Force a failover of n1 without a vote', wipe],
+  ],
   [
     'the promotion of the stale end of a chain',
     'replication replicas=4 rate=20; node n3 REPLICAOF 127.0.0.1 7001; node n4 REPLICAOF 127.0.0.1 7002; run for=12s; kill n2; run for=5s; kill n1; run for=1s; node n4 REPLICAOF NO ONE; run for=1s',
@@ -83,7 +87,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   [
     'a priority that is raised too late for the first failover',
     `${unwanted}; node n2 CONFIG SET replica-priority 100; run for=3s`,
-    ['Let the sentinels replace n1', wipe],
+    ['Force a failover of n1 without a vote', wipe],
   ],
   ['a split brain', `${watched}; cut n1 s1 w1 | n2 n3 s2 s3; run for=8s`, [`Heal the network ${warning}`]],
   ['a split cluster', `${cluster}; cut n1 w1 | n2 n3 n4 n5 n6; run for=8s`, [`Heal the network ${warning}`]],

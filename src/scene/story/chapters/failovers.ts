@@ -49,7 +49,10 @@ export const failovers = {
   election,
   minority: clusterDown,
   uncovered: clusterDown,
-  resumed: ({ notes }) => ({ nodes: processesOf(notes) }),
+  resumed: ({ about, notes }) => ({
+    nodes: processesOf(notes),
+    why: about === 'uncovered' ? about : 'minority',
+  }),
   promoted: promotion,
   master: promotion,
   suspected(chapter) {

@@ -82,7 +82,7 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
     case 'restarted':
     case 'thawed':
     case 'healed':
-      return ({ type }) => effects.includes(type) || beliefs.includes(type);
+      return ({ type }) => type === 'resumed' || effects.includes(type) || beliefs.includes(type);
     case 'pfail':
     case '+sdown':
       return (chapter) =>

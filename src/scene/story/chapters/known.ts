@@ -12,6 +12,8 @@ export interface Known {
   readonly isolated: Set<string>;
   /** Their cluster state last became `fail` for lack of a majority. */
   readonly outnumbered: Set<string>;
+  /** A chapter has told that they refuse requests because a slot lacks a master, and none that this has ended. */
+  readonly refusing: Set<string>;
   /** The story has told that others suspect them. */
   readonly doubted: Set<string>;
   /** Declared failed, and stopped ever since. */
@@ -35,6 +37,7 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   stopped: new Set(),
   isolated: new Set(),
   outnumbered: new Set(),
+  refusing: new Set(),
   doubted: new Set(),
   declared: new Set(),
   successors: new Set(),
@@ -74,6 +77,12 @@ function learnMajority(outnumbered: Set<string>, note: Note): void {
   else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
 }
 
+function learnRefusal(known: Known, note: Note): void {
+  if (note.type === 'clusterDown' && latest(known, 'uncovered')?.notes.at(-1) === note)
+    known.refusing.add(note.process);
+  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) known.refusing.delete(note.process);
+}
+
 function learnLeader(announced: Map<string, string>, { type, process, context }: Note): void {
   if (type === '+failover-state-reconf-slaves' && context?.master) announced.set(process, context.master);
   else if (['+switch-master', '+reset-master', '-monitor', 'restarted'].includes(type))
@@ -83,6 +92,7 @@ function learnLeader(announced: Map<string, string>, { type, process, context }:
 export function learn(known: Known, note: Note): void {
   const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
   learnMajority(outnumbered, note);
+  learnRefusal(known, note);
   learnLeader(known.announced, note);
   switch (note.type) {
     case 'killed':

@@ -86,11 +86,12 @@ function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, kno
   return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
 }
 
-/** "Clients follow" reads as the end of an outage. A master that refuses for longer gets a chapter for its own end. */
+/** "Clients follow" reads as the end of an outage. A master that refuses for longer gets a chapter for its own end, as does a node whose refusal had one. */
 function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choice {
+  if (known.refusing.has(process)) return opens('resumed', 'uncovered');
   if (context?.isMaster && known.outnumbered.has(process) && latest(known, 'followed'))
     return opens('resumed');
-  return [joins('uncovered'), joins('minority'), into(latest(known, 'promoted'))];
+  return [joins('minority'), into(latest(known, 'promoted'))];
 }
 
 /** The replicas of a master wait together. The chapter goes to the first that asks for votes. */

@@ -122,6 +122,7 @@ const followed: Summarize<'followed'> = (chapter) => {
     isRedirect,
     isBarred,
     isWaiting: note.context?.isWaiting === true,
+    isRefused: note.context?.refusing?.includes(chapter.about) === true,
   };
 };
 
