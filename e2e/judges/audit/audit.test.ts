@@ -11,7 +11,7 @@ test.each([1, 2, 3, 62, 198])('losses end as in the world that printed the text,
   expect(counts.get('same')).toBeGreaterThan(0);
 });
 
-test.each([52])('rules and trials agree with whole runs, seed %i', (seed) => {
+test.each([6, 52])('rules and trials agree with whole runs, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkScenarios(seed, counts)).toEqual([]);
   expect(counts.get('crash')).toBeGreaterThan(1);

@@ -100,13 +100,13 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   };
 }
 
-/** F5. A node that has been replaced on the other side stops no keys. */
+/** F5. A node that has been replaced on the other side stops no keys, and neither does a replica that alone is cut off. */
 function judgePartition({ partition, serving }: Layout): Ruling | null {
   if (!partition) return null;
-  const { cutOff, isTotal: all } = partition;
+  const { cutOff, addresses, isTotal: all } = partition;
   const masters = cutOff.filter((name) => serving.has(name));
   if (masters.length > 0) return { rule: 'cutOff', masters, all };
-  return all ? { rule: 'cutOff', masters: cutOff, all } : null;
+  return all && (cutOff.length > 1 || addresses.length > 0) ? { rule: 'cutOff', masters: cutOff, all } : null;
 }
 
 const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string): readonly PlacedServer[] =>

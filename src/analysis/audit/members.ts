@@ -169,8 +169,9 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
     );
   const listed = others.filter((server) => server.master === master.name).length;
   const isWhole = read.includes('SENTINEL replicas') || master.offset !== null;
-  // Sentinels go on counting a replica that has become a master.
-  const promoted = others.filter(({ role }) => role === 'master').length;
+  // Sentinels go on counting a replica that has become a master, or that follows such a one.
+  const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
+  const promoted = rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
   // After a failover, the replicas that an older reply counts follow another master.
   const moved = topology.earlier?.doubted.length ? others.length - listed : promoted;
   const counted = Math.max(listed, (watched?.replicas ?? 0) - moved);

@@ -85,6 +85,6 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     title: `The sentinels flag ${master} as down, although it runs`,
     cost: 'Clients that ask the sentinels may find no master, and no failover can be relied on.',
     rule: 'To a sentinel, a server that refuses its password is as down as one that it cannot reach.',
-    todo: `Do not restart ${master}. Check auth-pass and auth-user on every sentinel, and the network from there to the servers. If the INFO is older than the other texts, paste a new one.`,
+    todo: `Do not restart ${master}. Check auth-pass and auth-user on every sentinel, and the network from there to the servers. If it answers PING with BUSY or MISCONF, repair that. If the texts are of different times, paste them anew.`,
   }),
 };

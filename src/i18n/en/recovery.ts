@@ -68,6 +68,8 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
 };
 
+const neverRestart = 'If it still runs, do not restart it: check passwords and the network instead.';
+
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const { master, replicas, why, mayBeEmpty, recovery } = finding;
   const [heir = ''] = replicas;
@@ -76,7 +78,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       todo: `Check whether ${master} runs. Do not promote ${heir}: it has never synced since it started, and may be empty. ${countFirst(heir)} Otherwise start ${master} with its data.`,
     };
   const usual = {
-    noReplica: `Start ${master} again, with its data. If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
+    noReplica: `Start ${master} again, with its data. ${neverRestart} If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
     noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
     forbidden: `This makes ${heir} the master.`,
     oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
@@ -118,7 +120,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
     };
   const todo = sentences(
-    doubt || sentences(recovery && checkFiles(master), `Start ${master} again.`),
+    doubt || sentences(recovery && checkFiles(master), `Start ${master} again. ${neverRestart}`),
     replicas.length > 0 &&
       (mend.length > 0
         ? `If the sentinels do not replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`

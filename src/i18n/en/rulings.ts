@@ -86,7 +86,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'overdue':
       return `The sentinels have flagged ${few(ruling.masters)} as down for ${number(Math.round(ruling.ms / 1000))} s. A failover takes seconds, so this one is stuck.`;
     case 'unreached':
-      return `Its own INFO shows that it runs, but ${missingMaster(audit).length > 0 ? they(missingMaster(audit), 'flags', 'flag') : 'they flag'} it as down. Clients that ask them may find no master, and no failover can be relied on.`;
+      return `It runs and answers, but ${missingMaster(audit).length > 0 ? they(missingMaster(audit), 'flags', 'flag') : 'they flag'} it as down. Clients that ask them may find no master, and no failover can be relied on.`;
     case 'cutOff':
       return `${they(ruling.masters, 'reaches no majority of the masters and refuses', 'reach no majority of the masters and refuse')} requests. ${audit.layout.partition?.addresses.length ? 'The nodes run, but seem to look for each other at old addresses.' : 'Nodes that run do not reach each other.'}`;
     case 'noAddress':
@@ -141,7 +141,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'overdue':
       return 'Start the master again, or force a failover. The sentinels’ logs and SENTINEL CKQUORUM tell why none has come.';
     case 'unreached':
-      return 'Check auth-pass on every sentinel, and the network from there to the master.';
+      return 'Do not restart it. Check auth-pass on every sentinel, what the master answers to PING, and the network between them.';
     case 'cutOff':
       return 'If addresses have changed, send CLUSTER MEET with the new ones. Otherwise open the bus port between the nodes. Force no failover.';
     case 'noAddress':

@@ -12,6 +12,7 @@ import {
   isOwnerAway,
   losesData,
   lossesOmitVerdict,
+  mayRefuseNow,
   otherPairs,
   restsOnGuess,
   withDataLoss,
@@ -198,7 +199,14 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
     const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
-    return { title, line: sentences(line, restsOnGuess(audit) && 'This rests on a guess.') };
+    return {
+      title,
+      line: sentences(
+        line,
+        restsOnGuess(audit) && 'This rests on a guess.',
+        mayRefuseNow(audit) && 'If min-replicas-to-write is higher, writes may be refused already.',
+      ),
+    };
   },
   ifLost(audit, loss) {
     if (stops(loss.ruling)) return fatal(audit, loss, null).title;

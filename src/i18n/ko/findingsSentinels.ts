@@ -83,6 +83,6 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     title: `실행 중인 ${josa(master, '을/를')} 센티널이 장애로 판단함`,
     cost: '센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',
     rule: '센티널은 인증에 실패한 서버도 연결되지 않는 서버와 똑같이 장애로 판단합니다.',
-    todo: `${josa(master, '을/를')} 재시작하지 마세요. 모든 센티널의 auth-pass, auth-user 설정과 서버까지의 네트워크를 확인하세요. INFO 출력이 다른 출력보다 오래됐다면 새로 붙여 넣으세요.`,
+    todo: `${josa(master, '을/를')} 재시작하지 마세요. 모든 센티널의 auth-pass, auth-user 설정과 서버까지의 네트워크를 확인하세요. PING에 BUSY나 MISCONF 오류가 나오면 그 원인을 해결하세요. 출력 시점이 서로 다르다면 새로 붙여 넣으세요.`,
   }),
 };

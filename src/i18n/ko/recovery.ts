@@ -65,6 +65,8 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
 };
 
+const neverRestart = '아직 실행 중이라면 재시작하지 말고 비밀번호와 네트워크를 확인하세요.';
+
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   const { master, replicas, why, mayBeEmpty, recovery } = finding;
   const [heir = ''] = replicas;
@@ -73,7 +75,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       todo: `${josa(master, '이/가')} 실행 중인지 확인하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(heir)} 키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.`,
     };
   const usual = {
-    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
+    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. ${neverRestart} 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
     noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
     forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
     oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
@@ -116,7 +118,8 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
     };
   const todo = sentences(
-    doubt || sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요.`),
+    doubt ||
+      sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요. ${neverRestart}`),
     replicas.length > 0 &&
       (mend.length > 0
         ? `센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 명령을 실행할 센티널에서 ${stillNamed} 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.`

@@ -89,7 +89,7 @@ export function because(audit: Audit, ruling: Ruling): string {
       return `센티널이 ${josa(few(ruling.masters), '을/를')} 장애로 판단한 지 ${number(Math.round(ruling.ms / 1000))}초가 지났습니다. 몇 초면 끝날 페일오버가 진행되지 않고 있습니다.`;
     case 'unreached':
       return sentences(
-        'INFO 출력으로 보아 마스터는 실행 중인데 센티널은 장애로 판단합니다. 센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',
+        '마스터는 실행 중이고 응답도 하는데 센티널은 장애로 판단합니다. 센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',
         missingMaster(audit).length > 0 && `장애로 판단한 센티널은 ${few(missingMaster(audit))}입니다.`,
       );
     case 'cutOff':
@@ -146,7 +146,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'overdue':
       return '마스터를 다시 시작하거나 강제로 페일오버하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.';
     case 'unreached':
-      return '모든 센티널의 auth-pass 설정과 마스터까지의 네트워크를 확인하세요.';
+      return '마스터를 재시작하지 마세요. 모든 센티널의 auth-pass 설정, 마스터의 PING 응답, 그 사이의 네트워크를 확인하세요.';
     case 'cutOff':
       return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
     case 'noAddress':

@@ -13,6 +13,7 @@ import {
   isOwnerAway,
   losesData,
   lossesOmitVerdict,
+  mayRefuseNow,
   otherPairs,
   restsOnGuess,
   withDataLoss,
@@ -184,7 +185,14 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
     const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
-    return { title, line: sentences(line, restsOnGuess(audit) && '추정에 근거한 결과입니다.') };
+    return {
+      title,
+      line: sentences(
+        line,
+        restsOnGuess(audit) && '추정에 근거한 결과입니다.',
+        mayRefuseNow(audit) && 'min-replicas-to-write 값이 더 크다면 이미 쓰기가 거부되고 있을 수 있습니다.',
+      ),
+    };
   },
   ifLost(audit, loss) {
     if (stops(loss.ruling)) return fatal(audit, loss, null).title;

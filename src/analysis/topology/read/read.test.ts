@@ -78,7 +78,7 @@ describe('real outputs', () => {
       '16005 replica of 16002',
     ],
     ['13-info-replication-second-master', 'master master'],
-    ['14-sentinel-master-down-plain', '192.168.69.184 master fail?'],
+    ['14-sentinel-master-down-plain', '192.168.69.184 master'],
     ['16-sentinel-sentinels-2.8'],
   ])('%s', (name, ...expected) => {
     const text = file(`${name}.txt`);
@@ -101,6 +101,7 @@ describe('real outputs', () => {
       quorum: 2,
       downAfterMs: 30_000,
       downForMs: 773_040,
+      isUnreached: true, // it answers each ping, with an error
       failoverTimeoutMs: 180_000,
       parallelSyncs: 1,
     });

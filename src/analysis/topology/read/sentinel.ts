@@ -40,7 +40,7 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
       { type: 'sentinel', line, host, port, runId, isDown, helloMs, group: null },
     ];
   }
-  const known = { host, port, runId, state: stateOf(flags) };
+  const known = { host, port, runId, state: stateOf(flags), ...errorsIn(fields) };
   if (flags.includes('master') || flags.includes('primary')) {
     const others = toCount(fields.get('num-other-sentinels'));
     const watched = watchedOf(fields);
@@ -85,6 +85,13 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
     { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }) },
   ];
   return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
+}
+
+/** A sentinel pings once a second, and dates any reply apart from a valid one. */
+function errorsIn(fields: Record['fields']): Pick<Sighting, 'answersErrors'> {
+  const anyMs = toCount(fields.get('last-ping-reply')) ?? Infinity;
+  const validMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
+  return anyMs < 2000 && validMs > anyMs ? { answersErrors: true } : {};
 }
 
 function failoverFlagOf(flags: readonly string[]): Pick<Sighting, 'failoverFlag'> {

@@ -151,9 +151,8 @@ function isMasterUnreached({ servers, watched }: Views, { sightings }: Merged): 
   );
   const isFlagged = views.includes('fail') || (views.includes('fail?') && !views.includes('ok'));
   const replicas = servers.filter(({ master }) => master === watched?.master);
-  return (
-    isFlagged &&
+  const hasInfo =
     about.some(({ seen }) => seen.isOwn && !seen.isSaved && seen.role === 'master') &&
-    (replicas.length === 0 || replicas.some(({ link }) => link !== 'down'))
-  );
+    (replicas.length === 0 || replicas.some(({ link }) => link !== 'down'));
+  return isFlagged && (hasInfo || about.some(({ seen }) => seen.answersErrors));
 }

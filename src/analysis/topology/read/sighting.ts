@@ -43,6 +43,8 @@ export interface Sighting {
   readonly offset: number | null;
   /** The server says this about itself, so it outweighs what others say. */
   readonly isOwn: boolean;
+  /** A sentinel gets replies from it, and they are errors. */
+  readonly answersErrors?: true;
   /** From a file, which may be older than the other texts. */
   readonly isSaved: boolean;
   readonly link: Server['link'];

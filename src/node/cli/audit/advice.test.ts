@@ -55,3 +55,14 @@ test('of two dead masters, both stay stopped, the reason is given once, and neit
   expect(todos[1]).toMatch(/^Keep 12-23001 stopped/);
   expect(asks.map(words.where)).toEqual(['11-23000, if it answers']);
 });
+
+test('a master that answers the sentinels with errors runs, and is not to be restarted', () => {
+  const { now, todos } = audit('sentinels-without-password');
+  expect(now.rule).toBe('unreached');
+  expect(todos[0]).toMatch(/^Do not restart 23090\. Check auth-pass/);
+});
+
+test('a replica that follows the old master is not counted a second time', () => {
+  const { servers } = audit('old-master-with-replica').model.config;
+  expect(servers.map(({ name }) => name).toSorted()).toEqual(['23063', '23064', '23065', 's1', 's2', 's3']);
+});
