@@ -111,9 +111,11 @@ export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   deciding.some(({ isGuess }) => isGuess) &&
   !(stops(now) && model.topology.clusterState === 'fail');
 
-/** INFO shows that min-replicas-to-write is set, and not to what. A replica more than are left would refuse writes now. */
-export const mayRefuseNow = ({ deciding, now }: Audit): boolean =>
-  !stops(now) && deciding.some(({ key, isGuess }) => key === 'min-replicas-to-write' && isGuess);
+/** INFO shows that min-replicas-to-write is set, and not to what. With a replica missing, a higher value would refuse writes now. */
+export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
+  !stops(now) &&
+  layout.dead.length + layout.unsynced.length > 0 &&
+  deciding.some(({ key, value }) => key === 'min-replicas-to-write' && value === '1');
 
 /** A loss of data takes the headline from “survives”. Other verdicts keep theirs, and the line goes on with it. */
 export function withDataLoss(

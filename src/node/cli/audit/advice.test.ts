@@ -66,3 +66,9 @@ test('a replica that follows the old master is not counted a second time', () =>
   const { servers } = audit('old-master-with-replica').model.config;
   expect(servers.map(({ name }) => name).toSorted()).toEqual(['23063', '23064', '23065', 's1', 's2', 's3']);
 });
+
+test('with a replica missing and min-replicas-to-write unknown, writes may be refused already', () => {
+  expect(yours.verdict(audit('min-replicas-unknown')).line).toContain('may be refused already');
+  const known = audit('min-replicas-unknown', { 'min-replicas-to-write': '1' });
+  expect(yours.verdict(known).line).not.toContain('may be refused');
+});

@@ -1,4 +1,4 @@
-// On a phone, what is read or typed gets the place of the ring, and a new verdict or a run gets it back. A fix is long, so it
+// On a phone, what is read or typed, such as the advice in an outage, gets the place of the ring, and a new verdict or a run gets it back. A fix is long, so it
 // moves to the top of the column on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
@@ -6,7 +6,9 @@ import { useYours } from '../../store/yoursState';
 import { setDrawer } from '../../store/drawer';
 
 export function useRoom(column: RefObject<HTMLElement | null>): void {
-  const isReading = useYours(({ pasting, tab }) => pasting !== null || tab !== 'losses');
+  const isReading = useYours(
+    ({ pasting, tab, audit }) => pasting !== null || tab !== 'losses' || audit?.verdict.type === 'downNow',
+  );
   const text = useYours((state) => state.text);
   const isPreparing = useYours((state) => state.isPreparing);
   useEffect(() => {
