@@ -5,7 +5,12 @@ import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { checkPasting } from './audit/pasting';
-import { checkRecovery, checkReloadedReplicas, checkRestartedReplica } from './audit/recovery';
+import {
+  checkDeadShard,
+  checkRecovery,
+  checkReloadedReplicas,
+  checkRestartedReplica,
+} from './audit/recovery';
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
 import { checkClaims } from './checkClaims';
@@ -80,6 +85,7 @@ function verdicts(): void {
     { name: 'recovery', check: checkRecovery },
     { name: 'restarted-replica', check: checkRestartedReplica },
     { name: 'reloaded-replicas', check: checkReloadedReplicas },
+    { name: 'dead-shard', check: checkDeadShard },
     { name: 'pasting', check: checkPasting },
   ]);
   const findings = judges.flatMap(({ name, check }) => {

@@ -2,6 +2,7 @@
 // The page, the report and `hashslot audit` say the same ones.
 import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
+import { replicaFilesOf } from '../analysis/audit/recovery';
 import { isIdGone, keyHoldersOf, strandedIn, unelectableOf } from '../analysis/audit/keyHolders';
 import { sentinelName } from '../analysis/audit/members';
 import { lastCopyIn } from '../analysis/audit/symptoms';
@@ -209,6 +210,12 @@ export const missingMaster = ({ model }: Audit): readonly string[] =>
   model.topology.sentinels.flatMap(({ missesMaster, ip, port }, index) =>
     missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
   );
+
+/** A shard that is lost whole, if starting its master is part of the advice: the one with the most at stake. */
+export function deadShard({ layout }: Audit, ruling: Audit['now'], names: readonly string[] = []) {
+  const all = recoveryShare(ruling) === 'whole' ? replicaFilesOf(layout, names) : [];
+  return all.find(({ areBetter }) => areBetter) ?? all[0];
+}
 
 /** Whether the order of promotion and start is the whole advice for a ruling, a part of it, or beside the point. */
 export function recoveryShare({ rule }: Audit['now']): 'whole' | 'part' | 'none' {

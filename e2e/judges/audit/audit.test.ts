@@ -1,7 +1,7 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
 import { checkPasting } from './pasting';
-import { checkRecovery, checkReloadedReplicas, checkRestartedReplica } from './recovery';
+import { checkDeadShard, checkRecovery, checkReloadedReplicas, checkRestartedReplica } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
@@ -32,6 +32,12 @@ test.each([2, 4, 6])('no empty or stale replica is promoted, seed %i', (seed) =>
 test.each([1, 2, 3, 4])('a replica that was restarted with its data is not wiped, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkReloadedReplicas(seed, counts).map(({ kind }) => kind)).toEqual([]);
+  expect(counts.get('findings')).toBeGreaterThan(0);
+});
+
+test.each([2, 4, 6])('the files of a dead replica are not wiped by its empty master, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkDeadShard(seed, counts).map(({ kind }) => kind)).toEqual([]);
   expect(counts.get('findings')).toBeGreaterThan(0);
 });
 

@@ -1,6 +1,7 @@
 // A person who follows advice to the letter: sentence by sentence, and a second choice only while the service is still down.
 // Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
 import type { Instant, ServerView, Simulation } from '../../../src/engine';
+import { serversOf as serversIn } from '../../../src/engine/checkers/world';
 import { formatReply } from '../../../src/runs/rediscli';
 import { actionOf } from '../randomRun';
 
@@ -123,6 +124,17 @@ function startIfEmpty(scene: Scene, advice: Advice): void {
     if (!replicas.some((one) => hasKeys(scene, one))) act(scene, `restart ${master.name}`);
 }
 
+/** The person reads the dead master's redis.conf. Sentinels need no command to promote a replica. */
+function promoteUnlessLogged(scene: Scene): void {
+  const isLogged = (name: string | null): boolean =>
+    serversIn(scene.simulation.state).some(
+      (one) => one.name === name && one.server.configFile.parameters.appendonly,
+    );
+  const heirs = heirsOf(scene).filter(({ master }) => !isLogged(master));
+  for (const { name } of heirs) send(scene, name, 'CLUSTER FAILOVER FORCE');
+  if (heirs.length > 0) wait(scene, PATIENCE_S);
+}
+
 function promoteBest(scene: Scene, sentence: string, advice: Advice): void {
   const [command = ''] = /CLUSTER FAILOVER [A-Z]+/.exec(sentence) ?? [];
   for (const { replicas } of compared(scene, advice)) send(scene, replicas[0]?.name ?? '', command);
@@ -167,6 +179,7 @@ const PATIENCE_S = 12;
 export function follow(scene: Scene, advice: Advice): void {
   for (const sentence of advice.text.split(/(?<=\.) /)) {
     if (/^If (?:all are|it is) empty/.test(sentence)) startIfEmpty(scene, advice);
+    if (sentence.startsWith('If not, keep it stopped')) promoteUnlessLogged(scene);
     const fitting = deeds.filter(([words]) => words.test(sentence));
     if (fitting.length === 0 || sentence.startsWith('Do not start')) continue;
     const isSecondChoice = /^(?:If|Only if|Unless) /.test(sentence);

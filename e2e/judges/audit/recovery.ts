@@ -203,12 +203,42 @@ export function checkReloadedReplicas(seed: number, counts = new Map<string, num
   return followAll({ seed, after, had: keysIn(after), fault: 'kill' }, said, counts);
 }
 
+/** A master that saves nothing dies with all its replicas, which have an append-only file. */
+export function checkDeadShard(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const before = worldWithData(seed, { save: '', appendonly: 'yes' });
+  const { simulation, chance, survey } = before;
+  const master = survey.nodes.find((one) => one.slots.length > 0)?.name ?? '';
+  const replicas = survey.nodes.filter((one) => one.master === master).map(({ name }) => name);
+  if (replicas.length === 0 || simulation.config.deployment === 'replication') return [];
+  const damage = { simulation, lines: [...before.lines] };
+  for (const command of ['CONFIG SET appendonly no', 'CONFIG REWRITE']) send(damage, master, command);
+  const alive = frozen(damage, chance);
+  const [had, settings] = [keysIn(alive), askAll(alive, 'CONFIG GET *')];
+  simulation.restore(alive.present);
+  for (const name of [...replicas, master]) act(damage, `kill ${name}`);
+  wait(damage, 8);
+  const after = frozen(damage, chance);
+  const said = allAdvice(before, after, [], WHOLE, settings);
+  return followAll({ seed, after, had, fault: 'kill' }, said, counts);
+}
+
 interface Outage {
   readonly seed: number;
   readonly after: TrueWorld;
   /** The keys that must be there in the end. */
   readonly had: ReadonlySet<string>;
   readonly fault: string;
+}
+
+function followAgain(scene: Scene, chance: Chance, place: string): void {
+  wait(scene, 8);
+  const now = frozen(scene, chance);
+  const said = allAdvice(now, now, [], WHOLE, `${askAll(now, 'INFO replication')}\n${askAll(now, 'DBSIZE')}`);
+  scene.simulation.restore(now.present);
+  for (const advice of said.get(place) ?? []) {
+    scene.lines.push(`# ${advice.text}`);
+    follow(scene, advice);
+  }
 }
 
 function followAll(
@@ -221,6 +251,7 @@ function followAll(
     simulation.restore(after.present);
     const scene = { simulation, lines: [...after.lines] };
     for (const advice of all) follow(scene, advice);
+    if (all.some(({ text }) => text.includes('paste new output'))) followAgain(scene, chance, place);
     wait(scene, 20);
     // A client may be waiting for an unplugged sentinel at this very instant, until its timeout.
     if (simulation.config.deployment === 'sentinel' && !serves(simulation)) wait(scene, 3);

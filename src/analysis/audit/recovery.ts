@@ -5,7 +5,7 @@ import { votesNeeded } from './judge';
 import { canTakeOver, directiveOf } from './layout';
 import type { Layout } from './layout';
 import { persistences } from './recoveryData';
-import type { Persistence, Promotion, Recovery } from './recoveryData';
+import type { Persistence, Promotion, Recovery, ReplicaFiles } from './recoveryData';
 
 function persistenceOf(server: PlacedServer, { config }: Layout): Persistence {
   if (directiveOf(server, config, 'appendonly') === 'yes') return 'aof';
@@ -50,6 +50,23 @@ export function recoveryOf(layout: Layout, names: readonly string[] = [], only?:
     heirs.every(({ name }) => [stuck, unsynced, neverSynced].some((names) => names.includes(name))),
   );
   return { persistence, promotion: promotionOf(layout, lost, shards), isBehind };
+}
+
+/** For the shards that are lost whole. A replica that starts after its master drops whatever the master lacks. */
+export function replicaFilesOf(layout: Layout, names: readonly string[] = []): readonly ReplicaFiles[] {
+  const lost = new Set([...layout.dead, ...names]);
+  return [...lost].flatMap((name) => {
+    const master = layout.serving.get(name);
+    const all = layout.replicas.get(name) ?? [];
+    if (!master || all.some((one) => !lost.has(one.name))) return [];
+    const own = persistenceOf(master, layout);
+    const saving = all.filter((one) => persistenceOf(one, layout) !== 'none');
+    if (own === 'aof' || saving.length === 0) return [];
+    const logging = saving.filter((one) => persistenceOf(one, layout) === 'aof');
+    const better = own === 'none' ? saving : own === 'snapshot' ? logging : [];
+    const replicas = (better.length > 0 ? better : saving).map((one) => one.name);
+    return { master: name, replicas, areBetter: better.length > 0 };
+  });
 }
 
 /** Only a master with an append-only file may start before it is replaced, and even that one need not if a failover comes. */

@@ -10,6 +10,14 @@ export type Persistence = (typeof persistences)[number];
  */
 export type Promotion = 'automatic' | 'takeover' | 'force' | 'sentinel' | 'priority' | 'manual' | 'monitor';
 
+/** A lost master whose replicas are all lost too, and may have files with more data than it has. */
+export interface ReplicaFiles {
+  readonly master: string;
+  readonly replicas: readonly string[];
+  /** The settings show that their files are better. */
+  readonly areBetter: boolean;
+}
+
 /** Of lost masters that have a running replica with data. */
 export interface Recovery {
   /** Of the one that keeps least. */

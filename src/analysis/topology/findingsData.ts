@@ -1,7 +1,7 @@
 // What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
 // Boundary: types only. The rules are in rules/, the words in src/i18n.
 import type { Obstacle } from '../audit/copying';
-import type { Recovery } from '../audit/recoveryData';
+import type { Recovery, ReplicaFiles } from '../audit/recoveryData';
 import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topology';
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
@@ -58,6 +58,7 @@ export interface FindingData {
     readonly replicas: Names;
     readonly why: Stuck;
     readonly recovery?: Recovery | null;
+    readonly files?: ReplicaFiles;
     /** It is known only by its id, and is at one of these. */
     readonly addresses?: Names;
     /** Even the best replica has never synced. */
@@ -108,6 +109,7 @@ export interface FindingData {
     readonly master: string;
     readonly replicas: Names;
     readonly neverSynced: Names;
+    readonly files?: ReplicaFiles;
     readonly recovery?: Recovery | null;
   };
   /** They run, and reach no majority of the masters. */
@@ -175,7 +177,8 @@ export interface FindingData {
   };
   /** `heirs`: these replicas ask for `needed`, and their masters for fewer. */
   readonly noSpareReplica: { readonly masters: Names; readonly needed: number; readonly heirs?: Names };
-  readonly noPersistence: object;
+  /** `servers` is left out if it holds for all. */
+  readonly noPersistence: { readonly servers?: Names };
   readonly eviction: { readonly policy: string };
   readonly nodeTimeout: { readonly ms: number };
   /** `ageMs`: a replica whose data is older is not elected. null: any replica is. */

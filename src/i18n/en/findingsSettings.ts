@@ -104,8 +104,8 @@ export const settingFindings: TextsOf<SettingFinding> = {
       : 'A promoted replica needs that many replicas, too, so a failover does not bring writes back.',
     todo: `Add a replica to ${heirs ? names(masters) : 'each of them'}. Or lower the setting, at a higher risk of lost writes. ${restart}`,
   }),
-  noPersistence: () => ({
-    title: 'Nothing is written to disk: appendonly is no, and save is empty',
+  noPersistence: ({ servers }) => ({
+    title: `Nothing is written to disk${servers ? ` on ${names(servers)}` : ''}: appendonly is no, and save is empty`,
     cost: 'A master that crashes and restarts at once is empty, and its replicas then delete their data, too.',
     rule: 'Replicas copy their master whatever it has, and a restart within the node timeout causes no failover.',
     todo: `This logs every write on disk. ${restart}`,

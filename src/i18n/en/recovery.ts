@@ -1,6 +1,6 @@
 // English: in which order to promote a replica and to start a lost master, so that the data is kept.
 import { promotesFirst } from '../../analysis/audit/recovery';
-import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
+import type { Persistence, Promotion, Recovery, ReplicaFiles } from '../../analysis/audit/recoveryData';
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { names } from './fix';
@@ -31,6 +31,12 @@ export function keepStopped(
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = 'each lost master'): string =>
   `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
+
+/** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
+export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): string =>
+  areBetter
+    ? `Do not start ${master} yet, and do not let it restart by itself: it has saved less than ${names(replicas)}, and a replica drops whatever its master lacks. Copy the data files. Start ${names(replicas)} first. Then paste new output with DBSIZE and INFO replication from there, to see how to promote it.`
+    : `First copy the data files of ${names(replicas)}: a replica drops whatever its master lacks. If they are newer than those of ${master}, keep the master stopped, and start and promote that replica first.`;
 
 /** A replica that has never synced may still have loaded keys from its files. */
 export const countFirst = (replicas: string): string =>
@@ -71,14 +77,15 @@ export const promotions: Readonly<Record<Promotion, string>> = {
 const neverRestart = 'If it still runs, do not restart it: check passwords and the network instead.';
 
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
-  const { master, replicas, why, mayBeEmpty, recovery } = finding;
+  const { master, replicas, why, mayBeEmpty, recovery, files } = finding;
+  if (files?.areBetter && why !== 'managed') return { todo: filesFirst(files) };
   const [heir = ''] = replicas;
   if (mayBeEmpty)
     return {
       todo: `Check whether ${master} runs. Do not promote ${heir}: it has never synced since it started, and may be empty. ${countFirst(heir)} Otherwise start ${master} with its data.`,
     };
   const usual = {
-    noReplica: `Start ${master} again, with its data. ${neverRestart} If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
+    noReplica: `${files ? `${filesFirst(files)} ` : ''}Start ${master} again, with its data. ${neverRestart} If only a replica can be started, it does not take over by itself: check with DBSIZE that it has the keys, then send it CLUSTER FAILOVER FORCE. If the data is lost for good, redis-cli --cluster fix --cluster-fix-with-unreachable-masters gives the slots to other masters, empty: their keys are given up. ${beforeFix}`,
     noMajority: `Start ${master} again. The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
     forbidden: `This makes ${heir} the master.`,
     oldData: `Start ${master} again. If it is dead for good, this makes ${heir} the master, however old its data is.`,
@@ -99,7 +106,8 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
 }
 
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files } = finding;
+  if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&
     `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.${replicas.length === 0 ? ` ${countFirst(names(neverSynced))} Otherwise start ${master} with its data.` : ''}`;
@@ -120,6 +128,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
     };
   const todo = sentences(
+    files && filesFirst(files),
     doubt || sentences(recovery && checkFiles(master), `Start ${master} again. ${neverRestart}`),
     replicas.length > 0 &&
       (mend.length > 0

@@ -100,8 +100,8 @@ export const settingFindings: TextsOf<SettingFinding> = {
       : '승격된 레플리카에도 같은 수의 레플리카가 필요하므로, 페일오버만으로는 쓰기가 복구되지 않습니다.',
     todo: `마스터마다 레플리카를 추가하세요. 설정값을 낮출 수도 있지만 쓰기 유실 위험이 커집니다. ${restart}`,
   }),
-  noPersistence: () => ({
-    title: '디스크 저장 안 함(appendonly no, save "")',
+  noPersistence: ({ servers }) => ({
+    title: `${servers ? `${names(servers)}에서 ` : ''}디스크 저장 안 함(appendonly no, save "")`,
     cost: '마스터가 종료됐다가 바로 재시작되면 빈 상태가 되고, 레플리카의 데이터까지 삭제됩니다.',
     rule: '레플리카는 마스터의 데이터를 그대로 복제하며, 마스터가 타임아웃 안에 재시작되면 페일오버도 일어나지 않습니다.',
     todo: `아래 명령으로 AOF를 켜세요. ${restart}`,

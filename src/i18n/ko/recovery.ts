@@ -1,6 +1,6 @@
 // Korean: in which order to promote a replica and to start a lost master, so that the data is kept.
 import { promotesFirst } from '../../analysis/audit/recovery';
-import type { Persistence, Promotion, Recovery } from '../../analysis/audit/recoveryData';
+import type { Persistence, Promotion, Recovery, ReplicaFiles } from '../../analysis/audit/recoveryData';
 import { josa } from '../josa';
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
@@ -31,6 +31,12 @@ export function keepStopped(
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = '종료된 마스터'): string =>
   `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
+
+/** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
+export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): string =>
+  areBetter
+    ? `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. 저장된 데이터가 ${names(replicas)}보다 적은데, 레플리카는 마스터에 없는 데이터를 삭제합니다. 데이터 파일을 복사해 두고 ${names(replicas)}부터 시작하세요. 그 서버의 DBSIZE와 INFO replication 결과를 포함해 출력을 새로 붙여 넣으면 승격 방법을 안내합니다.`
+    : `레플리카는 마스터에 없는 데이터를 삭제하므로 먼저 ${names(replicas)}의 데이터 파일을 복사해 두세요. 그 파일이 ${master}의 파일보다 최신이라면 마스터보다 그 레플리카를 먼저 시작해 승격하세요.`;
 
 /** A replica that has never synced may still have loaded keys from its files. */
 export const countFirst = (replicas: string): string =>
@@ -68,14 +74,15 @@ export const promotions: Readonly<Record<Promotion, string>> = {
 const neverRestart = '아직 실행 중이라면 재시작하지 말고 비밀번호와 네트워크를 확인하세요.';
 
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
-  const { master, replicas, why, mayBeEmpty, recovery } = finding;
+  const { master, replicas, why, mayBeEmpty, recovery, files } = finding;
+  if (files?.areBetter && why !== 'managed') return { todo: filesFirst(files) };
   const [heir = ''] = replicas;
   if (mayBeEmpty)
     return {
       todo: `${josa(master, '이/가')} 실행 중인지 확인하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(heir)} 키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.`,
     };
   const usual = {
-    noReplica: `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. ${neverRestart} 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
+    noReplica: `${files ? `${filesFirst(files)} ` : ''}${josa(master, '을/를')} 기존 데이터로 다시 시작하세요. ${neverRestart} 레플리카만 시작할 수 있다면 자동으로 승격되지 않으므로, DBSIZE로 키가 있는지 확인한 뒤 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하세요. 데이터를 복구할 수 없다면 redis-cli --cluster fix --cluster-fix-with-unreachable-masters로 슬롯을 빈 상태로 다른 마스터에 할당할 수 있습니다. 그러면 이 슬롯의 키는 포기하게 됩니다. ${beforeFix}`,
     noMajority: `${josa(master, '을/를')} 다시 시작하세요. 조회한 노드만 단절됐을 수 있으니 다른 호스트에서도 확인하세요. 복구할 수 없을 때만 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격할 수 있습니다. ${josa(master, '이/가')} 어딘가에서 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.`,
     forbidden: `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
     oldData: `${josa(master, '을/를')} 다시 시작하세요. 복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
@@ -96,7 +103,8 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
 }
 
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files } = finding;
+  if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&
     `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.${replicas.length === 0 ? ` ${countFirst(names(neverSynced))} 키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.` : ''}`;
@@ -118,6 +126,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
     };
   const todo = sentences(
+    files && filesFirst(files),
     doubt ||
       sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요. ${neverRestart}`),
     replicas.length > 0 &&

@@ -2,10 +2,18 @@
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
-import { deadInLoss, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
+import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
-import { checkFiles, checkReplicas, countFirst, keepStopped, promotions, stillNamed } from './recovery';
+import {
+  checkFiles,
+  checkReplicas,
+  countFirst,
+  filesFirst,
+  keepStopped,
+  promotions,
+  stillNamed,
+} from './recovery';
 import { refusals } from './symptoms';
 
 type Names = readonly string[];
@@ -173,6 +181,12 @@ export function beforeStart({ layout }: Audit, cases = present): string {
 }
 
 export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
+  const files = deadShard(audit, ruling, cases[0]?.names);
+  if (files?.areBetter) return filesFirst(files);
+  return sentences(files ? filesFirst(files) : '', orderedToDo(audit, ruling, cases));
+}
+
+function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {
   const recovery = recoveryOfCases(audit.layout, cases);
   const share = recoveryShare(ruling);
   if (!recovery || share === 'none') return usualToDo(audit, ruling);

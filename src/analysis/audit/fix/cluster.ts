@@ -53,7 +53,7 @@ export function missingInCluster(model: Model, layout: Layout, domains: Domains)
     const all = [...new Set([master, ...replicas].flatMap(({ top }) => top ?? []))];
     const counts = all.map((top) => shortfall(shard, top));
     const outside = placesIn(all.filter((_, index) => (counts[index] ?? 0) > 0));
-    return [{ master: master.name, count: Math.max(...counts), outside }];
+    return [{ master: master.name, count: Math.max(1, ...counts), outside }];
   });
   const replicas = [...groupBy(lacks, ({ outside }) => JSON.stringify(outside)).values()].map(
     (group): Missing => ({

@@ -6,7 +6,7 @@ import { allowStep } from '../../audit/fix/commands';
 import { isIdGone } from '../../audit/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../../audit/inferredSlots';
 import { canTakeOver } from '../../audit/layout';
-import { recoveryOf } from '../../audit/recovery';
+import { recoveryOf, replicaFilesOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
 import type { Symptom } from '../topology';
 import { canElect, heirsOf, namesOf } from './rules';
@@ -28,6 +28,11 @@ function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[
     : 'forbidden';
 }
 
+function filesOf({ layout }: Facts, name: string) {
+  const files = replicaFilesOf(layout).find(({ master }) => master === name);
+  return files && { files };
+}
+
 export const failedMasters: Rule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
@@ -47,6 +52,7 @@ export const failedMasters: Rule = (facts) =>
         ...found,
         ...(addresses.length > 0 && { addresses }),
         recovery: recoveryOf(facts.layout, [], name),
+        ...filesOf(facts, name),
         ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
       };
     });
@@ -61,6 +67,7 @@ export const masterDown: Rule = (facts) =>
       replicas: namesOf(replicas),
       neverSynced,
       recovery: recoveryOf(facts.layout),
+      ...filesOf(facts, name),
       mend: forceFailover(facts, replicas),
     };
     return { type: 'masterDown', severity: 'down', ...found };

@@ -30,8 +30,10 @@ export const noPersistence: Rule = (facts) => {
   const keepsNothing = (server: Pick<Server, 'settings'>): boolean =>
     settingOf(facts, server, 'appendonly') !== 'yes' && settingOf(facts, server, 'save') === '';
   const isAnswered = assumptions.some(({ key, value }) => key === 'persistence' && value === 'no');
-  if (!isAnswered && !topology.servers.some(keepsNothing)) return [];
-  return [{ type: 'noPersistence', severity: 'risk', mend: configure(facts, 'appendonly', 'yes') }];
+  const bare = topology.servers.filter(keepsNothing).map(({ name }) => name);
+  if (!isAnswered && bare.length === 0) return [];
+  const some = bare.length > 0 && bare.length < topology.servers.length && { servers: bare };
+  return [{ type: 'noPersistence', severity: 'risk', ...some, mend: configure(facts, 'appendonly', 'yes') }];
 };
 
 export const eviction: Rule = ({ model }) =>

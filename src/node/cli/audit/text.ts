@@ -8,6 +8,8 @@ import type { Report } from './report';
 type Lines = readonly string[];
 
 const MOST_UNREAD = 20;
+const CONTRADICTION =
+  'Some lines contradict earlier ones, and were not used. If the texts are of different times, give only the newest.';
 
 const indent = (lines: Lines): Lines => lines.flatMap((line) => (line === '' ? [] : `  ${line}`));
 const section = (title: string, lines: Lines): Lines =>
@@ -22,6 +24,7 @@ export function printReport(report: Report, script: string | undefined): string 
   return [
     `${verdict.title}.`,
     verdict.text,
+    ...(unread.some(({ why }) => why === 'twice') ? [CONTRADICTION] : []),
     yours.rules,
     ...section('Sentinels', sentinelLines(report)),
     ...(isIncident ? [...findings, ...losses] : [...losses, ...findings]),
