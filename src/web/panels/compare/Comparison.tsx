@@ -89,7 +89,7 @@ export function WhoseStory({
       {bothStores.map((each, at) => (
         <label key={at} data-chosen={each === stores}>
           <input type="radio" name="whose" checked={each === stores} onChange={() => choose(each)} />
-          <Letter of={each} /> {names[at]}
+          <Letter of={each} /> <span className="whose-name">{names[at]}</span>
         </label>
       ))}
     </fieldset>
