@@ -48,3 +48,20 @@ test('a pair that says much is one click away: a cut-off master takes writes, or
   const [a = 0, b = 0] = await figures(page, 'acknowledged');
   expect(a).toBeGreaterThan(b);
 });
+
+test('a repair warns of the writes that it may lose in the other world', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&compare=replicas&t=5s&autoplay=0&speed=10');
+  await expect(other(page).locator('[data-node="n1"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  const suggestions = page.locator('.next-acts');
+  const name = 'Bring n1 back (may lose acknowledged writes in B)';
+  await expect(suggestions.getByRole('button', { name })).toBeVisible({ timeout: 15_000 });
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await node(page, 'n1').first().click();
+  await expect(page.locator('.node-menu')).toContainText(name);
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.locator('.whose input').last().check();
+  await expect(suggestions).toContainText(/Make n\d the master \(may lose acknowledged writes( in A)?\)/);
+});

@@ -73,6 +73,8 @@ export interface OfferTexts {
   readonly names: Readonly<Record<OfferKind, (offered: Offered) => string>>;
   /** The name of a suggestion, with the warning that it may lose acknowledged writes. */
   readonly costly: (name: string) => string;
+  /** The same, if it holds for only one of two compared worlds: A or B. */
+  readonly costlyIn: (name: string, world: string) => string;
   /** How it differs from other offers of its kind: "n2", "10 ms". */
   readonly choice: (kind: OfferKind, offered: Offered) => string;
   readonly groups: Readonly<Record<OfferGroup, string>>;

@@ -65,6 +65,7 @@ export const offers: OfferTexts = {
     repair: () => 'Check the slots and repair them',
   },
   costly: (name) => `${name} (may lose acknowledged writes)`,
+  costlyIn: (name, world) => `${name} (may lose acknowledged writes in ${world})`,
   choice: (kind, { who, whom, amount }) => {
     if (kind === 'memory') return size(amount);
     if (kind === 'guard') return count(amount, 'replica', 'replicas');

@@ -63,6 +63,7 @@ export const offers: OfferTexts = {
     repair: () => '슬롯 검사 및 복구',
   },
   costly: (name) => `${name}(OK 받은 쓰기 유실 가능)`,
+  costlyIn: (name, world) => `${name}(${world}에서 OK 받은 쓰기 유실 가능)`,
   choice: (kind, { who, whom, amount }) => {
     if (kind === 'memory') return size(amount);
     if (kind === 'guard') return `${amount}대`;

@@ -26,6 +26,8 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   readonly isolated: ReadonlySet<string>;
   /** Their link is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
+  /** While two worlds are compared, an action applies to both: their letters, and the other one's context. */
+  readonly compared?: { readonly own: string; readonly other: string; readonly context: OfferContext };
 }
 
 /** Offers after which data in memory, or all data, is gone. They are red. */

@@ -1,5 +1,7 @@
-// The text of an offer's button, the same wherever it stands. It warns of lost writes unless the offer is a fault or known to be safe. Pure.
+// The text of an offer's button, the same wherever it stands. It warns of lost writes unless the offer is a fault or known to be safe,
+// in both worlds if two are compared. Pure.
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
+import { counterpartOf } from './counterpart';
 import { serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { precautions } from './rescues';
@@ -17,7 +19,20 @@ function isFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
   return faults.has(kind);
 }
 
+/** In the other world the same actions may be harmful, or no offer at all. A fault's name speaks only for a fault. */
+function warnsInOther(offer: Offer, isOwnFault: boolean, other: OfferContext): boolean {
+  if (faults.has(offer.kind)) return false;
+  const same = counterpartOf(offer, other);
+  if (!same) return !isOwnFault;
+  return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
+}
+
 export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
   const name = texts.names[offer.kind](offer);
-  return isFault(offer, context) || isSafe(offer, context) ? name : texts.costly(name);
+  const { compared } = context;
+  const isOwnFault = isFault(offer, context);
+  const warns = !isOwnFault && !isSafe(offer, context);
+  if (compared && warns !== warnsInOther(offer, isOwnFault, compared.context))
+    return texts.costlyIn(name, warns ? compared.own : compared.other);
+  return warns ? texts.costly(name) : name;
 }

@@ -1,0 +1,21 @@
+// What the actions of an offer mean in another world: the offer there that has the same actions, if there is one. Pure.
+import { newcomerMeetings } from './clusterOffers';
+import type { Offer, OfferContext } from './offer';
+import { offersFor, offersForAll } from './offers';
+import { curesIn, mendings } from './repairs';
+import { precautions, urgentRescues } from './rescues';
+
+/** The cheapest first: most offers are found in the menu of a node that they name. */
+function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
+  for (const node of context.nodes)
+    if (node.name === who || node.name === whom) yield* offersFor(node, context);
+  for (const offers of [offersForAll, mendings, curesIn, urgentRescues, precautions, newcomerMeetings])
+    yield* offers(context);
+}
+
+export function counterpartOf(offer: Offer, context: OfferContext): Offer | null {
+  const actions = JSON.stringify(offer.actions);
+  for (const each of offersAbout(offer, context))
+    if (each.kind === offer.kind && JSON.stringify(each.actions) === actions) return each;
+  return null;
+}
