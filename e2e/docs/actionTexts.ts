@@ -37,7 +37,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     example: ['kill n1', 'restart n1 port=7009'],
     fields: {
       id: 'a server, a sentinel, or a zone if no address changes',
-      disk: 'starts without its data; the configuration stays',
+      disk: 'starts without its data. A cluster node also loses nodes.conf, and so its identity. redis.conf stays, and sentinel.conf is as it was first written',
       ip: 'its new address',
       port: 'its new port',
       bus: 'its new bus port',

@@ -65,6 +65,10 @@ export interface NoteContext {
   /** The slots that a failover leaves with the failed `master`, and whether they keep the note's process down. */
   readonly stranded?: number;
   readonly staysDown?: boolean;
+  /** Until then the note's process keeps this FAIL on a master with slots, even if that answers. µs. */
+  readonly keptUntil?: number;
+  /** The node that is no longer FAIL is a master with slots, in the table of the note's process. */
+  readonly hasSlots?: boolean;
   /** The masters that it counts, and how many of them report a failure. */
   readonly masters?: number;
   readonly reports?: number;

@@ -86,7 +86,14 @@ export type ChapterSummary =
       readonly by: readonly string[];
       readonly silence: number;
     }
-  | { readonly type: 'heardAgain'; readonly node: string; readonly by: readonly string[] }
+  | {
+      readonly type: 'cleared';
+      readonly node: string;
+      readonly by: readonly string[];
+      readonly was: 'suspected' | 'failed' | 'down';
+      /** They had marked a master with slots FAIL, which lasts two node timeouts at least. */
+      readonly wasKept: boolean;
+    }
   /** These processes look for another one where it no longer is. */
   | { readonly type: 'oldAddress'; readonly by: readonly string[] }
   | {

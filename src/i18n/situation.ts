@@ -68,8 +68,11 @@ export interface Cost {
   readonly earlierLoss: boolean;
 }
 
-/** It still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves. */
-export type Returning = 'claims' | 'doubted' | 'waits';
+/**
+ * It still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves.
+ * `kept`: it came back before the two node timeouts were over for which a master with slots stays FAIL.
+ */
+export type Returning = 'claims' | 'kept' | 'doubted' | 'waits';
 
 export type Situation =
   /** Every slot is served and nothing has happened yet. `each` is the number of replicas of every master, if it is the same. */

@@ -92,3 +92,24 @@ describe('writes in a file that a restart does not load', () => {
     expect(durable).toBeLessThanOrEqual(acknowledged - screen.run.simulation.ledger().lost);
   });
 });
+
+describe('the end of a FAIL', () => {
+  const bare = 'cluster masters=3 replicas=0 cluster-node-timeout=5000 rate=10 seed=7';
+
+  test.each([
+    ['kill', 'restart'],
+    ['freeze', 'thaw'],
+  ])('after %s and %s, the wait is told with its reason', (fault, repair) => {
+    const back = [bare, `at 1s ${fault} n1`, `at 10s ${repair} n1`];
+    expect(judged(...back, 'run until=25s').story).toMatch(/no longer count n1 as failed.*2 × node timeout/);
+    const [said] = clusterJudge.statements(judged(...back, 'run until=15s').screen);
+    expect(said?.check()).toBeNull();
+    expect(said?.text(en)).toContain('2 × node timeout');
+  });
+
+  test('nodes that never lost contact do not hear it again', () => {
+    const { story } = judged(cluster, 'freeze n1', 'cut n4 | n2 n3', 'run for=10s');
+    expect(story).toMatch(/no longer counts? n4 as failed/);
+    expect(story).not.toContain('2 × node timeout');
+  });
+});

@@ -52,8 +52,8 @@ export const actionTable = {
   /** Cuts the power of the machine. Unlike after a kill, the peers get no close, and unsynced data is lost. */
   unplug: { takes: member, note: 'unplugged' },
   /**
-   * With disk=no the disk is empty: data is lost, configuration stays. With ip, port or bus the process comes back at that
-   * address.
+   * With disk=no the disk is empty: the data is lost, and a cluster node loses nodes.conf and so its identity (SPEC D13).
+   * With ip, port or bus the process comes back at that address.
    */
   restart: {
     takes: {

@@ -31,6 +31,8 @@ const REPORT_VALIDITY = 2; // node timeouts: a master that still suspects has re
 const FAIL_UNDO = 2; // node timeouts: by then a replica would have taken over the slots
 
 const nodeTimeout = ({ server }: NodeState): number => server.parameters['cluster-node-timeout'];
+/** F6. How long a master with slots stays FAIL at least, ms. */
+export const failUndoTime = (node: NodeState): number => FAIL_UNDO * nodeTimeout(node);
 
 // ── Suspicion ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -70,7 +72,7 @@ export function onAlive(node: NodeState, id: number, out: Outbox): void {
 function clearVerdictIfPossible(node: NodeState, id: number, out: Outbox): void {
   const { table, why, todo } = node.cluster;
   const age = clock(out.now) - (table.failedAt.get(id) ?? 0);
-  if (isVoter(table, id) && age <= FAIL_UNDO * nodeTimeout(node)) return;
+  if (isVoter(table, id) && age <= failUndoTime(node)) return;
   clearFlag(table, id, FAIL);
   table.failed -= 1;
   table.failedAt.delete(id);

@@ -15,7 +15,11 @@ function failover(withContext: boolean) {
 
 test('notes have a context only on request, and it changes nothing in the run', () => {
   const [plain, told] = [failover(false), failover(true)];
-  expect(told.notes.find(({ type }) => type === 'fail')?.context).toEqual({ reports: 2, masters: 3 });
+  expect(told.notes.find(({ type }) => type === 'fail')?.context).toEqual({
+    reports: 2,
+    masters: 3,
+    keptUntil: 3_593_020,
+  });
   expect(told.notes.map(({ context: _, ...note }) => note)).toEqual(plain.notes);
   expect(told.hash).toBe(plain.hash);
 });

@@ -5,6 +5,7 @@ import { firstKey } from '../client/keys';
 import type { ClientState, Link } from '../client/state';
 import { iAmMaster, myMaster } from '../cluster/cluster';
 import type { ClusterState, NodeState } from '../cluster/cluster';
+import { failUndoTime } from '../cluster/failure';
 import { peerAddress } from '../cluster/links';
 import { ownerOf } from '../cluster/slots';
 import { FAIL, hasFlag, isVoter } from '../cluster/table';
@@ -210,7 +211,14 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
-  fail: (run, note, previous) => ({ ...agreement(run, note, previous), ...replacement(run, note.about) }),
+  fail: (run, note, previous) => ({
+    ...agreement(run, note, previous),
+    ...replacement(run, note.about),
+    keptUntil: run.now + failUndoTime(stateOf(run, note.process) as NodeState) * 1000,
+  }),
+  failCleared: (run, note) => ({
+    hasSlots: votersIn(clusterOf(run, note)).some((id) => nameOf(run, id) === note.about),
+  }),
   electionScheduled: candidacy,
   electionStarted: candidacy,
   manualFailoverTimedOut(run, note) {

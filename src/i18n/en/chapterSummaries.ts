@@ -3,6 +3,7 @@ import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
+import { cleared } from './clearedChapter';
 import { followed, resumption, unanswered } from './clientChapters';
 import { count, length, list, number } from './format';
 import { lossLine } from './lostWrites';
@@ -168,9 +169,7 @@ export const summaries: ChapterTexts['summaries'] = {
         ? 'Only the suspicions of masters count.'
         : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
   },
-  heardAgain: {
-    title: ({ node, by }) => `${by.length > 2 ? 'Others' : list(by)} hear${s(by)} ${node} again`,
-  },
+  cleared,
   oldAddress: {
     title: ({ by }) => `${some(by)} still use${s(by)} an old address`,
     line: ({ by }) =>

@@ -117,14 +117,14 @@ export const notes: NoteTexts = {
   redirected: ({ slot, to, how }) => say`answers ${term('moved', how)} ${slot}: ask ${to}`,
 
   pfail: ({ about, silence }) => say`has not heard from ${about} for ${length(silence)}: ${pfail}`,
-  pfailCleared: ({ about }) => say`hears ${about} again: no more ${pfail}`,
+  pfailCleared: ({ about }) => say`gets a PONG from ${about}: no more ${pfail}`,
   failureReported: ({ about, by, reports, needed }) =>
-    say`learns that ${by} suspects ${about} too: ${reports} of ${needed} needed`,
+    say`learns that ${by} suspects ${about}: ${reports} of ${needed} needed`,
   fail: ({ about, by }) =>
     by === 'quorum'
       ? say`marks ${about} as ${fail}, because a ${term('quorum', 'quorum')} agrees, and tells all nodes`
       : say`was told that ${about} is ${fail}`,
-  failCleared: ({ about }) => say`hears ${about} again and takes ${fail} back`,
+  failCleared: ({ about }) => say`no longer marks ${about} as ${fail}`,
   electionScheduled: ({ delay, rank }) =>
     say`will start an ${term('election', 'election')} ${delay === 0 ? 'at once' : `in ${length(delay)}`} (${term('rank', 'rank')} ${rank})`,
   electionPostponed: ({ rank, delay }) =>

@@ -21,7 +21,7 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
       : say`has had no ${context?.symptom === 'error' ? 'valid ' : ''}answer from ${about} for too long: ${sdown}`,
   '-sdown': ({ about }) => say`no longer counts ${about} as down: no more ${sdown}`,
   downReported: ({ about, by, count, quorum }) =>
-    say`learns that ${by} calls ${about} down too: ${counted(count, 'sentinel', 'sentinels')}, ${quorum} needed`,
+    say`learns that ${by} calls ${about} down: ${counted(count, 'sentinel', 'sentinels')}, ${quorum} needed`,
   '+odown': ({ about, count, quorum }) =>
     say`marks ${about} as ${odown}: ${counted(count, 'sentinel says', 'sentinels say')} that it is down, the quorum is ${quorum}`,
   '-odown': ({ about }) => say`no longer marks ${about} as ${odown}`,

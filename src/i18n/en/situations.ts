@@ -100,6 +100,7 @@ function voting({ nodes, masters: gone, need, yes, refused }: SituationOf<'asksV
 
 const returns = {
   claims: 'It was replaced, but still thinks it is a master.',
+  kept: 'A master with slots stays FAIL for at least 2 × node timeout.',
   doubted: 'Not all nodes have accepted it again yet.',
   waits: 'It waits a moment for news from the others before it serves its keys.',
 } as const;

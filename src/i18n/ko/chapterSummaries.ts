@@ -145,8 +145,13 @@ export const summaries: ChapterTexts['summaries'] = {
         ? '마스터의 판단만 집계됩니다.'
         : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
   },
-  heardAgain: {
-    title: ({ node, by }) => `${josa(node, '이/가')} ${by.length > 2 ? '' : `${list(by)}에 `}다시 응답합니다`,
+  cleared: {
+    title: ({ node, by, was }) =>
+      `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,
+    line: ({ wasKept }) =>
+      wasKept
+        ? '슬롯을 맡은 마스터는 먼저 응답하더라도 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다. 레플리카가 승격할 시간을 주기 위해서입니다.'
+        : '',
   },
   oldAddress: {
     title: ({ by }) => `${subject(by)} 이전 주소로 접속을 시도합니다`,

@@ -125,7 +125,7 @@ export const notes: NoteTexts = {
     by === 'quorum'
       ? say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, 마스터 ${term('quorum', '과반수')} 동의)`
       : say`${about} 장애 확정 알림을 받았습니다(${fail})`,
-  failCleared: ({ about }) => say`${about}의 응답을 다시 받아 ${fail} 표시를 해제했습니다`,
+  failCleared: ({ about }) => say`${about}의 ${fail} 표시를 해제했습니다`,
   electionScheduled: ({ delay, rank }) =>
     say`${delay === 0 ? '바로' : `${length(delay)} 뒤에`} ${term('election', '투표를 요청')}하기로 했습니다(${term('rank', '순위')} ${rank})`,
   electionPostponed: ({ rank, delay }) =>

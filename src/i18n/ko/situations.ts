@@ -90,6 +90,7 @@ function voting({ nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>
 
 const returns = {
   claims: '다른 노드가 승격됐지만 아직 자신을 마스터로 인식합니다.',
+  kept: '슬롯을 맡은 마스터는 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다.',
   doubted: '아직 장애 표시를 해제하지 않은 노드가 있습니다.',
   waits: '서비스를 재개하기 전에 다른 노드의 최신 정보를 잠시 기다립니다.',
 } as const;

@@ -17,7 +17,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   converted: 'quiet',
   added: 'quiet',
   suspected: 'suspected',
-  heardAgain: 'agreed',
+  cleared: 'agreed',
   resumed: 'agreed',
   failed: 'failed',
   election: 'asking',

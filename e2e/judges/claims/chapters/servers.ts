@@ -1,8 +1,10 @@
 // The claims of the chapters about servers and their data, in any deployment.
-import { FAILING, addressOf, hasFlag } from '../../../../src/engine/cluster/table';
+import { FAILING, addressOf, hasFlag, isVoter } from '../../../../src/engine/cluster/table';
 import { keyCount } from '../../../../src/engine/server';
 import { memoryUse } from '../../../../src/engine/server/reports/memory';
 import type { SummaryOf } from '../../../../src/i18n/chapters';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { chapterText } from '../../../../src/scene/story/chapters/text';
 import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
@@ -13,6 +15,12 @@ import { hasAnswered, isBack, watchedBy } from './sentinel';
 const isCluster = ({ run }: Evidence): boolean => run.simulation.config.deployment === 'cluster';
 const copies = (at: Evidence, node: string): string | undefined =>
   isCluster(at) ? masterOf(at, node) : nameAt(at, serverOf(at, node).master?.address);
+
+const clearings = {
+  suspected: ['pfailCleared', 'failCleared'],
+  failed: ['failCleared'],
+  down: ['-sdown'],
+} as const;
 
 /** Whether a server has the condition at this instant. */
 export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condition'>): boolean {
@@ -83,12 +91,23 @@ export const serverClaims = {
   oldAddress: ({ by }, at, before) => ({
     'they use an old address': added(by, before?.by).every((name) => usesOldAddress(at, name)),
   }),
-  heardAgain: ({ node, by }, at, before) => ({
+  cleared: ({ node, by, was, wasKept }, at, before) => ({
+    'they had held it so': by.every((name) =>
+      since(at, ...clearings[was]).some(({ process, about }) => process === name && about === node),
+    ),
+    'it is a master with slots for one of them':
+      !wasKept ||
+      before?.wasKept === true ||
+      by.some((name) => rowsAbout(at, name, node).some((id) => isVoter(clusterOf(at, name).table, id))),
     'they no longer hold it down': added(by, before?.by).every((name) =>
       isCluster(at)
         ? rowsAbout(at, name, node).some((id) => !hasFlag(clusterOf(at, name).table, id, FAILING))
         : watchedBy(at, name).some(({ address, sdown }) => !sdown && nameAt(at, address) === node),
     ),
+    // FAIL outlasts the first answer, and a node that was only told of it may never have lost contact.
+    'the end of a FAIL is not told as the first contact':
+      !/\bhears?\b/.test(chapterText(at.chapter, en).title) ||
+      at.chapter.notes.every(({ type }) => type !== 'failCleared'),
     'it has answered them':
       isCluster(at) || added(by, before?.by).every((name) => hasAnswered(at, name, node)),
   }),

@@ -24,7 +24,7 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
     case 'missed':
     case 'unreached':
       return by(summary.by, '+sdown');
-    case 'heardAgain':
+    case 'cleared':
       return by(summary.by, 'pfailCleared', 'failCleared', '-sdown');
     case 'down':
       return (note) => note.type === '+odown' && note.about === summary.node && note.count === summary.have;

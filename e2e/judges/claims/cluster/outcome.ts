@@ -1,6 +1,6 @@
 // The claims of sentences about what has happened, and about what people do to a cluster.
 import { ownerOf } from '../../../../src/engine/cluster/slots';
-import { FAILING, isVoter } from '../../../../src/engine/cluster/table';
+import { FAIL, FAILING, isVoter } from '../../../../src/engine/cluster/table';
 import { actionOf } from '../../randomRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -95,6 +95,7 @@ export const outcomeClaims = {
       );
       const unsettled = {
         claims: hasSlots(seen) && !isOwner(screen, node),
+        kept: isOwner(screen, node) && flaggedBy(screen, node, FAIL).length > 0,
         doubted: flaggedBy(screen, node, FAILING).length > 0,
         waits: hasSlots(seen) && seen.cluster.state === 'fail',
       };

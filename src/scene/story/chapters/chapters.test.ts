@@ -87,7 +87,7 @@ test('a partition: one side stops, the other goes on, and the healing costs the 
     'n4 becomes master',
     'Clients follow',
     'You healed the network',
-    'Others hear n1 again',
+    'Others no longer count n1 as failed',
     'n1 learns that it was replaced',
     'n1 has copied everything from n4',
     'Acknowledged writes are lost',
@@ -115,7 +115,7 @@ test('a failover by sentinels', () => {
     'The sentinels name n3 as the master',
     'Clients follow',
     'You brought back n1',
-    'Others hear n1 again',
+    'Others no longer count n1 as down',
     'A sentinel makes n1 a replica of n3',
   ]);
 });

@@ -61,7 +61,15 @@ export const failovers = {
     return { node: chapter.about, by, silence: Math.min(...notes.map(({ silence }) => silence)) };
   },
   oldAddress: (chapter) => ({ by: processesOf(chapter.notes) }),
-  heardAgain: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
+  cleared({ about, notes }) {
+    const wasFailed = notes.every(({ type }) => type === 'failCleared');
+    return {
+      node: about,
+      by: processesOf(notes),
+      was: wasFailed ? 'failed' : notes[0].type === '-sdown' ? 'down' : 'suspected',
+      wasKept: notes.some(({ context }) => context?.hasSlots),
+    };
+  },
   failed: ({ about, notes: [{ context }] }) => ({
     node: about,
     have: context?.reports ?? 0,

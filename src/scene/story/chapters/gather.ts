@@ -31,7 +31,7 @@ const untilPromotion: readonly NotedType[] = [
   'copied',
 ];
 /** After a fault these are news again, and after a repair the beliefs, too. */
-const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'heardAgain', 'noneChosen', 'standsNot'];
+const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'cleared', 'noneChosen', 'standsNot'];
 const beliefs: readonly NotedType[] = [...doubts, 'unreached', 'oldAddress', 'minority', 'uncovered'];
 
 /** Q7, Q10. After these a sentinel no longer stands for election. */
@@ -86,7 +86,7 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
     case 'pfail':
     case '+sdown':
       return (chapter) =>
-        those(note.about, 'heardAgain')(chapter) ||
+        those(note.about, 'cleared')(chapter) ||
         (those(note.about, 'replaced')(chapter) && has(chapter, 'demoted'));
     case 'pfailCleared':
     case '-sdown':

@@ -74,10 +74,10 @@ function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced }: Kn
   return (told === context?.symptom ? opens : begins)('missed', about);
 }
 
-const heardPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
-  joins('heardAgain', about),
+const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
+  joins('cleared', about),
   joins('replaced', about),
-  type === 'failCleared' || doubted.has(about) ? begins('heardAgain', about) : null,
+  type === 'failCleared' || doubted.has(about) ? begins('cleared', about) : null,
 ];
 
 /** A node without any master has been reset. That the cluster is down after a FAIL is part of that chapter. */
@@ -166,10 +166,10 @@ const places: Places = {
   exited: (note) => begins('ended', note.process),
   pfail: (note, known) => (isOldNews(note, known) ? null : pfailPlace(note, known)),
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
-  pfailCleared: heardPlace,
+  pfailCleared: clearedPlace,
   fail: (note, known) =>
     (note.by === 'quorum' && !isOldNews(note, known) ? opens : joins)('failed', note.about),
-  failCleared: heardPlace,
+  failCleared: clearedPlace,
   electionScheduled: (note) => opens('election', waitOf(note)),
   electionStarted: (note) => [
     { ...joins('election', waitOf(note)), renames: note.process },
@@ -197,7 +197,7 @@ const places: Places = {
   '+sdown': sdownPlace,
   downReported: (note) => joins('missed', note.about),
   '+odown': (note) => opens('down', note.about),
-  '-sdown': (note, known) => (note.context?.symptom ? null : heardPlace(note, known)),
+  '-sdown': (note, known) => (note.context?.symptom ? null : clearedPlace(note, known)),
   '+try-failover': (note) => begins(note.context?.isManual ? 'forced' : 'lead', note.process),
   '+vote-for-leader': (note) => joins('lead', note.for),
   leaderVoteReceived: (note) => joins('lead', note.process),

@@ -123,6 +123,18 @@ function returned(known: Known): readonly string[] {
   return turn?.type === 'healed' && cut ? smallerSide(cut) : [];
 }
 
+/** F6. A master with slots has come back before the others may clear its FAIL. */
+function isKeptFailed(node: ServerView, known: Known): boolean {
+  const backAt = newsIn(known)[0]?.at ?? Infinity;
+  return (
+    node.failed &&
+    isOwner(node) &&
+    known.notes.some(
+      (note) => note.type === 'fail' && note.about === node.name && (note.context?.keptUntil ?? 0) > backAt,
+    )
+  );
+}
+
 /** It runs and can be reached again, but something is not settled yet. */
 export function returning(known: Known): Situation | null {
   const names = new Set(returned(known));
@@ -130,7 +142,8 @@ export function returning(known: Known): Situation | null {
     if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
     const refused = refusedBy([], known);
     const waits = node.downBecause === 'waiting' ? 'waits' : null;
-    const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : 'doubted';
+    const doubt = isKeptFailed(node, known) ? 'kept' : 'doubted';
+    const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
     if (how && (refused === 'none' || claimsSlots(node)))
       return { type: 'returning', node: node.name, how, refused };
   }
