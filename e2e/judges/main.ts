@@ -7,6 +7,7 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { checkPasting } from './audit/pasting';
 import {
   checkDeadShard,
+  checkMixedShard,
   checkRecovery,
   checkReloadedReplicas,
   checkRestartedReplica,
@@ -86,6 +87,7 @@ function verdicts(): void {
     { name: 'restarted-replica', check: checkRestartedReplica },
     { name: 'reloaded-replicas', check: checkReloadedReplicas },
     { name: 'dead-shard', check: checkDeadShard },
+    { name: 'mixed-shard', check: checkMixedShard },
     { name: 'pasting', check: checkPasting },
   ]);
   const findings = judges.flatMap(({ name, check }) => {

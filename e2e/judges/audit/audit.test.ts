@@ -1,7 +1,13 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
 import { checkPasting } from './pasting';
-import { checkDeadShard, checkRecovery, checkReloadedReplicas, checkRestartedReplica } from './recovery';
+import {
+  checkDeadShard,
+  checkMixedShard,
+  checkRecovery,
+  checkReloadedReplicas,
+  checkRestartedReplica,
+} from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
@@ -40,6 +46,13 @@ test.each([2, 4, 6])('the files of a dead replica are not wiped by its empty mas
   expect(checkDeadShard(seed, counts).map(({ kind }) => kind)).toEqual([]);
   expect(counts.get('findings')).toBeGreaterThan(0);
 });
+
+test.each([9, 24, 43, 51, 64, 67])(
+  'a shard whose servers save in different ways keeps its keys, seed %i',
+  (seed) => {
+    expect(checkMixedShard(seed).map(({ kind }) => kind)).toEqual([]);
+  },
+);
 
 test.each([1, 4, 60])('texts that are pasted one by one say what they say together, seed %i', (seed) => {
   const counts = new Map<string, number>();

@@ -46,8 +46,10 @@ const heirsOf = (scene: Scene): readonly ServerView[] =>
     isUp(master) ? [] : (all.find((one) => isUp(one) && one.master === master.name) ?? []),
   );
 
-function promoteByHand(scene: Scene): void {
-  const [heir] = heirsOf(scene);
+/** The replica that the sentence names, or else the best one. */
+function promoteByHand(scene: Scene, sentence: string, advice: Advice): void {
+  const named = advice.nameOf(/NO ONE to (\S+?)[,.]?(?: |$)/.exec(sentence)?.[1] ?? '');
+  const heir = serversOf(scene).find(({ name }) => name === named) ?? compared(scene, advice)[0]?.replicas[0];
   if (!heir || leaderOf(scene)) return;
   send(scene, heir.name, 'REPLICAOF NO ONE');
   for (const { name } of serversOf(scene).filter((one) => isUp(one) && one.name !== heir.name))
@@ -93,16 +95,16 @@ function repeatFailover(scene: Scene): void {
   }
 }
 
-/** The running replicas of each dead master, the highest offset first. If the commands ask some for DBSIZE, only these. */
+/** The running replicas of each dead master, the highest offset first; the most keys, if one has keys and no offset. If the commands ask some for DBSIZE, only these. */
 function compared(scene: Scene, { commands }: Advice) {
   const asked = commands.flatMap((line) => /^node (\S+) DBSIZE$/.exec(line)?.[1] ?? []);
   const running = serversOf(scene).filter(
     (one) => isUp(one) && (asked.length === 0 || asked.includes(one.name)),
   );
   return serversOf(scene).flatMap((master) => {
-    const replicas = running
-      .filter((one) => one.master === master.name)
-      .toSorted((a, b) => b.offset - a.offset);
+    const own = running.filter((one) => one.master === master.name);
+    const by = own.some(({ keys, offset }) => keys > 0 && offset <= 1) ? 'keys' : 'offset';
+    const replicas = own.toSorted((a, b) => b[by] - a[by]);
     return isUp(master) || replicas.length === 0 ? [] : { master, replicas };
   });
 }
@@ -124,14 +126,16 @@ function startIfEmpty(scene: Scene, advice: Advice): void {
     if (!replicas.some((one) => hasKeys(scene, one))) act(scene, `restart ${master.name}`);
 }
 
-/** The person reads the dead master's redis.conf. Sentinels need no command to promote a replica. */
-function promoteUnlessLogged(scene: Scene): void {
+/** The person reads the dead master's redis.conf. */
+function promoteUnlessLogged(scene: Scene, advice: Advice): void {
   const isLogged = (name: string | null): boolean =>
     serversIn(scene.simulation.state).some(
       (one) => one.name === name && one.server.configFile.parameters.appendonly,
     );
   const heirs = heirsOf(scene).filter(({ master }) => !isLogged(master));
-  for (const { name } of heirs) send(scene, name, 'CLUSTER FAILOVER FORCE');
+  if (scene.simulation.config.deployment === 'cluster')
+    for (const { name } of heirs) send(scene, name, 'CLUSTER FAILOVER FORCE');
+  else if (heirs.length > 0) promoteByHand(scene, '', advice);
   if (heirs.length > 0) wait(scene, PATIENCE_S);
 }
 
@@ -146,8 +150,11 @@ type Deed = (scene: Scene, sentence: string, advice: Advice) => void;
 const deeds: readonly (readonly [RegExp, Deed])[] = [
   [
     /replica-priority to 100/,
-    (scene) => {
-      onHeirs(scene, 'CONFIG SET replica-priority 100');
+    (scene, sentence, advice) => {
+      const [best, ...others] = compared(scene, advice)[0]?.replicas ?? [];
+      if (best) send(scene, best.name, 'CONFIG SET replica-priority 100');
+      if (sentence.includes('to 0 on the others'))
+        for (const { name } of others) send(scene, name, 'CONFIG SET replica-priority 0');
       wait(scene, 2);
     },
   ],
@@ -170,7 +177,10 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
       }
     },
   ],
-  [/^(?:Then s|In that case, s|S)tart |[Bb]ring (?:back the lost|the lost servers|the replicas)/, start],
+  [
+    /^(?:Then s|In that case, s|Otherwise s|S)tart |[Bb]ring (?:back the lost|the lost servers|the replicas)/,
+    start,
+  ],
 ];
 
 /** Longer than a failover with the timeouts of drawWorld.ts. */
@@ -179,7 +189,7 @@ const PATIENCE_S = 12;
 export function follow(scene: Scene, advice: Advice): void {
   for (const sentence of advice.text.split(/(?<=\.) /)) {
     if (/^If (?:all are|it is) empty/.test(sentence)) startIfEmpty(scene, advice);
-    if (sentence.startsWith('If not, keep it stopped')) promoteUnlessLogged(scene);
+    if (sentence.startsWith('If not, keep it stopped')) promoteUnlessLogged(scene, advice);
     const fitting = deeds.filter(([words]) => words.test(sentence));
     if (fitting.length === 0 || sentence.startsWith('Do not start')) continue;
     const isSecondChoice = /^(?:If|Only if|Unless) /.test(sentence);

@@ -222,6 +222,44 @@ export function checkDeadShard(seed: number, counts = new Map<string, number>())
   return followAll({ seed, after, had, fault: 'kill' }, said, counts);
 }
 
+/** Each server of one shard saves in its own way. Replicas fall behind, die or restart, and then the master dies. */
+export function checkMixedShard(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const before = worldWithData(seed, { save: '', appendonly: 'no' });
+  const { simulation, chance, survey } = before;
+  const replicasOf = (name: string) =>
+    survey.nodes.filter((one) => one.master === name).map((one) => one.name);
+  const masters = survey.nodes.filter(({ slots }) => slots.length > 0).map(({ name }) => name);
+  const master = oneOf(chance, masters);
+  const replicas = replicasOf(master);
+  const damage = { simulation, lines: [...before.lines] };
+  for (const name of [master, ...replicas]) {
+    const saving = oneOf(chance, [[], ['CONFIG SET save "3600 1"', 'SAVE'], ['CONFIG SET appendonly yes']]);
+    for (const command of [...saving, 'CONFIG REWRITE']) send(damage, name, command);
+  }
+  const alive = frozen(damage, chance);
+  const settings = askAll(alive, 'CONFIG GET *');
+  simulation.restore(alive.present);
+  const behind = replicas.filter(() => chance(3) === 0);
+  for (const name of behind) act(damage, `cut ${master} | ${name}`);
+  for (const rate of [30, 0]) {
+    act(damage, `workload rate=${rate}`);
+    wait(damage, 1.2);
+  }
+  const stopped = replicas.filter(() => chance(2) === 0);
+  const voters = [...masters, ...survey.sentinels.map(({ name }) => name)].filter(() => chance(3) === 0);
+  for (const name of new Set([...stopped, master, ...voters])) act(damage, `kill ${name}`);
+  act(damage, 'heal');
+  for (const name of stopped.filter(() => chance(3) > 0)) act(damage, `restart ${name}`);
+  wait(damage, 8);
+  const after = frozen(damage, chance);
+  // What a failover has dropped already, no advice can bring back.
+  if (after.survey.nodes.some(({ name, role }) => replicas.includes(name) && role === 'master')) return [];
+  const more = [settings, askAll(after, 'INFO replication'), askAll(after, 'DBSIZE')].join('\n');
+  const said = allAdvice(before, after, [], WHOLE, more);
+  said.delete('now'); // the findings take its place wherever there are some
+  return followAll({ seed, after, had: keysIn(after), fault: 'kill' }, said, counts);
+}
+
 interface Outage {
   readonly seed: number;
   readonly after: TrueWorld;

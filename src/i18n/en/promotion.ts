@@ -14,7 +14,10 @@ import {
 } from './recovery';
 
 function promote({ command, replicas }: PromotionCheck): string {
-  const best = replicas.length === 1 ? 'it' : 'the one with the highest slave_repl_offset';
+  const best =
+    replicas.length === 1
+      ? 'it'
+      : 'the one with the highest slave_repl_offset (or the most keys, if one has restarted from its AOF)';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ' and to 0 on the others (until it is the master)';
     return `Otherwise set replica-priority to 100 on ${best}${others}, and wait 10 s. Pick a running sentinel, ${stillNamed}, then send it ${command}. ${inProgress}`;

@@ -30,7 +30,7 @@ export function keepStopped(
 
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = 'each lost master'): string =>
-  `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data. After a power cut, its last writes are lost in a restart.`;
+  `Check that ${master} has appendonly yes and still has its files. If not, keep it stopped and promote a replica first, or its replicas lose their data; add its redis.conf to the text to see how. After a power cut, its last writes are lost in a restart.`;
 
 /** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
 export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): string =>

@@ -66,6 +66,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
     afterwards: sentences(
       `${isOne ? '' : '모두 '}비어 있거나 크게 뒤처져 있다면${reached} 승격하지 말고 ${restore}`,
       promote(check),
+      !isOne && 'AOF로 재시작한 레플리카는 오프셋이 없으므로, 그때는 DBSIZE로 비교하세요.',
       finding.type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && tellSentinels,
       finding.type === 'lostAddress'
         ? '그다음 출력을 다시 붙여 넣고 이전 ID를 제거하세요.'

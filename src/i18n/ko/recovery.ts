@@ -30,7 +30,7 @@ export function keepStopped(
 
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = '종료된 마스터'): string =>
-  `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
+  `${master}에 appendonly yes 설정과 데이터 파일이 있는지 확인하세요. 없다면 레플리카의 데이터까지 지워지므로, 시작하지 말고 레플리카부터 승격하세요. 그 서버의 redis.conf를 추가하면 방법을 안내합니다. 전원이 꺼졌던 경우에는 재시작하면 마지막 쓰기가 유실됩니다.`;
 
 /** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
 export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): string =>

@@ -9,7 +9,7 @@ import { canTakeOver } from '../../audit/layout';
 import { recoveryOf, replicaFilesOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
 import type { Symptom } from '../topology';
-import { canElect, heirsOf, namesOf } from './rules';
+import { canElect, heirsOf, measureOf, namesOf } from './rules';
 import type { Facts, Rule } from './rules';
 
 export const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
@@ -33,9 +33,16 @@ function filesOf({ layout }: Facts, name: string) {
   return files && { files };
 }
 
+/** Such a shard is repaired first: once a majority votes again, the replica with less data may win. */
+function areUneven(facts: Facts, master: string): boolean {
+  const replicas = namesOf(heirsOf(facts, master));
+  return new Set(replicas.flatMap((name) => measureOf(facts, replicas)(name) ?? [])).size > 1;
+}
+
 export const failedMasters: Rule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
+    .toSorted((a, b) => Number(areUneven(facts, b.name)) - Number(areUneven(facts, a.name)))
     .map(({ name, slots }) => {
       const replicas = heirsOf(facts, name);
       const why = whyStuck(facts, name, replicas);

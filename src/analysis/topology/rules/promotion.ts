@@ -1,10 +1,11 @@
 // Every finding that advises a promotion passes here. It keeps its command only if the texts show that the replica has data, and
 // the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in src/i18n.
+import type { PlacedServer } from '../../../engine/servers';
 import { showsData } from '../../audit/health';
 import { firstChoices } from '../../audit/heirs';
 import type { Finding, PromotionCheck, Step } from '../findingsData';
 import type { Server } from '../topology';
-import { canElect, heirsOf, namesOf } from './rules';
+import { canElect, heirsOf, measureOf, namesOf } from './rules';
 import type { Facts } from './rules';
 
 /** A replica that lacks more bytes than this, or half of all, is far behind. */
@@ -28,17 +29,30 @@ function commandOf(finding: Lost, facts: Facts): string | null {
 
 const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
 
-function isProven({ reported }: Facts, heir: string, rivals: readonly string[], master: string): boolean {
+function isProven(facts: Facts, heir: string, rivals: readonly string[], master: string): boolean {
+  const { reported } = facts;
+  const measure = measureOf(facts, rivals);
   const { offset = null } = reported.get(heir) ?? {};
   const written = reported.get(master)?.offset ?? 0;
   const isFarBehind = offset !== null && written - offset > Math.min(FAR_BYTES, written / 2);
   const isBeaten = (name: string): boolean =>
-    isEmpty(reported.get(name)) || (reported.get(name)?.offset ?? Infinity) <= (offset ?? -1);
+    isEmpty(reported.get(name)) || (measure(name) ?? Infinity) <= (measure(heir) ?? -1);
   return (
     showsData(reported.get(heir) ?? {}) &&
     !isFarBehind &&
     rivals.every((name) => name === heir || isBeaten(name))
   );
+}
+
+/** By priority first, and then by offset. */
+function choiceOfSentinels(
+  { layout, reported }: Facts,
+  running: readonly PlacedServer[],
+): string | undefined {
+  const first = firstChoices(running, layout);
+  const restarted = running.filter(({ unlinked }) => unlinked === 'never');
+  const offsetOf = ({ name }: PlacedServer): number => reported.get(name)?.offset ?? 0;
+  return (first.length > 0 ? first : restarted).toSorted((a, b) => offsetOf(b) - offsetOf(a))[0]?.name;
 }
 
 const questions = (on: string): readonly Step[] => [
@@ -53,8 +67,7 @@ export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
   const { master } = finding;
   const running = heirsOf(facts, master);
   const replicas = namesOf(running);
-  // Sentinels choose for themselves, by priority first.
-  const chosen = command.startsWith('SENTINEL') ? firstChoices(running, facts.layout)[0]?.name : undefined;
+  const chosen = command.startsWith('SENTINEL') ? choiceOfSentinels(facts, running) : undefined;
   const heir = chosen ?? finding.replicas[0] ?? '';
   const rivals = replicas.filter((name) => !facts.model.mayBeEmpty.includes(name));
   if (isProven(facts, heir, rivals, master)) return finding;

@@ -68,13 +68,25 @@ export const isAssumed = ({ model }: Facts, key: AssumptionKey): boolean =>
 export const mastersOf = ({ layout, runs }: Facts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => runs(name));
 
+/** An append-only file brings the keys back, but no offset. Beside such a replica, only the numbers of keys compare. */
+export function measureOf({ layout, reported }: Facts, replicas: Names): (name: string) => number | null {
+  const hasLostOffset = (name: string): boolean =>
+    layout.neverSynced.includes(name) &&
+    !layout.mayBeEmpty.includes(name) &&
+    (reported.get(name)?.offset ?? 0) <= 1;
+  return replicas.some(hasLostOffset)
+    ? (name) => reported.get(name)?.usage?.keys ?? null
+    : (name) => reported.get(name)?.offset ?? null;
+}
+
 /** Its running replicas, the one with the most data first. */
-export function heirsOf({ layout, runs, reported }: Facts, master: string): readonly PlacedServer[] {
-  const offsetOf = ({ name }: PlacedServer): number =>
-    layout.mayBeEmpty.includes(name) ? -1 : (reported.get(name)?.offset ?? 0);
-  return (layout.replicas.get(master) ?? [])
-    .filter(({ name }) => runs(name))
-    .toSorted((a, b) => offsetOf(b) - offsetOf(a));
+export function heirsOf(facts: Facts, master: string): readonly PlacedServer[] {
+  const { layout, runs } = facts;
+  const running = (layout.replicas.get(master) ?? []).filter(({ name }) => runs(name));
+  const measure = measureOf(facts, namesOf(running));
+  const dataOf = ({ name }: PlacedServer): number =>
+    layout.mayBeEmpty.includes(name) ? -1 : (measure(name) ?? 0);
+  return running.toSorted((a, b) => dataOf(b) - dataOf(a));
 }
 
 /** Whether enough masters or sentinels run to agree on a failover. */
