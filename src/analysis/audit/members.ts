@@ -172,8 +172,11 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
   // Sentinels go on counting a replica that has become a master, or that follows such a one.
   const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
   const promoted = rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
-  // After a failover, the replicas that an older reply counts follow another master.
-  const moved = topology.earlier?.doubted.length ? others.length - listed : promoted;
+  // In a chain, or after a failover, some replicas that a reply counts follow another server.
+  const moved =
+    topology.earlier?.doubted.length || read.includes('SENTINEL replicas')
+      ? others.length - listed
+      : promoted;
   const counted = Math.max(listed, (watched?.replicas ?? 0) - moved);
   const isOpen =
     master.refusal !== 'watchedReplica' &&

@@ -20,6 +20,8 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   staleImport: 'down',
   likelyStaleImport: 'down',
   staleView: 'down',
+  forgottenMaster: 'down',
+  unlistedMaster: 'doubt',
   disagreement: 'doubt',
   error: 'doubt',
   noQuorum: 'doubt',

@@ -256,14 +256,18 @@ export type Hazard = (typeof hazards)[number];
 
 export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) => hazard === kind);
 
-type Disagreement = 'staleImport' | 'likelyStaleImport' | 'staleView' | 'disagreement';
+type Disagreement =
+  'staleImport' | 'likelyStaleImport' | 'staleView' | 'forgottenMaster' | 'unlistedMaster' | 'disagreement';
 
 export const isDisagreement = (kind: Symptom['kind']): kind is Disagreement =>
-  kind === 'disagreement' || isStaleView(kind);
+  kind === 'disagreement' || kind === 'unlistedMaster' || isStaleView(kind);
 
 /** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
 export const isStaleView = (kind: Symptom['kind']): boolean =>
-  kind === 'staleImport' || kind === 'likelyStaleImport' || kind === 'staleView';
+  kind === 'staleImport' ||
+  kind === 'likelyStaleImport' ||
+  kind === 'staleView' ||
+  kind === 'forgottenMaster';
 
 export type Range = readonly [first: number, last: number];
 

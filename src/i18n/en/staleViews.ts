@@ -3,7 +3,7 @@ import type { Symptom } from '../../analysis/topology';
 
 type Sign = Omit<Symptom, 'line'>;
 
-const slots = (sign: string): string => `${sign.includes(',') ? 'slots' : 'slot'} ${sign}`;
+const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
 
 const close = ({ sign, name }: Sign): string =>
   `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them: CLUSTER COUNTKEYSINSLOT there counts them.`;
@@ -22,12 +22,17 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
     ];
   if (kind === 'staleView')
     return [
-      `${name} knows no running owner of slot ${sign}, although another node does`,
-      `Ask ${name} again, since the outputs may be of different times. If nothing has changed, check that it and the owner reach each other’s bus ports. Do not assign the slot anew.`,
+      `${name} knows no running owner of ${slots(sign)}, although another node does`,
+      `Ask ${name} again, since the outputs may be of different times. If nothing has changed, check that it and the owner reach each other’s bus ports. After a CLUSTER FORGET, wait a minute. Do not assign slots anew.`,
+    ];
+  if (kind === 'forgottenMaster' || kind === 'unlistedMaster')
+    return [
+      `${name} does not list the master of ${slots(sign)}, although that one runs`,
+      `${kind === 'unlistedMaster' ? `Unless its output was cut off, it refuses its keys now: CLUSTER INFO on ${name} tells. ` : ''}If it has forgotten that master, send it CLUSTER MEET with the master’s address. Do not assign slots anew.`,
     ];
   if (sign !== '')
     return [
-      `${name} and another node disagree about the owner of slot ${sign}`,
+      `${name} and another node disagree about the owner of ${slots(sign)}`,
       `The outputs may be of different times. Paste a new CLUSTER NODES and CLUSTER INFO from ${name}.`,
     ];
   return [

@@ -21,7 +21,12 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
   if (kind === 'staleView')
     return [
       `다른 노드와 달리 ${name} 노드는 ${sign}번 슬롯의 실행 중인 소유자를 모릅니다`,
-      `출력 시점이 서로 다를 수 있으니 ${name}에서 다시 확인하세요. 그대로라면 이 노드와 소유자가 서로의 버스 포트에 연결되는지 확인하세요. 슬롯을 새로 할당하지 마세요.`,
+      `출력 시점이 서로 다를 수 있으니 ${name}에서 다시 확인하세요. 그대로라면 이 노드와 소유자가 서로의 버스 포트에 연결되는지 확인하세요. CLUSTER FORGET 직후라면 1분 기다리세요. 슬롯을 새로 할당하지 마세요.`,
+    ];
+  if (kind === 'forgottenMaster' || kind === 'unlistedMaster')
+    return [
+      `${sign}번 슬롯의 마스터가 실행 중인데 ${name} 노드의 목록에는 없습니다`,
+      `${kind === 'unlistedMaster' ? `출력이 잘린 것이 아니라면 이 노드는 지금 요청을 거부하고 있습니다. ${name}의 CLUSTER INFO로 확인하세요. ` : ''}그 마스터를 잊은 상태라면 이 노드에서 마스터의 주소로 CLUSTER MEET 명령을 실행하세요. 슬롯을 새로 할당하지 마세요.`,
     ];
   if (sign !== '')
     return [

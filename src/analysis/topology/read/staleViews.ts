@@ -11,8 +11,8 @@ import type { Server, Symptom } from '../topology';
 interface StaleSlot {
   readonly kind: Symptom['kind'];
   readonly slot: number;
-  /** The line of this view for the master that has the slot now. */
-  readonly heir: Sighting;
+  /** The line of this view for the master that has the slot now, if it has one. */
+  readonly heir?: Sighting;
 }
 
 export interface StaleView {
@@ -74,10 +74,19 @@ function kindOf(
   return own.importing.some((open) => open.slot === slot) ? 'staleImport' : 'staleView';
 }
 
+/** The node has forgotten that master, or its output was cut off. Its own line alone, as from grep, shows nothing. */
+function kindWithoutLine({ own, nodes }: View, isDown: boolean): readonly Symptom['kind'][] {
+  if (nodes.length === 1 || !own.slots?.length) return [];
+  return [isDown ? 'forgottenMaster' : 'unlistedMaster'];
+}
+
 export function staleViewsIn(found: readonly Finding[]): readonly StaleView[] {
   const views = viewsIn(found);
   if (views.length === 0) return [];
   const running = runningOwners(views);
+  const isDown = views.some(({ infos }) =>
+    infos.some(({ fields }) => fields.get('cluster_state') === 'fail'),
+  );
   const tables = views.map(({ nodes }) => ownersIn(nodes));
   // A node that does not import the slot would have learned of a failover.
   const isConfirmed = ({ slot }: StaleSlot): boolean =>
@@ -91,7 +100,8 @@ export function staleViewsIn(found: readonly Finding[]): readonly StaleView[] {
     const listed = new Map(view.nodes.map((seen) => [seen.id, seen]));
     const slots = running.flatMap((latest, slot): readonly StaleSlot[] => {
       const [owner, heir] = [view.nodes[owners[slot] ?? NOBODY], latest && listed.get(latest.id)];
-      // A line that is missing or damaged shows nothing.
+      if (latest && !heir && !owner) return kindWithoutLine(view, isDown).map((kind) => ({ kind, slot }));
+      // A line that is damaged shows nothing.
       if (!heir?.slots || heir === owner || epochOf(owner) > epochOf(latest)) return [];
       const kind = kindOf(view, slot, owner, heir);
       return kind ? [{ kind, slot, heir }] : [];
@@ -113,7 +123,9 @@ export function withRepairedViews(
   const repaired = new Map<Sighting, Sighting>();
   for (const { view, slots } of stale) {
     const owners = ownersIn(view.nodes);
-    const moved = slots.filter(({ kind }) => kind !== 'disagreement');
+    const moved = slots.flatMap(({ kind, slot, heir }) =>
+      heir && kind !== 'disagreement' ? { slot, heir } : [],
+    );
     const closed = new Set(moved.map(({ slot }) => slot));
     for (const { slot, heir } of moved) owners[slot] = view.nodes.indexOf(heir);
     for (const [index, seen] of moved.length > 0 ? view.nodes.entries() : []) {
@@ -126,7 +138,7 @@ export function withRepairedViews(
   );
 }
 
-/** The sign has each slot that must be closed, or else the first that differs. */
+/** The sign has each slot that must be closed, or else the first range that differs. */
 export function disagreementsIn(
   stale: readonly StaleView[],
   servers: readonly Server[],
@@ -135,7 +147,9 @@ export function disagreementsIn(
   const ofViews = stale.flatMap(({ view: { own }, slots }) =>
     [...new Set(slots.map(({ kind }) => kind))].map((kind): Symptom => {
       const all = slots.flatMap((one) => (one.kind === kind ? one.slot : []));
-      const sign = (kind.endsWith('Import') ? all : all.slice(0, 1)).join(', ');
+      const [first = 0] = all;
+      const last = all.findLast((slot, i) => slot === first + i);
+      const sign = kind.endsWith('Import') ? all.join(', ') : [...new Set([first, last])].join('–');
       return { kind, line: own.line, sign, name: servers.find(({ id }) => id === own.id)?.name ?? '' };
     }),
   );

@@ -72,3 +72,16 @@ test('with a replica missing and min-replicas-to-write unknown, writes may be re
   const known = audit('min-replicas-unknown', { 'min-replicas-to-write': '1' });
   expect(yours.verdict(known).line).not.toContain('may be refused');
 });
+
+test.each([
+  ['forgotten-master', 'unexplained'],
+  ['forgotten-master-info', 'reportedDown'],
+])('masters that have forgotten a running one are not called healthy: %s', (name, type) => {
+  const made = audit(name);
+  expect(made.verdict.type).toBe(type);
+  expect(yours.verdict(made).line).toMatch(/does not list the master of slots 10923–16383.*CLUSTER MEET/);
+});
+
+test('a replica of a replica is not counted a second time', () => {
+  expect(audit('sentinel-chain').model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
+});
