@@ -82,7 +82,7 @@ export function findingsOf(model: Model): readonly Finding[] {
     .flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)))
     .map((one) => withPromotionChecked(one, facts));
   const { managed } = model.topology;
-  const usual = managed ? ofProvider(found, managed) : explainedOnce(afterRepair(found));
+  const usual = managed ? ofProvider(found, managed) : loneNodesOnce(explainedOnce(afterRepair(found)));
   const lastCopy = lastCopyIn(model.topology);
   const all = lastCopy
     ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
@@ -139,6 +139,15 @@ function explainedOnce(found: readonly Finding[]): readonly Finding[] {
       ? { ...one, recovery: { ...one.recovery, isExplained: true } }
       : one,
   );
+}
+
+/** The finding that the verdict names gets the commands that join such a node. */
+function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
+  const lone = found.find((one) => one.type === 'unexplained' && one.symptom.kind === 'loneNode');
+  const name = lone?.type === 'unexplained' && lone.symptom.name;
+  const hint = found.find((one) => one.type === 'emptyMaster' && one.master === name);
+  if (!hint) return found;
+  return found.flatMap((one) => (one === hint ? [] : one === lone ? { ...one, mend: hint.mend } : one));
 }
 
 /** These hold whoever replaces the masters. Votes, timeouts, hosts and node ids are the provider's own business. */
