@@ -123,3 +123,20 @@ test('a closed drawer shows no half of a counter @long', async ({ page }) => {
   await page.locator('.panels').evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
   await expect(counter).toHaveCSS('opacity', '1');
 });
+
+test('a closed drawer shows no sentence without its title @long', async ({ page }, info) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
+  await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });
+  await page.screenshot({ path: info.outputPath('drawer.png') });
+  const halves = () =>
+    page.locator('.chapter').evaluateAll((chapters) => {
+      const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
+      return chapters
+        .filter((chapter) => chapter.getBoundingClientRect().top < edge - 1)
+        .flatMap((chapter) => Array.from(chapter.children))
+        .filter((part) => part.getBoundingClientRect().bottom > edge + 1)
+        .map((part) => part.textContent);
+    });
+  await expect.poll(halves).toEqual([]);
+});

@@ -9,7 +9,7 @@ import type { Suggestion } from './guide';
 import { actingMaster, isMaster, isReached, isReplica, isUp, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
-import { curesIn, mendings, revivals } from './repairs';
+import { curesIn, mendings, revivals, staleImports } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 
@@ -103,6 +103,8 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
   const wanted = [
     ...(mayKill ? guidedKill(steps, broken, context) : []),
+    // No other repair ends this outage, however safe it is.
+    ...(context.blockers.every(({ cause }) => cause === 'clusterDown') ? staleImports(context) : []),
     ...helpful.filter((offer) => isSafe(offer, context)),
     ...helpful,
     ...harmless,

@@ -146,6 +146,9 @@ export const canTalk = (a: NodeView, b: NodeView, { isApart }: OfferContext): bo
 /** Without a cluster: the master that clients use, or should use. */
 export const actingMaster = ({ servers }: OfferContext): ServerView | undefined =>
   servers.find(({ slots }) => slots.length > 0);
+/** Clients write to this replica with success (replica-read-only no). It passes their writes on to no other server. */
+export const writtenReplica = ({ servers, blockers }: OfferContext): ServerView | undefined =>
+  blockers.length === 0 ? servers.find((node) => node.isEndpoint && isReplica(node)) : undefined;
 export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
 /** It follows a master that can be reached. */

@@ -18,6 +18,7 @@ import {
   replicasOf,
   serverNamed,
   slowestPrompt,
+  writtenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
@@ -56,6 +57,9 @@ function attachment(node: ServerView, master: ServerView, context: OfferContext)
 
 /** In plain replication nothing but a person attaches a stray server to the master, or chooses between two masters. */
 function attachments(context: OfferContext): readonly Offer[] {
+  const written = writtenReplica(context);
+  // Its next full copy would drop the writes that it has taken.
+  if (written) return detachings(written, context);
   const master = actingMaster(context);
   if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];
   const isRival = (node: ServerView): boolean => isMaster(node) && node !== master && !node.spare;
@@ -273,7 +277,7 @@ const unchainings = (node: ServerView, context: OfferContext): readonly Offer[] 
     .flatMap((replica) => followings(replica, context).filter(({ whom }) => whom === node.name));
 
 /** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
-const staleImports = ({ servers }: OfferContext): readonly Offer[] =>
+export const staleImports = ({ servers }: OfferContext): readonly Offer[] =>
   servers
     .filter(({ downBecause }) => downBecause === 'openImport')
     .filter(({ relations }) =>

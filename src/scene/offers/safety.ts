@@ -15,6 +15,7 @@ import {
   lacksWritesOf,
   replicasOf,
   serverNamed,
+  writtenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
@@ -286,7 +287,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   promote: crowns,
   promoteUnasked: crowns,
   promoteUnvoted: crowns,
-  repoint: crowns,
+  repoint: (offer, context) => !writtenReplica(context) && crowns(offer, context),
   switchOver: crowns,
   priority: crowns,
   guard: opens,

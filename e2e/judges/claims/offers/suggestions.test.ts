@@ -101,6 +101,39 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   ).toEqual([]);
 });
 
+/** The lines, and then the actions of the first suggestion. */
+function afterFirstSuggestion(lines: string) {
+  const screen = screenAfter(lines);
+  const { simulation } = screen.run;
+  const [first] = nextOffers(contextOf(simulation), null);
+  expect(first && whyDestructive(screen, first, true)).toBeNull();
+  for (const action of first?.actions ?? []) simulation.act(action);
+  simulation.runUntil((simulation.now + 3_000_000) as Instant);
+  return { first, context: contextOf(simulation) };
+}
+
+test('the first suggestion ends the outage of a node whose import has missed a failover', () => {
+  const { first, context } = afterFirstSuggestion(
+    `${cluster}; node n2 CLUSTER SETSLOT 100 IMPORTING <n1>; node n1 CLUSTER SETSLOT 100 MIGRATING <n2>; kill n1; run for=20s`,
+  );
+  expect(first).toMatchObject({ kind: 'closeSlots', who: 'n2' });
+  expect(context.blockers).toEqual([]);
+});
+
+const writable = `${replicas}; node n2 CONFIG SET replica-read-only no; repoint n2; run for=10s`;
+
+test('a replica that takes the writes becomes a master, and then gets the old one as its replica', () => {
+  const { first, context } = afterFirstSuggestion(writable);
+  expect(first).toMatchObject({ kind: 'detach', who: 'n2' });
+  expect(nextOffers(context, null)[0]).toMatchObject({ kind: 'follow', who: 'n1', whom: 'n2' });
+});
+
+test('pointing the clients away from a replica that takes the writes has a warning', () => {
+  const context = contextOf(screenAfter(writable).run.simulation);
+  const back = made('repoint', { who: 'n1' }, actionOf('repoint n1'));
+  expect(offerText(back, context, words)).toBe(`Point the clients at n1 ${warning}`);
+});
+
 test('the judge rejects the promotion of a lagging replica, and the restart of an empty heir', () => {
   const promotion = made('promote', { who: 'n2' }, actionOf('node n2 REPLICAOF NO ONE'));
   expect(whyDestructive(screenAfter(lagging), promotion)).toBe('n3 has writes that it lacks');

@@ -31,26 +31,12 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   return hidden <= 0 ? hidden : toWholeChapter(story, ceiling, hidden);
 }
 
-/** A little more, where that shows the first chapter whole instead of half. */
+/** A little more, so that the first thing in sight is the title of a chapter, or else a button. */
 function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): number {
-  const tops = [...story.querySelectorAll('.chapter[data-chapter]')].map(
-    (chapter) => chapter.getBoundingClientRect().top - ceiling,
+  const tops = [...story.querySelectorAll('.chapter, .next-acts > button')].map(
+    (part) => part.getBoundingClientRect().top - ceiling,
   );
-  return tops.find((top) => top >= hidden) ?? toWholeLine(story, ceiling, hidden);
-}
-
-/** A little more, where the edge would slice a line of the last chapter or of a step to come. */
-function toWholeLine(story: HTMLElement, ceiling: number, hidden: number): number {
-  const latest = story.querySelector(LATEST) ?? story;
-  const texts = document.createTreeWalker(latest.closest('.chapters') ?? story, NodeFilter.SHOW_TEXT);
-  texts.currentNode = latest;
-  const range = document.createRange();
-  let edge = ceiling + hidden;
-  while (texts.nextNode()) {
-    range.selectNodeContents(texts.currentNode);
-    for (const { top, bottom } of range.getClientRects()) if (top < edge && edge < bottom) edge = bottom;
-  }
-  return edge - ceiling;
+  return tops.find((top) => top > hidden - 1) ?? hidden; // boxes have fractions of a pixel
 }
 
 export function useFollowing(): RefObject<HTMLDivElement | null> {
