@@ -53,7 +53,7 @@ test.each(['import-own', 'import-own-8.8'])('%s: by its view alone, the failover
   const { verdict, line, advice } = audited(file(name));
   expect(verdict.type).toBe('reportedDown');
   expect(line).toMatch(/guess.*SETSLOT 3300 STABLE/);
-  expect(advice).not.toMatch(/No replica is left|--cluster fix/);
+  expect(advice).not.toMatch(/No replica is left|--cluster-fix-with-unreachable/);
 });
 
 test('a later view of another node confirms the guess, and only its own ends the outage', () => {

@@ -109,11 +109,14 @@ function withLostTarget(servers: readonly Server[]): readonly Server[] {
   const known = new Map(servers.map((server) => [server.name, server]));
   const isAstray = ({ slots }: Server, { slot, other }: OpenSlot): boolean =>
     known.get(other)?.master !== null && slots.some(([first, last]) => first <= slot && slot <= last);
-  if (!servers.some((server) => server.migrating.some((open) => isAstray(server, open)))) return servers;
+  const [astray] = servers.flatMap((server) => server.migrating.filter((open) => isAstray(server, open)));
+  if (!astray) return servers;
   const dead = servers.find(
     ({ master, slots, state }) => master === null && slots.length === 0 && state !== 'ok',
   );
-  const name = dead?.name ?? freeName('target', known);
+  const name =
+    dead?.name ??
+    freeName(known.has(astray.other) ? `former-${astray.other}`.slice(0, 32) : 'lost-target', known);
   const retargeted = servers.map((server) => ({
     ...server,
     migrating: server.migrating.map((open) => (isAstray(server, open) ? { ...open, other: name } : open)),

@@ -124,9 +124,12 @@ const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
 
 function afterRepair(found: readonly Finding[]): readonly Finding[] {
   if (found.every(({ severity }) => severity !== 'down')) return found;
-  return found.map((one) =>
-    one.severity !== 'down' && deferred.has(one.type) ? { ...one, mend: [], isDeferred: true } : one,
-  );
+  // To start such a master may be the repair, so nothing must say to wait with it.
+  return found
+    .filter((one) => one.type !== 'emptyMaster' || one.runs)
+    .map((one) =>
+      one.severity !== 'down' && deferred.has(one.type) ? { ...one, mend: [], isDeferred: true } : one,
+    );
 }
 
 /** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */

@@ -3,7 +3,7 @@ import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
-import { beforeFix, withoutHeir } from './lostSlots';
+import { beforeFix, withoutHeir, reopenMove } from './lostSlots';
 import {
   checkFiles,
   checkReplicas,
@@ -157,7 +157,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `${beforeFix} Only then give the slots to a master with that command.`;
     case 'openSlot':
-      return `Close the move on ${ruling.other} with CLUSTER SETSLOT, or with redis-cli --cluster fix.`;
+      return `End the move with redis-cli --cluster fix, once all masters answer. ${reopenMove}`;
     case 'refusing':
       return refusals[ruling.cause].todo;
   }

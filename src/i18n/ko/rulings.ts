@@ -4,7 +4,7 @@ import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
-import { beforeFix, withoutHeir } from './lostSlots';
+import { beforeFix, withoutHeir, reopenMove } from './lostSlots';
 import {
   checkFiles,
   checkReplicas,
@@ -162,7 +162,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
     case 'openSlot':
-      return `${ruling.other}에서 CLUSTER SETSLOT이나 redis-cli --cluster fix로 슬롯 이동을 끝내세요.`;
+      return `모든 마스터가 응답하면 redis-cli --cluster fix로 슬롯 이동을 끝내세요. ${reopenMove}`;
     case 'refusing':
       return refusals[ruling.cause].todo;
   }

@@ -114,8 +114,33 @@ export const openSlots: Rule = (facts) =>
       now.rule === 'served' &&
       unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
     const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend: close ?? mend };
-    return { type: 'openSlots', severity: isDown ? 'down' : 'risk', ...found };
+    const replaced = source && runs(from) && withSuccessor(facts, source, side(to), slots, mend);
+    return { type: 'openSlots', severity: isDown ? 'down' : 'risk', ...found, ...replaced };
   });
+
+/** Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind. */
+function withSuccessor(
+  { reported, runs }: Facts,
+  source: Server,
+  target: Server | undefined,
+  slots: readonly number[],
+  fix: readonly Step[],
+): Pick<Finding<'openSlots'>, 'successor' | 'mend'> | undefined {
+  if (!target || source.master !== null) return undefined;
+  if (target.master === null)
+    return !runs(target.name) && target.slots.length === 0 ? { successor: null, mend: [] } : undefined;
+  const successor = reported.get(target.master);
+  if (!successor || successor === source || fix.length === 0) return undefined;
+  const open = (slot: number, on: Server, how: string, other: Server): Step => ({
+    on: on.name,
+    argv: ['CLUSTER', 'SETSLOT', String(slot), how, other.id ?? `<id of ${other.name}>`],
+  });
+  const steps = slots.flatMap((slot) => [
+    open(slot, successor, 'IMPORTING', source),
+    open(slot, source, 'MIGRATING', successor),
+  ]);
+  return { successor: successor.name, mend: [...steps, ...fix] };
+}
 
 const stable = ({ name }: Server, slot: number): Step => ({
   on: name,

@@ -85,3 +85,12 @@ test.each([
 test('a replica of a replica is not counted a second time', () => {
   expect(audit('sentinel-chain').model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
 });
+
+test('a move to a replaced target is opened again with its successor before it is fixed', () => {
+  const [{ mend = [] } = {}] = findingsOf(audit('replaced-target').model);
+  expect(mend.map(({ on, argv }) => `${on} ${argv.slice(0, 4).join(' ')}`)).toEqual([
+    '23095 CLUSTER SETSLOT 12706 IMPORTING',
+    '23092 CLUSTER SETSLOT 12706 MIGRATING',
+    'null redis-cli --cluster fix 127.0.0.1:23095',
+  ]);
+});

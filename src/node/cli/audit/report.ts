@@ -57,12 +57,22 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
   };
 }
 
-const LOST: readonly Finding['type'][] = ['failedMaster', 'masterDown', 'lostAddress', 'unownedSlots'];
+const LOST: readonly Finding['type'][] = [
+  'failedMaster',
+  'masterDown',
+  'lostAddress',
+  'unownedSlots',
+  'openSlots',
+];
 
 /** For a person: a finding about lost slots or a lost master knows its case best, so the verdict gives no advice before it. */
 export function withAdviceOnce(report: Report, audit: Audit): Report {
   const remedy = yours.remedyNow(audit);
-  if (remedy === '' || !findingsOf(audit.model).some(({ type }) => LOST.includes(type))) return report;
+  if (
+    remedy === '' ||
+    !findingsOf(audit.model).some(({ type, severity }) => severity === 'down' && LOST.includes(type))
+  )
+    return report;
   const text = report.verdict.text.replace(remedy, 'The findings below say what to do.');
   return { ...report, verdict: { ...report.verdict, text } };
 }

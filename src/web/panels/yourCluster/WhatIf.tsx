@@ -60,6 +60,10 @@ function Fault() {
   );
 }
 
+/** The model of a cluster may have a stand-in for the lost target of a slot. */
+const countRead = ({ config, topology }: Audit['model']): number =>
+  Math.min(config.servers.length, config.deployment === 'cluster' ? topology.servers.length : Infinity);
+
 export function WhatIf({ audit }: Props) {
   const texts = useWords().yours;
   const { losses, restarts } = useYours((state) => state.rows);
@@ -73,7 +77,7 @@ export function WhatIf({ audit }: Props) {
       <PasteNotice />
       <NowItem audit={audit} />
       <p className="muted yours-small">
-        {texts.from(config.servers.length, topology)} {!isKept && texts.notKept}{' '}
+        {texts.from(countRead(audit.model), topology)} {!isKept && texts.notKept}{' '}
         <button type="button" className="term" onClick={() => paste('new')}>
           {texts.another}
         </button>
