@@ -6,6 +6,7 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { copyRun, isMistake, parseTimed } from '../../src/runs/transcript';
 import { brokenReshard } from './brokenReshard';
 import { drawLines } from './randomActions';
+import { FIRST_UNEVEN_SEED, drawSettings } from './randomSettings';
 import { deploymentOf, drawChain, drawWorld, oneOf } from './randomWorld';
 import { messagesUnderWay } from '../../src/engine/kernel/tamper';
 
@@ -79,6 +80,8 @@ export function randomRun(
       if (allows(action) && simulation.act(action) === null) timeline.push({ at: simulation.now, action });
   }
   act(drawChain(seed, simulation.config, chance));
+  if (seed >= FIRST_UNEVEN_SEED)
+    act(drawSettings({ chance, config: simulation.config, survey: simulation.survey() }));
   const planned = breaksReshard ? brokenReshard(simulation.survey(), chance) : [];
   function move(): void {
     const next = planned.shift();

@@ -74,6 +74,10 @@ export interface NoteContext {
   readonly reports?: number;
   /** The quorum of a sentinel, if the note is about its master. */
   readonly quorum?: number;
+  /** Another sentinel has another quorum. */
+  readonly quorumsDiffer?: boolean;
+  /** Of the running masters that a candidate asks, those that do not have it in their tables. */
+  readonly strangers?: readonly string[];
   /** The masters with slots in the table of a candidate or a client. */
   readonly owners?: readonly string[];
   /** The failover was asked for by a command. */

@@ -111,6 +111,8 @@ export type ChapterSummary =
       readonly yes: readonly string[];
       readonly need: number;
       readonly unanswered: readonly string[];
+      /** The masters that did not know it when it asked. */
+      readonly strangers?: readonly string[];
     }
   | {
       readonly type: 'standsNot';
@@ -166,7 +168,14 @@ export type ChapterSummary =
     }
   /** Sentinels miss these replicas and sentinels, which are behind a cut. */
   | { readonly type: 'unreached'; readonly by: readonly string[]; readonly nodes: readonly string[] }
-  | { readonly type: 'down'; readonly node: string; readonly have: number; readonly quorum: number }
+  | {
+      readonly type: 'down';
+      readonly node: string;
+      readonly have: number;
+      readonly quorum: number;
+      /** The sentinel that has this quorum, if others have another. */
+      readonly whose?: string;
+    }
   | {
       readonly type: 'lead';
       readonly node: string;
@@ -294,6 +303,8 @@ export interface Never {
   readonly node: string;
   readonly have: number;
   readonly need: number;
+  /** Not all sentinels have the quorum `need`. */
+  readonly differs?: boolean;
 }
 
 export interface ChapterTexts {

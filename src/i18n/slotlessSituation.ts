@@ -52,6 +52,8 @@ interface OfSentinels {
   readonly noQuorum: About & {
     readonly by: readonly string[];
     readonly answered: number;
+    /** A sentinel that it answers has a lower quorum. */
+    readonly differs: boolean;
     readonly need: number;
   };
   /** These sentinels still hold it down, though nothing keeps it from answering. */

@@ -57,7 +57,8 @@ function topicOf(note: Note, command: number): string {
     case 'clusterDown':
       return `${note.type} ${note.why}`;
     case 'writeLost':
-      return `${note.type} ${note.why} ${note.why === 'copiedOver' ? `${note.process} ${note.by}` : ''}`;
+      // With the second, because a later loss begins a new chapter.
+      return `${note.type} ${Math.floor(note.at / 1_000_000)} ${note.why} ${note.why === 'copiedOver' ? `${note.process} ${note.by}` : ''}`;
     case 'slotsUpdated':
       return `${note.type} ${note.context?.master ?? ''}`;
     case 'slotOpened':

@@ -51,7 +51,7 @@ export interface SentinelOutlook {
   /** The candidate with the most votes, or the leader; and the replica that it has chosen. */
   readonly leader: string | null;
   readonly replica: string | null;
-  /** Sentinels that hold the master down, and the quorum. From the election on: votes. */
+  /** Sentinels that hold the master down, and the lowest quorum among those that miss it. From the election on: votes. */
   readonly have: number;
   readonly need: number;
   /** Running sentinels that get no valid answer from the master, or hear that it is a replica, even if they do not know yet. */
@@ -99,7 +99,11 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
   if (!leader && !isMissed && run.processes[at]?.status === 'up') return null;
   const [timeout = null, ...others] = new Set(missing.map(({ group }) => Number(group.downAfter) * 1000));
   const agreed = down.filter(({ group }) => group.odown);
-  const counting = [agreed, down, missing].find(({ length }) => length > 0) ?? all;
+  // A sentinel that has yet to time out may have the lowest quorum.
+  const counting =
+    [agreed, [...down, ...missing.filter((each) => current.includes(each))], missing].find(
+      ({ length }) => length > 0,
+    ) ?? all;
   const ahead = forecast(run, all, missing, at);
   const outlook: SentinelOutlook = {
     master: nameAt(run, at),

@@ -8,7 +8,7 @@ import type { ClusterState, NodeState } from '../cluster/cluster';
 import { failUndoTime } from '../cluster/failure';
 import { peerAddress } from '../cluster/links';
 import { ownerOf } from '../cluster/slots';
-import { FAIL, hasFlag, isVoter } from '../cluster/table';
+import { FAIL, hasFlag, isVoter, knows } from '../cluster/table';
 import { isCut, isWhole } from '../kernel/paths';
 import { addressText, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -126,6 +126,17 @@ function candidacy(run: RunState, note: Note): NoteContext {
   return { master: nameOf(run, myMaster(cluster)), isManual: cluster.attempt !== null, owners };
 }
 
+/** A master ignores the request of a node that it does not know. */
+function voteRequest(run: RunState, note: Note): NoteContext {
+  const cluster = clusterOf(run, note);
+  const strangers = votersIn(cluster).flatMap((id) => {
+    const voter = run.processes[run.claims.get(id) ?? -1];
+    const own = voter?.status === 'up' ? (voter.state as Partial<NodeState>).cluster : undefined;
+    return voter && own?.id === id && !knows(own.table, cluster.id) ? voter.name : [];
+  });
+  return { ...candidacy(run, note), ...(strangers.length > 0 && { strangers }) };
+}
+
 function promotion(run: RunState, { process, at }: Note): NoteContext {
   const { server } = stateOf(run, process) as ServerProcess;
   const index = server.master ? listenerAt(run, server.master.at) : -1;
@@ -170,6 +181,14 @@ const instancesOf = (master: Master): AnyInstance[] => [
   ...master.sentinels.values(),
 ];
 
+function quorums({ processes }: RunState, master: Master | undefined): NoteContext {
+  const differs = ({ sentinel }: SentinelProcess): boolean =>
+    (sentinel.masters.get(master?.name ?? '')?.quorum ?? master?.quorum) !== master?.quorum;
+  return processes.some(({ kind, state }) => kind === 'sentinel' && differs(state as SentinelProcess))
+    ? { quorumsDiffer: true }
+    : {};
+}
+
 const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
   const { sentinel, master, now } = watcher(run, note);
   const instance = [...sentinel.masters.values()]
@@ -184,7 +203,7 @@ const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
     ...(answers
       ? { symptom: isReplica ? 'isReplica' : 'error' }
       : whySilent(run, note.process, listenerAt(run, instance.address))),
-    ...(master && { quorum: master.quorum }),
+    ...(master && { quorum: master.quorum, ...quorums(run, master) }),
   };
 };
 
@@ -220,7 +239,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     hasSlots: votersIn(clusterOf(run, note)).some((id) => nameOf(run, id) === note.about),
   }),
   electionScheduled: candidacy,
-  electionStarted: candidacy,
+  electionStarted: voteRequest,
   manualFailoverTimedOut(run, note) {
     const cluster = clusterOf(run, note);
     return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
@@ -238,6 +257,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     return node && heir?.cluster ? strandedSlots(run, node, heir, Number.parseInt(slots, 10)) : {};
   },
   '+sdown': subjectivelyDown,
+  '+odown': (run, note) => quorums(run, watcher(run, note).master),
   '-sdown': noLongerDown,
   '+try-failover': (run, note) => {
     const { master } = watcher(run, note);

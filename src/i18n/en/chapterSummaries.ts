@@ -183,12 +183,15 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   election: {
     title: ({ node, step }) => `${node} ${electionSteps[step]}`,
-    line({ step, delay, yes, need }) {
+    line({ node, step, delay, yes, need, strangers }) {
       if (step === 'waits')
         return delay === 0 ? '' : `It waits ${length(delay)}, so that news of the failure can spread.`;
       if (step === 'won') return `It got the ${need === 1 ? 'vote' : `${number(need)} votes`} that it needs.`;
       return step !== 'asks' && yes.length < need
-        ? `It got ${count(yes.length, 'vote', 'votes')} and needed ${number(need)}.`
+        ? sentences(
+            `It got ${count(yes.length, 'vote', 'votes')} and needed ${number(need)}.`,
+            strangers && `${some(strangers)} did not know ${node}, and ignored its request.`,
+          )
         : '';
     },
   },
@@ -266,8 +269,8 @@ export const summaries: ChapterTexts['summaries'] = {
   down: {
     title: ({ node, have }) =>
       have === 1 ? `${node} counts as down` : `The sentinels agree: ${node} is down`,
-    line: ({ have, quorum }) =>
-      `${have === 1 ? 'One sentinel says' : `${number(have)} say`} so, and the quorum is ${number(quorum)}.`,
+    line: ({ have, quorum, whose }) =>
+      `${have === 1 ? 'One sentinel says' : `${number(have)} say`} so, and the quorum ${whose ? `of ${whose} ` : ''}is ${number(quorum)}.`,
   },
   lead: {
     title: ({ node, step }) =>

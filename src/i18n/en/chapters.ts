@@ -54,9 +54,11 @@ export const chapters: ChapterTexts = {
       title: 'No replica may take over',
       line: `cluster-replica-no-failover keeps a replica of ${node} from asking for votes.`,
     }),
-    belowQuorum: ({ node, need }) => ({
+    belowQuorum: ({ node, need, differs }) => ({
       title: `${node} will not be replaced`,
-      line: `The quorum is ${number(need)}, and fewer sentinels can agree that it is down.`,
+      line: differs
+        ? 'No sentinel that misses it can reach its own quorum.'
+        : `The quorum is ${number(need)}, and fewer sentinels can agree that it is down.`,
     }),
     tooFewSentinels: ({ have, need }) => ({
       title: 'Too few sentinels: none of them can lead',

@@ -164,11 +164,11 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   election: {
     title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,
-    line({ step, delay, yes, need }) {
+    line({ node, step, delay, yes, need, strangers }) {
       if (step === 'waits') return delay === 0 ? '' : `장애 정보가 전파되도록 ${length(delay)} 기다립니다.`;
       if (step === 'won') return `필요한 ${need}표를 모두 얻었습니다.`;
       return step !== 'asks' && yes.length < need
-        ? `필요한 ${need}표 중 ${yes.length === 0 ? '한 표도 얻지 못했습니다' : `${yes.length}표만 얻었습니다`}.`
+        ? `필요한 ${need}표 중 ${yes.length === 0 ? '한 표도 얻지 못했습니다' : `${yes.length}표만 얻었습니다`}.${strangers ? ` ${josa(some(strangers), '은/는')} ${josa(node, '을/를')} 알지 못해 요청을 무시했습니다.` : ''}`
         : '';
     },
   },
@@ -254,7 +254,8 @@ export const summaries: ChapterTexts['summaries'] = {
   down: {
     title: ({ node, have }) =>
       have === 1 ? `${node} 다운이 확정됐습니다` : `센티널이 ${node} 다운에 합의했습니다`,
-    line: ({ have, quorum }) => `센티널 ${have}대가 다운으로 판단했습니다. 쿼럼은 ${quorum}입니다.`,
+    line: ({ have, quorum, whose }) =>
+      `센티널 ${have}대가 다운으로 판단했습니다. ${whose ? `${whose}의 ` : ''}쿼럼은 ${quorum}입니다.`,
   },
   lead: {
     title: ({ node, step }) =>

@@ -57,9 +57,11 @@ export const chapters: ChapterTexts = {
       title: '승격할 수 있는 레플리카 없음',
       line: `cluster-replica-no-failover 설정 때문에 ${node}의 레플리카가 투표를 요청하지 않습니다.`,
     }),
-    belowQuorum: ({ node, need }) => ({
+    belowQuorum: ({ node, need, differs }) => ({
       title: `쿼럼 미달로 ${node} 페일오버 없음`,
-      line: `다운에 동의할 수 있는 센티널이 쿼럼 ${need}대보다 적습니다.`,
+      line: differs
+        ? '응답을 받지 못한 센티널 중 어느 것도 자신의 쿼럼을 채울 수 없습니다.'
+        : `다운에 동의할 수 있는 센티널이 쿼럼 ${need}대보다 적습니다.`,
     }),
     tooFewSentinels: ({ have, need }) => ({
       title: '센티널 부족으로 리더 선출 불가',

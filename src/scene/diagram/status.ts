@@ -82,7 +82,12 @@ export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Dou
     if (by.role === 'sentinel') return by.follows === node.name ? by.quorum : [];
     return by.role === 'master' && by.slots.length > 0 ? node.needed : [];
   });
-  const need = Math.min(...needs);
+  // A sentinel that has yet to time out may have the lowest quorum.
+  const coming = (node.sentinelOutlook?.missedBy ?? []).flatMap((name) => {
+    const by = nodes.get(name);
+    return by?.role === 'sentinel' && by.follows === node.name ? by.quorum : [];
+  });
+  const need = Math.min(...needs, ...coming);
   return needs.length === 0 ? null : { have: Math.min(needs.length, need), need };
 }
 

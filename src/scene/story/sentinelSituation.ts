@@ -109,12 +109,14 @@ export function doubts(group: Group): SlotlessSituation | null {
   if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
   const by = outlook.missedBy;
   if (by.length === 0 || outlook.step !== 'sdown') return { type: 'doubted', node, by: suspectedBy };
+  const { need } = outlook.obstacle;
   return {
     type: 'noQuorum',
     node,
     by,
     answered: watching(group).length - by.length,
-    need: outlook.obstacle.need,
+    need,
+    differs: watching(group).some(({ quorum }) => quorum < need),
   };
 }
 

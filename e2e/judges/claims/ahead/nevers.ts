@@ -89,7 +89,8 @@ export const neverClaims: Readonly<Record<Never['why'], (never: Never, at: Scree
       (name) => serverOf(at, name).parameters['cluster-replica-no-failover'],
     ),
   }),
-  belowQuorum: ({ need }, at) => ({
+  belowQuorum: ({ need, differs }, at) => ({
+    'all have that quorum': differs === true || watching(at).every(([, { quorum }]) => quorum === need),
     'that is the quorum': watching(at).some(([, { quorum }]) => quorum === need),
   }),
   tooFewSentinels: ({ have, need }, at) => ({

@@ -48,7 +48,7 @@ export function isCandidate(at: Evidence, node: string): boolean {
   );
 }
 
-const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered }, at, before) => {
+const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered, strangers }, at, before) => {
   if (step === 'asked')
     return {
       'it had asked': since(at, 'electionStarted').some(({ process }) => process === node),
@@ -72,6 +72,10 @@ const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered 
   const hasWon = justNow(at, 'promoted').some(({ process }) => process === node);
   return {
     'it has asked': attempt.asked,
+    'these masters do not know it': added(strangers ?? [], before?.strangers).every(
+      (name) =>
+        voters.includes(name) && !clusterOf(at, name).table.members.ids.includes(clusterOf(at, node).id),
+    ),
     'these have voted': isSameSet(
       yes,
       attempt.votes.map(({ from }) => nameOfId(at, from)),

@@ -17,7 +17,7 @@ import { namesOfKind, notesOf, since } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { asksToLead, promotedBy, sentinelClaims } from './sentinel';
 import { hasCondition, serverClaims } from './servers';
-import { isOnTime } from './times';
+import { growsOnTime, isOnTime } from './times';
 
 /** Conditions make no notes, so there is no screen at their instants. The run is repeated up to there. */
 function replayed(at: Evidence, until: number): Evidence {
@@ -117,6 +117,7 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
   return firstFalse({
     ...(claim(chapter.summary, at, before) as Clauses),
     'that happened at its time': isOnTime(at),
+    'all that it names or counts was near its time': growsOnTime(at, before),
     'it does not repeat the chapter before it': !isRepeated(at),
     'it names the leader, too': !omitsLeader(at),
     'so many writes were lost': isCounted(at),

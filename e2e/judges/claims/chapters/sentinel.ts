@@ -90,6 +90,10 @@ export const sentinelClaims = {
         symptom === 'error' ||
         symptom === 'isReplica' ||
         added(by, before?.by).every((name) => (pauseFor(at, name, node) ?? 'silence') === symptom),
+      'no other is enough alone':
+        !needsOthers ||
+        before?.needsOthers === true ||
+        namesOfKind(at, 'sentinel').every((name) => groupOf(at, name)?.quorum !== 1),
       'one is not enough':
         !needsOthers ||
         ((nameAt(at, group?.address) === node || by.some(hasSwitched)) && (group?.quorum ?? 0) > 1),
@@ -106,7 +110,10 @@ export const sentinelClaims = {
       ),
     };
   },
-  down: ({ node, have, quorum }, at) => ({
+  down: ({ node, have, quorum, whose }, at) => ({
+    'it is the quorum of that sentinel, or of all': (whose ? [whose] : namesOfKind(at, 'sentinel')).every(
+      (name) => (groupOf(at, name)?.quorum ?? quorum) === quorum,
+    ),
     'a sentinel counts so many': namesOfKind(at, 'sentinel').some((name) => {
       const group = groupOf(at, name);
       const reports = [...(group?.sentinels.values() ?? [])].filter(({ masterDown }) => masterDown);

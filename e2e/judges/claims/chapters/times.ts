@@ -1,6 +1,7 @@
 // The claim of the time beside a chapter: at that instant, a process that the chapter names did what the title says.
 import type { Note } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
+import type { ChapterSummary } from '../../../../src/i18n/chapters';
 import type { Evidence } from './evidence';
 
 /** Null for the kinds whose first note is always the deed in their title. */
@@ -39,6 +40,20 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
     default:
       return null;
   }
+}
+
+/** What a reader still takes for the time beside a chapter, µs. */
+const NEAR = 4_500_000;
+
+/** These tell a request or an operation with its outcome, and have the time of its beginning. */
+const lasting: ReadonlySet<ChapterSummary['type']> = new Set(['election', 'lead', 'moved'] as const);
+
+/** A chapter names no further process, and counts no further write, long after its time. */
+export function growsOnTime({ chapter: { summary, at }, run }: Evidence, before?: ChapterSummary): boolean {
+  if (!before || lasting.has(summary.type) || run.simulation.now - at <= NEAR) return true;
+  const listed = (said: ChapterSummary): unknown[] => Object.values(said).filter(Array.isArray).flat();
+  if (summary.type === 'lost') return before.type === 'lost' && summary.writes <= before.writes;
+  return listed(summary).length <= listed(before).length;
 }
 
 export function isOnTime(at: Evidence): boolean {

@@ -112,9 +112,14 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
     const needs = by.flatMap((each) =>
       truth.slotted ? [(truth.cluster(each).size >> 1) + 1, (owners >> 1) + 1] : truth.group(each)?.quorum,
     );
+    const quorums = screen.look.sentinels.flatMap((each) =>
+      truth.isUp(each.name) && each.follows === name ? (truth.group(each.name)?.quorum ?? []) : [],
+    );
     return {
       'so many suspect it': by.length >= (doubt?.have ?? Infinity),
-      'so many are needed': needs.includes(doubt?.need),
+      'so many are needed': [...needs, ...quorums].includes(doubt?.need),
+      'no sentinel needs fewer to call a dead master down':
+        truth.isUp(name) || quorums.every((quorum) => quorum >= (doubt?.need ?? 0)),
       'it is not agreed yet': accusers(name, truth, true).length === 0,
     };
   },

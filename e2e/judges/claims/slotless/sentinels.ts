@@ -155,13 +155,18 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     now: ({ node, by, have, need, atRisk }, screen) => ({
       ...silence(node, by, screen),
       'so many call it down': of(screen, node).filter(({ sdown }) => sdown).length === have,
-      'that is their quorum': of(screen, node).some(({ sdown, quorum }) => sdown && quorum === need),
+      'that is their quorum': of(screen, node).some(({ quorum }) => quorum === need),
+      'none that misses it needs fewer': of(screen, node).every(
+        (each) => each.quorum >= need || !(each.sdown || (by?.includes(each.by) ?? true)),
+      ),
       'they have not agreed': of(screen, node).every(({ odown }) => !odown),
       ...riskClauses(atRisk, screen),
     }),
   },
   noQuorum: {
-    now: ({ node, by, answered, need }, screen) => ({
+    now: ({ node, by, answered, need, differs }, screen) => ({
+      'it says so if another has a lower quorum':
+        differs || of(screen, node).every(({ quorum }) => quorum >= need),
       ...silence(node, by, screen),
       'it answers so many': answered > 0 && answered + by.length === sentinelsIn(screen).length,
       'that is their quorum': need > 1 && by.some((name) => named(screen, name)?.quorum === need),

@@ -56,9 +56,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: silence(node, by),
     line: `${capital(some(have, 'sentinel calls', 'sentinels call'))} it down. ${open > 0 ? atRisk(open) : have < need ? `${capital(few(need))} must agree.` : 'They have yet to agree on it.'}`,
   }),
-  noQuorum: ({ node, by, answered, need }) => ({
+  noQuorum: ({ node, by, answered, need, differs }) => ({
     headline: silence(node, by),
-    line: `It still answers ${some(answered, 'sentinel', 'sentinels')}. A failover starts only if ${few(need)} agree that it is down.`,
+    line: `It still answers ${some(answered, 'sentinel', 'sentinels')}. ${differs ? `${names(by, 'sentinels')} can start a failover` : 'A failover starts'} only if ${few(need)} agree that it is down.`,
   }),
   doubted: ({ node, by }) => ({
     headline: `${does(by, 'still calls', 'still call', 'sentinels')} ${node} down`,

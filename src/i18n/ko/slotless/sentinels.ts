@@ -55,9 +55,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: silence(node, by),
     line: `센티널 ${number(have)}대가 다운으로 판단했습니다. ${open > 0 ? atRisk(open) : have < need ? `${number(need)}대가 동의해야 합니다.` : '아직 합의하지는 않았습니다.'}`,
   }),
-  noQuorum: ({ node, by, answered, need }) => ({
+  noQuorum: ({ node, by, answered, need, differs }) => ({
     headline: silence(node, by),
-    line: `다른 센티널 ${number(answered)}대에는 응답합니다. ${number(need)}대가 다운에 합의해야 페일오버가 시작됩니다.`,
+    line: `다른 센티널 ${number(answered)}대에는 응답합니다. ${number(need)}대가 다운에 합의해야 ${differs ? '응답을 받지 못한 센티널이 페일오버를 시작할 수 있습니다' : '페일오버가 시작됩니다'}.`,
   }),
   doubted: ({ node, by }) => ({
     headline: `${josa(names(by, '센티널'), '이/가')} 아직 ${josa(node, '을/를')} 다운으로 판단합니다`,

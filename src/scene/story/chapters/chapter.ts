@@ -23,6 +23,8 @@ export interface Gathered {
   readonly notes: [Note, ...Note[]];
   /** More notes may join it. */
   isOpen: boolean;
+  /** The chapter that tells the same of other processes, and was too long ago for these notes. */
+  readonly continues?: Gathered;
 }
 
 /** `scripted` has the instants (µs) of the actions that come with the preset. Null: there is nothing to tell. */

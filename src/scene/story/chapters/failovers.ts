@@ -31,7 +31,8 @@ const election: Summarize<'election'> = (chapter, scripted) => {
   const undecided = chapter.isOpen ? 'asks' : 'asked';
   const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
   const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
-  return { node: started.process, step, delay: 0, yes, need, unanswered };
+  const { strangers } = started.context ?? {};
+  return { node: started.process, step, delay: 0, yes, need, unanswered, ...(strangers && { strangers }) };
 };
 
 function clusterDown(chapter: Gathered) {
@@ -103,11 +104,12 @@ export const failovers = {
     return note ? { node: note.process, master: note.master, how: note.how, timedOut } : null;
   },
   missed(chapter) {
-    const { symptom = 'silence', quorum = 1 } = chapter.notes[0].context ?? {};
+    const { symptom = 'silence', quorum = 1, quorumsDiffer } = chapter.notes[0].context ?? {};
     const by = processesOf(all(chapter, '+sdown'));
+    const isAlone = by.length === 1 && !chapter.continues;
     return symptom === 'oldAddress'
       ? null
-      : { node: chapter.about, by, symptom, needsOthers: by.length === 1 && quorum > 1 };
+      : { node: chapter.about, by, symptom, needsOthers: isAlone && quorum > 1 && !quorumsDiffer };
   },
   unreached(chapter) {
     const notes = all(chapter, '+sdown');
@@ -115,7 +117,9 @@ export const failovers = {
   },
   down(chapter) {
     const [note] = all(chapter, '+odown');
-    return note ? { node: note.about, have: note.count, quorum: note.quorum } : null;
+    if (!note) return null;
+    const whose = note.context?.quorumsDiffer && { whose: note.process };
+    return { node: note.about, have: note.count, quorum: note.quorum, ...whose };
   },
   lead(chapter) {
     const heard = all(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);

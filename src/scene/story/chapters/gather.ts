@@ -3,6 +3,7 @@ import { secondsAndTenths } from '../../../i18n/format';
 import type { Note } from '../../run';
 import { has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
+import { isLate, toldIn } from './late';
 import { beginning, isSetUp, keyOf, learn } from './known';
 import type { Known } from './known';
 import { placesOf } from './place';
@@ -126,17 +127,10 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   }
 }
 
-/** Sentinels tell each other of a new master every two seconds. One that learns of it later than this was held up, µs. */
-const SPREADS_WITHIN = 3_000_000;
-
-const names = ({ notes }: Gathered, note: Note): boolean =>
-  notes.some(({ process }) => process === note.process);
-
 /** The same action on several processes is one chapter, as long as the time beside it is that of each. */
 function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
   const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
   if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
-  if (chapter.type === 'told') return note.at - chapter.notes[0].at <= SPREADS_WITHIN || names(chapter, note);
   return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
 }
 
@@ -151,8 +145,10 @@ function keepOpen({ open }: Known, chapter: Gathered): void {
 function add(chapters: Gathered[], note: Note, place: Place, known: Known): boolean {
   const { type, about, how, renames } = place;
   const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
-  if (chapter && mayJoin(chapters, chapter, note, known)) {
-    chapter.notes.push(note);
+  const fitting = chapter && mayJoin(chapters, chapter, note, known) ? chapter : undefined;
+  const home = fitting && (toldIn(fitting, note) ?? (isLate(fitting, note) ? undefined : fitting));
+  if (chapter && home) {
+    home.notes.push(note);
     if (renames === undefined) return true;
     known.open.delete(keyOf(chapter));
     chapter.about = renames;
@@ -160,7 +156,13 @@ function add(chapters: Gathered[], note: Note, place: Place, known: Known): bool
     return true;
   }
   if (how === 'joins') return false;
-  const begun: Gathered = { type, about, notes: [note], isOpen: true };
+  const begun: Gathered = {
+    type,
+    about,
+    notes: [note],
+    isOpen: true,
+    ...(fitting && { continues: fitting }),
+  };
   chapters.push(begun);
   keepOpen(known, begun);
   return true;

@@ -70,7 +70,11 @@ export function bySentinels({ nodes, notes }: Now): Coming {
     obstacle.why === 'unknown' &&
     notes.some(({ type }) => type === 'tampered');
   const never = isBehind || mayMeet ? null : neverOf(master, outlook);
-  return { ...steps, never, isDelayed: delay !== null || isDemoted || running.some(({ tilt }) => tilt) };
+  const differs = never?.why === 'belowQuorum' && running.some(({ quorum }) => quorum !== never.need);
+  // With different timeouts, the next sentinel may take much longer than the first.
+  const isUneven = step === 'sdown' && missedBy.length > 1 && outlook.timeout === null;
+  const isDelayed = delay !== null || isDemoted || isUneven || running.some(({ tilt }) => tilt);
+  return { ...steps, never: differs ? { ...never, differs } : never, isDelayed };
 }
 
 /** The causes that another master would end. */

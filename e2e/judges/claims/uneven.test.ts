@@ -1,0 +1,41 @@
+// Runs in which processes have different settings, or know different nodes.
+import { expect, test } from 'vitest';
+import { checkClaims } from '../checkClaims';
+import { claimJudges } from '.';
+import { cluster, judged, runOf } from './judged';
+
+const sentinel =
+  'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7\nrun until=2s';
+const uneven = [
+  sentinel,
+  'node s1 SENTINEL SET mymaster quorum 5',
+  'node s3 SENTINEL SET mymaster down-after-milliseconds 30000',
+  'node s2 SENTINEL SET mymaster down-after-milliseconds 30000',
+  'kill n1',
+];
+
+test('the quorum of one sentinel is not shown as the rule for all', () => {
+  expect(checkClaims(runOf([...uneven, 'run until=9s'].join('\n')), claimJudges)).toEqual([]);
+});
+
+test('sentinels that time out much later get their own chapter', () => {
+  const { story } = judged(...uneven, 'run until=40s');
+  expect(story.match(/^.* no answer from n1/gm)).toEqual([
+    's1 gets no answer from n1',
+    's2 and s3 get no answer from n1',
+  ]);
+  expect(story).toMatch(/the quorum of s[23] is 2/);
+});
+
+test('a master that times out much later gets its own chapter', () => {
+  const slow = 'node n3 CONFIG SET cluster-node-timeout 9000';
+  const { story } = judged(cluster, slow, 'kill n1', 'run until=14s');
+  expect(story).toMatch(/n2 suspects n1[^]*n3 suspects n1/);
+});
+
+test('a lost election names the masters that did not know the candidate', () => {
+  const { id } = runOf(cluster).simulation.survey().nodes[3] ?? {};
+  const forget = ['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET ${id}`);
+  const { story } = judged(cluster, ...forget, 'run for=1s', 'kill n1', 'run until=12s');
+  expect(story).toContain('It got 0 votes and needed 2. n2 and n3 did not know n4, and ignored its request.');
+});
