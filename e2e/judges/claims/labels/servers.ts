@@ -5,6 +5,7 @@ import { FAIL, FAILING, addressOf, hasFlag, knows } from '../../../../src/engine
 import { EVERYBODY } from '../../../../src/engine/kernel/turns';
 import { memoryUse } from '../../../../src/engine/server';
 import type { Request } from '../../../../src/engine/server/messages';
+import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { StateKind } from '../../../../src/i18n/stage';
 import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';
@@ -254,9 +255,16 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
     'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
   }),
   ownWrites: ({ name, screen }, truth) => ({
-    'it is a replica, and has acknowledged a write':
+    'it is a replica, and has acknowledged a write, or holds one that was sent to it':
       truth.server(name).master !== null &&
-      wholeLedger(screen.run.simulation.state).some(({ by }) => by === name),
+      (wholeLedger(screen.run.simulation.state).some(({ by }) => by === name) ||
+        screen.run.notes.some(
+          (note) =>
+            note.type === 'command' &&
+            note.process === name &&
+            note.argv[0] === 'SET' &&
+            holdsKey(truth.server(name), note.argv[1] ?? '', screen.run.simulation.now),
+        )),
   }),
   followsOld({ name, screen }, truth) {
     const head = headAbove(name, truth);
