@@ -25,6 +25,9 @@ test.each([
   ['an empty server that accepts no more connections', 349],
   ['a replica that has just been restarted', 20_124],
   ['a second master that hides its priority of 0', 20_346],
+  ['clients that would return to an emptied master', 980],
+  ['a write that only a writable replica has', 100_004],
+  ['a voter with a longer node timeout', 100_085],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });

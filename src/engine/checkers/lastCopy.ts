@@ -3,7 +3,7 @@
 import type { ServerState } from '../server/state';
 import { extentsOf, storesOf } from './copies';
 import { allEarlier } from './earlier';
-import { holds, reaches } from './histories';
+import { holds, includes, reaches } from './histories';
 import type { Ledger } from './ledger';
 import { hasRemoved } from './undone';
 import type { Write } from './write';
@@ -30,7 +30,13 @@ export function hasLastCopy(
 ): boolean {
   const theirs = others.flatMap(extentsOf);
   const own = extentsOf(server).filter(
-    (extent) => !theirs.some((other) => other.erased.length === 0 && reaches(histories, other, extent)),
+    (extent) =>
+      !theirs.some(
+        (other) =>
+          other.erased.length === 0 &&
+          reaches(histories, other, extent) &&
+          extent.local.every((mark) => includes(histories, other, mark)),
+      ),
   );
   if (own.length === 0) return false;
   const isOnlyHere = (write: Write): boolean =>

@@ -101,6 +101,10 @@ function holdsFailAt(failure: Failure, node: SeenNode, at: number): boolean {
   );
 }
 
+/** F4. The slowest voter may be needed for the majority. */
+const failedBy = ({ run, view, voters }: Failure, replica: SeenNode): number =>
+  run.now + (view.failed ? 0 : 2 * Math.max(...[replica, ...voters].map(nodeTimeoutUs)));
+
 function progress(failure: Failure, replica: SeenNode): Verdict {
   const { run, view, voters, bus, need, owner } = failure;
   const { election } = replica.cluster;
@@ -110,7 +114,7 @@ function progress(failure: Failure, replica: SeenNode): Verdict {
   const retryAt = election.startsAt > 0 ? toInstant(election.startsAt + deadlines(replica.node).retry) : -1;
   const isRecent = run.now <= retryAt;
   const due = isRecent && !election.asked && !election.expired ? toInstant(election.startsAt) : null;
-  const failsAt = run.now + (view.failed ? 0 : 2 * nodeTimeoutUs(replica));
+  const failsAt = failedBy(failure, replica);
   const asksAt = isFailed && due !== null ? due + 200_000 : Math.max(failsAt, retryAt) + ELECTION_DELAY;
   const isFed = replicaLink(replica.server).up && !failure.misses(replica);
   const isSure =
@@ -128,13 +132,13 @@ function progress(failure: Failure, replica: SeenNode): Verdict {
 
 /** E2, E6. A rival can take the votes, and so can an earlier election. */
 export function mayRunOut(failure: Failure, { replica: name }: Verdict): boolean {
-  const { run, running, voters, owner, view } = failure;
+  const { run, running, voters, owner } = failure;
   const replica = running.find((node) => node.name === name);
   if (!replica) return false;
   const { id } = owner.cluster;
   const startsAt = toInstant(replica.cluster.election.startsAt);
   const hasAsked = isAsking(failure, replica);
-  const asksAt = hasAsked ? startsAt : run.now + (view.failed ? 0 : 2 * nodeTimeoutUs(replica));
+  const asksAt = hasAsked ? startsAt : failedBy(failure, replica);
   const retryAt = asksAt + deadlines(replica.node).retry * 1000 + 2 * ELECTION_DELAY;
   if (dataAge(replica.node, { now: retryAt as Instant }) <= oldestData(replica.node)) return false;
   if (running.some((node) => node !== replica && myMaster(node.cluster) === id)) return true;

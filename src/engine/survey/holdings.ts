@@ -10,6 +10,7 @@ import type { Write } from '../checkers/write';
 import { isCut } from '../kernel/paths';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { hasLocalWrites } from '../server/replication/localWrites';
 import { ledgerOf } from './observers';
 import type { NodeView, ServerView, Survey } from './view';
 
@@ -59,7 +60,8 @@ export function lackedWritesIn(
   /** By shard, the servers that may have more than any other. */
   const sources = new Map<number, ServerView[]>();
   for (const node of nodes)
-    if (!feederOf(node)) sources.set(node.shard, [...(sources.get(node.shard) ?? []), node]);
+    if (!feederOf(node) || hasLocalWrites(stateOf(node)))
+      sources.set(node.shard, [...(sources.get(node.shard) ?? []), node]);
   function getsMore(other: ServerView, node: ServerView): boolean {
     const theirs = awaited.get(other.index);
     const server = theirs && serverAt(run, node.index);
@@ -76,5 +78,5 @@ export function lackedWritesIn(
       .filter((other) => other !== node && hasMore(other, node))
       .map(({ name }) => name);
   }
-  return (view) => (view.role === 'sentinel' ? [] : lacked(view));
+  return (view) => (view.role === 'sentinel' ? [] : lacked(view).filter((name) => name !== view.name));
 }

@@ -16,7 +16,7 @@ import {
 function promote({ command, replicas }: PromotionCheck): string {
   const best =
     replicas.length === 1
-      ? 'it'
+      ? replicas[0]
       : 'the one with the highest slave_repl_offset (or the most keys, if one has restarted from its AOF)';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ' and to 0 on the others (until it is the master)';

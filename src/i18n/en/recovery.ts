@@ -23,7 +23,7 @@ export function keepStopped(
 ): string {
   if (isExplained) return `Keep ${master} stopped as well, for the same reason.`;
   const behind = isBehind
-    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files. If their repl-offset (see redis-check-rdb) is above the replica’s, start the master with them instead'}.`
+    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files. If they are newer, start the master with them instead: an AOF usually is, and redis-check-rdb shows a snapshot’s repl-offset'}.`
     : '';
   return `Do not start ${master} yet, and do not let it restart by itself: ${dangers[persistence]}${behind}`;
 }
@@ -59,7 +59,7 @@ const asReplica =
   'Start the old master only with replicaof and the new master’s address in its configuration.';
 
 export const tellSentinels =
-  'Give each sentinel the new address with SENTINEL REMOVE and SENTINEL MONITOR, and set its password and timeouts again; correct the file of a stopped one before it starts.';
+  'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, and set its password and timeouts again; correct the file of a stopped one before it starts.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `Start ${master} again only after it has been replaced.`;

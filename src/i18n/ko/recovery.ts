@@ -23,7 +23,7 @@ export function keepStopped(
 ): string {
   if (isExplained) return `같은 이유로 ${master}도 아직 시작하지 마세요.`;
   const behind = isBehind
-    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요. redis-check-rdb로 확인한 파일의 repl-offset 값이 레플리카보다 크다면 승격하지 말고 그 파일로 마스터를 시작하세요.'}`
+    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요. 그 파일이 더 최신이라면 승격하지 말고 그 파일로 마스터를 시작하세요. AOF는 대개 더 최신이고, 스냅샷은 redis-check-rdb의 repl-offset 값으로 비교합니다.'}`
     : '';
   return `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. ${dangers[persistence]}${behind}`;
 }
@@ -56,7 +56,7 @@ const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 
 const asReplica = '이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요.';
 
 export const tellSentinels =
-  '센티널마다 SENTINEL REMOVE와 SENTINEL MONITOR 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일을 고치세요.';
+  '센티널마다 SENTINEL REMOVE name, SENTINEL MONITOR name ip port quorum 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일을 고치세요.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요.`;

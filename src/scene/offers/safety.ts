@@ -136,12 +136,20 @@ function mayDepose(reach: Reach, context: OfferContext, butShard?: number): bool
   });
 }
 
+/** Clients would use this master again, and nothing would bring it the writes that others have. */
+const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
+  !failsOver(context) &&
+  node.isEndpoint === true &&
+  isMaster(node) &&
+  node.relations.lacksWritesOf.length > 0;
+
 /** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
 const reunites: Proof = (offer, context) => {
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
   if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
   if (mayDepose(reach, context) || isReplacedMasterNamed(reach, context)) return false;
+  if (context.servers.some((node) => reach.touches(node) && isStaleEndpoint(node, context))) return false;
   const woken = context.servers.filter(reach.wakes);
   if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
     return false;

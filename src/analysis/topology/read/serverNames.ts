@@ -88,7 +88,7 @@ function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
   const needsPort = !isUnique(placed.map(({ host }) => host)) && !isSame(placed.map(({ port }) => port));
   const ends = shortEnds(hosts);
   return servers.map(({ id, host, port }) => {
-    if (!isIp(host) && (id === null || !isOneMachine)) return '';
+    if (!isIp(host) && ((id === null && host === '') || !isOneMachine)) return '';
     if (isOneMachine) return port > 0 ? `${port}` : '';
     const isShort = needsPort || host.includes(':');
     const end = isShort ? (ends.get(host) ?? host) : host;
