@@ -117,7 +117,7 @@ export type ChapterSummary =
   | {
       readonly type: 'standsNot';
       readonly node: string;
-      readonly why: 'dataTooOld' | 'noSlots' | 'forbidden';
+      readonly why: 'dataTooOld' | 'neverSynced' | 'noSlots' | 'forbidden';
     }
   /** `undeleted`: a key whose DEL has not reached the new master. */
   | { readonly type: 'promoted'; readonly node: string; readonly undeleted: string | null }

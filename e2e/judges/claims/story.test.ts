@@ -182,7 +182,7 @@ describe('in a cluster', () => {
 
   test.each([
     ['cluster-replica-no-failover keeps', 'node n4 CONFIG SET cluster-replica-no-failover yes\nkill n1'],
-    ['its data is too old', 'kill n4\nkill n1\nrestart n4'],
+    ['has not been in sync', 'kill n4\nkill n1\nrestart n4'],
   ])('a replica may not stand: %s', (reason, actions) => {
     const { story, coming } = judged(cluster, actions, 'run for=6s');
     expect(story).toContain('n4 may not take over');

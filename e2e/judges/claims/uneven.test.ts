@@ -39,3 +39,19 @@ test('a lost election names the masters that did not know the candidate', () => 
   const { story } = judged(cluster, ...forget, 'run for=1s', 'kill n1', 'run until=12s');
   expect(story).toContain('It got 0 votes and needed 2. n2 and n3 did not know n4, and ignored its request.');
 });
+
+test('without any sentinel, the promoted server stays the master when the old one returns empty', () => {
+  const lines = ['kill n1', 'run for=15s', 'kill s1', 'kill s2', 'kill s3', 'restart n1', 'run for=3s'];
+  const { ring, totals } = judged(sentinel, ...lines).screen.run.simulation.survey();
+  expect(ring[0]?.owner).not.toBe('n1');
+  expect(totals.writesAtRisk).toBe(0);
+});
+
+test('a replica that has just started is not said to have old data', () => {
+  const { story } = judged(cluster, 'kill n4', 'restart n4', 'kill n1', 'run for=8s');
+  expect(story).toContain('It has not synced with this master yet.');
+});
+
+test('keys of two slots are not said to belong to one', () => {
+  expect(judged(cluster, 'client c1 MSET a 1 b 2', 'run for=1s').story).not.toContain('belongs to slot');
+});

@@ -71,8 +71,9 @@ export function actingMaster(run: RunState, roles: Roles, monitor: Monitor): See
   }
   const given = servers.find(({ name }) => name === (run.endpoint ?? monitor.master).name);
   const masters = servers.filter((seen) => isMasterIn(roles, seen) && !roles.spares.has(seen.name));
-  if (given?.status === 'up' && masters.includes(given) && monitor.blocker?.cause !== 'oldAddress')
-    return given;
+  // Clients of sentinels have left their first address at a failover, even if no sentinel runs now.
+  const isInUse = roles.promoted === null && monitor.blocker?.cause !== 'oldAddress';
+  if (given?.status === 'up' && masters.includes(given) && isInUse) return given;
   const rank = ({ name, status }: SeenServer): number =>
     roles.preferred.indexOf(name) + (status === 'up' ? servers.length + 1 : 0);
   return masters.toSorted((a, b) => rank(b) - rank(a))[0] ?? given ?? servers[0];

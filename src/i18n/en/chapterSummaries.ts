@@ -198,11 +198,12 @@ export const summaries: ChapterTexts['summaries'] = {
   standsNot: {
     title: ({ node }) => `${node} may not take over`,
     line: ({ why }) =>
-      why === 'dataTooOld'
-        ? 'Its data is too old.'
-        : why === 'noSlots'
-          ? 'Its master had no slots.'
-          : 'cluster-replica-no-failover forbids it.',
+      ({
+        dataTooOld: 'Its data is too old.',
+        neverSynced: 'It has not synced with this master yet.',
+        noSlots: 'Its master had no slots.',
+        forbidden: 'cluster-replica-no-failover forbids it.',
+      })[why],
   },
   promoted: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   stranded: {

@@ -48,7 +48,7 @@ export const chapters: ChapterTexts = {
     }),
     dataTooOld: ({ node }) => ({
       title: 'No replica may take over',
-      line: `A replica of ${node} runs, but its data is too old.`,
+      line: `A replica of ${node} runs, but has not been in sync recently enough.`,
     }),
     forbidden: ({ node }) => ({
       title: 'No replica may take over',

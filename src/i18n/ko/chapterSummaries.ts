@@ -175,11 +175,12 @@ export const summaries: ChapterTexts['summaries'] = {
   standsNot: {
     title: ({ node }) => `${josa(node, '은/는')} 승격할 수 없습니다`,
     line: ({ why }) =>
-      why === 'dataTooOld'
-        ? '데이터가 너무 오래됐습니다.'
-        : why === 'noSlots'
-          ? '마스터가 맡은 슬롯이 없었습니다.'
-          : 'cluster-replica-no-failover 설정으로 금지돼 있습니다.',
+      ({
+        dataTooOld: '데이터가 너무 오래됐습니다.',
+        neverSynced: '아직 이 마스터와 동기화한 적이 없습니다.',
+        noSlots: '마스터가 맡은 슬롯이 없었습니다.',
+        forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있습니다.',
+      })[why],
   },
   promoted: { title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`, line: keyIsBack },
   stranded: {

@@ -51,7 +51,7 @@ export const chapters: ChapterTexts = {
     }),
     dataTooOld: ({ node }) => ({
       title: '승격할 수 있는 레플리카 없음',
-      line: `${node}의 레플리카가 실행 중이지만 데이터가 너무 오래됐습니다.`,
+      line: `${node}의 레플리카가 실행 중이지만 최근에 동기화된 적이 없습니다.`,
     }),
     forbidden: ({ node }) => ({
       title: '승격할 수 있는 레플리카 없음',

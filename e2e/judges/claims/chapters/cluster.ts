@@ -200,7 +200,8 @@ export const clusterClaims = {
     };
   },
   standsNot: ({ node, why }, at) => ({
-    'it is kept from standing for that reason': clusterOf(at, node).election.refusal?.why === why,
+    'it is kept from standing for that reason':
+      clusterOf(at, node).election.refusal?.why === (why === 'neverSynced' ? 'dataTooOld' : why),
   }),
   minority: ({ nodes, refusesReads }, at, before) => ({
     'they refuse': added(nodes, before?.nodes).every((name) => refuses(at, name, refusesReads)),

@@ -1,4 +1,5 @@
 // What the chapters of a failover say, in a cluster and with sentinels. Pure.
+import { wasNever } from '../../../i18n/format';
 import type { Note } from '../../run';
 import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
@@ -86,7 +87,11 @@ export const failovers = {
   },
   standsNot(chapter) {
     const [note] = all(chapter, 'electionRefused');
-    return note ? { node: note.process, why: note.why } : null;
+    if (!note) return null;
+    return {
+      node: note.process,
+      why: note.why === 'dataTooOld' && wasNever(note.age) ? 'neverSynced' : note.why,
+    };
   },
   replaced(chapter) {
     const [note] = all(chapter, 'demoted', 'becameReplica');

@@ -81,11 +81,13 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
   if (!note) return null;
   const reply = all(chapter, 'reply').at(-1);
   const [end] = all(chapter, 'gaveUp');
+  const answer = reply ? replyText(reply.reply) : null;
+  const hasOneSlot = isClientName(note.process) && !answer?.includes('CROSSSLOT');
   return {
     who: note.process,
     command: commandText(note.argv),
-    slot: isClientName(note.process) ? (note.context?.slot ?? null) : null,
-    reply: reply ? replyText(reply.reply) : null,
+    slot: hasOneSlot ? (note.context?.slot ?? null) : null,
+    reply: answer,
     by: byWhom(note, scripted),
     gaveUp:
       reply || !end || end.why === 'hops'
