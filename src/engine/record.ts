@@ -76,6 +76,8 @@ export interface NoteContext {
   readonly quorum?: number;
   /** Another sentinel has another quorum. */
   readonly quorumsDiffer?: boolean;
+  /** Another running sentinel already counts this master as down. */
+  readonly othersAgree?: boolean;
   /** Of the running masters that a candidate asks, those that do not have it in their tables. */
   readonly strangers?: readonly string[];
   /** The masters with slots in the table of a candidate or a client. */

@@ -55,3 +55,20 @@ test('a replica that has just started is not said to have old data', () => {
 test('keys of two slots are not said to belong to one', () => {
   expect(judged(cluster, 'client c1 MSET a 1 b 2', 'run for=1s').story).not.toContain('belongs to slot');
 });
+
+test('votes are not the reason for a master whose replica is dead', () => {
+  const { coming } = judged(
+    'cluster masters=3 replicas=1 cluster-node-timeout=5000 rate=10 seed=7',
+    'at 2s kill n1\nat 2s kill n4\nat 12s kill n2\nrun until=25s',
+  );
+  expect(coming).toContain('Replacing n2 takes 2 votes');
+});
+
+test('a sentinel that returns is not alone, and a replaced master is not missed anew', () => {
+  const { story } = judged(
+    'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 failover-timeout=180000 rate=100 seed=7',
+    'at 2s kill n1\nat 7.3s kill s1\nat 7.3s kill s2\nat 16s restart s1\nrun until=35s',
+  );
+  expect(story).toContain('s1 gets no answer from n1 / It has waited too long');
+  expect(story).not.toContain('s3 gets no answer from n1');
+});

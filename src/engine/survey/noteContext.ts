@@ -189,6 +189,16 @@ function quorums({ processes }: RunState, master: Master | undefined): NoteConte
     : {};
 }
 
+function otherVerdicts(run: RunState, about: string): NoteContext {
+  const agrees = ({ sentinel }: SentinelProcess): boolean =>
+    [...sentinel.masters.values()].some((each) => each.sdown && nameAt(run, each) === about);
+  return run.processes.some(
+    ({ kind, status, state }) => kind === 'sentinel' && status === 'up' && agrees(state as SentinelProcess),
+  )
+    ? { othersAgree: true }
+    : {};
+}
+
 const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
   const { sentinel, master, now } = watcher(run, note);
   const instance = [...sentinel.masters.values()]
@@ -203,7 +213,7 @@ const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
     ...(answers
       ? { symptom: isReplica ? 'isReplica' : 'error' }
       : whySilent(run, note.process, listenerAt(run, instance.address))),
-    ...(master && { quorum: master.quorum, ...quorums(run, master) }),
+    ...(master && { quorum: master.quorum, ...quorums(run, master), ...otherVerdicts(run, note.about) }),
   };
 };
 

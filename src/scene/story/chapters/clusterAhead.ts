@@ -31,6 +31,15 @@ function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
   return why && due === null ? [{ why, node, have, need }] : [];
 }
 
+/** A lack of votes is told of a master whose replica runs, if there is one. */
+function firstNever(outlook: readonly Outlook[]): Never | null {
+  const hasCandidate = outlook.some(({ state, replica }) => state === 'noQuorum' && replica !== null);
+  const telling = outlook.filter(
+    ({ state, replica }) => !hasCandidate || state !== 'noQuorum' || replica !== null,
+  );
+  return telling.flatMap(neverOf)[0] ?? null;
+}
+
 /** With fewer keys for each master, the workload may have none in a shard. */
 const KEYS_PER_MASTER = 10;
 
@@ -125,5 +134,5 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const lasting = outlook.filter(
     ({ state, master }) => state !== 'dataTooOld' || !copying.some((node) => node.master === master),
   );
-  return { ...stepsOf(first, chapters, now), never: lasting.flatMap(neverOf)[0] ?? null };
+  return { ...stepsOf(first, chapters, now), never: firstNever(lasting) };
 }

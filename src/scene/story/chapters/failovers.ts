@@ -109,9 +109,9 @@ export const failovers = {
     return note ? { node: note.process, master: note.master, how: note.how, timedOut } : null;
   },
   missed(chapter) {
-    const { symptom = 'silence', quorum = 1, quorumsDiffer } = chapter.notes[0].context ?? {};
+    const { symptom = 'silence', quorum = 1, quorumsDiffer, othersAgree } = chapter.notes[0].context ?? {};
     const by = processesOf(all(chapter, '+sdown'));
-    const isAlone = by.length === 1 && !chapter.continues;
+    const isAlone = by.length === 1 && !chapter.continues && !othersAgree;
     return symptom === 'oldAddress'
       ? null
       : { node: chapter.about, by, symptom, needsOthers: isAlone && quorum > 1 && !quorumsDiffer };

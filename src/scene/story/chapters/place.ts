@@ -64,13 +64,15 @@ function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: 
   return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
 }
 
-function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced }: Known): Place {
+function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced, doubted }: Known): Choice {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   // Only its master matters to a sentinel. All else that a cut hides is told once.
   // A replaced master is missed anew as a replica, which is no news.
   const isTold = replaced.has(about) && open.has(keyOf(joins('missed', about)));
   if (context?.isCutOff && context.quorum === undefined) return (isTold ? joins : opens)('unreached');
   const told = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
+  if (replaced.has(about) && doubted.has(about) && context?.quorum === undefined)
+    return told === context?.symptom ? joins('missed', about) : null;
   return (told === context?.symptom ? opens : begins)('missed', about);
 }
 
