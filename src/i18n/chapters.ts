@@ -314,7 +314,7 @@ export interface ChapterTexts {
       readonly line?: (summary: SummaryOf<K>) => string;
     };
   };
-  readonly fixOutcomes: Readonly<Record<FixOutcome, string>>;
+  readonly operatorOutcomes: Readonly<Record<FixOutcome, string>>;
   readonly ahead: Readonly<Record<Ahead, string>>;
   readonly never: Readonly<
     Record<Never['why'], (never: Never) => { readonly title: string; readonly line: string }>

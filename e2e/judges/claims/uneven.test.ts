@@ -72,3 +72,7 @@ test('a sentinel that returns is not alone, and a replaced master is not missed 
   expect(story).toContain('s1 gets no answer from n1 / It has waited too long');
   expect(story).not.toContain('s3 gets no answer from n1');
 });
+
+test('a command of redis-cli --cluster that fails says so', () => {
+  expect(judged(cluster, 'operator del-node n1 n2', 'run for=2s').story).toContain('ended with an error');
+});

@@ -5,9 +5,9 @@ import { at, summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
   summaries,
-  fixOutcomes: {
+  operatorOutcomes: {
     finished: 'redis-cli has finished its checks and repairs.',
-    failed: 'redis-cli could not repair the cluster.',
+    failed: 'redis-cli has ended with an error.',
   },
   ahead: {
     killMaster: 'You kill a master',

@@ -5,9 +5,9 @@ import { at, summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
   summaries,
-  fixOutcomes: {
+  operatorOutcomes: {
     finished: 'redis-cli가 점검과 복구 작업을 마쳤습니다.',
-    failed: 'redis-cli가 클러스터를 복구하지 못했습니다.',
+    failed: 'redis-cli가 오류로 종료됐습니다.',
   },
   ahead: {
     killMaster: '마스터 강제 종료',

@@ -1,4 +1,5 @@
 // Gathers notes into chapters, and ends a chapter when the same note would mean a new event. Pure.
+import type { NoteOf } from '../../../i18n/catalogue';
 import { secondsAndTenths } from '../../../i18n/format';
 import type { Note } from '../../run';
 import { has } from './chapter';
@@ -168,10 +169,13 @@ function add(chapters: Gathered[], note: Note, place: Place, known: Known): bool
   return true;
 }
 
-/** The end of redis-cli --cluster fix is told with its command, also if it ends the chapter of a move. */
-function addOutcome(chapters: readonly Gathered[], end: Note): void {
+/** A failure of redis-cli --cluster, and any end of its fix, is told with the command, also if it ends the chapter of a move. */
+function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>): void {
   const isItsCommand = ({ type, notes: [first] }: Gathered): boolean =>
-    type === 'did' && first.type === 'command' && first.argv.includes('fix') && end.causes.includes(first.n);
+    type === 'did' &&
+    first.type === 'command' &&
+    (first.argv.includes('fix') || !end.ok) &&
+    end.causes.includes(first.n);
   chapters.findLast(isItsCommand)?.notes.push(end);
 }
 

@@ -15,7 +15,7 @@ export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogu
   if (summary.type === 'did')
     return {
       title: note ? words.whole(whoOf(words, note), plain(noteText(words, note))) : '',
-      line: summary.outcome ? words.chapters.fixOutcomes[summary.outcome] : '',
+      line: summary.outcome ? words.chapters.operatorOutcomes[summary.outcome] : '',
     };
   const { summaries } = words.chapters;
   const { title, line } = summaries[summary.type] as {
