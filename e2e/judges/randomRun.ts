@@ -7,6 +7,7 @@ import { copyRun, isMistake, parseTimed } from '../../src/runs/transcript';
 import { brokenReshard } from './brokenReshard';
 import { drawLines } from './randomActions';
 import { FIRST_UNEVEN_SEED, drawSettings } from './randomSettings';
+import { assignsSlots, drawAssignment } from './randomSlots';
 import { deploymentOf, drawChain, drawWorld, oneOf } from './randomWorld';
 import { messagesUnderWay } from '../../src/engine/kernel/tamper';
 
@@ -90,6 +91,7 @@ export function randomRun(
       dueAt += next.wait;
       return;
     }
+    if (assignsSlots(seed)) act(drawAssignment({ chance, survey: simulation.survey() }));
     act(drawLines({ chance, config: simulation.config, survey: simulation.survey(), message }));
     left -= 1;
     dueAt +=

@@ -98,6 +98,10 @@ export interface NoteContext {
   readonly lostBefore?: number;
   /** The owner of a slot until now. */
   readonly previousOwner?: string;
+  /** Another master that still has the slot in its own table. */
+  readonly rival?: string;
+  /** The node loses slots of its own to a higher config epoch. */
+  readonly isOutranked?: boolean;
   /** redis-cli --cluster is at work. */
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */

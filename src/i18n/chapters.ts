@@ -232,6 +232,14 @@ export type ChapterSummary =
       readonly step: 'opened' | 'moving' | 'done';
       readonly hasFailed: boolean;
     }
+  | {
+      readonly type: 'claimed';
+      readonly node: string;
+      readonly slot: number;
+      /** The master that had the slot, or the one that has won it. */
+      readonly rival: string;
+      readonly step: 'claims' | 'accepted' | 'rejected';
+    }
   | { readonly type: 'added'; readonly node: string }
   | { readonly type: 'joined'; readonly node: string }
   | { readonly type: 'forgotten'; readonly node: string; readonly by: readonly string[] }

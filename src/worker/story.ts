@@ -60,7 +60,7 @@ function topicOf(note: Note, command: number): string {
       // With the second, because a later loss begins a new chapter.
       return `${note.type} ${Math.floor(note.at / 1_000_000)} ${note.why} ${note.why === 'copiedOver' ? `${note.process} ${note.by}` : ''}`;
     case 'slotsUpdated':
-      return `${note.type} ${note.context?.master ?? ''}`;
+      return `${note.type} ${note.context?.master ?? ''}${note.context?.isOutranked ? ` ${note.process} ${note.owner} ${command}` : ''}`;
     case 'slotOpened':
     case 'slotClosed':
     case 'met':

@@ -27,6 +27,7 @@ import type { TerminalState } from '../terminal/state';
 import { isOperating } from '../actions/operator';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
+import { outranked, rivalOf } from './slotRivals';
 import { strandedSlots } from './stranded';
 
 /** `previous` is the note before this one. */
@@ -156,13 +157,18 @@ const demotion: Reader<'demoted'> = (run, note, previous) => {
 
 const assignment: Reader<'slotsAssigned'> = (run, note) => {
   if (note.owner !== note.process) return {};
-  const owner = ownerOf(clusterOf(run, note).ownership, Number.parseInt(note.slots, 10));
+  const slot = Number.parseInt(note.slots, 10);
+  const previousOwner = nameOf(run, ownerOf(clusterOf(run, note).ownership, slot));
   const isTyped = run.processes.some(
     ({ kind, state }) =>
       kind === 'terminal' &&
       (state as TerminalState).programs.some((each) => each.kind === 'operator' && isAtWork(each)),
   );
-  return { previousOwner: nameOf(run, owner), isOperating: isTyped || isOperating(run) };
+  return {
+    previousOwner,
+    isOperating: isTyped || isOperating(run),
+    ...rivalOf(run, note.process, previousOwner, slot),
+  };
 };
 
 const nameAt = (run: RunState, { address }: AnyInstance): string =>
@@ -262,9 +268,14 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     isMaster: (stateOf(run, process) as ServerProcess).server.master === null,
   }),
   slotsAssigned: assignment,
-  slotsUpdated(run, { process, owner, slots }) {
+  slotsUpdated(run, { process, owner, slots, epoch }) {
     const [node, heir] = [process, owner].map((name) => stateOf(run, name) as NodeState | undefined);
-    return node && heir?.cluster ? strandedSlots(run, node, heir, Number.parseInt(slots, 10)) : {};
+    return node && heir?.cluster
+      ? {
+          ...strandedSlots(run, node, heir, Number.parseInt(slots, 10)),
+          ...outranked(node.cluster, slots, epoch),
+        }
+      : {};
   },
   '+sdown': subjectivelyDown,
   '+odown': (run, note) => quorums(run, watcher(run, note).master),

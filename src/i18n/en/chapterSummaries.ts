@@ -7,6 +7,7 @@ import { cleared } from './clearedChapter';
 import { followed, resumption, unanswered } from './clientChapters';
 import { count, length, list, number } from './format';
 import { lossLine } from './lostWrites';
+import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName } from '../../engine/names';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
@@ -341,17 +342,13 @@ export const summaries: ChapterTexts['summaries'] = {
     line: (lost) => lossLine(lost, at),
   },
   moved: {
-    title({ from, to, step }) {
-      if (from.length === 0) return `${some(to)} get${s(to)} slots`;
-      return `${{ opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' }[step]} from ${some(from)} to ${some(to)}`;
-    },
-    line: ({ from, step, hasFailed }) =>
-      hasFailed
-        ? 'redis-cli stopped before it had finished.'
-        : step === 'moving' && from.length > 0
-          ? 'If a key has moved already, its client is redirected (ASK).'
-          : '',
+    title: ({ from, to, step }) =>
+      from.length === 0
+        ? `${some(to)} get${s(to)} slots`
+        : `${moves[step]} from ${some(from)} to ${some(to)}`,
+    line: moveLine,
   },
+  claimed,
   added: {
     title: ({ node }) => `${node} is started`,
     line: () => 'It is empty, and no other node knows it.',

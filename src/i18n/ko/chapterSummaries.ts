@@ -6,6 +6,7 @@ import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { length, list, number } from './format';
 import { lossLine } from './lostWrites';
+import { claimed } from './slotClaim';
 import { isClientName } from '../../engine/names';
 
 const done: Readonly<Record<Did, string>> = {
@@ -333,6 +334,7 @@ export const summaries: ChapterTexts['summaries'] = {
           ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
           : '',
   },
+  claimed,
   added: {
     title: ({ node }) => `${josa(node, '이/가')} 시작됐습니다`,
     line: () => '비어 있고, 아직 다른 노드와 연결되지 않았습니다.',

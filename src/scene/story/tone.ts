@@ -42,6 +42,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   copied: 'quiet',
   lost: 'failed',
   moved: 'suspected',
+  claimed: 'asking',
   joined: 'quiet',
   forgotten: 'quiet',
   reset: 'failed',

@@ -3,6 +3,7 @@ import { clock } from '../../../../src/engine/cluster/cluster';
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import { MOST_NAMES } from '../../../../src/i18n/chapters';
+import { chaptersOf } from '../../../../src/scene/story/chapters';
 import type { Screen } from '../../screens';
 import { allNodes, claims } from '../cluster/nodes';
 import { processOf, serverOf } from '../headlines/truth';
@@ -95,7 +96,12 @@ export const isRedisCliAtWork = ({ run }: Screen): boolean =>
   'operatorSaid';
 
 const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
-  const taken = since(at, 'slotsAssigned').filter(({ owner, process }) => owner === process);
+  const toldApart = chaptersOf(at.look.notes, at.look.run).flatMap(({ summary, notes }) =>
+    summary.type === 'claimed' ? notes.map(({ n }) => n) : [],
+  );
+  const taken = since(at, 'slotsAssigned').filter(
+    ({ owner, process, n }) => owner === process && !toldApart.includes(n),
+  );
   const opened = since(at, 'slotOpened');
   const sourceOf = (note: (typeof opened)[number]): string =>
     note.how === 'migrating' ? note.process : note.with;
@@ -135,11 +141,33 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
     'the slot comes from there': added(from, told?.from).every(
       (name) => owns(name, name, last) || opened.some((note) => sourceOf(note) === name),
     ),
+    'the former owner has given slots up':
+      step !== 'done' ||
+      added(from, told?.step === 'done' ? told.from : []).every((name) =>
+        taken.some(({ slots }) => !owns(name, name, slots)),
+      ),
     'redis-cli is still at work, or not': (step === 'moving') === isRedisCliAtWork(at),
   };
 };
 
+const claimed: Claim<'claimed'> = ({ node, slot, rival, step }, at) => {
+  const ownerFor = (name: string) => nameOfId(at, ownerOf(clusterOf(at, name).ownership, slot));
+  const { table, id } = clusterOf(at, node);
+  const isHigher = (row: number): boolean => (table.configEpoch[row] ?? 0) > (table.configEpoch[id] ?? 0);
+  return {
+    'it was given the slot': since(at, 'slotsAssigned').some(
+      ({ process, owner, slots }) =>
+        process === node && owner === node && Number.parseInt(slots, 10) === slot,
+    ),
+    'both claim the slot': step !== 'claims' || (ownerFor(node) === node && ownerFor(rival) === rival),
+    'the former owner has given it up': step !== 'accepted' || ownerFor(rival) === node,
+    'it has yielded to a higher config epoch':
+      step !== 'rejected' || (ownerFor(node) === rival && rowsAbout(at, node, rival).some(isHigher)),
+  };
+};
+
 export const clusterClaims = {
+  claimed,
   election,
   moved,
   suspected({ node, by, silence }, at, before) {

@@ -7,6 +7,7 @@ import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
+import { decides } from './slotClaim';
 
 export interface Place {
   readonly type: NotedType;
@@ -109,8 +110,14 @@ function replicaPlace(note: Note, known: Known): Choice {
   return [...converted, orderedIn('chosen', note, known), begins('follows', note.process)];
 }
 
-function assignedPlace({ owner, process, context }: NoteOf<'slotsAssigned'>): Place {
-  if (owner !== process || context?.previousOwner === owner) return joins('moved');
+const claimPlace = (note: Note, known: Known): Place | null =>
+  into(latest(known, 'claimed', (chapter) => decides(note, chapter)));
+
+function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
+  const { owner, process, context, causes } = note;
+  if (owner !== process || context?.previousOwner === owner) return [claimPlace(note, known), joins('moved')];
+  if (context?.rival && (!context.isOperating || causes.some((n) => known.byHand.has(n))))
+    return begins('claimed', `${process} ${note.slots}`);
   return opens('moved', context?.previousOwner ? '' : 'unowned');
 }
 
@@ -187,7 +194,7 @@ const places: Places = {
   slotsUpdated: (note, known) =>
     note.context?.master && orderedIn('promoted', note, known)
       ? opens('stranded', note.context.master)
-      : joins('promoted', note.owner),
+      : [claimPlace(note, known), joins('promoted', note.owner)],
   updateSent: (note) => joins('promoted', note.owner),
   demoted: (note) => begins('replaced', note.process),
   clusterDown: downPlace,

@@ -6,6 +6,7 @@ import type { Note } from '../../run';
 import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
+import { claimed } from './slotClaim';
 import { hasSeat, isClientName, isWorkloadName } from '../../../engine/names';
 
 const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
@@ -39,7 +40,7 @@ const cut: Summarize<'cut'> = (chapter, scripted) => {
   return { from, to, oneWay: note.oneWay, by: byWhom(note, scripted) };
 };
 
-/** A slot has moved when its new owner has taken it. The page gets such a note for each pair of nodes. */
+/** The moves of redis-cli, and slots that no other master still has. The page gets such a note for each pair of nodes. */
 const moved: Summarize<'moved'> = (chapter) => {
   const taken = all(chapter, 'slotsAssigned').filter(
     ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
@@ -133,6 +134,7 @@ const summarizers: Summarizers<NotedType> = {
   action,
   cut,
   moved,
+  claimed,
   copied,
   asked,
   redirected,

@@ -17,6 +17,8 @@ function isDeed(note: Note, summary: ChapterSummary): boolean {
       return type === 'demoted' || type === 'becameReplica';
     case 'chosen':
       return summary.step !== 'done' || type === 'becameMaster' || type === '+promoted-slave';
+    case 'claimed':
+      return summary.step === 'claims' || type === 'slotsUpdated' || process !== summary.node;
     case 'moved':
       return (
         summary.step !== 'done' ||

@@ -1,0 +1,25 @@
+// Slots that are assigned by hand, without the steps of a reshard. Boundary: pure.
+import type { Draw } from './randomActions';
+import { FIRST_UNEVEN_SEED } from './randomSettings';
+import { deploymentOf, oneOf } from './randomWorld';
+
+/** Two of three clusters. The others keep the runs that tests name. */
+export const assignsSlots = (seed: number): boolean =>
+  seed >= FIRST_UNEVEN_SEED && deploymentOf(seed) === 'cluster' && seed % 3 !== 2;
+
+export function drawAssignment({ chance, survey }: Pick<Draw, 'chance' | 'survey'>): string[] {
+  const masters = survey.nodes.filter(({ role, process }) => role === 'master' && process === 'up');
+  if (masters.length === 0 || chance(2) === 0) return [];
+  const [node, other, slot] = [oneOf(chance, masters), oneOf(chance, masters), chance(16_384)];
+  const take = `SETSLOT ${slot} NODE ${node.id}`;
+  const commands = oneOf<readonly string[]>(chance, [
+    [take],
+    [`SETSLOT ${slot} NODE ${other.id}`],
+    [`SETSLOT ${slot} IMPORTING ${other.id}`, take],
+    [`ADDSLOTS ${slot}`],
+    [`DELSLOTS ${slot}`, `ADDSLOTS ${slot}`],
+  ]);
+  return [...commands, ...(chance(4) === 0 ? ['BUMPEPOCH'] : [])].map(
+    (command) => `node ${node.name} CLUSTER ${command}`,
+  );
+}

@@ -1,0 +1,26 @@
+// The words for slots that move, or that two masters claim, in English.
+import type { ChapterTexts, SummaryOf } from '../chapters';
+
+export const claimed: ChapterTexts['summaries']['claimed'] = {
+  title: ({ node, slot, rival, step }) =>
+    ({
+      claims: `${node} claims slot ${slot}`,
+      accepted: `Slot ${slot} has moved from ${rival} to ${node}`,
+      rejected: `The claim of ${node} to slot ${slot} is rejected`,
+    })[step],
+  line: ({ rival, step }) =>
+    ({
+      claims: `The command changed only its own table. ${rival} had not given the slot up.`,
+      accepted: '',
+      rejected: `${rival} gets its way: the higher config epoch wins.`,
+    })[step],
+};
+
+export const moves = { opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' };
+
+export const moveLine = ({ from, step, hasFailed }: SummaryOf<'moved'>): string =>
+  hasFailed
+    ? 'redis-cli stopped before it had finished.'
+    : step === 'moving' && from.length > 0
+      ? 'If a key has moved already, its client is redirected (ASK).'
+      : '';
