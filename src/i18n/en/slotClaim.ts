@@ -3,17 +3,17 @@ import type { ChapterTexts, SummaryOf } from '../chapters';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
-    ({
-      claims: `${node} claims slot ${slot}`,
-      accepted: `Slot ${slot} has moved from ${rival} to ${node}`,
-      rejected: `The claim of ${node} to slot ${slot} is rejected`,
-    })[step],
+    step === 'accepted'
+      ? `Slot ${slot} has moved from ${rival} to ${node}`
+      : step === 'rejected'
+        ? `The claim of ${node} to slot ${slot} is rejected`
+        : `${node} claims slot ${slot}`,
   line: ({ rival, step }) =>
-    ({
-      claims: `The command changed only its own table. ${rival} had not given the slot up.`,
-      accepted: '',
-      rejected: `${rival} gets its way: the higher config epoch wins.`,
-    })[step],
+    step === 'accepted'
+      ? ''
+      : step === 'rejected'
+        ? `${rival} gets its way: the higher config epoch wins.`
+        : `The command changed only its own table. ${rival} had not given the slot up.`,
 };
 
 export const moves = { opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' };

@@ -4,15 +4,15 @@ import { josa } from '../josa';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
-    ({
-      claims: `${josa(node, '이/가')} ${slot}번 슬롯의 소유권을 주장합니다`,
-      accepted: `${rival}의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮겼습니다`,
-      rejected: `${node}의 ${slot}번 슬롯 소유권 주장이 거부됐습니다`,
-    })[step],
+    step === 'accepted'
+      ? `${rival}의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮겼습니다`
+      : step === 'rejected'
+        ? `${node}의 ${slot}번 슬롯 소유권 주장이 거부됐습니다`
+        : `${josa(node, '이/가')} ${slot}번 슬롯의 소유권을 주장합니다`,
   line: ({ node, rival, step }) =>
-    ({
-      claims: `이 명령은 ${node}의 슬롯 테이블만 바꿨습니다. ${josa(rival, '은/는')} 슬롯을 넘기지 않은 상태였습니다.`,
-      accepted: '',
-      rejected: `config epoch가 더 높은 ${josa(rival, '이/가')} 우선합니다.`,
-    })[step],
+    step === 'accepted'
+      ? ''
+      : step === 'rejected'
+        ? `config epoch가 더 높은 ${josa(rival, '이/가')} 우선합니다.`
+        : `이 명령은 ${node}의 슬롯 테이블만 바꿨습니다. ${josa(rival, '은/는')} 슬롯을 넘기지 않은 상태였습니다.`,
 };

@@ -139,7 +139,12 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
       ),
     'the new owner has the slot': added(to, told?.to).every((name) => owns(name, name, last)),
     'the slot comes from there': added(from, told?.from).every(
-      (name) => owns(name, name, last) || opened.some((note) => sourceOf(note) === name),
+      (name) =>
+        owns(name, name, last) ||
+        opened.some((note) => sourceOf(note) === name) ||
+        notesOf(at, 'slotsAssigned').some(
+          ({ process, owner, slots }) => process === name && slots === last && to.includes(owner),
+        ),
     ),
     'the former owner has given slots up':
       step !== 'done' ||
