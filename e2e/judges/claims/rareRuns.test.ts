@@ -26,6 +26,7 @@ test.each([
   ['a replica that has just been restarted', 20_124],
   ['a second master that hides its priority of 0', 20_346],
   ['clients that would return to an emptied master', 980],
+  ['a replica of a dead replica of a replaced master', 1118],
   ['a write that only a writable replica has', 100_004],
   ['a voter with a longer node timeout', 100_085],
 ])('the page says nothing false about %s', (_, seed) => {

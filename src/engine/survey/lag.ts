@@ -1,6 +1,7 @@
 // How far a replica is behind, in bytes and in time. Source: SPEC W9. Boundary: reads only.
 import { lacksLastWrite } from '../checkers/staleness';
 import type { Leaders } from '../checkers/staleness';
+import { mastersIn, serversOf } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import type { RunState } from '../kernel/state';
 import { copyProgress, isReplica, replicaLink, replicationOffset } from '../server';
@@ -26,6 +27,20 @@ export function behindOf(
   return lag === 0 ? 0 : staleness(run, seen, leaders);
 }
 
+/** The master that a chain leads to, also through dead replicas. Null if it leads to none. */
+function masterAbove(run: RunState, head: SeenServer | null): SeenServer | null {
+  if (head === null || !isReplica(head.server)) return head;
+  if (head.cluster !== null) return null;
+  const masterOf = mastersIn(serversOf(run));
+  const chain = new Set([head.name]);
+  let above = masterOf(head);
+  while (above && isReplica(above.server) && !chain.has(above.name)) {
+    chain.add(above.name);
+    above = masterOf(above);
+  }
+  return above && !isReplica(above.server) ? above : null;
+}
+
 /** A chain that is broken at a replica still has its lag, since the acting master goes on. */
 export function whyUnmeasured(
   run: RunState,
@@ -34,7 +49,7 @@ export function whyUnmeasured(
 ): NonNullable<ServerView['unmeasured']> | null {
   if (seen.status === 'dead' || !isReplica(seen.server)) return null;
   if (hasLocalWrites(seen.server)) return 'ownWrites';
-  const master = head !== null && !isReplica(head.server) ? head : acting;
+  const master = masterAbove(run, head) ?? acting;
   if (master === null) return 'unled';
   const isActing = master.name === acting?.name;
   if (!isActing && pastOf(run).replaced.has(master.name)) return 'followsOld';
