@@ -153,6 +153,13 @@ function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Ser
   return numbered;
 }
 
+/** Sentinels go on counting a replica that has become a master, or that follows another server now. */
+function countMoved({ earlier, read }: Topology, others: readonly Server[], listed: number): number {
+  if (earlier?.doubted.length || read.includes('SENTINEL replicas')) return others.length - listed;
+  const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
+  return rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
+}
+
 function ofGroup(topology: Topology, gaps: Assumptions): Members {
   const { servers: all, watched, read } = topology;
   const known = new Map(all.map((server) => [server.name, server]));
@@ -172,15 +179,7 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
     );
   const listed = others.filter((server) => server.master === master.name).length;
   const isWhole = read.includes('SENTINEL replicas') || master.offset !== null;
-  // Sentinels go on counting a replica that has become a master, or that follows such a one.
-  const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
-  const promoted = rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
-  // In a chain, or after a failover, some replicas that a reply counts follow another server.
-  const moved =
-    topology.earlier?.doubted.length || read.includes('SENTINEL replicas')
-      ? others.length - listed
-      : promoted;
-  const counted = Math.max(listed, (watched?.replicas ?? 0) - moved);
+  const counted = Math.max(listed, (watched?.replicas ?? 0) - countMoved(topology, others, listed));
   const isOpen =
     master.refusal !== 'watchedReplica' &&
     !promotionIn(topology) &&

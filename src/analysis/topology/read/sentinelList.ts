@@ -43,7 +43,7 @@ export function sentinelsOf(found: readonly Finding[], group: Group): readonly S
       .filter(
         (place) =>
           place.port > 0 &&
-          isIp(place.host) &&
+          (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
           (isAllLocal || !isLocal(place.host)) &&
           !listed.has(keyOf(place)),
       )
