@@ -151,7 +151,7 @@ export const findings: FindingTexts = {
         : unreachable.length > 0
           ? firstBringBack(unreachable)
           : mend.length === 0
-            ? 'This text may not show their owner. Add CLUSTER NODES from other running nodes before you assign any slot.'
+            ? 'This text may not show their owner. Add CLUSTER INFO, and CLUSTER NODES from other running nodes, before you assign any slot.'
             : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none: keys on a server outside the cluster are given up. It also closes open slots.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
