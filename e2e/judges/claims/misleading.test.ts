@@ -80,8 +80,8 @@ test.each<[english: string, korean: string, lines: string]>([
     `${watched}; kill s2; kill s3; kill n1; run for=5s`,
   ],
   ['Reads and writes fail.', '읽기와 쓰기가 실패', `${watched}; kill s2; kill s3; kill n1; run for=5s`],
-  ['masterauth of n2 does not match', 'masterauth', `${replicas}; ${password('n2')}`],
-  ['masterauth of n4 does not match', 'masterauth', `${cluster}; ${password('n4')}`],
+  ['masterauth of n2 is not set, or does not match', 'masterauth', `${replicas}; ${password('n2')}`],
+  ['masterauth of n4 is not set, or does not match', 'masterauth', `${cluster}; ${password('n4')}`],
   [
     'No replica can replace n1',
     '대신할 레플리카가 없습니다',
@@ -203,7 +203,7 @@ test('the headline on a wrong password stays while the replicas try again', () =
   );
   for (const screen of screensOf(run))
     if (run.simulation.now > 4_100_000) headlines.add(slotlessJudge.statements(screen)[0]?.text(en));
-  expect([...headlines]).toEqual([expect.stringContaining('n2 has the wrong password')]);
+  expect([...headlines]).toEqual([expect.stringContaining('n2 cannot log in')]);
 });
 
 describe('the death of a master with an open slot', () => {

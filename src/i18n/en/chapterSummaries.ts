@@ -201,7 +201,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ why }) =>
       ({
         dataTooOld: 'Its data is too old.',
-        neverSynced: 'It has not synced with this master yet.',
+        neverSynced: 'It has not synced since it started or changed masters.',
         noSlots: 'Its master had no slots.',
         forbidden: 'cluster-replica-no-failover forbids it.',
       })[why],

@@ -82,6 +82,6 @@ export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): S
 });
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
-  headline: `${node} has the wrong password for ${master}`,
-  line: `The masterauth of ${node} does not match the requirepass of ${master}. It gets no new writes.`,
+  headline: `${node} cannot log in to ${master}`,
+  line: `The masterauth of ${node} is not set, or does not match the requirepass of ${master}. It gets no new writes.`,
 });

@@ -204,7 +204,7 @@ export const situations: SituationTexts = {
   dataTooOld: ({ node, replica, never }) => ({
     headline: `${replica} may not replace ${node}`,
     line: never
-      ? `It has not synced with ${node} yet, so its data may be old.`
+      ? `It has not synced with ${node} since it started or changed masters.`
       : `It was without ${node} for too long: its data is too old.`,
   }),
   forbidden: ({ node, replica }) => ({

@@ -110,8 +110,10 @@ const blockers: Partial<Record<OutageCause, readonly string[]>> = {
 export const states: Readonly<Record<StateKind, StateText>> = {
   ...shared,
   unserved: (node) => [`${slotsLine(node)} not served`, 'not served'],
-  suspected: (_, { doubt }) => [
-    `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'master' : 'masters'}`,
+  suspected: ({ process }, { doubt }) => [
+    process === 'frozen'
+      ? 'frozen and suspected'
+      : `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'master' : 'masters'}`,
     'suspected',
   ],
   failed: () => ['marked as failed'],

@@ -178,7 +178,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ why }) =>
       ({
         dataTooOld: '데이터가 너무 오래됐습니다.',
-        neverSynced: '아직 이 마스터와 동기화한 적이 없습니다.',
+        neverSynced: '시작하거나 마스터를 바꾼 뒤 아직 동기화하지 못했습니다.',
         noSlots: '마스터가 맡은 슬롯이 없었습니다.',
         forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있습니다.',
       })[why],

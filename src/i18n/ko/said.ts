@@ -71,5 +71,5 @@ export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): S
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
   headline: `${node}의 복제 비밀번호가 맞지 않습니다`,
-  line: `masterauth 설정이 ${master}의 requirepass 설정과 다릅니다. 새 쓰기를 받지 못합니다.`,
+  line: `masterauth 설정이 없거나 ${master}의 requirepass 설정과 다릅니다. 새 쓰기를 받지 못합니다.`,
 });

@@ -189,7 +189,7 @@ export const situations: SituationTexts = {
   dataTooOld: ({ node, replica, never }) => ({
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: never
-      ? `아직 ${josa(node, '과/와')} 동기화하지 못해 데이터가 오래됐을 수 있습니다.`
+      ? `시작하거나 마스터를 바꾼 뒤 아직 ${josa(node, '과/와')} 동기화하지 못했습니다.`
       : `${josa(node, '과/와')} 연결이 너무 오래 끊겨 최신 데이터가 없습니다.`,
   }),
   forbidden: ({ node, replica }) => ({

@@ -121,7 +121,10 @@ const blockers: Partial<Record<OutageCause, readonly string[]>> = {
 export const states: Readonly<Record<StateKind, StateText>> = {
   ...shared,
   unserved: (node) => [`${slotsLine(node)} 서비스 중단`, '서비스 중단'],
-  suspected: (_, { doubt }) => [`장애 의심 · 마스터 ${doubt?.need ?? 0}대 필요`, '장애 의심'],
+  suspected: ({ process }, { doubt }) => [
+    process === 'frozen' ? `${state.frozen} · 장애 의심` : `장애 의심 · 마스터 ${doubt?.need ?? 0}대 필요`,
+    '장애 의심',
+  ],
   failed: () => ['장애 확정'],
   loading: () => ['데이터 로딩 중', '로딩 중'],
   diskStalled: () => ['디스크 정지'],
