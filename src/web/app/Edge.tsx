@@ -1,11 +1,12 @@
 // The edge between scene and panel. Dragging it or pressing arrow keys changes the panel's width.
 import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { controls, useStore } from '../store';
+import { controls, panelOf, useStore } from '../store';
 import { useWords } from '../ui/words';
 
 /** Width of the panel, px. page.css makes sure that the scene keeps the room that it needs. */
 const USUAL = 380;
+const TERMINAL = 720; // 80 columns, the insets and a scroll bar
 const LEAST = 320;
 const MOST = 900;
 const STEP = 20;
@@ -15,9 +16,16 @@ const within = (width: number): number => Math.min(MOST, Math.max(LEAST, Math.ro
 const resize = (edge: HTMLElement | null, width: number): void =>
   edge?.closest<HTMLElement>('.page')?.style.setProperty('--chosen', `${width}px`);
 
+/** The width that a person has chosen, else the one that suits the panel. Two scenes have no room to spare. */
+export const usePanelWidth = (): number =>
+  useStore(
+    ({ settings, comparing }) =>
+      settings.panelWidth ?? (panelOf(settings) === 'terminal' && !comparing ? TERMINAL : USUAL),
+  );
+
 export function Edge() {
   const { labels } = useWords();
-  const width = useStore(({ settings }) => settings.panelWidth ?? USUAL);
+  const width = usePanelWidth();
   const edge = useRef<HTMLDivElement>(null);
   const pulled = useRef<number | null>(null);
   const choose = (chosen: number) => controls.set({ panelWidth: within(chosen) });
@@ -33,7 +41,7 @@ export function Edge() {
     resize(edge.current, pulled.current);
   };
   const letGo = () => {
-    if (pulled.current !== null) choose(pulled.current);
+    if (pulled.current !== null && pulled.current !== width) choose(pulled.current);
     pulled.current = null;
   };
   return (
@@ -49,7 +57,7 @@ export function Edge() {
       aria-valuemax={MOST}
       aria-valuenow={width}
       onKeyDown={onKeyDown}
-      onDoubleClick={() => choose(USUAL)}
+      onDoubleClick={() => controls.set({ panelWidth: null })}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         pulled.current = width;

@@ -5,6 +5,8 @@ import type { QueryProblem } from '../../runs/share/query';
 import { controls, homeOf, useStore } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
+import { useDrawer } from '../store/drawer';
+import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
@@ -37,7 +39,8 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const presenting = useStore((state) => state.presenting);
   const panel = useShownPanel();
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
-  const width = useStore(({ settings }) => settings.panelWidth);
+  const width = usePanelWidth();
+  const isDrawerOpen = useDrawer();
   useKeys(
     useMemo(
       () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
@@ -49,8 +52,9 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       className="page"
       data-beside={panel}
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
+      data-drawer={isDrawerOpen}
       data-presenting={presenting}
-      style={width === null ? {} : ({ '--chosen': `${width}px` } as CSSProperties)}
+      style={{ '--chosen': `${width}px` } as CSSProperties}
     >
       <a className="skip" href="#panel" onClick={toPanel}>
         {labels.page.skipToStory}

@@ -40,15 +40,28 @@ interface Props {
   readonly interrupt: () => void;
 }
 
-/** Keeps the end in sight, unless a person has scrolled away from it. */
+const sizeOf = (box: HTMLElement | null): string => `${box?.clientWidth} ${box?.clientHeight}`;
+
+/** Keeps the end in sight, also when the window changes its size, unless a person has scrolled away from it. */
 function useEnd(moved: unknown) {
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
+  const size = useRef('');
   useLayoutEffect(() => {
     if (log.current && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
   }, [moved]);
+  useEffect(() => {
+    const { current } = log;
+    const observer = new ResizeObserver(() => {
+      size.current = sizeOf(current);
+      if (current && atEnd.current) current.scrollTop = current.scrollHeight;
+    });
+    if (current) observer.observe(current);
+    return () => observer.disconnect();
+  }, []);
   const onScroll = () => {
     const { current } = log;
+    if (sizeOf(current) !== size.current) return; // a new size has scrolled it, not a person
     if (current) atEnd.current = current.scrollHeight - current.scrollTop - current.clientHeight < 24;
   };
   return { log, onScroll };
