@@ -35,11 +35,11 @@ const room = (page: Page) =>
     };
   });
 
-/** The nodes and labels that reach beyond the stage, and the sentence if it is cut off. */
+/** What of track, nodes and labels reaches beyond the stage, and the sentence if it is cut off. */
 const cutOff = (page: Page) =>
   page.locator('.stage-frame').evaluate((frame) => {
     const stage = frame.getBoundingClientRect();
-    const outside = [...frame.querySelectorAll('[data-node], .hs-label')].filter((part) => {
+    const outside = [...frame.querySelectorAll('.hs-road, .hs-body, .hs-label')].filter((part) => {
       const { left, right, top, bottom, width } = part.getBoundingClientRect();
       return (
         width > 0 &&
@@ -49,7 +49,7 @@ const cutOff = (page: Page) =>
     const clipped = [...document.querySelectorAll('.sentence')].filter(
       (box) => box.scrollHeight > box.clientHeight + 1,
     );
-    return [...outside, ...clipped].map((part) => part.textContent);
+    return [...outside, ...clipped].map((part) => part.outerHTML.slice(0, 90));
   });
 
 async function expectRoom(page: Page, columns: number, rows: number): Promise<void> {
