@@ -50,7 +50,9 @@ test.each([2, 4, 6])('the files of a dead replica are not wiped by its empty mas
 test.each([9, 24, 43, 51, 64, 67])(
   'a shard whose servers save in different ways keeps its keys, seed %i',
   (seed) => {
-    expect(checkMixedShard(seed).map(({ kind }) => kind)).toEqual([]);
+    const counts = new Map<string, number>();
+    expect(checkMixedShard(seed, counts).map(({ kind }) => kind)).toEqual([]);
+    expect(counts.get('findings')).toBeGreaterThan(0);
   },
 );
 
