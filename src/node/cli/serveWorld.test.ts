@@ -29,6 +29,12 @@ test('a transcript keeps its settings, and its actions are named as left out', (
   expect(remarks).toEqual([expect.stringContaining('its actions, from line 4 on, are left out')]);
 });
 
+test('a lab is refused, with what to do instead', () => {
+  const file = join(folder, 'lab.txt');
+  writeFileSync(file, 'lab\n$ redis-server --port 7000 &\n');
+  expect(() => served(file)).toThrow(/a lab cannot be served.*hashslot run /);
+});
+
 test('a server that is dead in the text is dead behind its port', async () => {
   const { options, damage, remarks } = served(
     sample('03-dead-replica.txt'),

@@ -49,6 +49,10 @@ function ofTranscript({ name, text }: Input): ServedWorld {
   const script = parseTranscript(text);
   if (isMistake(script)) throw new UsageError(`${name}: ${describeMistake(script)}`);
   const { config, seed } = script.world;
+  if (config.lab)
+    throw new UsageError(
+      `${name}: a lab cannot be served, since its servers start later and choose their own ports. Run it with hashslot run FILE, or choose servers with --deployment`,
+    );
   if (config.servers.length === 0) throw new UsageError(`${name}: lists no servers`);
   const hasSeed = script.lines.some((line) => line.statement?.type === 'world' && /\sseed=/.test(line.text));
   const action = script.lines.find(({ statement }) => statement && 'action' in statement);
