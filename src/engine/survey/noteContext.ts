@@ -24,7 +24,7 @@ import { holdsKey } from '../server/keyspace/lookup';
 import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
-import { isCreating, isFollowed } from './redisCli';
+import { cutOffAnswerer, isCreating, isFollowed } from './redisCli';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
 import { outranked, rivalOf, sourceOf } from './slotRivals';
@@ -258,6 +258,7 @@ function copiedMaster(run: RunState, name: string): NoteContext {
 
 const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
+  answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note) }),
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
   fail: (run, note, previous) => ({

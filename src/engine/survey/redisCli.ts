@@ -1,5 +1,7 @@
 // What the running redis-cli programs are doing, in terminals and as the operator. Boundary: reads only.
 import { operatorsIn } from '../actions/operator';
+import { isServer } from '../checkers/world';
+import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { parseOptions } from '../operator/options';
@@ -28,4 +30,26 @@ export function isFollowed(run: RunState, { process, causes }: Note): boolean {
   return run.processes.some(
     ({ kind, state }) => kind === 'terminal' && (state as TerminalState).programs.some(follows),
   );
+}
+
+/** T15. The server that has given this answer, if cuts separate it from a client or from all running servers and sentinels. */
+export function cutOffAnswerer(run: RunState, { process, causes }: Note): string | undefined {
+  const { processes, paths } = run;
+  if (paths.cuts.size === 0) return undefined;
+  const terminal = processes.find(({ name }) => name === process)?.state as TerminalState | undefined;
+  const session = terminal?.programs.find(
+    (one) => one.kind === 'session' && one.job !== null && causes.includes(one.job.cause),
+  );
+  const server = session?.kind === 'session' ? listenerAt(run, session.to) : -1;
+  if (server < 0) return undefined;
+  const cutsTo = (isWanted: (kind: string) => boolean): boolean[] =>
+    processes.flatMap(({ kind, status }, other) =>
+      other !== server && status !== 'dead' && isWanted(kind)
+        ? hasCut(paths, other, server) || hasCut(paths, server, other)
+        : [],
+    );
+  const peers = cutsTo((kind) => isServer(kind) || kind === 'sentinel');
+  const clients = cutsTo((kind) => kind === 'client' || kind === 'workload');
+  const isCutOff = clients.includes(true) || (peers.length > 0 && !peers.includes(false));
+  return isCutOff ? processes[server]?.name : undefined;
 }

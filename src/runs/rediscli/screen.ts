@@ -28,6 +28,8 @@ export interface Screen {
   /** The typed lines, the latest last. */
   typed: string[];
   hints: boolean;
+  /** It has said why a server that is cut off answers. */
+  hasExplainedCut?: boolean;
   /** Its window has been closed. */
   closed: boolean;
   keys: number;
@@ -85,13 +87,24 @@ function show(screen: Screen, note: Note, texts: Texts): void {
     case 'operatorSaid':
       return put(screen, note.text.replace(/\r$/, '').split(/\r?\n/).slice(-MOST_LINES));
     case 'answered':
-      return put(screen, answerLines(texts.documented(note.reply), note.argv, note.output));
+      put(screen, answerLines(texts.documented(note.reply), note.argv, note.output));
+      return explainCut(screen, note.context?.cutOffServer);
     case 'hungUp':
       Object.assign(screen, { ...newScreen(screen.name), typed: screen.typed, closed: true, ...IDLE });
       return;
     default:
       showClient(screen, note, texts);
   }
+}
+
+export const hintOnCut = (server: string): string =>
+  `hint: ${server} is cut off. It answers here because redis-cli runs on its machine.`;
+
+/** T15. The line is not in the run, so stored runs keep their hashes. */
+function explainCut(screen: Screen, server: string | undefined): void {
+  if (server === undefined || screen.hasExplainedCut) return;
+  screen.hasExplainedCut = true;
+  put(screen, [hintOnCut(server)]);
 }
 
 /** A client is not redis-cli: it follows redirects by itself. Where it went is shown in redis-cli's words. */
