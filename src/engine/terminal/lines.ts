@@ -7,7 +7,7 @@ import { finish, goOn, openSession, outboxOf, programOf, toCli } from './cli';
 import { note } from './notes';
 import { adviceOnConfig, afterCliPrompt, afterShellPrompt, isShellLine } from './pasted';
 import type { CliLine } from './pasted';
-import { isProgram } from './programs';
+import { isProgram } from './programs/names';
 import { onCommandLine } from './repl';
 import { hangUp } from './session';
 import { addJob } from './sh/context';

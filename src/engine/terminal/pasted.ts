@@ -4,9 +4,9 @@ import { isDirective } from '../machine/conf';
 
 /** `$ `, `user@host:~/dir$ ` and `[root@host dir]# `. A bare `# ` begins a comment. */
 const SHELL_PROMPT =
-  /^[ \t]*(?:\$|[\w.-]{1,40}@[\w.-]{1,60}:[^ $#]{0,200} ?[$#]|\[[\w.-]{1,40}@[^\]]{1,200}\][$#])(?: |\xc2\xa0|$)/;
+  /^[ \t]*(?:\$|[\w.-]{1,40}@[\w.-]{1,60}:[^ $#]{0,200} ?[$#]|\[[\w.-]{1,40}@[^\]]{1,200}\][$#])(?:[ \t]|\xc2\xa0|$)/;
 const CLI_PROMPT =
-  /^[ \t]*(?:redis|(?:redis )?([\w.-]{1,60}):(\d{1,5})(?:\[(\d{1,4})\])?(?:\(TX\))?)>(?: |\xc2\xa0|$)/;
+  /^[ \t]*(?:redis|(?:redis )?([\w.-]{1,60}):(\d{1,5})(?:\[(\d{1,4})\])?(?:\(TX\))?)>(?:[ \t]|\xc2\xa0|$)/;
 
 /** The line without the prompt of a shell, or null if it has none. */
 export function afterShellPrompt(line: string): string | null {
@@ -46,8 +46,15 @@ export function adviceOnConfig(line: string): string | null {
   return `${name}: command not found. These lines belong in a file. Type vi ${file} and paste them there.`;
 }
 
+/** The first line of a loop, a condition or a function. The shell must get it, or the lines inside would run alone. */
+export const opensBlock = (line: string): boolean =>
+  /^[ \t]*(?:(?:time )?(?:for (?:\w+ in |\(\()|(?:if|while|until) )|(?:case|select) \S+ in\b|(?:function )?[\w.:-]+ ?\(\)|function [\w.:-]+ *\{|[{(][ \t]*$)/.test(
+    line,
+  );
+
 /** Such a line goes to the shell even at redis-cli's own prompt. */
 export const isShellLine = (line: string): boolean =>
   afterShellPrompt(line) !== null ||
-  /^[ \t]*(?:(?:[\w.~/-]{0,200}\/)?redis-(?:cli|server|sentinel)(?:[ \t]|$)|for \w+ in )/.test(line) ||
+  opensBlock(line) ||
+  /^[ \t]*(?:[\w.~/-]{0,200}\/)?redis-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
   (/^[ \t]*echo\b/.test(line) && /\|[ \t]*redis-cli(?:[ \t]|$)/.test(line));

@@ -1,6 +1,7 @@
 // Tells the commands of a pasted session from their output. Source: SPEC T13.
 // Boundary: the page calls it before it types; a terminal gets single lines, so output never becomes part of a run.
-import { afterCliPrompt, afterShellPrompt } from './pasted';
+import { afterCliPrompt, afterShellPrompt, opensBlock } from './pasted';
+import { ADMINISTERS, INSTALLS, isProgram } from './programs/names';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
 
@@ -30,21 +31,46 @@ function endOfCommand(lines: readonly string[], from: number): number {
   return at;
 }
 
-/** From the first prompt on, a line without one is output, unless it continues a command. */
+/** Output that begins like a command: a version, a process title, a truth value, and the first entries of `ls -a`. */
+const LOOKALIKE =
+  /^(?:redis-cli \d+\.\d|\S*redis-\w+ \S+:\d+(?: |$)|(?:true|false)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
+const LISTS_FILES = /^(?:ls|find|which|whereis)\b/;
+const FILE_NAMES = /^(?:\S*\/|redis-)\S*(?:$|\t| {2})/;
+const PRINTS_SCRIPT = /^(?:cat|head|tail|less|more) [^<>|;&]*\.sh$/;
+/** It ends with a backslash, or begins a here-document. */
+const CONTINUES = /^[a-z][\w./-]* (?:.*\\$|.*<<-? ?['"]?\w)/;
+
+/** Whether a line without a prompt is plainly a command. `before` is the command whose output it could be. */
+function isCommand(line: string, before: string): boolean {
+  if (LOOKALIKE.test(line) || PRINTS_SCRIPT.test(before)) return false;
+  if (LISTS_FILES.test(before) && FILE_NAMES.test(line)) return false;
+  const [first = ''] = line.split(/[\s;]/, 1);
+  return (
+    isProgram(first) ||
+    [INSTALLS, ADMINISTERS, /^[A-Z_][A-Z\d_]*=/].some((pattern) => pattern.test(first)) ||
+    opensBlock(line) ||
+    CONTINUES.test(line)
+  );
+}
+
+/** From the first prompt on, a line without one is output, unless it continues a command or plainly is one. */
 export function withoutOutput(block: readonly string[]): Pasted {
   const plain = block.map((line) => line.replaceAll('\u00A0', ' '));
   const lines: string[] = [];
-  let [skipped, hasPrompts] = [0, false];
+  let [skipped, hasPrompts, before] = [0, false, ''];
   for (let at = 0; at < block.length; at++) {
-    const line = plain[at] ?? '';
+    const line = plain[at]?.trim() ?? '';
     const isCli = afterCliPrompt(line) !== null;
-    const hasPrompt = isCli || afterShellPrompt(line) !== null;
+    const bare = afterShellPrompt(line);
+    const hasPrompt = isCli || bare !== null;
     hasPrompts ||= hasPrompt;
-    if (hasPrompts && !hasPrompt) {
-      if (line.trim() !== '') skipped += 1;
+    if (hasPrompts && !hasPrompt && !isCommand(line, before)) {
+      if (line !== '') skipped += 1;
+      if (LISTS_FILES.test(line) || PRINTS_SCRIPT.test(line)) before = line;
       if (at === block.length - 1) lines.push('');
       continue;
     }
+    before = bare?.trim() ?? line;
     const end = isCli ? at : endOfCommand(plain, at);
     for (const kept of block.slice(at, end + 1)) lines.push(kept);
     at = end;

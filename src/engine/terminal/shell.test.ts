@@ -25,6 +25,15 @@ describe('[T12] one line, and nothing else runs', () => {
     ['if true; then\necho ran\nelse\necho ran\nfi', 'if is not supported'],
     ['start() {\necho ran\n}', 'a function'],
     ['for ((i=0; i<3; i++)); do\necho ran\ndone', '{1..100}'],
+    ['if [[ $X =~ ^(a|b)$ ]]; then\necho ran\nfi', 'if is not supported'],
+    ['if ! (false); then\necho ran\nfi', 'if is not supported'],
+    ['until false\ndo\necho ran\ndone', 'until is not supported'],
+    ['select a in 1 2; do\necho ran\ndone', 'select is not supported'],
+    ['case a in\na)\necho ran\n;;\nesac', 'case is not supported'],
+    ['time for i in 1 2; do\necho ran\ndone', 'time is not supported'],
+    ['for i; do\necho ran\ndone', 'for without in'],
+    ['function start\n{\necho ran\n}', 'a function'],
+    ['redis::start() (\necho ran\n)', 'a function'],
     ['echo ${X:-ran}', '${X:-ran} is not supported'],
     ['A=(1 2); echo ran', 'an array'],
     ['X=1 echo ran', 'before a command'],
@@ -93,6 +102,15 @@ test('[T13] prompts that are pasted with their lines', () => {
   expect(shell.paste('redis-cli -p 7000\nredis 127.0.0.1:7002> GET foo\n$ echo a')).toBe('"1"\na');
   expect(shell.prompt()?.prompt).toBe('127.0.0.1:7002> ');
 });
+
+test.each(['while true; do', 'if true; then', 'f() {'])(
+  "[T12] %s is refused at redis-cli's prompt, too",
+  (start) => {
+    const end = { w: 'done', i: 'fi', f: '}' }[start.charAt(0)];
+    const printed = inCluster().paste(`127.0.0.1:7000> ping\n${start}\nredis-cli -p 7000 echo ran\n${end}`);
+    expect(printed).toMatch(/^PONG\nsh: .* is not supported.*$/);
+  },
+);
 
 test('[T14] the editor saves a file, and the lines behind it wait', () => {
   const shell = openShell();

@@ -18,7 +18,7 @@ export const terminal: TerminalTexts = {
   waiting: 'Waiting for the answer. Ctrl-C interrupts.',
   waitingStill: 'No answer yet. Press Play to keep waiting, or Ctrl-C to interrupt.',
   skipped: (lines) =>
-    `Skipped ${lines === 1 ? '1 pasted line' : `${lines} pasted lines`} without a prompt, as output.`,
+    `Skipped ${lines === 1 ? '1 pasted line' : `${lines} pasted lines`} that ${lines === 1 ? 'looks' : 'look'} like output.`,
   held: (server, lines) =>
     `${server} holds this window${lines === 0 ? '' : lines === 1 ? ', and 1 line waits' : `, and ${lines} lines wait`}. Type & to go on here, or open a new window.`,
   printed: (line) => line,

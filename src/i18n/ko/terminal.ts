@@ -18,7 +18,7 @@ export const terminal: TerminalTexts = {
   still: '일시 정지 상태입니다. 명령을 입력하면 잠깐만 재생합니다.',
   waiting: '응답을 기다리고 있습니다. Ctrl-C로 중단할 수 있습니다.',
   waitingStill: '아직 응답이 없습니다. 더 기다리려면 재생하고, 중단하려면 Ctrl-C를 누르세요.',
-  skipped: (lines) => `붙여 넣은 내용 중 프롬프트가 없는 ${lines}줄은 출력으로 보고 건너뛰었습니다.`,
+  skipped: (lines) => `붙여 넣은 내용 중 ${lines}줄은 출력으로 보고 건너뛰었습니다.`,
   held: (server, lines) =>
     `이 창에서 ${server} 실행 중입니다.${lines === 0 ? '' : ` 입력한 ${lines}줄이 기다리고 있습니다.`} 계속하려면 & 기호를 입력하거나 새 창을 여세요.`,
   printed: shellLine,

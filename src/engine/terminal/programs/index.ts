@@ -11,6 +11,8 @@ import type { Call, Program } from './call';
 import { cd, copyOrMove, edit, ls, mkdir, pwd, rm, touch } from './files';
 import { grep } from './grep';
 import { help, skipOrRefuse } from './help';
+import { isPrefix, isProgramName } from './names';
+import type { ProgramName } from './names';
 import { byName, kill, ps, server, sleep } from './processes';
 import { exit, runFile, set, sh, source } from './scripts';
 import { sed } from './sed';
@@ -33,63 +35,52 @@ function exportVariables(call: Call): number {
 
 const succeed = (): number => 0;
 
-const programs: ReadonlyMap<string, Program> = new Map(
-  Object.entries<Program>({
-    'redis-cli': startCli,
-    'redis-server': server,
-    'redis-sentinel': server,
-    cd,
-    pwd,
-    ls,
-    mkdir,
-    touch,
-    rm,
-    cp: copyOrMove,
-    mv: copyOrMove,
-    vi: edit,
-    vim: edit,
-    nano: edit,
-    echo,
-    seq,
-    cat,
-    grep,
-    egrep: grep,
-    head: headOrTail,
-    tail: headOrTail,
-    wc,
-    sed,
-    awk,
-    ps,
-    kill,
-    pkill: byName,
-    pgrep: byName,
-    killall: byName,
-    pidof: byName,
-    sleep,
-    xargs,
-    sh,
-    bash: sh,
-    source,
-    '.': source,
-    exit,
-    set,
-    export: exportVariables,
-    help,
-    clear: succeed, // the screen does it
-    true: succeed,
-    ':': succeed,
-    false: () => 1,
-  }),
-);
-
-/** The lab has one user, and its servers outlive their window, so these change nothing. */
-const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
-
-/** `exit` and `set` are redis-cli's words, too. */
-export const isProgram = (word: string): boolean =>
-  isPrefix(word) ||
-  word.startsWith('./') ||
-  (word !== 'exit' && word !== 'set' && programs.has(baseName(word)));
+const programs: Readonly<Record<ProgramName, Program>> = {
+  'redis-cli': startCli,
+  'redis-server': server,
+  'redis-sentinel': server,
+  cd,
+  pwd,
+  ls,
+  mkdir,
+  touch,
+  rm,
+  cp: copyOrMove,
+  mv: copyOrMove,
+  vi: edit,
+  vim: edit,
+  nano: edit,
+  echo,
+  seq,
+  cat,
+  grep,
+  egrep: grep,
+  head: headOrTail,
+  tail: headOrTail,
+  wc,
+  sed,
+  awk,
+  ps,
+  kill,
+  pkill: byName,
+  pgrep: byName,
+  killall: byName,
+  pidof: byName,
+  sleep,
+  xargs,
+  sh,
+  bash: sh,
+  source,
+  '.': source,
+  exit,
+  set,
+  export: exportVariables,
+  help,
+  clear: succeed, // the screen does it
+  true: succeed,
+  ':': succeed,
+  false: () => 1,
+};
 
 function isFile(context: Context, path: string): boolean {
   const files = path.includes('/') ? systemOf(context.out)?.files() : undefined;
@@ -104,7 +95,7 @@ export function execute(context: Context, words: readonly string[], streams: Str
     refuse(`${words[0]}: not needed here. Type the command without it.`);
   const isScript = isFile(context, path);
   const name = isScript ? path : baseName(path) || path;
-  const program = isScript ? runFile : (programs.get(name) ?? skipOrRefuse);
+  const program = isScript ? runFile : isProgramName(name) ? programs[name] : skipOrRefuse;
   context.job.streams = streams;
   const result = program({ ...context, name, args, streams });
   if (typeof result === 'number') resume(context, result);

@@ -162,7 +162,7 @@ const LOOP = 'Use a loop such as: for i in {1..100}; do ...; done';
 
 /** Reads a construct that the shell does not run. False if none begins here. */
 function skipUnsupported(parser: Parser, keyword: string): boolean {
-  if (keyword === 'while' || keyword === 'until') {
+  if (keyword === 'while' || keyword === 'until' || keyword === 'select') {
     unsupported(parser, keyword, `${LOOP}. To wait, use sleep.`);
     parser.at += keyword.length;
     readUntil(parser, 'do');
@@ -177,12 +177,21 @@ function skipUnsupported(parser: Parser, keyword: string): boolean {
   } else if (keyword === 'case') {
     unsupported(parser, 'case', 'Use && and ||.');
     if (!take(parser, /[^]*?\besac\b/y)) throw new Incomplete();
-  } else if (keyword === '{' || take(parser, /function +[\w-]+ *(?:\( *\))?|[\w-]+ *\( *\)/y)) {
-    if (keyword === '{') unsupported(parser, '{ ... }', 'Use ( ... ).');
-    else unsupported(parser, 'a function', 'Type its commands, or use a for loop.');
-    expectMore(parser);
-    if (!take(parser, /\{/y)) unexpected(parser);
+  } else if (keyword === 'time' || keyword === '!') {
+    unsupported(parser, keyword, keyword === '!' ? 'Use && and ||.' : 'Type the command without it.');
+    parser.at += keyword.length;
+    skipBlanks(parser);
+    nested(parser, () => readCommand(parser));
+  } else if (take(parser, /\[\[ [^]*? \]\]/y))
+    unsupported(parser, '[[ ... ]]', 'Use grep -q, with && and ||.');
+  else if (keyword === '{') {
+    unsupported(parser, '{ ... }', 'Use ( ... ).');
+    parser.at += keyword.length;
     readUntil(parser, '}');
+  } else if (take(parser, /function +[\w.:-]+ *(?:\( *\))?|[\w.:-]+ *\( *\)/y)) {
+    unsupported(parser, 'a function', 'Type its commands, or use a for loop.');
+    expectMore(parser);
+    nested(parser, () => readCommand(parser));
   } else if (take(parser, /\(\([^\n]*?\)\)/y)) unsupported(parser, '((...))', 'Use i=$((i + 1)).');
   else return false;
   return true;
@@ -195,9 +204,11 @@ function readFor(parser: Parser): Node {
   const name = take(parser, /[A-Za-z_]\w*/y);
   if (name !== null) {
     expectMore(parser);
-    if (peek(parser) !== 'in') unexpected(parser);
-    parser.at += 'in'.length;
-    for (let word = nextWord(parser); word.length > 0; word = nextWord(parser)) words.push(word);
+    if (peek(parser) === 'in') {
+      parser.at += 'in'.length;
+      for (let word = nextWord(parser); word.length > 0; word = nextWord(parser)) words.push(word);
+    } else if (peek(parser) === 'do' || take(parser, /;/y)) unsupported(parser, 'for without in', LOOP);
+    else unexpected(parser);
   } else if (take(parser, /\(\([^\n]*?\)\)[ \t]*/y)) unsupported(parser, 'for ((...))', LOOP);
   else unexpected(parser);
   take(parser, /;/y);

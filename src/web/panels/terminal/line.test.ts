@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readCommandHelp } from '../../../runs/commandDocs/commandHelp';
-import { complete, emptyLine, hint, lineOf, recall } from './line';
+import { complete, emptyLine, hint, lineOf, pastedLines, recall } from './line';
 
 const help = readCommandHelp();
 
@@ -32,4 +32,8 @@ describe('a line that is being typed', () => {
     expect(hint(lineOf('get '), help, '$ ')).toBe('');
     expect(hint(lineOf('get '), help, null)).toBe('');
   });
+});
+
+test('a byte order mark is not pasted', () => {
+  expect(pastedLines('', { from: 0, to: 0 }, '\ufeff$ ls\r\n')).toEqual(['$ ls', '']);
 });

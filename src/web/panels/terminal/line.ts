@@ -22,7 +22,8 @@ export function pastedLines(
   { from, to }: Record<'from' | 'to', number | null>,
   pasted: string,
 ): string[] {
-  const whole = text.slice(0, from ?? text.length) + pasted + text.slice(to ?? text.length);
+  const whole =
+    text.slice(0, from ?? text.length) + pasted.replace(/^\ufeff/, '') + text.slice(to ?? text.length);
   return whole.split(/\r\n?|[\n\u2028]/);
 }
 
