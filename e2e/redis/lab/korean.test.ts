@@ -1,7 +1,10 @@
 // The Korean page translates the shell's help and advice by their English words, so the two must stay alike.
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { shellLine } from '../../../src/i18n/ko/shell';
+import { hintOnCut } from '../../../src/runs/rediscli/screen';
 
 const programs =
   'docker apt service redis-trib create-cluster git ruby bash a.sh chmod top less tee cut yes watch exit ping \u00A0 foo';
@@ -22,6 +25,11 @@ const syntax = [
   'set -u',
   'xargs',
   'port 6380',
+  'time ls',
+  '[[ a ]]',
+  'ls -R',
+  'cat -n',
+  'kill -USR1 1',
   'sentinel monitor m 127.0.0.1 6379 2',
 ];
 
@@ -37,3 +45,44 @@ test.each(['redis-server --daemonize yes', 'redis-cli debug segfault', 'redis-cl
     expect(shellLine(printed.at(-1) ?? '')).toMatch(/^힌트: /);
   },
 );
+
+test.each([
+  'echo x > nodes.conf; redis-server --cluster-enabled yes',
+  'echo include f > f; redis-server f',
+  'redis-server --daemonize yes; ping',
+  'redis-server --daemonize yes; ruby',
+  'redis-server --daemonize yes; redis-server --port 7000 --cluster-enabled yes',
+  'redis-server --daemonize yes --cluster-enabled yes; redis-server --port 7000',
+  'redis-server --daemonize yes --cluster-enabled yes; docker',
+])('`%s` is answered in Korean', (line) =>
+  expect(shellLine(openShell().paste(line).split('\n').at(-1) ?? '')).toMatch(/[가-힣]/),
+);
+
+test('the lines that Ctrl-C drops are counted in Korean', () => {
+  for (const lines of ['a', 'a\nb']) {
+    const shell = openShell();
+    shell.paste(`vi f\n${lines}`);
+    expect(shellLine(shell.act([{ type: 'interrupt', id: 't1' }]))).toMatch(/[12]줄.*: a$/);
+  }
+});
+
+const TERMINAL = join(import.meta.dirname, '../../../src/engine/terminal');
+const OF_BASH =
+  /^sh: (?:syntax error|division by 0|invalid regular expression|7: 7$)|^7: command not found(?:\. 7)?$/;
+
+test('each refusal in the source is in Korean, unless it imitates bash', () => {
+  const messages = readdirSync(TERMINAL, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .flatMap((file) => [
+      ...readFileSync(join(TERMINAL, file), 'utf8')
+        .replaceAll(/\$\{(?:[^{}]|\{[^{}]*\})*\}/g, '7')
+        .matchAll(/(?:refuse\(|message:)\s*(['"`])(.*?)\1/g),
+    ])
+    .map(([, , message = '']) => message.replaceAll('\\\\', '\\'));
+  expect(messages.length).toBeGreaterThan(40);
+  expect(messages.filter((each) => !OF_BASH.test(each) && !/[가-힣]/.test(shellLine(each)))).toEqual([]);
+});
+
+test('the hint on a server that is cut off is in Korean', () => {
+  expect(shellLine(hintOnCut('n1'))).toMatch(/^힌트: n1 /);
+});

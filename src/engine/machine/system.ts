@@ -49,6 +49,8 @@ export interface Listed {
   readonly kind: 'server' | 'node' | 'sentinel';
   readonly port: number;
   readonly isReplica: boolean;
+  /** Empty if it asks for none. */
+  readonly password: string;
   readonly state: 'running' | 'stopped';
   readonly daemonized: boolean;
   /** Unix time in seconds. */

@@ -1,13 +1,15 @@
 // Where a tutorial's step cannot work as it is written, the lab waits or says what to do.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { openShell } from '../testdata/openShell';
 
 const NODES =
   'for p in 7000 7001 7002; do mkdir -p $p; redis-server --port $p --dir $p --cluster-enabled yes --daemonize yes; done';
 
+const CLUSTER = `${NODES}; redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes; sleep 3`;
+
 function withCluster() {
   const shell = openShell();
-  shell.paste(`${NODES}; redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes; sleep 3`);
+  shell.paste(CLUSTER);
   return shell;
 }
 
@@ -53,13 +55,107 @@ test('[T15] a refused DEBUG is followed by a hint, on the screen of the lab only
   expect(openShell({}).paste('redis-cli debug segfault')).not.toContain('hint');
 });
 
-test('[T15] the loop that replaces a client program fits the running servers', () => {
-  const replicated = openShell();
-  replicated.paste('redis-server --port 7001 --replicaof 127.0.0.1 7002 & redis-server --port 7002 &');
-  for (const shell of [withCluster(), replicated]) {
-    const [, loop] = shell.paste('ruby ./example.rb').split('use: ');
-    expect(shell.paste(`${loop} | grep -c OK`)).toBe('100');
-  }
+const states: Readonly<Record<string, string>> = {
+  'no server': '',
+  'a server on 6379': 'redis-server &',
+  'a password': 'redis-server --requirepass "it\'s me" &',
+  'a frozen server': 'redis-server --port 7000 & kill -STOP $!',
+  'a sentinel alone': 'redis-sentinel sentinel.conf &',
+  'a replica first': 'redis-server --port 7001 --replicaof 127.0.0.1 7002 & redis-server --port 7002 &',
+  'a cluster': CLUSTER,
+};
+
+/** The command after the last colon of a line. */
+const recommended = (printed: string): string => printed.slice(printed.lastIndexOf(': ') + 2);
+
+describe.each(Object.entries(states))('[T15] with %s, the recommended command works', (_, setup) => {
+  const inState = () => {
+    const shell = openShell();
+    shell.paste(setup);
+    return shell;
+  };
+
+  test.each([
+    ['ping', /^PONG$/],
+    ['ruby example.rb', /^(?:OK\n){99}OK$/],
+  ])('after %s', (line, result) => {
+    const shell = inState();
+    if (shell.paste(line).includes('No master')) shell.paste(recommended(shell.paste(line)));
+    expect(shell.paste(recommended(shell.paste(line)))).toMatch(result);
+  });
+
+  test('after docker', () => {
+    const shell = inState();
+    for (const __ of [1, 2])
+      expect(shell.paste(recommended(shell.paste('docker run redis')))).toContain('Ready to accept');
+  });
+
+  test('after a server of the other kind', () => {
+    const shell = inState();
+    const start = `redis-server --port 7100 --cluster-enabled ${setup === CLUSTER ? 'no' : 'yes'} &`;
+    const [refusal = ''] = shell.paste(start).split('\n');
+    if (setup === '') return;
+    shell.paste(`${recommended(refusal)}; sleep 11`);
+    expect(shell.paste(start)).toContain('Ready to accept');
+  });
+});
+
+test('[T15] the commands that replace create-cluster make a cluster', () => {
+  const shell = openShell();
+  expect(shell.paste(recommended(shell.paste('create-cluster start')))).toContain('All 16384 slots covered');
+});
+
+test('[T15] both ways around a refused DEBUG work', () => {
+  const shell = openShell();
+  const hint = shell.paste('redis-server --daemonize yes; redis-cli debug segfault');
+  expect(shell.paste(`${recommended(hint)}; pgrep redis`)).toBe('');
+  const [flag] = /--enable\S+ yes/.exec(hint) ?? [];
+  expect(shell.paste(`redis-server --daemonize yes ${flag}; redis-cli debug sleep 0`)).toBe('OK');
+});
+
+/** What is typed, the words of the advice, and a line that follows it if those words are not one. */
+test.each([
+  ['top', 'ps aux'],
+  ['ps -u', 'ps -ef'],
+  ['foo', 'help'],
+  ['sleep', 'sleep 2'],
+  ['pgrep', 'pgrep redis-server'],
+  ['killall', 'killall redis-server'],
+  ['xargs', 'pgrep redis | xargs kill'],
+  ['((i++))', 'i=$((i + 1))'],
+  ['A=(1)', 'PORTS="7000 7001"'],
+  ['export', 'export NAME=value'],
+  ['service redis stop', 'redis-cli shutdown'],
+  [
+    'service redis start',
+    'redis-server FILE &',
+    'echo port 1234 > f; redis-server f & redis-cli -p 1234 ping',
+  ],
+  ['./a.sh', 'sh FILE', 'echo pwd > a.sh; sh a.sh'],
+  ['less f', 'cat', 'cat redis.conf'],
+  ['tee f', 'cat <<EOF, with > FILE', 'cat <<EOF > f\na\nEOF\ngrep a f'],
+  ['cut', "awk -F: '{print $2}'", "echo a:b | awk -F: '{print $2}' | grep -x b"],
+  ['tr', "sed 's/OLD/NEW/g'", "echo OLD | sed 's/OLD/NEW/g' | grep NEW"],
+  ['sed d', "sed [-i] [-E] 's/OLD/NEW/g' [FILE]", "sed -i -E 's/OLD/NEW/g' redis.conf"],
+  ['awk 1', "'/PATTERN/ {print $1, $2}'", "awk -F: '/port/ {print $1, $2}' redis.conf"],
+  ['seq', 'seq [-w] [FIRST [STEP]] LAST', 'seq -w 1 2 10'],
+  ['a |& b', '2>&1 |', 'cat none 2>&1 | grep such'],
+  ['while a; do b; done', 'for i in {1..100}; do', 'for i in {1..100}; do sleep 0; done'],
+  ['if a; then b; fi', '&& and ||', 'false && false || true'],
+  ['{ a; }', '( ... )', '( true )'],
+  ['cp -r . /tmp', 'DIRECTORY/*', 'cp -r ./* /tmp'],
+  ['redis-cli monitor | cat', '> FILE &', 'redis-cli monitor > f & sleep 1; grep OK f'],
+  ['redis-server --port 1234 | cat', '> FILE &', 'redis-server --port 1234 > f & grep Ready f'],
+  [
+    'export REDISCLI_AUTH=a',
+    'redis-cli -a',
+    'redis-cli config set requirepass a; redis-cli -a a ping | grep PONG',
+  ],
+])('[T12] after %j, %j works', (line, advice, followed = advice) => {
+  const shell = openShell();
+  shell.paste('redis-server --daemonize yes');
+  expect(shell.paste(line)).toContain(advice);
+  expect(shell.paste(`${followed}\necho status $?`)).toMatch(/status 0$/);
 });
 
 test('[T15] a daemon that fails without a logfile is followed by a hint', () => {

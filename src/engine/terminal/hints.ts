@@ -1,5 +1,5 @@
 // The lab's own lines where a tutorial's step cannot work as it is written. Source: SPEC T15 (ours).
-// Boundary: they follow what Redis prints, and never replace it. i18n/ko/shell.ts knows them by their words.
+// Boundary: they follow what Redis prints, and never replace it. i18n/ko/shellMessages.ts knows them by their words.
 import type { Address } from '../kernel/process';
 import type { System } from '../machine/system';
 
@@ -20,9 +20,45 @@ export function hintOnError(
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
 
-/** redis-cli with the options that reach a running master. */
-export function cliForWrites(system: System | null): string {
-  const master = system?.processes().find(({ kind, isReplica }) => kind !== 'sentinel' && !isReplica);
-  if (!master) return 'redis-cli';
-  return `redis-cli${master.kind === 'node' ? ' -c' : ''}${master.port === 6379 ? '' : ` -p ${master.port}`}`;
+const quoted = (word: string): string =>
+  /^[\w-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
+/** redis-cli with the options that reach a running master, or null if there is none. */
+export function cliForMaster(system: System): string | null {
+  const master = system
+    .processes()
+    .find(({ kind, isReplica, state }) => kind !== 'sentinel' && !isReplica && state === 'running');
+  if (!master) return null;
+  const { kind, port, password } = master;
+  return [
+    'redis-cli',
+    ...(kind === 'node' ? ['-c'] : []),
+    ...(port === 6379 ? [] : [`-p ${port}`]),
+    ...(password === '' ? [] : [`-a ${quoted(password)} --no-auth-warning`]),
+  ].join(' ');
+}
+
+/** The first of so many free ports in a row. */
+function freePort(system: System, count: number): number {
+  const taken = system.processes().map(({ port }) => port);
+  let first = 7000;
+  for (const port of taken.toSorted((a, b) => a - b))
+    if (port >= first && port < first + count) first = port + 1;
+  return first;
+}
+
+const startNode = (port: number | string): string =>
+  `mkdir -p ${port}; redis-server --port ${port} --dir ${port} --cluster-enabled yes`;
+
+/** Starts one more server, of the kind that is running. */
+export function commandForServer(system: System): string {
+  const port = freePort(system, 1);
+  const isCluster = system.processes().some(({ kind }) => kind === 'node');
+  return `${isCluster ? startNode(port) : `redis-server --port ${port}`} &`;
+}
+
+export function commandForCluster(system: System): string {
+  const first = freePort(system, 6);
+  const ports = `{${first}..${first + 5}}`;
+  return `for p in ${ports}; do ${startNode('$p')} --daemonize yes; done; redis-cli --cluster create 127.0.0.1:${ports} --cluster-replicas 1 --cluster-yes`;
 }

@@ -43,6 +43,7 @@ test('[T13] a block of configuration is told once that it belongs in a file', ()
   expect(shell.paste('echo $?\nsentinel monitor m 127.0.0.1 6379 2\nsentinel parallel-syncs m 1')).toMatch(
     /^127\nsentinel: [^\n]*vi sentinel.conf[^\n]*$/,
   );
+  shell.paste('redis-server &');
   for (const command of ['sentinel masters', 'replicaof no one', 'SLAVEOF 127.0.0.1 6379'])
     expect(shell.paste(command)).toContain('go to redis-cli');
   expect(shell.paste('timeout 5 redis-cli ping')).toContain('Type help');

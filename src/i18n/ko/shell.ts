@@ -1,10 +1,7 @@
 // Korean: what the shell says about itself. A run holds the English line, so that its hash is the same in every language.
+import { shellMessage } from './shellMessages';
 
 const advice: ReadonlyMap<string, string> = new Map([
-  [
-    'Start each server with: redis-server --port 7000 &',
-    '서버는 하나씩 이렇게 시작하세요: redis-server --port 7000 &',
-  ],
   [
     'Redis is installed already. Go on with redis-server.',
     'Redis는 이미 설치돼 있습니다. redis-server부터 이어서 하세요.',
@@ -14,10 +11,6 @@ const advice: ReadonlyMap<string, string> = new Map([
     '서버는 redis-server FILE & 명령으로 시작하고, kill 또는 redis-cli shutdown으로 종료하세요.',
   ],
   ['Use redis-cli --cluster.', 'redis-cli --cluster를 쓰세요.'],
-  [
-    'Start six servers with redis-server --cluster-enabled yes, then use redis-cli --cluster create.',
-    'redis-server --cluster-enabled yes로 서버 6대를 시작한 뒤 redis-cli --cluster create를 쓰세요.',
-  ],
   [
     'Save the script with vi FILE, and run it with sh FILE.',
     '스크립트는 vi FILE로 저장한 뒤 sh FILE로 실행하세요.',
@@ -45,10 +38,6 @@ const advice: ReadonlyMap<string, string> = new Map([
   ['Use sleep, in a for loop if you like.', 'sleep을 쓰세요. for 반복문 안에서도 쓸 수 있습니다.'],
   ['This is the shell, and it stays open.', '여기는 셸이며, 닫히지 않습니다.'],
   [
-    'Redis commands go to redis-cli, as in: redis-cli -p 7000 ping',
-    'Redis 명령은 redis-cli로 보내세요. 예: redis-cli -p 7000 ping',
-  ],
-  [
     'It has an invisible character. Type the line again.',
     '보이지 않는 문자가 들어 있습니다. 직접 다시 입력하세요.',
   ],
@@ -63,6 +52,8 @@ const advice: ReadonlyMap<string, string> = new Map([
     '기다리려면 sleep을 쓰고, 반복문은 이렇게 쓰세요: for i in {1..100}; do ...; done',
   ],
   ['Use && and ||.', '&& 또는 || 연산자를 쓰세요.'],
+  ['Use grep -q, with && and ||.', 'grep -q에 && 또는 || 연산자를 이어 쓰세요.'],
+  ['Type the command without it.', '이 부분을 빼고 입력하세요.'],
   ['Use ( ... ).', '( ... ) 구문을 쓰세요.'],
   ['Type its commands, or use a for loop.', '명령을 직접 입력하거나 for 반복문을 쓰세요.'],
   ['Use i=$((i + 1)).', 'i=$((i + 1)) 구문을 쓰세요.'],
@@ -88,49 +79,24 @@ const help: readonly (readonly [start: string, title: string])[] = [
 ];
 const TITLE_COLUMNS = 11;
 
-/** What follows the name of a program. */
-const refusals: ReadonlyMap<string, string> = new Map([
-  [
-    'stopped. Scripts may call each other 16 deep.',
-    '중단했습니다. 스크립트는 16단계까지 중첩해 실행할 수 있습니다.',
-  ],
-  [
-    'only scripts for sh and bash run here. Begin it with #!/bin/bash',
-    'sh와 bash 스크립트만 실행할 수 있습니다. 첫 줄은 이렇게 쓰세요: #!/bin/bash',
-  ],
-  [
-    'only -e is supported, in a script. To stop at an error, join commands with &&.',
-    '스크립트 안에서 -e만 쓸 수 있습니다. 오류가 날 때 멈추려면 명령을 && 연산자로 이으세요.',
-  ],
-  ['needs a pipe, as in: pgrep redis | xargs kill', '파이프가 필요합니다. 예: pgrep redis | xargs kill'],
-]);
-
 const constructs: ReadonlyMap<string, string> = new Map([
   ['a function', '함수'],
   ['an array', '배열'],
+  ['for without in', 'in 없는 for'],
 ]);
 
-/** Lines with a part that depends on the running servers. */
-const patterns: readonly (readonly [english: RegExp, korean: string])[] = [
-  [/^(\S+: command not found)\. To send commands, use: /, '$1. 명령은 이렇게 보내세요: '],
+/** The lab's own reasons at the end of a line of a server's log or error. */
+const reasons: readonly (readonly [english: RegExp, korean: string])[] = [
   [
-    /^hint: To allow DEBUG, start the server with (.*?)\. To crash it now: /,
-    '힌트: DEBUG를 쓰려면 서버를 $1 옵션으로 시작하세요. 지금 강제 종료하려면: ',
+    /The lab cannot read a cluster config file that was edited\. Remove it\.$/,
+    '직접 수정한 클러스터 설정 파일은 읽을 수 없습니다. 파일을 삭제하세요.',
   ],
-  [
-    /^hint: To allow DEBUG, start the server with (.*)\.$/,
-    '힌트: DEBUG를 쓰려면 서버를 $1 옵션으로 시작하세요.',
-  ],
-  [
-    /^hint: The daemon did not start, and has no logfile to say why: /,
-    '힌트: 데몬이 시작되지 않았습니다. logfile이 없어 기록되지 않은 원인: ',
-  ],
+  [/^The lab includes at most (\d+) files$/, 'include로 읽을 수 있는 파일은 $1개까지입니다.'],
 ];
 
 /** What imitates bash or Redis stays as it is. */
-export function shellLine(line: string): string {
-  const pattern = patterns.find(([english]) => english.test(line));
-  if (pattern) return line.replace(...pattern);
+export function shellLine(printed: string): string {
+  const line = reasons.reduce((text, reason) => text.replace(...reason), printed);
   const title = help.find(([start]) => line.startsWith(start))?.[1];
   if (title !== undefined)
     return (title + line.slice(TITLE_COLUMNS))
@@ -139,13 +105,11 @@ export function shellLine(line: string): string {
         '"lab" 시나리오에는 파일과 redis-server도 있습니다',
       )
       .replace('# comment', '# 주석');
-  const [, program, refusal = ''] = /^(\S+): (.*)$/.exec(line) ?? [];
-  if (refusals.has(refusal)) return `${program}: ${refusals.get(refusal)}`;
   const [, step, why = ''] = /^([\w-]+): skipped\. (.*)$/.exec(line) ?? [];
   if (advice.has(why)) return `${step}: 건너뜁니다. ${advice.get(why)}`;
   const [, notFound, what = '', instead = ''] =
     /^(?:(.*?: command not found)|sh: (.*?) is not supported)\. (.*)$/.exec(line) ?? [];
   const korean = advice.get(instead);
-  if (korean === undefined) return line;
+  if (korean === undefined) return shellMessage(line) ?? line;
   return `${notFound ?? `sh: ${constructs.get(what) ?? what} 구문은 지원하지 않습니다`}. ${korean}`;
 }

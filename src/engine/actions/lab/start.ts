@@ -98,7 +98,9 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
   const others = running(run, machine);
   const isNode = settings.kind === 'node';
   if (others.some((other) => (other.settings.kind === 'node') !== isNode)) {
-    const programs = [...new Set(others.map(({ launch }) => `pkill ${launch.program}`))].join('; ');
+    const isFrozen = others.some(({ index }) => processAtIndex(run, index).status === 'frozen');
+    const pkill = isFrozen ? 'pkill -9' : 'pkill';
+    const programs = [...new Set(others.map(({ launch }) => `${pkill} ${launch.program}`))].join('; ');
     const what = isNode ? 'servers without a cluster are running' : 'a cluster is running';
     return `the lab runs one deployment at a time, and ${what}. To stop ${isNode ? 'them' : 'it'}: ${programs}`;
   }

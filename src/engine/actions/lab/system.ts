@@ -115,6 +115,7 @@ function follow(run: RunState, machine: Machine, instance: Instance): boolean {
 function listed(run: RunState, instance: Instance): Listed {
   const { index, pid, launch, settings, startedAt } = instance;
   const { program } = launch;
+  const { state, status } = processAtIndex(run, index);
   const mode = { server: '', node: ' [cluster]', sentinel: ' [sentinel]' }[settings.kind];
   return {
     pid,
@@ -123,7 +124,8 @@ function listed(run: RunState, instance: Instance): Listed {
     kind: settings.kind,
     port: settings.port,
     isReplica: roleOf(run, instance) === 'S',
-    state: processAtIndex(run, index).status === 'frozen' ? 'stopped' : 'running',
+    password: (state as ServerProcess).server.parameters.requirepass,
+    state: status === 'frozen' ? 'stopped' : 'running',
     daemonized: isDaemon(settings),
     startedAt: Math.floor(startedAt / 1000),
   };

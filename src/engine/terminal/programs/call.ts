@@ -97,9 +97,8 @@ export const readLeadingOptions = (call: Call, known: string): Options => readOp
 
 function refuseOption(name: string, option: string, known: string): never {
   const list = (known.match(/\w/g) ?? []).map((letter) => `-${letter}`).join(' ');
-  return refuse(
-    `${name}: ${option} is not supported. ${list ? `Its options here: ${list}` : 'It has no options here.'}`,
-  );
+  if (list === '') refuse(`${name}: ${option} is not supported. It has no options here.`);
+  return refuse(`${name}: ${option} is not supported. Its options here: ${list}`);
 }
 
 export const countOf = ({ name }: Call, text: string): number =>

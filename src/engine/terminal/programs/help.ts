@@ -1,9 +1,11 @@
 // What the shell says about itself: `help`, and one line for each program that it does not have.
 import { systemOf } from '../../machine/system';
-import { cliForWrites } from '../hints';
+import type { System } from '../../machine/system';
+import { cliForMaster, commandForCluster, commandForServer } from '../hints';
 import { refuse } from '../sh/limits';
 import { complain, print } from './call';
 import type { Call } from './call';
+import { ADMINISTERS, INSTALLS } from './names';
 
 const IN_THE_LAB = `Redis      redis-server  redis-sentinel  redis-cli
 Files      mkdir  cd  pwd  ls  cp  mv  rm  touch  cat  vi  nano
@@ -21,8 +23,17 @@ Loops      for port in 7000 7001; do redis-cli -p $port ping; done
 export const help = (call: Call): number =>
   print(call, (systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE);
 
-const advice: readonly (readonly [names: RegExp, instead: string | ((cli: string) => string)])[] = [
-  [/^(?:docker|podman|kubectl|helm)/, 'Start each server with: redis-server --port 7000 &'],
+type Advice = string | ((system: System) => string);
+
+const withMaster =
+  (advise: (cli: string) => string): Advice =>
+  (system) => {
+    const cli = cliForMaster(system);
+    return cli === null ? `No master is running. Start one with: ${commandForServer(system)}` : advise(cli);
+  };
+
+const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
+  [/^(?:docker|podman|kubectl|helm)/, (system) => `Start a server with: ${commandForServer(system)}`],
   [
     /^(?:git|wget|curl)$/,
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
@@ -32,13 +43,10 @@ const advice: readonly (readonly [names: RegExp, instead: string | ((cli: string
     'Start a server with redis-server FILE &, and stop it with kill or redis-cli shutdown.',
   ],
   [/^redis-trib/, 'Use redis-cli --cluster.'],
-  [
-    /^create-cluster$/,
-    'Start six servers with redis-server --cluster-enabled yes, then use redis-cli --cluster create.',
-  ],
+  [/^create-cluster$/, (system) => `To make a cluster, use: ${commandForCluster(system)}`],
   [
     /^(?:ruby|python3?|node|java|go|php|redis-benchmark)$/,
-    (cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`,
+    withMaster((cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`),
   ],
   [/\.sh$/, 'Save the script with vi FILE, and run it with sh FILE.'],
   [/^(?:netstat|ss|lsof|top|jobs)$/, 'ps aux lists the servers with their ports.'],
@@ -50,20 +58,14 @@ const advice: readonly (readonly [names: RegExp, instead: string | ((cli: string
   [/^(?:exit|quit|logout|sh|bash|zsh|su)$/, 'This is the shell, and it stays open.'],
   [
     /^(?:set|get|ping|info|cluster|sentinel|role|replicaof|slaveof)$/i,
-    'Redis commands go to redis-cli, as in: redis-cli -p 7000 ping',
+    withMaster((cli) => `Redis commands go to redis-cli, as in: ${cli} ping`),
   ],
   [/\xc2\xa0|\xe2\x80[\x80-\x8b]|\xef\xbb\xbf/, 'It has an invisible character. Type the line again.'],
 ];
 
 const needless: readonly (readonly [names: RegExp, why: string])[] = [
-  [
-    /^(?:apt|apt-get|add-apt-repository|yum|dnf|apk|brew|snap|make|configure|tar|gem|gcc)$/,
-    'Redis is installed already. Go on with redis-server.',
-  ],
-  [
-    /^(?:chmod|chown|chgrp|useradd|adduser|groupadd|ufw|firewall-cmd|setenforce|sysctl|ulimit)$/,
-    'The lab needs no such step.',
-  ],
+  [INSTALLS, 'Redis is installed already. Go on with redis-server.'],
+  [ADMINISTERS, 'The lab needs no such step.'],
 ];
 
 /** T12. A step that the lab does not need succeeds, so that its line goes on. */
@@ -75,7 +77,7 @@ export function skipOrRefuse(call: Call): number {
 }
 
 export function notFound({ name, out }: Call): never {
+  const system = systemOf(out) ?? refuse(`${name}: command not found`, 127);
   const found = advice.find(([names]) => names.test(name))?.[1] ?? 'Type help to see what there is.';
-  const instead = typeof found === 'string' ? found : found(cliForWrites(systemOf(out)));
-  return refuse(`${name}: command not found${systemOf(out) ? `. ${instead}` : ''}`, 127);
+  return refuse(`${name}: command not found. ${typeof found === 'string' ? found : found(system)}`, 127);
 }

@@ -1,0 +1,169 @@
+// Korean: the lab's own limits, refusals and hints, found by their English words. e2e/redis/lab/korean.test.ts keeps both alike.
+
+/** What follows `program: ` or `hint: `. %1 and %2 stand for the parts that vary. */
+const messages: readonly (readonly [english: string, korean: string])[] = [
+  // Hints
+  ['command not found. Start a server with: %1', 'command not found. 서버는 이렇게 시작하세요: %1'],
+  [
+    'command not found. No master is running. Start one with: %1',
+    'command not found. 실행 중인 마스터가 없습니다. 이렇게 시작하세요: %1',
+  ],
+  ['command not found. To make a cluster, use: %1', 'command not found. 클러스터는 이렇게 만드세요: %1'],
+  ['command not found. To send commands, use: %1', 'command not found. 명령은 이렇게 보내세요: %1'],
+  [
+    'command not found. Redis commands go to redis-cli, as in: %1',
+    'command not found. Redis 명령은 redis-cli로 보내세요. 예: %1',
+  ],
+  [
+    'To allow DEBUG, start the server with %1. To crash it now: %2',
+    'DEBUG를 쓰려면 서버를 %1 옵션으로 시작하세요. 지금 강제 종료하려면: %2',
+  ],
+  ['To allow DEBUG, start the server with %1.', 'DEBUG를 쓰려면 서버를 %1 옵션으로 시작하세요.'],
+  [
+    'The daemon did not start, and has no logfile to say why: %1',
+    '데몬이 시작되지 않았습니다. logfile이 없어 기록되지 않은 원인: %1',
+  ],
+  [
+    '%1 is cut off. It answers here because redis-cli runs on its machine.',
+    '%1 서버는 네트워크가 단절된 상태입니다. redis-cli가 같은 머신에서 실행되므로 여기서는 응답합니다.',
+  ],
+  // Limits
+  [
+    'stopped. Scripts may call each other %1 deep.',
+    '중단했습니다. 스크립트는 %1단계까지 중첩해 실행할 수 있습니다.',
+  ],
+  ['stopped. Commands may be nested %1 deep.', '중단했습니다. 명령은 %1단계까지 중첩할 수 있습니다.'],
+  ['stopped. A window may have %1 variables.', '중단했습니다. 변수는 창마다 %1개까지 쓸 수 있습니다.'],
+  [
+    'stopped. A window may have %1 background jobs besides its servers.',
+    '중단했습니다. 백그라운드 작업은 서버를 빼고 창마다 %1개까지 실행할 수 있습니다.',
+  ],
+  [
+    'stopped. One line may run about %1 commands, or handle %2 of text.',
+    '중단했습니다. 한 줄의 처리 한도는 명령 약 %1개 또는 텍스트 %2입니다.',
+  ],
+  [
+    'stopped. A variable, a pipe or a command may hold %1.',
+    '중단했습니다. 변수, 파이프, 명령의 크기는 %1까지입니다.',
+  ],
+  ['stopped. A list may have %1 words.', '중단했습니다. 목록에는 단어를 %1개까지 넣을 수 있습니다.'],
+  ['stopped. A command may be %1 long.', '중단했습니다. 명령의 길이는 %1까지입니다.'],
+  ['stopped. A command may have %1 lines.', '중단했습니다. 명령 하나는 %1줄까지 쓸 수 있습니다.'],
+  [
+    'stopped. A word may have %1 pairs of braces.',
+    '중단했습니다. 중괄호는 단어마다 %1쌍까지 쓸 수 있습니다.',
+  ],
+  ['a range may have numbers of %1 digits.', '범위에는 %1자리 숫자까지 쓸 수 있습니다.'],
+  ['this regular expression is too long.', '정규 표현식이 너무 깁니다.'],
+  ['the lab has room for %1 servers and sentinels', '서버와 센티널은 합쳐서 %1대까지 실행할 수 있습니다.'],
+  [
+    'this lab has started too many servers. Open a new one.',
+    '서버를 너무 많이 시작했습니다. lab 시나리오를 새로 여세요.',
+  ],
+  [
+    'the lab runs one deployment at a time, and a cluster is running. To stop it: %1',
+    '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 실행 중입니다. 종료하려면: %1',
+  ],
+  [
+    'the lab runs one deployment at a time, and servers without a cluster are running. To stop them: %1',
+    '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 아닌 서버가 실행 중입니다. 종료하려면: %1',
+  ],
+  // The shell
+  ['1 waiting line was not run, from: %1', '대기 중이던 1줄을 실행하지 않았습니다: %1'],
+  ['%1 waiting lines were not run, from: %2', '대기 중이던 %1줄을 실행하지 않았습니다. 첫 줄: %2'],
+  [
+    'only the lab has files and processes. Open the scenario "lab".',
+    '파일과 프로세스는 "lab" 시나리오에서만 쓸 수 있습니다.',
+  ],
+  ['IFS is not supported. Words are split at blanks.', 'IFS는 지원하지 않습니다. 단어는 공백으로 나눕니다.'],
+  [
+    '%1=... before a command is not supported. Set it on a line of its own.',
+    '명령 앞의 %1=... 구문은 지원하지 않습니다. 변수는 별도의 줄에서 설정하세요.',
+  ],
+  ['& is not supported inside a pipe or $(...).', '파이프나 $(...) 안에서는 & 기호를 쓸 수 없습니다.'],
+  [
+    '$((...)) knows whole numbers, variables, + - * / % and brackets.',
+    '$((...)) 안에는 정수, 변수, + - * / % 연산자, 괄호만 쓸 수 있습니다.',
+  ],
+  ['back-references are not supported in a pattern.', '패턴 안의 역참조는 지원하지 않습니다.'],
+  [
+    'only scripts for sh and bash run here. Begin it with #!/bin/bash',
+    'sh와 bash 스크립트만 실행할 수 있습니다. 첫 줄은 이렇게 쓰세요: #!/bin/bash',
+  ],
+  [
+    'only -e is supported, in a script. To stop at an error, join commands with &&.',
+    '스크립트 안에서 -e만 쓸 수 있습니다. 오류가 날 때 멈추려면 명령을 && 연산자로 이으세요.',
+  ],
+  ['not needed here. Type the command without it.', '여기서는 필요 없습니다. 이 부분을 빼고 입력하세요.'],
+  // Programs
+  ['%1 is not supported. Its options here: %2', '%1 옵션은 지원하지 않습니다. 쓸 수 있는 옵션: %2'],
+  ['%1 is not supported. It has no options here.', '%1 옵션은 지원하지 않습니다. 옵션 없이 쓰세요.'],
+  ['%1 is not simulated. What is: %2', '%1 옵션은 시뮬레이션하지 않습니다. 쓸 수 있는 옵션: %2'],
+  ['-%1 needs a value.', '-%1 옵션에는 값이 필요합니다.'],
+  ['expected a number, not %1', '숫자가 필요합니다. 입력한 값: %1'],
+  ['only this form is supported: %1', '이 형식만 지원합니다: %1'],
+  ['needs a pipe, as in: %1', '파이프가 필요합니다. 예: %1'],
+  ['name a pattern, as in: %1', '패턴을 지정하세요. 예: %1'],
+  ['give one name, as in: %1', '이름을 하나만 지정하세요. 예: %1'],
+  ['give one time of at most a day, as in: %1', '하루 이하의 시간을 하나만 지정하세요. 예: %1'],
+  ['name one file, without a pipe or &: %1', '파이프나 & 기호 없이 파일을 하나만 지정하세요: %1'],
+  ['use whole numbers: %1', '정수를 쓰세요: %1'],
+  ['use export NAME=value.', 'export NAME=value 형식으로 쓰세요.'],
+  ['use ps aux or ps -ef.', 'ps aux 또는 ps -ef를 쓰세요.'],
+  [
+    'REDISCLI_AUTH is not supported. Use redis-cli -a PASSWORD.',
+    'REDISCLI_AUTH는 지원하지 않습니다. redis-cli -a PASSWORD를 쓰세요.',
+  ],
+  ['. is not supported. Use DIRECTORY/*.', '. 경로는 지원하지 않습니다. DIRECTORY/* 형식으로 쓰세요.'],
+  [
+    '-f is not supported. Run tail again to see new lines.',
+    '-f 옵션은 지원하지 않습니다. 새 줄을 보려면 tail을 다시 실행하세요.',
+  ],
+  [
+    '%1 is not supported. Use \\n, \\t or \\xHH.',
+    '%1 표기는 지원하지 않습니다. \\n, \\t, \\xHH 중 하나를 쓰세요.',
+  ],
+  [
+    'cannot read from the keyboard. Use a file, a pipe or <<EOF. To write a file, use vi.',
+    '키보드 입력은 읽을 수 없습니다. 파일, 파이프, <<EOF 중 하나를 쓰세요. 파일을 작성하려면 vi를 쓰세요.',
+  ],
+  [
+    'cannot read its configuration from a pipe. Use a file or options.',
+    '설정을 파이프에서 읽을 수 없습니다. 파일이나 옵션을 쓰세요.',
+  ],
+  [
+    'a running server is not supported in a pipe or $(...). Use > FILE &.',
+    '파이프나 $(...) 안에서는 서버를 실행할 수 없습니다. > FILE & 구문을 쓰세요.',
+  ],
+  [
+    'a command that does not end is not supported in a pipe or $(...). Use > FILE &.',
+    '끝나지 않는 명령은 파이프나 $(...) 안에서 쓸 수 없습니다. > FILE & 구문을 쓰세요.',
+  ],
+  [
+    'this text cannot go into a pipe or a file. Run the command alone.',
+    '이 출력은 파이프나 파일로 보낼 수 없습니다. 명령만 따로 실행하세요.',
+  ],
+  ['the signals here are %1, or their numbers.', '쓸 수 있는 시그널(번호도 가능): %1'],
+  ['only servers can be stopped and continued.', '정지와 재개는 서버에만 쓸 수 있습니다.'],
+];
+
+/** A longer line is a person's data, and is not searched. */
+const LONGEST = 1000;
+
+const patternOf = (english: string): RegExp =>
+  new RegExp(`^${english.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/%\d/g, '(.*?)')}$`);
+
+const patterns = messages.map(([english, korean]) => [patternOf(english), korean] as const);
+
+/** Null if the line is none of them. */
+export function shellMessage(line: string): string | null {
+  const [, program, message] = (line.length <= LONGEST && /^(\S+): (.*)$/.exec(line)) || [];
+  if (message === undefined) return null;
+  for (const [pattern, korean] of patterns) {
+    const parts = pattern.exec(message);
+    if (!parts) continue;
+    const filled = korean.replaceAll(/%(\d)/g, (_, at: string) => parts[Number(at)] ?? '');
+    return `${program === 'hint' ? '힌트' : program}: ${filled}`;
+  }
+  return null;
+}
