@@ -13,7 +13,7 @@ import type { Parameters } from '../server/config/parameters';
 import { definitionOf } from '../server/config/definitions';
 import { readUnsimulated, unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
-import { confPathOf, fatal, flagsText, linesOf, readConfFile } from './confLines';
+import { confPathOf, fatal, flagsText, confLinesOf, readConfFile } from './confLines';
 import type { ConfLine, Failure } from './confLines';
 import { kindOf, parentOf, resolvePath, whyNoDirectory } from './files';
 import type { Files } from './files';
@@ -104,7 +104,7 @@ function settingsOf(reading: Reading, confPath: string | null): Settings {
 }
 
 function readText(reading: Reading, text: string): Failure | null {
-  for (const line of linesOf(text)) {
+  for (const line of confLinesOf(text)) {
     const words = splitArguments(line.text);
     const wrong = words === null ? 'Unbalanced quotes in configuration line' : readLine(reading, words, line);
     if (wrong !== null) return typeof wrong === 'string' ? fatal(wrong, line) : wrong;

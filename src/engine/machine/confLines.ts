@@ -22,7 +22,7 @@ export const fatal = (why: string, line?: ConfLine): Failure => ({
   ],
 });
 
-export const linesOf = (text: string): ConfLine[] =>
+export const confLinesOf = (text: string): ConfLine[] =>
   text
     .split('\n')
     .map((line, at) => ({ number: at + 1, text: line.trim() }))

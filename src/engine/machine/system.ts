@@ -8,8 +8,7 @@
 import type { NoteNumber, Outbox } from '../kernel/process';
 import type { Files } from './files';
 
-export const programs = ['redis-server', 'redis-sentinel'] as const;
-export type Program = (typeof programs)[number];
+export type Program = 'redis-server' | 'redis-sentinel';
 
 /** By their numbers on Linux. */
 export const signals = { HUP: 1, INT: 2, KILL: 9, SEGV: 11, TERM: 15, CONT: 18, STOP: 19 } as const;

@@ -5,7 +5,14 @@ import { spelledOut } from '../operator/spelling';
 import { readSpec } from '../server/specs/parse';
 import { finish, goOn, openSession, outboxOf, programOf, toCli } from './cli';
 import { note } from './notes';
-import { adviceOnConfig, afterCliPrompt, afterShellPrompt, isShellLine } from './pasted';
+import {
+  adviceOnConfig,
+  afterCliPrompt,
+  afterSecondPrompt,
+  afterShellPrompt,
+  endsDocument,
+  isShellLine,
+} from './pasted';
 import type { CliLine } from './pasted';
 import { isProgram } from './programs/names';
 import { onCommandLine } from './repl';
@@ -91,13 +98,13 @@ function toShell(terminal: TerminalState, typed: string, out: Outbox): void {
   const { draft } = terminal;
   const whole = typed.replace(/\r$/, '');
   const bare = draft ? null : afterShellPrompt(whole);
-  const line = draft?.hadPrompt ? whole.replace(/^>(?: |$)/, '') : (bare ?? whole);
+  const line = draft?.hadPrompt ? afterSecondPrompt(whole) : (bare ?? whole);
   if (!draft && systemOf(out) && skipConfig(terminal, line, out)) return;
   const text = draft ? `${draft.text}\n${line}` : line;
   const hadPrompt = draft?.hadPrompt ?? bare !== null;
   // The story tells by this note whether redis-cli --cluster is at work.
   const cause = draft && !line.includes('--cluster') ? draft.cause : terminal.cause;
-  if (draft && draft.delimiter !== null && line.replace(/^\t+/, '') !== draft.delimiter) {
+  if (draft && draft.delimiter !== null && !endsDocument(line, draft.delimiter)) {
     if (draft.text.length <= limits.text) terminal.draft = { ...draft, text };
     return;
   }

@@ -14,6 +14,12 @@ export function afterShellPrompt(line: string): string | null {
   return prompt === undefined ? null : line.slice(prompt.length);
 }
 
+/** The line without the prompt that a shell shows while a command goes on. */
+export const afterSecondPrompt = (line: string): string => line.replace(/^>(?: |$)/, '');
+
+export const endsDocument = (line: string, delimiter: string): boolean =>
+  line.replace(/^\t+/, '') === delimiter;
+
 export interface CliLine {
   /** Null for the prompt `redis>`. */
   readonly to: Address | null;

@@ -1,6 +1,6 @@
 // Tells the commands of a pasted session from their output. Source: SPEC T13.
 // Boundary: the page calls it before it types; a terminal gets single lines, so output never becomes part of a run.
-import { afterCliPrompt, afterShellPrompt, opensBlock } from './pasted';
+import { afterCliPrompt, afterSecondPrompt, afterShellPrompt, endsDocument, opensBlock } from './pasted';
 import { ADMINISTERS, INSTALLS, isProgram } from './programs/names';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
@@ -24,9 +24,9 @@ function endOfCommand(lines: readonly string[], from: number): number {
     do {
       if (at === lines.length - 1) return at;
       line = lines[++at] ?? '';
-      if (bare !== null) line = line.replace(/^>(?: |$)/, '');
+      if (bare !== null) line = afterSecondPrompt(line);
       text += `\n${line}`;
-    } while (parsed.delimiter !== null && line.replace(/^\t+/, '') !== parsed.delimiter);
+    } while (parsed.delimiter !== null && !endsDocument(line, parsed.delimiter));
   }
   return at;
 }

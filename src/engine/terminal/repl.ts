@@ -1,25 +1,21 @@
 // A line at redis-cli's own prompt. Source: repl of redis-cli 7.0.15. Boundary: session.ts sends what is meant for the server.
-import type { NoteNumber, Outbox } from '../kernel/process';
+import type { Outbox } from '../kernel/process';
 import { splitArguments } from '../server/quoting';
-import { note } from './notes';
-import { takeUp } from './session';
+import { print, takeUp } from './session';
 import type { Outcome } from './session';
 import type { Session, TerminalState } from './state';
-
-const print = ({ cause }: Session, text: string, out: Outbox): NoteNumber =>
-  note(out, { type: 'printed', text, causes: [cause] });
 
 /** T3. A line at redis-cli's prompt. */
 export function onCommandLine(state: TerminalState, session: Session, line: string, out: Outbox): Outcome {
   const words = splitArguments(line);
-  if (words === null) print(session, 'Invalid argument(s)', out);
+  if (words === null) print('Invalid argument(s)', session, out);
   const [first = '', second = '', third = ''] = words ?? [];
   if (words === null || first === '') return words?.length ? ask(state, session, words, 1, out) : 'prompt';
   if (/^(?:quit|exit)$/i.test(first)) return 'exit';
   if (first.startsWith(':')) return setPreference(session, first, second, out);
   if (/^(?:help|\?)$/i.test(first) || (words.length === 1 && /^clear$/i.test(first))) return 'prompt';
   if (/^restart$/i.test(first)) {
-    print(session, "Use 'restart' only in Lua debugging mode.", out);
+    print("Use 'restart' only in Lua debugging mode.", session, out);
     return 'prompt';
   }
   if (words.length === 3 && /^connect$/i.test(first)) {
@@ -30,7 +26,7 @@ export function onCommandLine(state: TerminalState, session: Session, line: stri
   if (!repeats) return ask(state, session, words, 1, out);
   if (Number(first) > 0 && Number(first) < 2 ** 63)
     return ask(state, session, words.slice(1), Number(first), out);
-  print(session, 'Invalid redis-cli repeat command option value.', out);
+  print('Invalid redis-cli repeat command option value.', session, out);
   return 'prompt';
 }
 
@@ -49,7 +45,7 @@ const ask = (
 /** `:set hints` changes only the screen, so there is nothing to do for it here. */
 function setPreference(session: Session, word: string, value: string, out: Outbox): Outcome {
   if (!/^:set$/i.test(word) || value === '')
-    print(session, `unknown redis-cli internal command '${word}'`, out);
-  else if (!/^(?:no)?hints$/i.test(value)) print(session, `unknown redis-cli preference '${value}'`, out);
+    print(`unknown redis-cli internal command '${word}'`, session, out);
+  else if (!/^(?:no)?hints$/i.test(value)) print(`unknown redis-cli preference '${value}'`, session, out);
   return 'prompt';
 }

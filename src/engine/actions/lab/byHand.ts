@@ -29,7 +29,7 @@ export function addInLab(context: Context, machine: Machine): Refusal {
   const last = servers.at(-1)?.settings;
   const isTaken = (port: number): boolean =>
     holderOf(context.run, -1, { ip: '127.0.0.1', port }) !== null || machine.files.has(`${HOME}/${port}`);
-  let port = Math.max(6378 * Number(!last), ...servers.map(({ settings }) => settings.port)) + 1;
+  let port = last ? Math.max(...servers.map(({ settings }) => settings.port)) + 1 : 6379;
   while (isTaken(port)) port++;
   const cwd = `${HOME}/${port}`;
   const error = makeDirectory(machine.files, cwd);

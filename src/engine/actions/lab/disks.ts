@@ -144,12 +144,13 @@ function fitted<F extends RdbFile | AppendOnlyFile>(file: F | null, count: numbe
 
 /** D13. */
 export function removeSaved(files: Files, settings: Settings): void {
-  if (settings.kind !== 'sentinel')
+  const { kind, confPath } = settings;
+  if (kind !== 'sentinel') {
     for (const parameter of ['dbfilename', 'appenddirname', 'cluster-config-file'])
       remove(files, pathOf(settings, parameter), parameter === 'appenddirname');
-  const read =
-    settings.kind === 'sentinel' && settings.confPath !== null && readFile(files, settings.confPath);
-  if (!read || !('text' in read)) return;
-  const learned = /^sentinel (?:myid|known-\w+|(?:current|config|leader)-epoch) .*\n/gm;
-  writeFile(files, settings.confPath ?? '', read.text.replace(learned, ''));
+  } else if (confPath !== null) {
+    const read = readFile(files, confPath);
+    const learned = /^sentinel (?:myid|known-\w+|(?:current|config|leader)-epoch) .*\n/gm;
+    if ('text' in read) writeFile(files, confPath, read.text.replace(learned, ''));
+  }
 }

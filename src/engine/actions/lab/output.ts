@@ -43,7 +43,7 @@ export const greeting = (pid: number): string[] => [
   `# Redis version=7.0.15, bits=64, commit=00000000, modified=0, pid=${pid}, just started`,
 ];
 
-export function started(run: RunState, { index, settings }: Instance, isKnown: boolean): string[] {
+export function startEntries(run: RunState, { index, settings }: Instance, isKnown: boolean): string[] {
   const { kind, port } = settings;
   const { state } = processAtIndex(run, index);
   const mode = `* Running mode=${kind === 'node' ? 'cluster' : kind === 'server' ? 'standalone' : kind}, port=${port}.`;
@@ -54,7 +54,7 @@ export function started(run: RunState, { index, settings }: Instance, isKnown: b
 }
 
 /** What the running server has to say since the last call. */
-export function news(run: RunState, instance: Instance): readonly string[] {
+export function takeEntries(run: RunState, instance: Instance): readonly string[] {
   const { server } = processAtIndex(run, instance.index).state as ServerProcess;
   const entries = server.launched?.log.splice(0) ?? [];
   if (instance.isReady || server.persistence.loading !== null) return entries;

@@ -13,7 +13,7 @@ import { milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { readSettings, valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
-import { fatal, linesOf, readConfFile } from '../../machine/confLines';
+import { fatal, confLinesOf, readConfFile } from '../../machine/confLines';
 import type { Failure } from '../../machine/confLines';
 import { resolvePath, writeFile } from '../../machine/files';
 import { logLine } from '../../machine/log';
@@ -32,7 +32,7 @@ import type { Context } from '../context';
 import { beginDeployment, followServers } from './deployment';
 import { pathOf, readSaved, writeSaved } from './disks';
 import type { Saved } from './disks';
-import { greeting, isDaemon, log, news, roleOf, started, unixMs } from './output';
+import { greeting, isDaemon, log, takeEntries, roleOf, startEntries, unixMs } from './output';
 
 const IP = '127.0.0.1';
 const VERSION = 'Redis server v=7.0.15 sha=00000000:0 malloc=libc bits=64 build=0';
@@ -61,14 +61,14 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   if (first === '-v' || first === '--version') return { type: 'exited', status: 0, lines: [VERSION] };
   if (first === '-h' || first === '--help') return failed(USAGE);
   const pid = machine.nextPid++;
-  const give = (failure: Failure, role: 'C' | 'X' = 'C'): Started => ({
+  const failWith = (failure: Failure, role: 'C' | 'X' = 'C'): Started => ({
     ...failed('lines' in failure ? failure.lines : [logLine(pid, role, unixMs(run, machine), failure.entry)]),
     pid,
   });
   const settings = readSettings(machine.files, launch);
-  if (!('kind' in settings)) return give(settings);
-  const wrong = wrongForSentinel(context, machine, settings);
-  if (wrong) return give(wrong, 'X');
+  if (!('kind' in settings)) return failWith(settings);
+  const wrong = checkSentinelConf(context, machine, settings);
+  if (wrong) return failWith(wrong, 'X');
   const refusal = whyNotInLab(run, machine, settings);
   if (refusal) return failed([`${launch.program}: ${refusal}`]);
   const lines = log(run, machine, { pid, settings, role: 'C' }, greeting(pid));
@@ -84,7 +84,7 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   }
   const parent = typeof by === 'number' && !isDaemon(settings) ? by : null;
   const instance = boot(context, machine, { pid, launch, settings, parent }, saved, by);
-  const entries = [...started(run, instance, saved.nodes !== null), ...news(run, instance)];
+  const entries = [...startEntries(run, instance, saved.nodes !== null), ...takeEntries(run, instance)];
   lines.push(...log(run, machine, { pid, settings, role: roleOf(run, instance) }, entries));
   return status === 0 ? { type: 'exited', status, lines } : { type: 'running', pid, lines };
 }
@@ -111,7 +111,7 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
 }
 
 /** Q18. A sentinel that is never started reads the lines first. */
-function wrongForSentinel({ loop, run }: Context, machine: Machine, settings: Settings): Failure | null {
+function checkSentinelConf({ loop, run }: Context, machine: Machine, settings: Settings): Failure | null {
   if (settings.kind !== 'sentinel') return null;
   if (settings.confPath === null)
     return { entry: '# Sentinel needs config file on disk to save state. Exiting...' };
@@ -180,7 +180,7 @@ function serverFor(run: RunState, machine: Machine, settings: Settings, saved: S
 function sentinelFor({ files }: Machine, settings: Settings, server: ServerState): SentinelProcess {
   const read = readConfFile(files, settings.confPath ?? '');
   const own = typeof read === 'string' ? read : '';
-  const has = new Set(linesOf(own).map(({ text }) => text));
+  const has = new Set(confLinesOf(own).map(({ text }) => text));
   const more = settings.sentinelLines.flatMap(({ text }) => (has.has(text) ? [] : `\n${text}`));
   const file = { immutable: true, text: own + more.join(''), dir: settings.dir } as const;
   return { kind: 'sentinel', server, sentinel: createSentinel(file) };
@@ -229,7 +229,7 @@ function placeFor(
   return null;
 }
 
-function noteOf({ instances }: Machine, isKnown: boolean, isEmpty: boolean): KernelNote {
+function startNote({ instances }: Machine, isKnown: boolean, isEmpty: boolean): KernelNote {
   if (isKnown) return isEmpty ? { type: 'restarted', disk: 'empty' } : { type: 'restarted' };
   return instances.length === 1 ? { type: 'added', deployment: 'new' } : { type: 'added' };
 }
@@ -260,7 +260,7 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
   followServers(run, machine);
   const isEmpty = by === 'wipingAction' || (kind === 'node' && saved.nodes === null);
-  const cause = noteAction(context, name, noteOf(machine, before !== null, isEmpty));
+  const cause = noteAction(context, name, startNote(machine, before !== null, isEmpty));
   powerUp(run, index);
   loop.give(index, { type: 'boot', cause });
   followServers(run, machine);

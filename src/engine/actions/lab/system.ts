@@ -17,7 +17,7 @@ import { act } from '../act';
 import type { Context } from '../context';
 import { followServers, markFormed } from './deployment';
 import { writeSaved } from './disks';
-import { farewell, isDaemon, log, news, roleOf } from './output';
+import { farewell, isDaemon, log, takeEntries, roleOf } from './output';
 import { mustWait } from './stopping';
 import { pidfileOf, running, start } from './start';
 
@@ -98,7 +98,7 @@ function follow(run: RunState, machine: Machine, instance: Instance): boolean {
   const isDead = processAtIndex(run, instance.index).status === 'dead';
   const tell = (action: ChildNotice): void =>
     parent === null ? undefined : holdInput(run, parent, { type: 'action', action, cause: NO_NOTE });
-  const said = isDead ? farewell(instance) : news(run, instance);
+  const said = isDead ? farewell(instance) : takeEntries(run, instance);
   const lines =
     said.length > 0 ? log(run, machine, { pid, settings, role: roleOf(run, instance) }, said) : [];
   if (lines.length > 0) tell({ type: 'child', pid, event: 'printed', lines });

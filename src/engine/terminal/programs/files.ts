@@ -10,6 +10,9 @@ import type { Call } from './call';
 /** Steps for a search through all files. */
 const SEARCH = 10;
 
+/** Its last part is . or .. */
+const endsInDots = (path: string): boolean => /(?:^|\/)\.\.?\/?$/.test(path);
+
 export function cd(call: Call): number {
   const files = filesFor(call, 'cd');
   const scope = scopeOf(call);
@@ -100,8 +103,7 @@ export const touch = (call: Call): number =>
 
 export function rm(call: Call): number {
   const { given, operands } = readOptions(call, 'rRf');
-  if (operands.some((name) => /(?:^|\/)\.\.?\/?$/.test(name)))
-    return complain(call, "refusing to remove '.' or '..'");
+  if (operands.some(endsInDots)) return complain(call, "refusing to remove '.' or '..'");
   if (operands.length === 0 && given.has('f')) return 0;
   return forEach(call, operands, 'remove', (files, path) =>
     given.has('f') && !files.has(path) ? null : fs.remove(files, path, given.has('r') || given.has('R')),
@@ -118,8 +120,7 @@ export function copyOrMove(call: Call): number {
   const isFile = fs.kindOf(files, pathOf(call, sources[0] ?? '')) === 'file';
   const wrong = sources.length > 1 || (isFile && target.endsWith('/')) ? fs.whyNoDirectory(files, to) : null;
   if (wrong) return complain(call, `target '${target}': ${wrong}`);
-  if (sources.some((name) => /(?:^|\/)\.\.?\/?$/.test(name)))
-    refuse(`${call.name}: . is not supported. Use DIRECTORY/*.`);
+  if (sources.some(endsInDots)) refuse(`${call.name}: . is not supported. Use DIRECTORY/*.`);
   return forEach(call, sources, moves ? 'move' : 'copy', (_, from) => {
     if (fs.kindOf(files, from) === 'directory') spend(call.job, files.size * files.size);
     return fs.copyPath(files, from, to, isRecursive) ?? (moves ? fs.remove(files, from, true) : null);
