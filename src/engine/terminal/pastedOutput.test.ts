@@ -30,6 +30,11 @@ test.each([
   });
 });
 
+test("[T13] a web page's padding does not break a command", () => {
+  const block = ['cat <<END ', 'a ', 'END ', 'echo \\ ', '\u00A0\u00A0b\u00A0c'];
+  expect(withoutOutput(block).lines).toEqual(['cat <<END ', 'a ', 'END', 'echo \\', '  b\u00A0c']);
+});
+
 test('[T13] any block loses only the lines that are counted', () => {
   const line = fc.constantFrom('$ a', '$ a \\', '$ a <<E', 'E', '> E', '"', '$ (', ')', 'redis> a', 'OK');
   const check = fc.property(fc.array(line), (block) => {

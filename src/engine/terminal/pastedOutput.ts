@@ -53,8 +53,19 @@ function isCommand(line: string, before: string): boolean {
   );
 }
 
+/** Drops the blanks that a web page adds and that would break a command: no-break indentation, and padding after \ or a delimiter. */
+function withoutPadding(block: readonly string[]): string[] {
+  const delimiters = new Set(block.map((line) => /<<-? ?['"]?(\w+)/.exec(line)?.[1]));
+  return block.map((given) => {
+    const line = given.replace(/^[ \t\u00A0]+/, (indent) => indent.replaceAll('\u00A0', ' '));
+    const trimmed = line.trimEnd();
+    return trimmed.endsWith(' \\') || delimiters.has(afterSecondPrompt(trimmed)) ? trimmed : line;
+  });
+}
+
 /** From the first prompt on, a line without one is output, unless it continues a command or plainly is one. */
-export function withoutOutput(block: readonly string[]): Pasted {
+export function withoutOutput(pasted: readonly string[]): Pasted {
+  const block = withoutPadding(pasted);
   const plain = block.map((line) => line.replaceAll('\u00A0', ' '));
   const lines: string[] = [];
   let [skipped, hasPrompts, before] = [0, false, ''];
