@@ -86,7 +86,7 @@ describe.each(Object.entries(states))('[T15] with %s, the recommended command wo
 
   test('after docker', () => {
     const shell = inState();
-    for (const __ of [1, 2])
+    for (let servers = 0; servers < 2; servers++)
       expect(shell.paste(recommended(shell.paste('docker run redis')))).toContain('Ready to accept');
   });
 

@@ -31,10 +31,10 @@ function endOfCommand(lines: readonly string[], from: number): number {
   return at;
 }
 
-/** Output that begins like a command: a version, a process title, a truth value, and the first entries of `ls -a`. */
+/** Output that begins like a command: a version, a process title, a truth value, a bare path, and the start of `ls -a`. */
 const LOOKALIKE =
-  /^(?:redis-cli \d+\.\d|\S*redis-\w+ \S+:\d+(?: |$)|(?:true|false)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
-const LISTS_FILES = /^(?:ls|find|which|whereis)\b/;
+  /^(?:redis-cli \d+\.\d|\S*redis-\w+ \S+:\d+(?: |$)|(?:true|false|\/\S*)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
+const LISTS_FILES = /^(?:ls|find)\b/;
 const FILE_NAMES = /^(?:\S*\/|redis-)\S*(?:$|\t| {2})/;
 const PRINTS_SCRIPT = /^(?:cat|head|tail|less|more) [^<>|;&]*\.sh$/;
 /** It ends with a backslash, or begins a here-document. */

@@ -110,6 +110,6 @@ export function shellLine(printed: string): string {
   const [, notFound, what = '', instead = ''] =
     /^(?:(.*?: command not found)|sh: (.*?) is not supported)\. (.*)$/.exec(line) ?? [];
   const korean = advice.get(instead);
-  if (korean === undefined) return shellMessage(line) ?? line;
+  if (korean === undefined) return shellMessage(line);
   return `${notFound ?? `sh: ${constructs.get(what) ?? what} 구문은 지원하지 않습니다`}. ${korean}`;
 }

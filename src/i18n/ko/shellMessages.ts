@@ -155,15 +155,15 @@ const patternOf = (english: string): RegExp =>
 
 const patterns = messages.map(([english, korean]) => [patternOf(english), korean] as const);
 
-/** Null if the line is none of them. */
-export function shellMessage(line: string): string | null {
+/** Any other line stays as it is. */
+export function shellMessage(line: string): string {
   const [, program, message] = (line.length <= LONGEST && /^(\S+): (.*)$/.exec(line)) || [];
-  if (message === undefined) return null;
+  if (message === undefined) return line;
   for (const [pattern, korean] of patterns) {
     const parts = pattern.exec(message);
     if (!parts) continue;
     const filled = korean.replaceAll(/%(\d)/g, (_, at: string) => parts[Number(at)] ?? '');
     return `${program === 'hint' ? '힌트' : program}: ${filled}`;
   }
-  return null;
+  return line;
 }
