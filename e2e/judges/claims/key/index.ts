@@ -20,6 +20,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { fieldKinds, fieldStatements } from './field';
 import { keyIn } from './truth';
 import type { Found } from './truth';
 
@@ -319,7 +320,12 @@ function statements(screen: Screen): readonly Statement[] {
     say('offer set', (words) => words.key.offerSet(view.key, FIRST_VALUE), {
       'it exists': holders(truth, null).length === truth.now.size,
     });
-  return [...said, ...readStatements(view, context, truth), ...moveStatements(view, context, screen)];
+  return [
+    ...said,
+    ...readStatements(view, context, truth),
+    ...moveStatements(view, context, screen),
+    ...fieldStatements(screen),
+  ];
 }
 
 const others = [
@@ -339,6 +345,6 @@ const others = [
 export const keyJudge: ClaimJudge = {
   name: 'key',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: [...Object.keys(claims), ...others],
+  kinds: [...Object.keys(claims), ...others, ...fieldKinds],
   statements,
 };

@@ -1,17 +1,13 @@
 // The field on the stage: takes a command or a bare key, follows that key, and shows the reply.
 import { useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
-import { isAction } from '../../../engine/actions/notes';
-import type { Catalogue } from '../../../i18n';
-import { replyText } from '../../../i18n/wire';
 import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
-import { endOf, redirectOf } from '../../../scene/key/news';
+import { replyTo } from '../../../scene/key/reply';
 import { keyText } from '../../../scene/key/text';
 import { questionOf, readTyped } from '../../../scene/key/typed';
 import type { Typed } from '../../../scene/key/typed';
 import { controls, front, useStore } from '../../store';
-import type { Note } from '../../store';
 import { useWords } from '../../ui/words';
 
 /** A key has to fit into an address. */
@@ -22,26 +18,6 @@ const HINT_PX = 240;
 /** As in the style sheet: there the field has a row of its own. */
 const hasRow = (layout: Layout): boolean =>
   !hasCorner(layout) && matchMedia('(max-width: 560px), (min-height: 481px)').matches;
-
-interface Reply {
-  readonly text: string;
-  readonly isError: boolean;
-}
-
-/** The reply to what was typed, as long as that is the last thing that the person did. It comes from the notes, so it rewinds. */
-function replyTo(typed: Typed, notes: readonly Note[], { key: { field } }: Catalogue): Reply | null {
-  if (typed.type === 'quotes') return { text: field.quotes, isError: true };
-  if (typed.type === 'needsTerminal') return { text: field.needsTerminal(typed.command), isError: true };
-  const command = notes.findLast(isAction);
-  if (typed.type !== 'command' || command?.type !== 'command') return null;
-  if (command.argv.join(' ') !== typed.argv.join(' ')) return null;
-  const end = endOf(command, notes);
-  if (end?.type === 'reply')
-    return { text: `${end.from}: ${replyText(end.reply)}`, isError: end.reply.type === 'error' };
-  if (!end) return { text: field.waiting, isError: false };
-  const to = redirectOf(command, notes);
-  return { text: to === null ? field.noReply : field.noResult(to), isError: true };
-}
 
 /** In a low window the field grows with the focus, which would move the button away from under the pointer. */
 const keepFocus = (event: MouseEvent): void => event.preventDefault();
