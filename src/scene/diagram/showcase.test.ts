@@ -101,3 +101,10 @@ test('what is drawn stays the same object while nothing new is told', () => {
   const first = choose(emptyShowcase, latest(asks('w1', 1, hop('n1', 'waiting'))), 0);
   expect(choose(first, latest(asks('w1', 1, hop('n1', 'waiting'))), 16).shown).toBe(first.shown);
 });
+
+test('a person’s command does not lag behind its result, which the headline and the chips tell', () => {
+  const { showcase } = watch(latest(asks('c1', 1, hop('n1', 'waiting'))), 40);
+  const answered = latest(asks('c1', 1, hop('n1', 'moved'), hop('n2', 'ok')));
+  expect(wordsOf(choose(showcase, answered, 20))).toBe('n1 moved, n2 ok');
+  expect(wordsOf(choose(emptyShowcase, answered, 20))).toBe('n1 moved, n2 ok');
+});

@@ -62,10 +62,13 @@ const isRedirected = ({ hops }: Exchange): boolean =>
 const urgency = (exchange: Exchange): number =>
   exchange.client.startsWith('w') ? (isRedirected(exchange) ? 1 : 0) : 2;
 
+/** The headline and the key's chips tell the result of a person's command at once, so its picture may not lag. */
+const isTold = (exchange: Exchange): boolean => exchange.done && urgency(exchange) === 2;
+
 const begin = (latest: Exchange | null, generation: number, whole: boolean): Showcase => ({
   generation,
   latest,
-  shown: latest && (whole ? latest : asked(latest, 0)),
+  shown: latest && (whole || isTold(latest) ? latest : asked(latest, 0)),
   age: 0,
 });
 
@@ -97,6 +100,7 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
   const isPast = next !== null && urgency(latest) < 2 && isOutdated(latest.hops, next.hops);
   if (next && !isSame && ((isOver && isRead) || isPast || urgency(next) > Math.min(1, urgency(latest))))
     return begin(next, generation, false);
+  if (!isOver && isTold(latest)) return begin(latest, generation, true);
   return isOver || !isRead
     ? { ...showcase, latest, age }
     : { generation, latest, shown: further(shown, latest), age: 0 };

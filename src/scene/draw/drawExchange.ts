@@ -30,9 +30,11 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
       group.append('path').attr('class', 'hs-head');
       return group;
     });
+  // Only the newest ray can still be under way.
+  const hasArrived = (ray: RayShape): boolean => ray !== rays.at(-1);
   mend(
     groups,
-    (ray) => JSON.stringify(ray),
+    (ray) => `${hasArrived(ray)} ${JSON.stringify(ray)}`,
     (group, ray) => {
       const element = group.node();
       if (!element) return;
@@ -43,7 +45,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
         .attr('data-past', `${ray.past}`)
         .attr('data-server', ray.server);
       stopTween(element, 'reach');
-      if (brush.still || drawn) return reach(element, ray, 1, brush.head);
+      if (brush.still || drawn || hasArrived(ray)) return reach(element, ray, 1, brush.head);
       reach(element, ray, 0, brush.head);
       const tempo = { duration: rayMs, ease: arriving };
       tween(element, 'reach', tempo, (share) => reach(element, ray, share, brush.head));
