@@ -5,6 +5,7 @@ import type { Config } from '../engine';
 import type { Note } from '../engine/record';
 import { ageAnswering, answerPace, hearTerminal } from './answering';
 import type { Answering } from './answering';
+import { LAB_PACE } from './director';
 import { createHost } from './host';
 import type { Frame, FromWorker, ToWorker } from './protocol';
 
@@ -23,6 +24,11 @@ test('the pace is one at which an answer is seen and soon there, and the usual o
   hearTerminal(answering, note('typed'));
   ageAnswering(answering, 3001);
   expect(answerPace(answering, 10)).toBe(10);
+});
+
+test('a long command in the lab speeds up to real time', () => {
+  const answering: Answering = new Map([['t1', 2000]]);
+  expect(answerPace(answering, LAB_PACE, LAB_PACE)).toBe(LAB_PACE);
 });
 
 function connect(from = 1_000_000) {

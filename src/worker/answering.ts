@@ -31,11 +31,11 @@ export function hearTerminal(answering: Answering, note: Note): boolean {
 export const endsCommand = ({ type, process }: Note): boolean =>
   (type === 'reply' || type === 'gaveUp') && isClientName(process);
 
-/** The pace while a terminal waits for an answer, else the usual one. */
-export function answerPace(answering: Answering, usual: number): number {
+/** The pace while a terminal waits for an answer, else the usual one. It grows up to `most`. */
+export function answerPace(answering: Answering, usual: number, most = MOST_PACE): number {
   if (answering.size === 0) return usual;
   const age = Math.min(...answering.values());
-  return Math.min(MOST_PACE, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
+  return Math.min(most, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
 }
 
 /** Wall time passes. */

@@ -207,7 +207,7 @@ function finishInstant({ sides, moving }: Clock): void {
 }
 
 const paceOf = ({ moving, director, answering }: Clock): number =>
-  moving.directed ? answerPace(answering, pace(director)) : moving.speed;
+  moving.directed ? answerPace(answering, pace(director), director.usual) : moving.speed;
 
 /** One slice at the present pace. False when it ended early because the wall clock ran out. */
 function flow(clock: Clock, elapsedMs: number): boolean {
