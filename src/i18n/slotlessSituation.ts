@@ -41,6 +41,8 @@ interface OfSentinels {
   /** `ready`: nothing stands in the way of a failover. */
   readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
   readonly unwatched: About;
+  /** It serves clients, but these sentinels lack its password, and no failover can come. */
+  readonly noPassword: About & { readonly by: readonly string[] };
   /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. `tilt`: all are in TILT. */
   readonly unnoticed: Missed & {
     readonly away: Away | null;
@@ -134,6 +136,8 @@ interface OfServers {
   /** A client has just read an old value there. */
   readonly staleRead: About;
   readonly lagging: { readonly nodes: readonly string[] };
+  /** It has a history of its own, and shakes hands with its master. */
+  readonly connecting: About & { readonly master: string };
   /** Running replicas that the master's writes do not reach. */
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
   readonly copying: About & { readonly master: string };

@@ -13,7 +13,6 @@ const isClear = ({ paths }: RunState, from: number, to: number): boolean =>
 function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer): boolean {
   const { requirepass, maxclients } = source.parameters;
   return (
-    replicationOffset(server) === 0 &&
     requirepass === server.parameters.masterauth &&
     source.clients.size < maxclients &&
     !source.persistence.loading &&
@@ -21,12 +20,25 @@ function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer):
   );
 }
 
-export function awaitsFirstCopy(run: RunState, replica: SeenServer, master: SeenServer | null): boolean {
+/** A link that has never been up, and has nothing in its way: still at its handshake, or accepted by the master. */
+function newLinkOf(
+  run: RunState,
+  replica: SeenServer,
+  master: SeenServer | null,
+): 'handshake' | 'accepted' | null {
   const link = replica.server.master;
-  if (!link || link.state === 'connected' || link.downSince !== null || link.transfer !== null) return false;
+  if (!link || link.state === 'connected' || link.downSince !== null || link.transfer !== null) return null;
   if (replica.status !== 'up' || master?.status !== 'up' || listenerAt(run, link.at) !== master.index)
-    return false;
-  if (!isClear(run, replica.index, master.index) || !isClear(run, master.index, replica.index)) return false;
+    return null;
+  if (!isClear(run, replica.index, master.index) || !isClear(run, master.index, replica.index)) return null;
   const known = link.connection === null ? null : master.server.clients.get(link.connection)?.replica;
-  return (known && known.state !== 'handshake') || willBeAccepted(replica, master);
+  if (known && known.state !== 'handshake') return 'accepted';
+  return willBeAccepted(replica, master) ? 'handshake' : null;
+}
+
+/** A replica with a history of its own may go on without a copy, so it only connects. */
+export function newLinkView(run: RunState, replica: SeenServer, master: SeenServer | null) {
+  const link = newLinkOf(run, replica, master);
+  const connects = link === 'handshake' && replicationOffset(replica.server) !== 0;
+  return { awaitsCopy: link !== null && !connects, connects };
 }

@@ -10,6 +10,8 @@ export const noRelations: Relations = {
   slowTo: [],
   resendsTo: [],
   operated: false,
+  scripted: false,
+  lacksAuthPass: false,
   dark: false,
   locked: false,
   wrongPassword: false,

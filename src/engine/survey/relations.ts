@@ -4,7 +4,7 @@ import { attemptInGroup } from '../availability/group';
 import { callersIn } from '../availability/monitor';
 import { LONG_WAIT, serverOf } from '../availability/condition';
 import { compareWrites, hasLastCopy } from '../checkers/lastCopy';
-import { watchersIn } from '../checkers/sentinelReach';
+import { lacksPassword, watchersIn } from '../checkers/sentinelReach';
 import { serversOf } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
@@ -23,6 +23,7 @@ import { awaitedWritesIn, lackedWritesIn } from './holdings';
 import { membershipIn } from './membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
+import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
@@ -68,6 +69,13 @@ function missingPassword(run: RunState, process: ProcessRecord): string | null {
     requirepass !== parameters.masterauth && (requirepass !== '' || parameters.masteruser === '');
   return isWrong ? requirepass : null;
 }
+
+const withoutAuthPass = (run: RunState): ReadonlySet<number> =>
+  new Set(
+    watchersIn(run).flatMap((each) =>
+      lacksPassword(run, each, listenerAt(run, each.group.address)) ? each.index : [],
+    ),
+  );
 
 const isFed = (view: ServerView): boolean =>
   view.role === 'replica' && view.linkUp && !view.cutOff && view.lag !== null;
@@ -193,6 +201,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       (kind === 'client' || kind === 'workload') &&
       ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause',
   );
+  const [scripted, shutOut] = [willScriptIntervene(run), withoutAuthPass(run)];
   const keepsLastCopy = lastCopiesIn(run, survey);
   const awaited = awaitedWritesIn(run);
   const lackedWrites = lackedWritesIn(run, survey, awaited);
@@ -209,6 +218,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       slowTo: slow.get(view.index) ?? noRelations.slowTo,
       resendsTo: held.get(view.index) ?? noRelations.resendsTo,
       operated: survey.operating,
+      scripted,
+      lacksAuthPass: shutOut.has(view.index),
       dark: run.paths.dark.has(view.index),
       locked: isLocked(process),
       wrongPassword: password !== null,

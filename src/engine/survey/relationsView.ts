@@ -19,6 +19,10 @@ export interface Relations {
   readonly resendsTo: readonly string[];
   /** redis-cli --cluster is at work on its cluster. */
   readonly operated: boolean;
+  /** A shell has yet to run a command that stops, starts or promotes some server. */
+  readonly scripted: boolean;
+  /** Of a sentinel: its auth-pass differs from its master's requirepass. */
+  readonly lacksAuthPass: boolean;
   /** Its machine has no power, so a connection to it is not even refused. */
   readonly dark: boolean;
   /** It turns new connections away: by requirepass or maxclients. */

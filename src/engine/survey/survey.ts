@@ -17,7 +17,7 @@ import { sentinelViews } from '../world/sentinels';
 import { pastConditions } from '../availability/history';
 import { isOperating } from '../actions/operator';
 import { clients } from './clients';
-import { awaitsFirstCopy } from './firstCopy';
+import { newLinkView } from './firstCopy';
 import { keyLossesOf } from './data';
 import { hotKeyOf } from './hotKey';
 import { sentinelOutlook } from '../checkers/sentinelOutlook';
@@ -141,6 +141,7 @@ const blank: ServerView = {
   pausedBy: null,
   diskStalled: false,
   awaitsCopy: false,
+  connects: false,
   copying: null,
   copyLoop: null,
   scaling: null,
@@ -198,6 +199,7 @@ type OwnView = Pick<
   | 'keyLosses'
   | 'diskStalled'
   | 'awaitsCopy'
+  | 'connects'
   | 'copying'
   | 'copyLoop'
   | 'scaling'
@@ -238,7 +240,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     history: pastConditions(monitorOf(run).histories[index], run.now),
     ...keyLossesOf(run, index),
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
-    awaitsCopy: awaitsFirstCopy(run, seen, master),
+    ...newLinkView(run, seen, master),
     copying: copyProgress(server),
     copyLoop: copyLoopOf(copyLoopsOf(run), name, server),
     scaling: scalingsOf(run).get(name) ?? null,

@@ -83,6 +83,8 @@ export interface ServerView extends ProcessView {
   readonly diskStalled: boolean;
   /** Its link has never been up, and nothing is wrong: it shakes hands, or its master has yet to begin the copy. */
   readonly awaitsCopy?: boolean;
+  /** The same of a replica with a history of its own, while it shakes hands. */
+  readonly connects?: boolean;
   /** Progress of a full copy, 0…1, or null. */
   readonly copying: number | null;
   /** From its second full copy in a row on, also between the attempts. */

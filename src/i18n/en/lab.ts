@@ -23,7 +23,7 @@ export const lab: LabTexts = {
     }),
     forming: () => ({
       headline: 'The cluster is being set up',
-      line: 'It is ready when every slot has a master and the masters know each other.',
+      line: 'Clients cannot use all keys yet.',
     }),
   },
 };

@@ -123,6 +123,7 @@ const kinds: ReadonlyMap<SituationType, Kind> = new Map([
     'sentinelAway',
     'unwatched',
     'awaitsCopy',
+    'connecting',
     'copying',
     'spare',
   ),

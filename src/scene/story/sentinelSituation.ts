@@ -26,6 +26,8 @@ export function failover(group: Group): SlotlessSituation | null {
     return { type: 'misdirected', node, served, readable };
   const isEarly = step === 'unnoticed' || step === 'sdown';
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
+  const shutOut = noPassword(group, outlook);
+  if (shutOut) return shutOut;
   // What keeps a running master from answering its clients says more than the sentinels' doubts.
   const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
@@ -43,6 +45,17 @@ export function failover(group: Group): SlotlessSituation | null {
   return sentinel === null
     ? { type: 'odown', node, alone, soon: certain }
     : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
+}
+
+/** Sentinels that never got in know no replica and no other sentinel, so that is only a consequence. */
+function noPassword(group: Group, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
+  const { master, served, atRisk } = group;
+  const all = watching(group);
+  const isShutOut = ({ name, relations, knownReplicas }: SentinelView): boolean =>
+    relations.lacksAuthPass && knownReplicas === 0 && missedBy.includes(name);
+  return obstacle && isUp(master) && served && atRisk === 0 && all.length > 0 && all.every(isShutOut)
+    ? { type: 'noPassword', node: master.name, by: namesOf(all) }
+    : null;
 }
 
 function ignored({ nodes, master, ring, readable }: Group): SlotlessSituation | null {

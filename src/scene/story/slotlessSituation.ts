@@ -197,7 +197,11 @@ function replication(group: Group): SlotlessSituation | null {
   if (read && read.n >= group.justFrom) return { type: 'staleRead', node: read.from };
   const unfed = detached(group, isFed);
   const awaited = awaitedCopyOf(replicas);
-  if (awaited && detached(group, (node) => node.awaitsCopy || isFed(node)).length === 0) return awaited;
+  const isSound = detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;
+  if (awaited && isSound) return awaited;
+  const connecting = replicas.find(({ connects }) => connects);
+  if (connecting?.master && isSound)
+    return { type: 'connecting', node: connecting.name, master: connecting.master };
   if (unfed.length > 0) return { type: 'unfed', nodes: unfed, master: master.name };
   const slow = replicas.filter(({ prospects }) => prospects?.feed === 'slow');
   return slow.length > 0 ? { type: 'lagging', nodes: namesOf(slow) } : null;
@@ -224,6 +228,8 @@ function calm({ master, replicas, run }: Group): SlotlessSituation {
 export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   watched: 'ink',
   unwatched: 'suspected',
+  noPassword: 'suspected',
+  connecting: 'ink',
   unnoticed: 'failed',
   sdown: 'suspected',
   noQuorum: 'suspected',

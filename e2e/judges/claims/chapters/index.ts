@@ -96,6 +96,24 @@ function isRepeated(at: Evidence): boolean {
   return previous?.summary.type === 'lost' && previous.at === at.chapter.at;
 }
 
+/** An earlier chapter has told the same agreement, and the node has not been back since. */
+function agreesAgain(at: Evidence): boolean {
+  const { summary, notes } = at.chapter;
+  if (summary.type !== 'failed') return false;
+  const n = notes[0]?.n ?? 0;
+  const earlier = chaptersOn(at).findLast(
+    (each) =>
+      each.summary.type === 'failed' && each.summary.node === summary.node && (each.notes[0]?.n ?? 0) < n,
+  )?.notes[0];
+  return (
+    earlier !== undefined &&
+    !notesOf(at, 'failCleared', 'pfailCleared', 'restarted', 'thawed').some(
+      (note) =>
+        note.n > earlier.n && note.n < n && ('about' in note ? note.about : note.process) === summary.node,
+    )
+  );
+}
+
 /** A leader names the same master, and no chapter says so. */
 function omitsLeader(at: Evidence): boolean {
   const { summary } = at.chapter;
@@ -133,6 +151,7 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
     'that happened at its time': isOnTime(at),
     'all that it names or counts was near its time': growsOnTime(at, before),
     'it does not repeat the chapter before it': !isRepeated(at),
+    'the agreement is news': !agreesAgain(at),
     'it names the leader, too': !omitsLeader(at),
     'so many writes were lost': isCounted(at),
     'it stands after its cause': before === undefined || !precedesFault(at),

@@ -18,7 +18,7 @@ import {
 import type { Claims, Evidence } from './evidence';
 
 const groupOf = (at: Evidence, name: string): Master | undefined =>
-  sentinelOf(at, name).masters.get('mymaster');
+  [...sentinelOf(at, name).masters.values()][0];
 const clockOf = (at: Evidence, name: string): number =>
   serverOf(at, name).startTimeMs + Math.floor(stateOf(at).now / 1000);
 

@@ -125,6 +125,16 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     }),
     later: ({ node, ready }, screen) => (ready ? wouldReplace(screen, node) : {}),
   },
+  noPassword: {
+    now: ({ node, by }, screen) => ({
+      'it runs': isMaster(screen, node),
+      'it asks for a password': passwordOf(screen, node) !== '',
+      'they watch it with another': by.every((name) => {
+        const sentinel = named(screen, name);
+        return sentinel?.watches === node && sentinel.authPass !== passwordOf(screen, node);
+      }),
+    }),
+  },
   unwatched: { now: (_, screen) => ({ 'no sentinel watches': sentinelsIn(screen).length === 0 }) },
   unnoticed: {
     now: ({ node, by, away, timeout, atRisk }, screen) => ({

@@ -197,6 +197,13 @@ export const serverClaims: Claims<ServerSituation> = {
       'they do not just wait for their first copy': !nodes.every((name) => isQueued(screen, name, master)),
     }),
   },
+  connecting: {
+    now: ({ node, master }, screen) => ({
+      'it is its replica': sourceOf(screen, node) === master,
+      'both run': runs(screen, node) && runs(screen, master),
+      ...firstCopyClauses(screen, node, master),
+    }),
+  },
   awaitsCopy: {
     now: ({ nodes, master }, screen) => ({
       'they are its replicas': nodes.every((name) => sourceOf(screen, name) === master),

@@ -52,6 +52,10 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: `No sentinel watches ${node}`,
     line: 'If it dies, no replica takes over by itself.',
   }),
+  noPassword: ({ node, by }) => ({
+    headline: `${names(by, 'sentinels')} cannot log in to ${node}`,
+    line: `${node} is running, but asks for a password. Set it with sentinel auth-pass.`,
+  }),
   unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
     headline:
       away === 'cutOff'

@@ -110,6 +110,10 @@ export const situations: SlotlessSituationTexts = {
     headline: `${does(nodes, 'gets', 'get', 'replicas')} writes late`,
     line: 'Clients that read there may get old values.',
   }),
+  connecting: ({ node, master }) => ({
+    headline: `${node} connects to ${master}`,
+    line: 'It gets no new writes until the link is up.',
+  }),
   unfed: ({ nodes, master }) => ({
     headline: `${does(nodes, 'is', 'are', 'replicas')} not in sync with ${master}`,
     line: 'New writes do not arrive there.',

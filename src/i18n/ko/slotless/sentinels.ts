@@ -50,6 +50,10 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: `${josa(node, '을/를')} 감시하는 센티널이 없습니다`,
     line: '마스터가 종료돼도 레플리카가 자동으로 승격되지 않습니다.',
   }),
+  noPassword: ({ node, by }) => ({
+    headline: `${josa(names(by, '센티널'), '이/가')} ${node}에 인증하지 못합니다`,
+    line: `${josa(node, '은/는')} 실행 중이지만 비밀번호를 요구합니다. sentinel auth-pass를 설정하세요.`,
+  }),
   unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
     headline:
       away === 'cutOff'

@@ -108,6 +108,10 @@ export const situations: SlotlessSituationTexts = {
     headline: `${names(nodes, '레플리카')}의 복제가 지연됩니다`,
     line: '여기서 읽으면 오래된 값이 나올 수 있습니다.',
   }),
+  connecting: ({ node, master }) => ({
+    headline: `${josa(node, '이/가')} ${master}에 연결하는 중입니다`,
+    line: '연결될 때까지는 새 쓰기를 받지 않습니다.',
+  }),
   unfed: ({ nodes, master }) => ({
     headline: `${josa(names(nodes, '레플리카'), '이/가')} ${josa(master, '과/와')} 동기화되지 않았습니다`,
     line: '새 쓰기를 받지 못합니다.',
@@ -130,7 +134,7 @@ export const situations: SlotlessSituationTexts = {
     line: 'REPLICAOF 명령으로 레플리카로 만들 수 있습니다.',
   }),
   endangered: ({ atRisk: open }) => ({
-    headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
+    headline: `성공 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
     line: '이대로라면 마스터에 남지 않습니다.',
   }),
   well: ({ afterCut, ...cost }) => ({

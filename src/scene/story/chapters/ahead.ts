@@ -116,8 +116,10 @@ export function comingOf(chapters: readonly Chapter[], now: Now): Coming {
     chapters.every(({ summary }) => summary.type === 'redirected') &&
     !now.notes.some((note) => note.type === 'typed' && reconfigures.test(note.line));
   if (isUntouched && isOpening(chapters, now)) return firstSteps(now);
-  if (isCommandPending(now) || serversOf(now.nodes).some(({ pausedBy }) => pausedBy === 'shutdown'))
-    return nothing;
+  const isUnsettled = serversOf(now.nodes).some(
+    ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
+  );
+  if (isUnsettled || isCommandPending(now)) return nothing;
   if (deployment === 'cluster') return afterJoin(now) ?? inCluster(chapters, now);
   return deployment === 'sentinel' ? bySentinels(now) : byHand(now);
 }

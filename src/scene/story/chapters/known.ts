@@ -1,4 +1,5 @@
 // What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
+import { isAction } from '../../../engine/actions/notes';
 import { hasSeat } from '../../../engine/names';
 import type { Note } from '../../run';
 import type { Gathered, NotedType } from './chapter';
@@ -18,6 +19,10 @@ export interface Known {
   readonly doubted: Set<string>;
   /** Declared failed, and stopped ever since. */
   readonly declared: Set<string>;
+  /** The story has told that the masters agree on their failure, and nothing has taken that back. */
+  readonly agreed: Set<string>;
+  /** Whether a person has acted, and whether slots have changed hands by command. */
+  readonly past: Set<'acted' | 'resharded'>;
   /** The nodes that have taken over, and the masters that sentinels have replaced. */
   readonly successors: Set<string>;
   readonly replaced: Set<string>;
@@ -40,6 +45,8 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   refusing: new Set(),
   doubted: new Set(),
   declared: new Set(),
+  agreed: new Set(),
+  past: new Set(),
   successors: new Set(),
   replaced: new Set(),
   announced: new Map(),
@@ -89,10 +96,23 @@ function learnLeader(announced: Map<string, string>, { type, process, context }:
     announced.delete(process);
 }
 
+function learnAgreement(agreed: Set<string>, note: Note): void {
+  if (note.type === 'fail') agreed.add(note.about);
+  else if (note.type === 'failCleared' || note.type === 'pfailCleared') agreed.delete(note.about);
+  else if (note.type === 'restarted' || note.type === 'thawed') agreed.delete(note.process);
+}
+
+function learnPast({ past, scripted }: Known, note: Note): void {
+  if (note.type === 'slotOpened' || note.type === 'slotsAssigned') past.add('resharded');
+  else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
+}
+
 export function learn(known: Known, note: Note): void {
   const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
   learnMajority(outnumbered, note);
   learnRefusal(known, note);
+  learnAgreement(known.agreed, note);
+  learnPast(known, note);
   learnLeader(known.announced, note);
   switch (note.type) {
     case 'killed':

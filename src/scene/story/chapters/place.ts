@@ -37,7 +37,10 @@ function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: K
   const command = commandOf(note, known);
   if (command !== '') return place('redirected', command);
   if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
-  return isCalm(known) && !note.context?.isRetry ? place('redirected') : null;
+  if (!isCalm(known) || note.context?.isRetry) return null;
+  // A client that only fills its empty table has nothing to do with what a person did.
+  const isUnrelated = known.past.has('acted') && !known.past.has('resharded');
+  return (isUnrelated ? joins : place)('redirected');
 }
 
 /** The answer is told with its command, unless a redirect came between them. */
@@ -201,7 +204,10 @@ const places: Places = {
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
   pfailCleared: clearedPlace,
   fail: (note, known) =>
-    (note.by === 'quorum' && !isOldNews(note, known) ? opens : joins)('failed', note.about),
+    (note.by === 'quorum' && !isOldNews(note, known) && !known.agreed.has(note.about) ? opens : joins)(
+      'failed',
+      note.about,
+    ),
   failCleared: clearedPlace,
   electionScheduled: (note) => opens('election', waitOf(note)),
   electionStarted: (note) => [

@@ -1,0 +1,79 @@
+// Moments that pass quickly, and news that is none: what is said on the way is true, and is said once.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../src/i18n/en';
+import { builtInLessons } from '../../../src/lessons/known';
+import { headlineOf } from '../../../src/scene/story/headline';
+import { checkClaims } from '../checkClaims';
+import type { ClaimJudge } from './claim';
+import { cluster, judged, runOf } from './judged';
+import { labJudge } from './lab';
+import { slotlessJudge } from './slotless';
+
+/** All headlines with their lines, as long as the judge finds them true. */
+function headlines(judge: ClaimJudge, ...lines: string[]): string {
+  const said = new Set<string>();
+  const statements: ClaimJudge['statements'] = (screen) => {
+    const { headline, line } = headlineOf(screen.look, en);
+    said.add(`${headline} / ${line}`);
+    return judge.statements(screen);
+  };
+  expect(checkClaims(runOf(lines.join('\n')), [{ ...judge, statements }])).toEqual([]);
+  return [...said].join('\n');
+}
+
+const created = `lab seed=7
+$ for p in {7000..7002}; do redis-server --port $p --cluster-enabled yes --cluster-config-file $p --cluster-node-timeout 1000 & done
+$ redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes
+run for=4s`;
+
+test('a cluster whose slots are given out does not wait for them', () => {
+  expect(headlines(labJudge, created)).toContain('being set up / Clients cannot use all keys yet.');
+});
+
+test('nothing is promised while the shell has more to do', () => {
+  judged(created, '$ for p in {7000..7002}; do redis-cli -p $p shutdown; sleep 0.3; done', 'run for=1s');
+  expect(judged(created, '$ redis-cli -p 7000 shutdown; sleep 5', 'run for=0.5s').coming).toContain(
+    'suspect',
+  );
+});
+
+test('the workload’s first redirect is no chapter of a person’s story', () => {
+  const world = 'cluster rate=10 slot-table=empty seed=7';
+  expect(judged(world, 'run for=1s').story).not.toBe('');
+  expect(judged(world, 'node n1 PING', 'run for=1s').story).toBe('You sent PING to n1 / Answer: PONG');
+});
+
+test('the masters agree once, also if a replica hears of it after a healing', () => {
+  const { story } = judged(cluster, 'cut n5 | n1 n2 n3 n4 n6\nkill n2\nrun for=5s\nheal\nrun for=4s');
+  expect(story.match(/The masters agree: n2/g)).toHaveLength(1);
+});
+
+test.each([1, 2])('a lone sentinel with quorum %i lacks the password', (quorum) => {
+  const lone = `lab seed=7
+$ redis-server --requirepass pw &
+$ echo -e "sentinel monitor m 127.0.0.1 6379 ${quorum}\\nsentinel down-after-milliseconds m 1000" > s; redis-sentinel s &
+run for=2s`;
+  expect(headlines(slotlessJudge, lone)).toMatch(/s26379 cannot log in to 6379 .*auth-pass\.$/);
+  judged(lone);
+});
+
+test('a replica that comes back with its history connects, and is not out of sync', () => {
+  const pair = 'replication replicas=1 rate=20 seed=7\nrun for=1s\nnode n2 SAVE\nrun for=0.1s';
+  expect(headlines(slotlessJudge, pair, 'kill n2\nrestart n2\nrun for=1s')).not.toContain('not in sync');
+});
+
+test('no step of a lesson ends at the instant of a promotion, when requests are still refused', () => {
+  const early = [...builtInLessons('en')].flatMap(([name, { parts }]) =>
+    parts.flatMap(({ world, steps }) =>
+      steps.flatMap(({ does, line }, index) => {
+        if (!does?.lines.at(-1)?.includes('until=promoted')) return [];
+        const before = steps.slice(0, index + 1).flatMap((step) => step.does?.lines ?? []);
+        const { step, simulation, notes } = runOf([...world.lines, ...before].join('\n'));
+        while (step(Infinity));
+        const isAtPromotion = notes.some(({ type, at }) => type === 'promoted' && at === simulation.now);
+        return isAtPromotion && simulation.service().missing > 0 ? `${name}, line ${line}` : [];
+      }),
+    ),
+  );
+  expect(early).toEqual([]);
+});

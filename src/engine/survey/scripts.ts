@@ -1,0 +1,24 @@
+// Whether a shell has yet to run a command that stops, starts or promotes a server. Boundary: reads only, and expands no word.
+import type { RunState } from '../kernel/state';
+import type { Frame, ShellJob } from '../terminal/sh/job';
+import type { TerminalState } from '../terminal/state';
+
+const intervenes =
+  /\b(?:shutdown|p?kill|killall|redis-server|redis-sentinel|failover|replicaof|slaveof|debug)\b/i;
+
+/** The syntax that a frame may still run. */
+const restOf = ({ node, at }: Frame): unknown =>
+  node.type === 'list' ? node.items.slice(at) : node.type === 'for' ? node : null;
+
+/** What follows a server or an editor waits for a person. */
+const goesOn = ({ waits }: ShellJob): boolean => waits?.for !== 'server' && waits?.for !== 'editor';
+
+function restIn({ jobs, typed }: TerminalState): unknown[] {
+  return jobs.filter(goesOn).map(({ frames, background }) => [frames.map(restOf), background ? [] : typed]);
+}
+
+export const willScriptIntervene = ({ processes }: RunState): boolean =>
+  processes.some(
+    ({ kind, state }) =>
+      kind === 'terminal' && intervenes.test(JSON.stringify(restIn(state as TerminalState))),
+  );
