@@ -12,6 +12,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { hasData, initialKeysOn } from './truth';
+import { vanishedOn } from './vanished';
 
 const REASSURES =
   /every key can|all keys are served|(?:has|share|write) all keys|no acknowledged write was lost/i;
@@ -33,6 +34,7 @@ function statements(screen: Screen): readonly Statement[] {
   if (simulation.config.preload === 0) return [];
   const { keysLost } = totals(simulation.state);
   const { nil, nowhere, changed } = initialKeysOn(screen);
+  const vanished = vanishedOn(screen);
   function sentence(words: Catalogue): string {
     const { headline, line } = headlineOf(screen.look, words);
     return `${headline} / ${line}`;
@@ -52,6 +54,7 @@ function statements(screen: Screen): readonly Statement[] {
       ({ number }) => number(keysLost),
       () => ({
         [`${nowhere} keys that no server has are counted`]: keysLost >= nowhere,
+        [`${vanished} keys that have vanished are counted`]: keysLost >= vanished,
         'no key that a client can read is counted': keysLost <= changed,
       }),
     ),

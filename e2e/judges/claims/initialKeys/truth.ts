@@ -14,7 +14,7 @@ import { isAllServed } from '../headlines/truth';
 
 const initial = new WeakMap<Simulation, readonly string[]>();
 
-function initialKeysOf(simulation: Simulation): readonly string[] {
+export function initialKeysOf(simulation: Simulation): readonly string[] {
   const known = initial.get(simulation);
   if (known) return known;
   const keys = new Set<string>();
@@ -24,7 +24,7 @@ function initialKeysOf(simulation: Simulation): readonly string[] {
   return [...keys];
 }
 
-const valueIn = (dataset: Dataset, key: string) => findEntry(databaseAt(dataset, 0), key)?.value;
+export const valueIn = (dataset: Dataset, key: string) => findEntry(databaseAt(dataset, 0), key)?.value;
 
 const owns = ({ server, cluster }: SeenServer, key: string): boolean =>
   server.master === null && (!cluster || ownerOf(cluster.ownership, keySlot(key)) === cluster.id);
@@ -33,7 +33,7 @@ const answers = (seen: SeenServer, key: string): boolean =>
   seen.status !== 'dead' && (owns(seen, key) || seen.cluster?.importing.has(keySlot(key)) === true);
 
 /** The old file of a running server is a leftover if that server is in a cluster and the slot is another's. */
-const copiesFor = (seen: SeenServer, key: string) =>
+export const copiesFor = (seen: SeenServer, key: string) =>
   copiesOf(seen).filter(({ server }) => server || seen.status === 'dead' || !seen.cluster || owns(seen, key));
 
 export const hasData = ({ run }: Screen, name: string): boolean =>
@@ -42,14 +42,16 @@ export const hasData = ({ run }: Screen, name: string): boolean =>
     .flatMap(copiesOf)
     .some(({ dataset }) => countKeys(dataset) > 0);
 
+export const mayHaveDeleted = ({ run: { timeline, simulation } }: Screen): boolean =>
+  /flush|maxmemory|swapdb/i.test(JSON.stringify([timeline, simulation.config.parameters]));
+
 /** `nil` and `nowhere` leave out keys that a client has written, and runs in which a person may have deleted some. */
 export function initialKeysOn(screen: Screen) {
-  const { simulation, notes, timeline } = screen.run;
+  const { simulation, notes } = screen.run;
   const keys = initialKeysOf(simulation);
   const servers = serversOf(simulation.state);
-  const wishes = JSON.stringify([timeline, simulation.config.parameters]);
   const written = new Set(notes.flatMap((note) => (note.type === 'writeAcknowledged' ? note.key : [])));
-  const untouched = /flush|maxmemory|swapdb/i.test(wishes) ? [] : keys.filter((key) => !written.has(key));
+  const untouched = mayHaveDeleted(screen) ? [] : keys.filter((key) => !written.has(key));
   const values = (key: string) =>
     servers.filter((seen) => answers(seen, key)).map(({ server }) => valueIn(server.dataset, key));
   const nil = untouched.filter((key) => values(key).every((value) => value === undefined));

@@ -1,0 +1,56 @@
+// The keys of time 0 that have vanished so far: a copy had the first value at one screen, and at the next no copy has the key.
+// They stay counted when a client writes them again. Boundary: searches memories, disks and messages, and knows no histories.
+import type { Simulation } from '../../../../src/engine';
+import { arrivals } from '../../../../src/engine/checkers/underWay';
+import { serversOf } from '../../../../src/engine/checkers/world';
+import type { ServerMessage } from '../../../../src/engine/server/messages';
+import type { Screen } from '../../screens';
+import { copiesFor, initialKeysOf, mayHaveDeleted, valueIn } from './truth';
+
+interface Watch {
+  /** Those that had their first value in some copy, when last seen. */
+  readonly kept: Set<string>;
+  readonly vanished: Set<string>;
+  /** How many notes have been read. */
+  read: number;
+}
+
+const watches = new WeakMap<Simulation, Watch>();
+
+function isUnderWay({ state }: Simulation, key: string): boolean {
+  for (const arrival of arrivals(state)) {
+    const message = arrival.message as ServerMessage;
+    if (message.kind === 'request' && message.argv[0]?.startsWith('RESTORE') && message.argv[1] === key)
+      return true;
+    if (message.kind === 'stream' && message.commands.some((argv) => argv[1] === key)) return true;
+    if (message.kind === 'snapshot' && message.file && valueIn(message.file.dataset, key) !== undefined)
+      return true;
+  }
+  return false;
+}
+
+export function vanishedOn(screen: Screen): number {
+  const { simulation, notes } = screen.run;
+  const watch = watches.get(simulation) ?? {
+    kept: new Set(initialKeysOf(simulation)),
+    vanished: new Set(),
+    read: 0,
+  };
+  watches.set(simulation, watch);
+  const { kept, vanished } = watch;
+  if (mayHaveDeleted(screen)) return vanished.size;
+  const written = new Set(
+    notes.slice(watch.read).flatMap((note) => (note.type === 'writeAcknowledged' ? note.key : [])),
+  );
+  watch.read = notes.length;
+  const servers = serversOf(simulation.state);
+  for (const key of kept) {
+    const values = servers.flatMap((seen) =>
+      copiesFor(seen, key).flatMap(({ dataset }) => valueIn(dataset, key) ?? []),
+    );
+    if (values.includes('initial') || (values.length === 0 && isUnderWay(simulation, key))) continue;
+    kept.delete(key);
+    if (values.length === 0 && !written.has(key)) vanished.add(key);
+  }
+  return vanished.size;
+}
