@@ -74,3 +74,13 @@ describe('a phone', () => {
     expect(nodes.filter(({ name, label }) => label && !layout.labels.has(name))).toEqual([]);
   });
 });
+
+test.each([
+  { width: 384, height: 421 },
+  { width: 260, height: 253 },
+])('in half a window, each sentinel has its label: %o', (size) => {
+  const input = inputAfter(...watched('replicas=2').split('; '));
+  const shown = sceneOn({ ...input, texts: en.slotless.stage }, size);
+  expect(shown.nodes.filter(({ label }) => !label).map(({ name }) => name)).toEqual([]);
+  expect(collisions(shown)).toEqual([]);
+});

@@ -1,4 +1,4 @@
-// A second chance for states that had no room in their label's place. The most urgent one chooses first, anywhere around its
+// A second chance for words that had no room in their label's place. The most urgent one chooses first, anywhere around its
 // node, and a label that matters less gives way. Boundary: pure; moves labels only, and adds no words.
 import { boxesOf } from './gaps';
 import { grown, overlaps, polar, TURN } from './geometry';
@@ -58,8 +58,9 @@ function halves(text: string): string[] {
   return at === undefined || text.includes('·') ? [] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-/** Title and state; then, if the node shows its own name, the state alone, on one line or two. */
+/** Title and state; then, if the node shows its own name, the state alone, on one line or two. While all is well, the title. */
 function wordingsOf({ shape, status, titles, states }: Worded): Wording[] {
+  if (isUsual(status)) return titles.map((text) => ({ lines: [{ text, tone: 'ink' }] }));
   const toned = (text: string): Line => ({ text, tone: toneOf(status) });
   const titled = states.flatMap((state) =>
     titles.map((text): Wording => ({ lines: [{ text, tone: 'ink' }, toned(state)] })),
@@ -130,8 +131,9 @@ export function urgentLabels(all: readonly Worded[], drawn: Drawn): ReadonlyMap<
   const changed = new Map<string, NodeLabel | null>();
   const labelOf = ({ shape: { name, label } }: Worded) => (changed.has(name) ? changed.get(name) : label);
   const isMissed = (one: Worded): boolean =>
-    rankOf(one) <= (layout.labels.has(one.shape.name) ? trouble : cutOffMaster) &&
-    !labelOf(one)?.lines.some(({ text }) => one.states.includes(text));
+    (layout.labels.has(one.shape.name) && one.shape.label === null) ||
+    (rankOf(one) <= (layout.labels.has(one.shape.name) ? trouble : cutOffMaster) &&
+      !labelOf(one)?.lines.some(({ text }) => one.states.includes(text)));
   let tries = 0;
   for (const one of all.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     if (!isMissed(one)) continue;
@@ -149,7 +151,7 @@ export function urgentLabels(all: readonly Worded[], drawn: Drawn): ReadonlyMap<
     const onTrack = { ...around, disc: { ...around.disc, r: layout.geometry.ring + 3 } };
     let label: NodeLabel | null = null;
     for (const room of rankOf(one) < cutOffMaster ? [around, onTrack] : [around])
-      for (const kept of new Set([well, aside, trouble, rankOf(one)])) {
+      for (const kept of new Set([well, aside, trouble, rankOf(one)].filter((rank) => rank >= rankOf(one)))) {
         const taken = others.flatMap(({ rank, box }) => (rank <= kept ? box : []));
         label ??= findPlace(one, taken, room, drawn);
       }
