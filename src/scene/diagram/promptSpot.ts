@@ -1,5 +1,6 @@
-// The place of the page's suggestion: beside its node; or, if it would lie on the ring there, at the nearest place that is free. Pure.
-import { boxAround, distance, grown, overlaps } from './geometry';
+// The place of the page's suggestion: beside its node; or, if it would lie on the ring there, or nearer to another node, at the nearest
+// place that is free. Pure.
+import { boxAround, distance, gapTo, grown, overlaps } from './geometry';
 import type { Box, Circle } from './geometry';
 import { surroundingsOf } from './layout';
 import type { Layout } from './layout';
@@ -7,7 +8,7 @@ import { boxAt, spot } from './spot';
 import type { Places, Size, Spot } from './spot';
 
 /** Px between the places that are tried, and from the edge of the stage. */
-const step = 6;
+const step = 4;
 
 const touches = ({ left, top, right, bottom }: Box, circle: Circle): boolean =>
   distance(circle, {
@@ -22,17 +23,25 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const beside = spot(layout, name, size);
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);
-  if (!seat || !touches(boxAt(beside, size), { ...geometry, r: geometry.ring })) return beside;
+  if (!seat) return beside;
+  const ring = { ...geometry, r: geometry.ring };
+  const isAtOwn = (at: Spot): boolean =>
+    [...seats.values()].every((other) => gapTo(boxAt(at, size), other) >= gapTo(boxAt(at, size), seat));
+  const isOffRing = !touches(boxAt(beside, size), ring);
+  if (isOffRing && isAtOwn(beside)) return beside;
   const { circles, disc } = surroundingsOf([...seats.values()], geometry, layout);
   const boxes = [...labels.values(), ...shown].map(({ box }) => box);
   const isFree = (box: Box): boolean =>
-    !touches(box, disc) &&
+    !touches(box, ring) &&
     !circles.some((circle) => touches(box, circle)) &&
     ![grown(boxAround(seat), step), ...boxes].some((other) => overlaps(box, other));
   const away = ({ left, top }: Spot): number =>
     distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
   const free = upTo(layout.height - size.height)
     .flatMap((top) => upTo(layout.width - size.width).map((left) => ({ left, top })))
-    .filter((at) => isFree(boxAt(at, size)));
-  return free.toSorted((a, b) => away(a) - away(b))[0] ?? beside;
+    .filter((at) => isFree(boxAt(at, size)))
+    .toSorted((a, b) => away(a) - away(b));
+  const offTrack = free.filter((at) => !touches(boxAt(at, size), disc));
+  // It covers a bit of the track rather than seem to belong to another node.
+  return offTrack.find(isAtOwn) ?? free.find(isAtOwn) ?? (isOffRing ? beside : (offTrack[0] ?? beside));
 }

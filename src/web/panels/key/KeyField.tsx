@@ -15,12 +15,6 @@ const LONGEST_LINE = 1000;
 
 /** The corner that the whole hint needs, px. */
 const HINT_PX = 240;
-/** As in the style sheet: there the field has a row of its own. */
-const hasRow = (layout: Layout): boolean =>
-  !hasCorner(layout) && matchMedia('(max-width: 560px), (min-height: 481px)').matches;
-
-/** In a low window the field grows with the focus, which would move the button away from under the pointer. */
-const keepFocus = (event: MouseEvent): void => event.preventDefault();
 
 /** The button goes away, so the field takes the focus, unless that would open a phone's keyboard. */
 function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => void }) {
@@ -30,7 +24,7 @@ function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => 
     onStop();
   }
   return (
-    <button type="button" className="quiet" aria-label={name} onMouseDown={keepFocus} onClick={stop}>
+    <button type="button" className="quiet" aria-label={name} onClick={stop}>
       ×
     </button>
   );
@@ -61,15 +55,15 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
   }
 
   const corner = layout && freeCorner(layout);
-  const hint =
-    layout && corner !== null && corner < HINT_PX && !hasRow(layout) ? texts.shortHint : texts.hint;
+  const isShort = layout !== null && corner !== null && corner < HINT_PX && hasCorner(layout);
+  const [hint, name] = [isShort ? texts.shortHint : texts.hint, followed === null ? null : keyText(followed)];
   const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
   return (
     <form className="key-field" style={room} onSubmit={(event) => void submit(event)}>
       <div className="key-input">
         <input
           aria-label={texts.name}
-          placeholder={followed === null ? hint : texts.following(keyText(followed))}
+          placeholder={name === null ? hint : isShort ? name : texts.following(name)}
           value={line}
           maxLength={LONGEST_LINE}
           autoCapitalize="off"
@@ -80,7 +74,7 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
           onChange={(event) => setLine(event.target.value)}
           onKeyDown={({ key }) => key === 'ArrowUp' && line === '' && last && setLine(last.line)}
         />
-        {followed !== null && <Stop name={texts.stop(keyText(followed))} onStop={() => setLast(null)} />}
+        {name !== null && <Stop name={texts.stop(name)} onStop={() => setLast(null)} />}
       </div>
       <p className="key-reply" aria-live="polite" data-error={reply?.isError}>
         {reply?.text}

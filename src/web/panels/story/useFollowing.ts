@@ -12,6 +12,12 @@ const scrollerOf = (story: HTMLElement): Element | undefined =>
     .map((selector) => story.closest(selector))
     .find((around) => around !== null && around.scrollHeight > around.clientHeight) ?? undefined;
 
+function ceilingOf(story: HTMLElement, scroller: Element): number {
+  const { top } = scroller.getBoundingClientRect();
+  const tabs = story.closest('.panels')?.querySelector('.tabs')?.getBoundingClientRect(); // they may cover the story
+  return Math.max(top, tabs?.bottom ?? top);
+}
+
 /**
  * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
  * above all the first two buttons stay in sight.
@@ -22,9 +28,7 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
     (part) => story.querySelector(part)?.getBoundingClientRect(),
   );
-  const { top, bottom } = scroller.getBoundingClientRect();
-  const tabs = story.closest('.panels')?.querySelector('.tabs')?.getBoundingClientRect(); // they may cover the story
-  const [floor, ceiling] = [bottom - AIR, Math.max(top, tabs?.bottom ?? top)];
+  const [floor, ceiling] = [scroller.getBoundingClientRect().bottom - AIR, ceilingOf(story, scroller)];
   const toTitle = latest.top - ceiling;
   const toButtons = first ? Math.min((second ?? first).bottom - floor, first.top - ceiling) : toTitle;
   const hidden = Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
@@ -39,6 +43,13 @@ function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): nu
   return tops.find((top) => top > hidden - 1) ?? hidden; // boxes have fractions of a pixel
 }
 
+/** How many px of the latest chapter are above the edge, with no button below it that would be worth that. */
+function overshootOf(story: HTMLElement, scroller: Element): number {
+  const latest = story.querySelector(LATEST);
+  if (!latest || story.querySelector('.next-acts > button')) return 0;
+  return Math.max(0, ceilingOf(story, scroller) - latest.getBoundingClientRect().top);
+}
+
 export function useFollowing(): RefObject<HTMLDivElement | null> {
   const story = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -46,10 +57,11 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     if (!current) return;
     let follows = true;
     let [place, height] = [0, 0];
+    let ownPlace = -1; // where the page has scrolled to
     const look = ({ target }: Event) => {
       if (!(target instanceof Element && target.contains(current))) return;
-      // The page scrolls the story forward only, and a story that gets shorter moves back by itself. Any other step back
-      // is the reader's.
+      // The page notes its own steps in `place`, and a story that gets shorter moves back by itself. Any other step
+      // back is the reader's.
       const isBack = target.scrollTop < place && target.scrollHeight >= height;
       [place, height] = [target.scrollTop, target.scrollHeight];
       if (isBack) follows = false;
@@ -62,7 +74,13 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       const scroller = scrollerOf(current);
       const hidden = scroller ? hiddenOf(current, scroller) : 0;
       if (hidden <= 0) follows = true;
-      else if (follows) scroller?.scrollBy({ top: hidden });
+      if (!scroller || !follows) return;
+      // The button that the page has scrolled to may go away, and would leave a small panel blank.
+      const isOwn = scroller.scrollTop <= ownPlace;
+      const by = hidden > 0 ? hidden : isOwn ? -overshootOf(current, scroller) : 0;
+      if (by === 0) return;
+      scroller.scrollBy({ top: by });
+      ownPlace = place = scroller.scrollTop;
     });
     grown.observe(current);
     current.addEventListener('click', read);
