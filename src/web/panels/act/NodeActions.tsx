@@ -9,9 +9,10 @@ import { NodeMenu } from './NodeMenu';
 import { offerText } from '../../../scene/offers/offerText';
 import { placeOf, promptIn } from '../../../scene/offers/prompt';
 import { useOfferContext } from './useOfferContext';
+import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
 import { keyPrompt } from '../../../scene/key/offers';
 
-function Prompt({ layout }: { readonly layout: Layout }) {
+function Prompt({ layout, hasStory }: Pick<Props, 'layout' | 'hasStory'>) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
   const notes = useStore((state) => state.notes);
@@ -19,11 +20,12 @@ function Prompt({ layout }: { readonly layout: Layout }) {
   const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
   const isJudged = useStore(({ verdict }) => verdict !== null); // somebody's own servers, before they choose to play
   const view = useStore((state) => state.keyView);
-  const offer = keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
+  const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
+  const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   if (!offer || isAsked || isJudged) return null;
   return (
     <Beside layout={layout} node={placeOf(offer, context)} place={promptSpot} className="prompt">
-      <button type="button" className="primary danger" onClick={() => carryOut(offer)}>
+      <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
         {offerText(offer, context, texts)}
       </button>
     </Beside>
@@ -32,16 +34,18 @@ function Prompt({ layout }: { readonly layout: Layout }) {
 
 interface Props {
   readonly layout: Layout;
+  /** Without the story and its suggestions, the next step of an added server stands at that server. */
+  readonly hasStory: boolean;
   /** The node whose menu is open. */
   readonly pressed: string | null;
   readonly close: () => void;
 }
 
-export function NodeActions({ layout, pressed, close }: Props) {
+export function NodeActions({ layout, hasStory, pressed, close }: Props) {
   const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
   return node ? (
     <NodeMenu key={node.name} layout={layout} node={node} close={close} />
   ) : (
-    <Prompt layout={layout} />
+    <Prompt layout={layout} hasStory={hasStory} />
   );
 }

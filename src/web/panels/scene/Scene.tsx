@@ -71,7 +71,7 @@ export function Scene({ fallen, name, acts = true, looks = true, field = false }
         </ErrorBoundary>
         {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
         {acts === true && !isSeen && layout && (
-          <NodeActions layout={layout} pressed={pressed} close={close} />
+          <NodeActions layout={layout} hasStory={looks} pressed={pressed} close={close} />
         )}
         {typeof acts === 'object' && layout && (
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
