@@ -132,6 +132,39 @@ test.describe('on a phone', () => {
     await node(page, 'n5').tap();
     await expect(page.locator('.node-menu')).toBeVisible();
   });
+
+  test('in an embed, "+" leads on, and a finger drags slots to the empty master', async ({ page }) => {
+    await openPage(page, `embed.html${world}&field=yes`);
+    await page.getByRole('button', { name: 'Add a server' }).tap();
+    await page.getByRole('button', { name: 'Add n7 to the cluster' }).tap();
+    await expect(page.locator('.prompt')).toContainText('Give n7 a share');
+    await page.getByRole('button', { name: 'Pause', exact: true }).tap();
+    const screen = await page.context().newCDPSession(page);
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...places: Place[]) =>
+      screen.send('Input.dispatchTouchEvent', { type, touchPoints: places.map(([x, y]) => ({ x, y })) });
+    const [x, y] = await middleOf(boundary(page, 'n3 and n1'));
+    await touch('touchStart', [x - 40, y + 6]);
+    await touch('touchMove', await bodyOf(page, 'n7'));
+    await expect(words(page)).toHaveText('2,731 slots from n3 to n713653–16383');
+    await touch('touchEnd');
+    await page.getByRole('button', { name: 'Play', exact: true }).tap();
+    await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^13653/);
+  });
+
+  test('the red button is at its node, and a typed key leaves its chapter in the drawer', async ({
+    page,
+  }) => {
+    await openPage(page, '?t=2s&autoplay=no');
+    const [[x, y], [left, top]] = [await middleOf(page.locator('.prompt')), await bodyOf(page, 'n1')];
+    expect(Math.hypot(x - left, y - top)).toBeLessThan(90);
+    await page.getByRole('textbox').fill('SET name Ada');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.sentence')).toContainText('n5 has a copy');
+    const [, tabs] = await middleOf(page.locator('.tabs'));
+    await expect
+      .poll(async () => (await middleOf(page.locator('.chapter').last()))[1])
+      .toBeGreaterThan(tabs + 30);
+  });
 });
 
 test('the box with the progress is accessible, and a slide has no "+" @long', async ({ page }) => {

@@ -8,6 +8,8 @@ export interface GestureRefusal {
     | 'openSlot' // at `node`
     | 'unsettled' // any other trouble in the cluster
     | 'noTarget'
+    | 'notEmpty' // slots are dropped elsewhere than on a master without any
+    | 'outside' // `node` knows no other node
     // `node` is dropped on `other`.
     | 'sentinel'
     | 'already'
@@ -46,6 +48,8 @@ export interface GestureTexts {
   readonly stop: string;
   readonly commands: string;
   readonly byHand: (slot: number) => string;
+  /** The comment behind a MIGRATE whose keys are not all shown. */
+  readonly moreKeys: (count: number) => string;
   readonly replica: Readonly<
     Record<'sent' | 'linked' | 'unlinked', (node: string, master: string) => string>
   >;

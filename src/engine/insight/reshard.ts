@@ -1,11 +1,14 @@
 // The progress of the operator's latest command line, if it moves slots. Source: SPEC O5 to O7, O10; the run's notes.
 // Boundary: what has moved is counted from the notes of the nodes, and what will move from the operator's own plan.
 import { OPERATOR } from '../actions/operator';
+import { serverNamed } from '../checkers/world';
 import type { MoveSlots } from '../operator/program';
 import { start } from '../operator/programs';
 import { MOVE_SLOTS } from '../operator/state';
 import type { Job, OperatorState } from '../operator/state';
 import type { Note } from '../record';
+import { SLOTS, keySlot } from '../server/keyspace/slot';
+import { countKeysInSlot, keysInSlot } from '../server/keyspace/slots';
 import type { Looked } from './looked';
 
 export interface ReshardQuestion {
@@ -26,6 +29,13 @@ export interface ReshardProgress {
   readonly total: number | null;
   /** After a failure, the last error that it printed, or ''. */
   readonly error: string;
+  /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
+  readonly migrated: Migrated | null;
+}
+
+interface Migrated {
+  readonly slot: number;
+  readonly keys: readonly string[];
 }
 
 const moves = ([first, , subcommand]: readonly string[]): boolean =>
@@ -49,19 +59,55 @@ const errorIn = (line: string): string | undefined =>
   /(?:\*\*\*|\[ERR\]|clusterManagerMoveSlot failed|Could not connect).*/.exec(line)?.[0];
 
 function tally(since: readonly Note[], n: number) {
-  const counted = { slots: 0, keys: 0, error: '', end: null as Note | null };
+  const counted = { slots: 0, keys: [] as string[], error: '', end: null as Note | null };
   for (const note of since) {
     if (note.type === 'killed' && note.process === OPERATOR) counted.end ??= note;
     if (note.causes[0] !== n) continue;
     if (note.type === 'slotsAssigned' && note.owner === note.process) counted.slots++;
-    else if (note.type === 'keyMigrated') counted.keys++;
+    else if (note.type === 'keyMigrated') counted.keys.push(note.key);
     else if (note.type === 'operatorSaid') counted.error = errorIn(note.text) ?? counted.error;
     else if (note.type === 'operatorDone') counted.end = note;
   }
   return counted;
 }
 
-export function readReshard({ run, notes }: Looked): ReshardProgress | null {
+/** Keys of one MIGRATE, unless --cluster-pipeline says otherwise. */
+const PIPELINE = 10;
+
+const optionIn = (argv: readonly string[], option: string): string | null =>
+  argv.includes(option) ? (argv[argv.indexOf(option) + 1] ?? null) : null;
+
+const pipelineIn = (argv: readonly string[]): number =>
+  Number(optionIn(argv, '--cluster-pipeline') ?? PIPELINE);
+
+/** The first MIGRATE that will be sent, if the source's keys stay as they are. */
+function comingMigrate(argv: readonly string[], { run }: Looked): Migrated | null {
+  const source = serverNamed(run, optionIn(argv, '--cluster-from') ?? '')?.server;
+  if (!source) return null;
+  for (const range of (argv[2] ?? '').split(',')) {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    for (let slot = first; slot <= Math.min(last, SLOTS - 1); slot++)
+      if (countKeysInSlot(source, slot) > 0)
+        return { slot, keys: keysInSlot(source, slot).slice(0, pipelineIn(argv)) };
+  }
+  return null;
+}
+
+/** `moved` are the keys that have arrived, in order. Those of one MIGRATE may not all have. */
+function firstMigrate(
+  moved: readonly string[],
+  argv: readonly string[],
+  coming: Migrated | null,
+): Migrated | null {
+  if (moved[0] === undefined) return coming;
+  const slot = keySlot(moved[0]);
+  const sent = moved.slice(0, pipelineIn(argv)).filter((key) => keySlot(key) === slot);
+  const keys = new Set([...sent, ...(coming?.slot === slot ? coming.keys : [])]);
+  return { slot, keys: [...keys].slice(0, pipelineIn(argv)) };
+}
+
+export function readReshard(looked: Looked): ReshardProgress | null {
+  const { run, notes } = looked;
   const operator = run.processes.find(({ name }) => name === OPERATOR);
   if (!operator) return null;
   const at = notes.findLastIndex(({ type, process }) => type === 'command' && process === OPERATOR);
@@ -69,15 +115,19 @@ export function readReshard({ run, notes }: Looked): ReshardProgress | null {
   if (command?.type !== 'command' || !moves(command.argv)) return null;
   const { slots, keys, error, end } = tally(notes.slice(at), command.n);
   const state = !end ? 'running' : end.type !== 'operatorDone' ? 'stopped' : end.ok ? 'done' : 'failed';
+  const { argv } = command;
+  const isByHand = argv[0] === MOVE_SLOTS;
+  const coming = isByHand && !end ? comingMigrate(argv, looked) : null;
   return {
     kind: 'reshard',
     n: command.n,
-    argv: command.argv,
+    argv,
     state,
     endedAt: end?.at ?? null,
     slots,
-    keys,
+    keys: keys.length,
     total: totalOf((operator.state as OperatorState).jobs),
     error: state === 'failed' ? error : '',
+    migrated: isByHand ? firstMigrate(keys, argv, coming) : null,
   };
 }

@@ -22,6 +22,8 @@ export const gestures: GestureTexts = {
     openSlot: (node) => `A slot is still open for a move on ${node}. Repair that first.`,
     unsettled: () => 'Slots can be dragged only while all nodes are well and agree.',
     noTarget: (node) => `Drop ${node} on its new master.`,
+    notEmpty: () => 'Drop the slots on a master that has none.',
+    outside: (node) => `${node} is not part of the cluster. Add it first.`,
     sentinel: (_, other) => `${other} is a sentinel, and has no data to copy.`,
     already: (node, other) => `${node} is a replica of ${other} already.`,
     replica: (_, other) => `${other} is a replica. In a cluster, only masters have replicas.`,
@@ -48,6 +50,7 @@ export const gestures: GestureTexts = {
   commands: 'Commands',
   byHand: (slot) =>
     `reshard takes only the lowest slots, so these move by hand. Each goes like slot ${slot}:`,
+  moreKeys: (more) => `and ${number(more)} more`,
   replica: {
     sent: (node, master) => `${node} was told to copy ${master}`,
     linked: (node, master) => `${node} is a replica of ${master}`,

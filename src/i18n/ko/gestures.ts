@@ -22,6 +22,8 @@ export const gestures: GestureTexts = {
     openSlot: (node) => `${node}에 이동이 끝나지 않은 슬롯이 있습니다. 먼저 복구하세요.`,
     unsettled: () => '모든 노드가 정상이고 슬롯 정보가 일치할 때만 경계를 옮길 수 있습니다.',
     noTarget: (node) => `${josa(node, '을/를')} 새 마스터 위에 놓으세요.`,
+    notEmpty: () => '슬롯이 없는 마스터 위에 놓으세요.',
+    outside: (node) => `${josa(node, '은/는')} 클러스터에 속해 있지 않습니다. 먼저 추가하세요.`,
     sentinel: (_, other) => `${josa(other, '은/는')} 센티널이라 복제할 데이터가 없습니다.`,
     already: (node, other) => `${josa(node, '은/는')} 이미 ${other}의 레플리카입니다.`,
     replica: (_, other) =>
@@ -50,6 +52,7 @@ export const gestures: GestureTexts = {
   commands: '명령',
   byHand: (slot) =>
     `reshard 명령은 낮은 번호부터만 옮기므로 슬롯마다 직접 명령을 보냅니다. ${slot}번 슬롯의 예입니다.`,
+  moreKeys: (more) => `외 ${number(more)}개`,
   replica: {
     sent: (node, master) => `${node}에 ${master} 복제 명령 전송`,
     linked: (node, master) => `${josa(node, '은/는')} ${master}의 레플리카`,

@@ -61,6 +61,38 @@ export const angleAt = (centre: Point, { x, y }: Point): number =>
 
 export const slotsIn = (angle: number): number => (angle / TURN) * SLOTS;
 
+/** The slot under a point, if that is on the ring, or at most `reach` px from the middle of its band. */
+export function slotNear(point: Point, geometry: Geometry, reach: number): number | null {
+  const { ring, ringInner } = geometry;
+  const middle = (ring + ringInner) / 2;
+  if (Math.abs(distance(point, geometry) - middle) > Math.max(reach, ring - middle + 4)) return null;
+  return wrapped(Math.floor(slotsIn(angleAt(geometry, point))));
+}
+
+/** What is dragged off the ring: of the piece with this slot, the half in which it lies. */
+export interface Half {
+  readonly from: string;
+  readonly range: Range;
+}
+
+export function halfAt(slot: number, ring: readonly Segment[]): Half | null {
+  const at = ring.findLastIndex(({ first }) => first <= slot);
+  const from = ring[at]?.owner;
+  if (!from) return null;
+  const start = ring.findLastIndex(({ owner }, index) => index < at && owner !== from) + 1;
+  const first = ring[start]?.first ?? 0;
+  const end = ring.find(({ owner }, index) => index > at && owner !== from)?.first ?? SLOTS;
+  const middle = Math.floor((first + end) / 2);
+  return { from, range: slot < middle ? [first, middle - 1] : [middle, end - 1] };
+}
+
+export const moveOfHalf = ({ from, range }: Half, to: string): SlotMove => ({
+  from,
+  to,
+  count: range[1] - range[0] + 1,
+  ranges: [range],
+});
+
 /** The nearest boundary, if the point is on the ring and at most `reach` px from it. */
 export function boundaryNear(
   point: Point,
@@ -68,9 +100,8 @@ export function boundaryNear(
   geometry: Geometry,
   reach: number,
 ): Boundary | null {
-  const { ring, ringInner } = geometry;
-  const middle = (ring + ringInner) / 2;
-  if (Math.abs(distance(point, geometry) - middle) > Math.max(reach, ring - middle + 4)) return null;
+  if (slotNear(point, geometry, reach) === null) return null;
+  const middle = (geometry.ring + geometry.ringInner) / 2;
   const angle = angleAt(geometry, point);
   const away = ({ at }: Boundary): number => Math.abs(turnTo(angle, slotAngle(at))) * middle;
   return boundaries.filter((each) => away(each) <= reach).toSorted((a, b) => away(a) - away(b))[0] ?? null;

@@ -133,3 +133,12 @@ export function ringNumbers(geometry: Geometry, size: number): (Circle & { reado
 /** Px between a box and a circle; negative if they touch. */
 export const gapTo = ({ left, right, top, bottom }: Box, { x, y, r }: Circle): number =>
   distance({ x, y }, { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) }) - r;
+
+/** The pin of a key: across the ring, with its head outside. */
+export function pinPath(geometry: Geometry, angle: number): string {
+  const [from, to] = [geometry.ringInner - 4, geometry.ring + 7].map((r) => {
+    const { x, y } = polar(geometry, angle, r);
+    return `${x.toFixed(1)},${y.toFixed(1)}`;
+  });
+  return `M${from}L${to}m-2,0a2,2 0 1 0 4,0a2,2 0 1 0 -4,0`;
+}

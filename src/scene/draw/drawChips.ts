@@ -1,6 +1,6 @@
 // Draws the followed key: its pin on the ring, and its chips. A value that reaches a replica fades in there: on a way from the
 // master's chip it would cover labels.
-import { polar } from '../diagram/geometry';
+import { pinPath } from '../diagram/geometry';
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { mend, write } from './brush';
 import type { Brush, Layer } from './brush';
@@ -14,13 +14,7 @@ export function drawPin(layer: Layer, { pin, layout: { geometry } }: Scene): voi
     .selectAll<SVGPathElement, number>('path.hs-pin')
     .data(pin === null ? [] : [pin])
     .join((enter) => enter.insert('path', ':first-child').attr('class', 'hs-pin'))
-    .attr('d', (angle) => {
-      const [from, to] = [geometry.ringInner - 4, geometry.ring + 7].map((r) => {
-        const { x, y } = polar(geometry, angle, r);
-        return `${x.toFixed(1)},${y.toFixed(1)}`;
-      });
-      return `M${from}L${to}m-2,0a2,2 0 1 0 4,0a2,2 0 1 0 -4,0`;
-    });
+    .attr('d', (angle) => pinPath(geometry, angle));
 }
 
 /** The value that each chip showed last. */

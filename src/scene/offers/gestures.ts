@@ -6,7 +6,17 @@ import type { SlotMove } from '../diagram/boundaries';
 import { hasSlots, isServer } from '../diagram/servers';
 import type { NodeView, Range, ServerView } from '../run';
 import { canReshard, clusterRoles } from './clusterOffers';
-import { actingMaster, isMaster, isPrompt, isReplica, isUp, operate, replicasOf, serverNamed } from './offer';
+import {
+  actingMaster,
+  isMaster,
+  isPrompt,
+  isReplica,
+  isStranger,
+  isUp,
+  operate,
+  replicasOf,
+  serverNamed,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followings } from './slotlessOffers';
 import { MOVE_SLOTS } from './typed';
@@ -27,6 +37,18 @@ export function whyNoMove(names: readonly string[], context: OfferContext): Gest
   const open = openSlotAt(context);
   if (open) return refusal('openSlot', open.node);
   return canReshard(context) ? null : refusal('unsettled');
+}
+
+/** Running masters without slots. They have no boundary, so slots are dropped on them. */
+export const emptyMastersIn = ({ deployment, servers }: OfferContext): readonly ServerView[] =>
+  deployment === 'cluster' ? servers.filter((node) => isUp(node) && isMaster(node) && !hasSlots(node)) : [];
+
+/** Why slots of `from` cannot be dropped on that node now, or null. */
+export function whyNoFill(from: string, to: string | null, context: OfferContext): GestureRefusal | null {
+  const target = emptyMastersIn(context).find(({ name }) => name === to);
+  if (!target) return refusal('notEmpty');
+  if (isStranger(target) && !isOperated(context)) return refusal('outside', target.name);
+  return whyNoMove([from, target.name], context);
 }
 
 /** A running node that has a slot open for a move. */

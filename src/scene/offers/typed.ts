@@ -1,5 +1,7 @@
 // The commands of a gesture as lines for a shell, with real addresses and node IDs. Pure.
 import type { Action } from '../../engine/record';
+import type { GestureTexts } from '../../i18n/gestures';
+import { toText } from '../../runs/transcript/bytes';
 import { hasSlots } from '../diagram/servers';
 import type { ServerView } from '../run';
 import { placeOf, serverNamed } from './offer';
@@ -30,18 +32,47 @@ export interface TypedMove {
   readonly lines: readonly string[];
 }
 
+interface SeenMove {
+  /** The words in the note of the operator's command. */
+  readonly argv: readonly string[];
+  readonly migrated: { readonly slot: number; readonly keys: readonly string[] } | null;
+}
+
 /** With more masters, only so many are shown being told. */
 const mostTold = 4;
 
-/** `argv` are the words in the note of the operator's command. */
-export function typedMove(argv: readonly string[], context: OfferContext): TypedMove {
+/** Of the keys of a MIGRATE, only so many are shown, and a comment counts the rest. */
+const mostKeys = 3;
+
+const inHex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
+/** A key, given as bytes, as one word for bash. */
+function shellKey(bytes: string): string {
+  if (/^[\w:./@%+=-]+$/.test(bytes)) return bytes;
+  const text = toText(bytes);
+  return text === null || /[\p{C}']/u.test(text)
+    ? `$'${bytes.replace(/[^ -~]|['\\]/g, inHex)}'`
+    : `'${text}'`;
+}
+
+function keysText(keys: readonly string[], texts: GestureTexts): string {
+  const more = keys.length > mostKeys ? ` # ${texts.moreKeys(keys.length - mostKeys)}` : '';
+  return keys.slice(0, mostKeys).map(shellKey).join(' ') + more;
+}
+
+/** A move by hand is shown by its first slot with keys. Slots without keys need no MIGRATE. */
+export function typedMove(
+  { argv, migrated }: SeenMove,
+  context: OfferContext,
+  texts: GestureTexts,
+): TypedMove {
   if (argv[0] !== MOVE_SLOTS) return { slot: null, lines: [argv.join(' ')] };
   const valueOf = (option: string) =>
     argv.includes(option) ? (argv[argv.indexOf(option) + 1] ?? null) : null;
   const [from, to] = ['--cluster-from', '--cluster-to'].map((option) =>
     serverNamed(context, valueOf(option)),
   );
-  const slot = Number.parseInt(argv[2] ?? '', 10);
+  const slot = migrated?.slot ?? Number.parseInt(argv[2] ?? '', 10);
   if (!from || !to) return { slot: null, lines: [] };
   const told = [
     to,
@@ -52,7 +83,9 @@ export function typedMove(argv: readonly string[], context: OfferContext): Typed
     lineAt(to, `CLUSTER SETSLOT ${slot} IMPORTING ${from.id}`),
     lineAt(from, `CLUSTER SETSLOT ${slot} MIGRATING ${to.id}`),
     lineAt(from, `CLUSTER GETKEYSINSLOT ${slot} ${valueOf('--cluster-pipeline') ?? 10}`),
-    lineAt(from, `MIGRATE ${placeOf(to).join(' ')} "" 0 60000 KEYS …`),
+    ...(migrated
+      ? [lineAt(from, `MIGRATE ${placeOf(to).join(' ')} "" 0 60000 KEYS ${keysText(migrated.keys, texts)}`)]
+      : []),
     ...told.slice(0, mostTold).map((node) => lineAt(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
   ];
   return { slot, lines: told.length > mostTold ? [...lines, '…'] : lines };

@@ -12,7 +12,7 @@ import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { cluster, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf } from '../offers/press';
-import { boundaryDrag, replicaDrag } from '.';
+import { boundaryDrag, halfDrag, replicaDrag } from '.';
 
 const byHand = (slots: string, from: string, to: string): string =>
   `operator move-slots ${from} ${slots} --cluster-from ${from} --cluster-to ${to}`;
@@ -53,7 +53,21 @@ test.each([
   const context = contextOf(screen.run.simulation);
   const [node, target] = [name, onto].map((wanted) => context.nodes.find((each) => each.name === wanted));
   if (!node || !target || !isMovable(node)) throw new Error('it cannot be dragged');
-  expect(said(replicaDrag(screen, context, node, target)[0])).toBe(text);
+  expect(replicaDrag(screen, context, node, target).map(said)).toContain(text);
+});
+
+const joined = `${cluster}; ${byHand('10', 'n1', 'n2')}; run for=1s; add; add; operator add-node n7 n1; run for=6s`;
+
+test.each([
+  [4, 'n7', '5 slots from n1 to n7'],
+  [5, 'n7', '5 slots from n1 to n7'],
+  [10, 'n7', '1 slot from n2 to n7'],
+  [16_383, 'n7', '2,731 slots from n3 to n7'],
+  [4, 'n8', 'n8 is not part of the cluster. Add it first.'],
+  [4, 'n2', 'Drop the slots on a master that has none.'],
+])('the ring is held at slot %i and dropped on %s', (slot, to, text) => {
+  const screen = screenAfter(joined);
+  expect(halfDrag(screen, contextOf(screen.run.simulation), slot, to).map(said)).toEqual([text]);
 });
 
 function progressOn({ run: { simulation, notes } }: Screen) {
@@ -97,12 +111,30 @@ test('a move whose target dies has failed, and says why', () => {
 
 test('the lines that are shown for a move by hand move the slot when they are typed', () => {
   const { simulation } = screenAfter(cluster).run;
-  const { lines } = typedMove(byHand('5460', 'n1', 'n2').split(' ').slice(1), contextOf(simulation));
-  const typed = lines
-    .filter((line) => !line.includes('MIGRATE '))
-    .map((line) => line.replace(/^redis-cli -p 700(\d)/, (_, n) => `node n${Number(n) + 1}`));
+  const { lines } = typedMove(
+    { argv: byHand('5460', 'n1', 'n2').split(' ').slice(1), migrated: null },
+    contextOf(simulation),
+    en.gestures,
+  );
+  const typed = lines.map((line) =>
+    line.replace(/^redis-cli -p 700(\d)/, (_, n) => `node n${Number(n) + 1}`),
+  );
   const { nodes } = screenAfter(
     [cluster, ...typed].join('; run for=10ms; ') + '; run for=10ms',
   ).run.simulation.survey();
   expect(nodes[1]?.slots).toEqual([[5460, 10_922]]);
+});
+
+test('the MIGRATE that is shown has the keys that are sent, before and after', () => {
+  const tagged = ['a', 'b', 'c', 'd', 'e f'].map((key) => `node n1 SET "{b}${key}" 1; run for=10ms`);
+  const screen = screenAfter([cluster.replace('rate=10', 'rate=0'), ...tagged].join('; '));
+  const { simulation, notes } = screen.run;
+  const shown = () => typedMove(progressOn(screen), contextOf(simulation), en.gestures).lines[3];
+  const line = `redis-cli -p 7000 MIGRATE 127.0.0.1 7001 "" 0 60000 KEYS '{b}e f' '{b}d' '{b}c' # and 2 more`;
+  simulation.act(operate('move-slots', 'n1', '3298-3301', '--cluster-from', 'n1', '--cluster-to', 'n2'));
+  expect(shown()).toBe(line);
+  simulation.runUntil((simulation.now + 1_000_000) as Instant);
+  expect(shown()).toBe(line);
+  const sent = notes.flatMap((note) => (note.type === 'keyMigrated' ? note.key : []));
+  expect(sent).toEqual(['{b}e f', '{b}d', '{b}c', '{b}b', '{b}a']);
 });

@@ -4,10 +4,11 @@ import type { Instant, Note } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
-import { boundariesOf, clamped, moveOf } from '../../../../src/scene/diagram/boundaries';
-import type { Boundary } from '../../../../src/scene/diagram/boundaries';
+import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/scene/diagram/boundaries';
+import type { Boundary, SlotMove } from '../../../../src/scene/diagram/boundaries';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import {
+  emptyMastersIn,
   isMovable,
   leftBare,
   newMastersOf,
@@ -16,20 +17,25 @@ import {
   takesAll,
   undoingOf,
   whyNoDrop,
+  whyNoFill,
   whyNoMove,
 } from '../../../../src/scene/offers/gestures';
-import type { OfferContext } from '../../../../src/scene/offers/offer';
+import { placeOf } from '../../../../src/scene/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { offerText } from '../../../../src/scene/offers/offerText';
 import { replicaText, reshardText } from '../../../../src/scene/offers/progress';
 import type { NodeView, ServerView } from '../../../../src/scene/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
+import { firstFalse } from '../headlines/truth';
 import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
 
 const SECOND = 1_000_000;
+const SLOTS = 16_384;
 /** A drag is tried at one of so many screens. */
 const TRY_EVERY = 16;
 /** A move is followed to its end when only so many slots are left. */
@@ -56,10 +62,12 @@ const refusals: Readonly<
     slots(other).length === 0 || named('node').some((by) => isUp(by) && slots(by, other).length === 0),
   circle: (node, other, { masterOf }) => masterOf(other) === node,
   cut: (node, other, { isApart }) => isApart(node, other),
-  // These three say only what the page does.
+  outside: (node, _, { cluster }) => cluster(node).table.members.ids.length === 1,
+  // These four say only what the page does.
   unsettled: () => true,
   unready: () => true,
   noTarget: () => true,
+  notEmpty: () => true,
 };
 
 const refused = ({ why, node, other }: GestureRefusal, { run }: Screen): Statement => ({
@@ -70,7 +78,7 @@ const refused = ({ why, node, other }: GestureRefusal, { run }: Screen): Stateme
 
 /** The running node that has each slot in its own table. */
 function ownersIn({ named, isUp, slots }: Truth): string[] {
-  const owners = Array.from({ length: 16_384 }, () => '');
+  const owners = Array.from({ length: SLOTS }, () => '');
   for (const name of named('node').filter(isUp))
     for (const [first, last] of slots(name)) owners.fill(name, first, last + 1);
   return owners;
@@ -78,25 +86,31 @@ function ownersIn({ named, isUp, slots }: Truth): string[] {
 
 const isEnd = ({ type }: Note): boolean => type === 'operatorDone';
 
-export function boundaryDrag(
-  screen: Screen,
-  context: OfferContext,
-  boundary: Boundary,
-  by: number,
-): Statement {
-  const refusal = whyNoMove([boundary.before.owner, boundary.after.owner], context);
-  if (refusal) return refused(refusal, screen);
-  const move = moveOf(boundary, by);
+/** What the hand has shown, by the nodes' own tables. */
+type Meant = (owners: readonly string[]) => { readonly slots: readonly number[]; readonly to: string };
+
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
+
+function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: Meant): Statement {
+  function check(): string | null {
+    const owners = ownersIn(truthOf(screen.run.simulation));
+    const { slots, to } = meant(owners);
+    const shown = move.ranges.flatMap(([first, last]) => upTo(last - first + 1).map((at) => first + at));
+    const moving = new Set(slots);
+    return firstFalse({
+      'they go to that master': move.to === to,
+      'so many were dragged': move.count === slots.length,
+      'these were dragged': shown.length === slots.length && shown.every((slot) => moving.has(slot)),
+      'that master has them': slots.every((slot) => owners[slot] === move.from),
+      'it knows whether any are left':
+        owners.some((owner, slot) => owner === move.from && !moving.has(slot)) !== takesAll(move, context),
+    });
+  }
   function checkInFork(): string | null {
     const copy = fork(screen);
     const wanted = ownersIn(truthOf(copy.simulation));
-    for (let step = 0; step < move.count; step++) {
-      const slot = (boundary.at + (by > 0 ? step : -1 - step) + 16_384) % 16_384;
-      if (wanted[slot] !== move.from) return `slot ${slot} belongs to ${wanted[slot]}`;
-      wanted[slot] = move.to;
-    }
-    if (wanted.includes(move.from) === takesAll(move, context))
-      return `it errs about the rest of ${move.from}`;
+    const { slots, to } = meant(wanted);
+    for (const slot of slots) wanted[slot] = to;
     copy.simulation.act(reshardOf(move, context));
     const end = copy.waitFor(isEnd, 120 * SECOND);
     if (end?.type !== 'operatorDone' || !end.ok) return 'the move fails';
@@ -106,9 +120,41 @@ export function boundaryDrag(
   return {
     kind: 'preview',
     text: (words) => words.gestures.preview(move.count, move.from, move.to),
-    check: () => null,
-    checkInFork,
+    check,
+    ...(move.count <= FEW_SLOTS && { checkInFork }),
   };
+}
+
+export function boundaryDrag(
+  screen: Screen,
+  context: OfferContext,
+  boundary: Boundary,
+  by: number,
+): Statement {
+  const refusal = whyNoMove([boundary.before.owner, boundary.after.owner], context);
+  if (refusal) return refused(refusal, screen);
+  const swept = (step: number): number => (boundary.at + (by > 0 ? step : -1 - step) + SLOTS) % SLOTS;
+  return preview(screen, context, moveOf(boundary, by), (owners) => ({
+    slots: upTo(Math.abs(by)).map(swept),
+    to: owners[swept(-1)] ?? '',
+  }));
+}
+
+/** The ring is held at `slot`, and dropped on the master `to`. */
+export function halfDrag(screen: Screen, context: OfferContext, slot: number, to: string): Statement[] {
+  const half = halfAt(slot, context.ring);
+  if (!half) return [];
+  const refusal = whyNoFill(half.from, to, context);
+  if (refusal) return [refused(refusal, screen)];
+  const meant: Meant = (owners) => {
+    let [first, end] = [slot, slot];
+    while (owners[first - 1] === owners[slot]) first--;
+    while (owners[end] === owners[slot]) end++;
+    const piece = upTo(end - first).map((at) => first + at);
+    const upper = piece.splice(piece.length >> 1);
+    return { slots: upper.includes(slot) ? upper : piece, to };
+  };
+  return [preview(screen, context, moveOfHalf(half, to), meant)];
 }
 
 const leavesBare = ({ run }: Screen, node: string, master: string): Statement => ({
@@ -121,7 +167,26 @@ const leavesBare = ({ run }: Screen, node: string, master: string): Statement =>
   },
 });
 
-/** The offer itself has its claim in ../offers. */
+/** The commands name the server that was dragged, and as its master the one under the pointer. */
+const dropped = (offer: Offer, node: ServerView, target: NodeView, context: OfferContext): Statement => ({
+  kind: 'drop',
+  text: (words) => offerText(offer, context, words.offers),
+  check() {
+    const last = offer.actions.at(-1);
+    if (last?.type !== 'command' && last?.type !== 'operate') return 'it sends no command';
+    const master = context.servers.find(
+      (each) =>
+        [each.name, each.id].includes(last.argv.at(-1) ?? '') ||
+        placeOf(each).join() === last.argv.slice(-2).join(),
+    );
+    if (master !== target) return `the command names ${master?.name}`;
+    return (last.type === 'command' ? last.id : last.argv[1]) === node.name
+      ? null
+      : 'it moves another server';
+  },
+});
+
+/** What the offer brings about has its claim in ../offers. */
 export function replicaDrag(
   screen: Screen,
   context: OfferContext,
@@ -131,7 +196,10 @@ export function replicaDrag(
   const offer = newMastersOf(node, context).find(({ whom }) => whom === target.name);
   if (!offer) return [refused(whyNoDrop(node, target, context), screen)];
   const bare = leftBare(node, context);
-  const warnings = bare === null ? [] : [leavesBare(screen, node.name, bare)];
+  const warnings = [
+    ...(bare === null ? [] : [leavesBare(screen, node.name, bare)]),
+    dropped(offer, node, target, context),
+  ];
   if (undoingOf(offer, context) !== 'will') return warnings;
   function checkInFork(): string | null {
     const { simulation, waitFor } = fork(screen);
@@ -206,6 +274,9 @@ function drags(screen: Screen, context: OfferContext): readonly Statement[] {
       boundaryDrag(screen, context, boundary, clamped(boundary, oneOf(chance, [-3, -1, 1, 3]))),
     );
   }
+  const empty = emptyMastersIn(context);
+  if (empty.length > 0)
+    statements.push(...halfDrag(screen, context, chance(SLOTS), oneOf(chance, empty).name));
   if (movable.length === 0) return statements;
   const [node, target] = [oneOf(chance, movable), oneOf(chance, context.nodes)];
   if (target !== node) statements.push(...replicaDrag(screen, context, node, target));
@@ -217,11 +288,12 @@ export const gestures: ClaimJudge = {
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
   kinds: [
     'preview',
+    'drop',
     'progress',
     'undoing',
     'leavesBare',
     'replicaStatus',
-    ...Object.keys(refusals).filter((why) => why !== 'noTarget'),
+    ...Object.keys(refusals).filter((why) => why !== 'noTarget' && why !== 'notEmpty'),
   ],
   statements(screen) {
     const { look } = screen;

@@ -1,9 +1,10 @@
 // Carries out a gesture, and keeps what the stage says about it: a refusal, the replica that was moved, a line for screen readers.
 import { createStore } from 'zustand';
 import type { GestureRefusal } from '../../../i18n/gestures';
-import { clamped, isSameBoundary, moveOf } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
-import { reshardOf, undoingOf, whyNoMove } from '../../../scene/offers/gestures';
+import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
+import type { Boundary, Half } from '../../../scene/diagram/boundaries';
+import { reshardOf, undoingOf, whyNoFill, whyNoMove } from '../../../scene/offers/gestures';
+import { serverNamed } from '../../../scene/offers/offer';
 import type { Offer, OfferContext } from '../../../scene/offers/offer';
 import { typedLine } from '../../../scene/offers/typed';
 import { frames } from '../../store';
@@ -46,6 +47,15 @@ export function moveBoundary(
   const isCancelled = !now.some((each) => isSameBoundary(each, boundary) && clamped(each, by) === by);
   tell({ isCancelled });
   if (!isCancelled) takeStep([reshardOf(moveOf(boundary, by), context)]);
+}
+
+export function moveHalf(half: Half, to: string | null, context: OfferContext): void {
+  const refusal = whyNoFill(half.from, to, context);
+  if (refusal || to === null) return tell({ refusal });
+  const [first, last] = half.range;
+  const isCancelled = !serverNamed(context, half.from)?.slots.some(([a, b]) => a <= first && last <= b);
+  tell({ isCancelled });
+  if (!isCancelled) takeStep([reshardOf(moveOfHalf(half, to), context)]);
 }
 
 export function moveReplica(offer: Offer, context: OfferContext): void {

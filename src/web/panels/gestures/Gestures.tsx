@@ -1,4 +1,4 @@
-// The layer above the stage on which boundaries and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
+// The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { boundariesOf, isSameBoundary } from '../../../scene/diagram/boundaries';
@@ -10,7 +10,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { Handle } from './Handle';
-import { BoundaryPreview, Centre, ReplicaPreview } from './Preview';
+import { BoundaryPreview, Centre, HalfPreview, Pin, ReplicaPreview } from './Preview';
 import { moveBoundary, outcome, tell, whyFixed } from '../act/gesturing';
 import { cancel, useDrag } from './useDrag';
 
@@ -75,6 +75,7 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   return (
     <div ref={overlay} className="gestures" data-dragging={drag !== null}>
       {moved && <BoundaryPreview drag={moved} layout={layout} context={context} />}
+      {drag?.kind === 'half' && <HalfPreview drag={drag} layout={layout} context={context} />}
       {drag?.kind === 'replica' && <ReplicaPreview drag={drag} layout={layout} context={context} />}
       {shown.map((boundary) => (
         <Handle
@@ -88,6 +89,7 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
           onEnd={end}
         />
       ))}
+      {drag && <Pin layout={layout} />}
       <span id={help} hidden>
         {texts.keys}
       </span>

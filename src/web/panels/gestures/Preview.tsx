@@ -2,17 +2,27 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOf } from '../../../scene/diagram/boundaries';
-import { ringSlice, slotAngle } from '../../../scene/diagram/geometry';
+import { moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
+import type { SlotMove } from '../../../scene/diagram/boundaries';
+import { pinPath, polar, ringSlice, slotAngle } from '../../../scene/diagram/geometry';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';
-import { leftBare, newMastersOf, takesAll, undoingOf, whyNoDrop } from '../../../scene/offers/gestures';
+import {
+  emptyMastersIn,
+  leftBare,
+  newMastersOf,
+  takesAll,
+  undoingOf,
+  whyNoDrop,
+  whyNoFill,
+} from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import type { OfferContext } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
+import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { whyFixed } from '../act/gesturing';
-import type { BoundaryDrag, ReplicaDrag } from './useDrag';
+import type { BoundaryDrag, HalfDrag, ReplicaDrag } from './useDrag';
 
 interface Props<D> {
   readonly drag: D;
@@ -34,33 +44,63 @@ export function Centre({ layout, children }: { readonly layout: Layout; readonly
   );
 }
 
+/** The followed key's pin once more, above the preview: it shows whether the key will move. */
+export function Pin({ layout }: { readonly layout: Layout }) {
+  const slot = useStore(({ foundSlot, keyView }) => foundSlot ?? keyView?.slot ?? null);
+  if (slot === null) return null;
+  return (
+    <svg aria-hidden="true" className="drag-pin">
+      <path d={pinPath(layout.geometry, slotAngle(slot + 0.5))} />
+    </svg>
+  );
+}
+
+const hueOf = (shard: number, { detail }: Layout): string =>
+  hueClass(detail === 'bands' ? bandHue(shard) : shard);
+
+/** The slots from `first` up to, and without, `end`. */
+function Slice({
+  first,
+  end,
+  layout,
+}: {
+  readonly first: number;
+  readonly end: number;
+  readonly layout: Layout;
+}) {
+  const { x, y, ring, ringInner } = layout.geometry;
+  const span = { from: slotAngle(first), to: slotAngle(end) };
+  return (
+    <path className="drag-slots" transform={`translate(${x},${y})`} d={ringSlice(span, ringInner, ring)} />
+  );
+}
+
+function MoveWords({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
+  const texts = useWords().gestures;
+  const ranges = move.ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`));
+  return (
+    <>
+      <strong>{texts.preview(move.count, move.from, move.to)}</strong>
+      <span>{slotsText(ranges.join())}</span>
+      {takesAll(move, context) && <span>{texts.takesAll(move.from)}</span>}
+    </>
+  );
+}
+
 export function BoundaryPreview({ drag: { boundary, by }, layout, context }: Props<BoundaryDrag>) {
   const texts = useWords().gestures;
   const refusal = useMemo(() => whyFixed(boundary, context), [boundary, context]);
   if (refusal)
     return <Centre layout={layout}>{texts.refusals[refusal.why](refusal.node, refusal.other)}</Centre>;
   if (by === 0) return null;
-  const { x, y, ring, ringInner } = layout.geometry;
-  const move = moveOf(boundary, by);
   const { shard } = by > 0 ? boundary.before : boundary.after;
-  const span = {
-    from: slotAngle(boundary.at + Math.min(0, by)),
-    to: slotAngle(boundary.at + Math.max(0, by)),
-  };
-  const ranges = move.ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`));
   return (
     <>
-      <svg aria-hidden="true">
-        <path
-          className={`drag-slots ${hueClass(layout.detail === 'bands' ? bandHue(shard) : shard)}`}
-          transform={`translate(${x},${y})`}
-          d={ringSlice(span, ringInner, ring)}
-        />
+      <svg aria-hidden="true" className={hueOf(shard, layout)}>
+        <Slice first={boundary.at + Math.min(0, by)} end={boundary.at + Math.max(0, by)} layout={layout} />
       </svg>
       <Centre layout={layout}>
-        <strong>{texts.preview(move.count, move.from, move.to)}</strong>
-        <span>{slotsText(ranges.join())}</span>
-        {takesAll(move, context) && <span>{texts.takesAll(move.from)}</span>}
+        <MoveWords move={moveOf(boundary, by)} context={context} />
       </Centre>
     </>
   );
@@ -75,6 +115,32 @@ const ringsAround = (names: readonly string[], { seats }: Layout): string =>
       return `M${x - wide},${y}a${wide},${wide} 0 1 0 ${2 * wide},0a${wide},${wide} 0 1 0 ${-2 * wide},0`;
     })
     .join('');
+
+export function HalfPreview({ drag: { half, at, over }, layout, context }: Props<HalfDrag>) {
+  const texts = useWords().gestures;
+  const refusal = whyNoFill(half.from, over, context);
+  const to = refusal ? null : over;
+  const { geometry, seats } = layout;
+  const [first, last] = half.range;
+  const start = polar(geometry, slotAngle((first + last) / 2), geometry.ring);
+  const targets = emptyMastersIn(context).map(({ name }) => name);
+  return (
+    <>
+      <svg aria-hidden="true" className={hueOf(seats.get(to ?? half.from)?.shard ?? 0, layout)}>
+        <Slice first={first} end={last + 1} layout={layout} />
+        <path
+          className={to === null ? 'drag-targets' : 'drag-target'}
+          d={ringsAround(to === null ? targets : [to], layout)}
+        />
+        <line className="drag-line" x1={start.x} y1={start.y} x2={at.x} y2={at.y} />
+      </svg>
+      <Centre layout={layout}>
+        {refusal && texts.refusals[refusal.why](refusal.node, refusal.other)}
+        {to !== null && <MoveWords move={moveOfHalf(half, to)} context={context} />}
+      </Centre>
+    </>
+  );
+}
 
 export function ReplicaPreview({ drag: { node: name, at, over }, layout, context }: Props<ReplicaDrag>) {
   const words = useWords();

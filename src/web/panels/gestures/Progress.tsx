@@ -105,10 +105,10 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
   const context = useOfferContext();
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
-  const { state, slots, total, argv, error } = seen;
+  const { state, slots, total, error } = seen;
   const isRunning = state === 'running';
   if (isClosed && !isRunning) return null;
-  const { slot, lines } = typedMove(argv, context);
+  const { slot, lines } = typedMove(seen, context, texts);
   const open = !isRunning && openSlotAt(context);
   const commands = (
     <>

@@ -1,17 +1,25 @@
 // The drag that is going on, and the boundary under the mouse.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { angleAt, boundaryNear, clamped, isSameBoundary, slotsIn } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import {
+  angleAt,
+  boundaryNear,
+  clamped,
+  halfAt,
+  isSameBoundary,
+  slotNear,
+  slotsIn,
+} from '../../../scene/diagram/boundaries';
+import type { Boundary, Half } from '../../../scene/diagram/boundaries';
 import { distance, slotAngle, turnTo } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
-import { isMovable, newMastersOf, whyNoDrop } from '../../../scene/offers/gestures';
+import { emptyMastersIn, isMovable, newMastersOf, whyNoDrop } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import type { OfferContext } from '../../../scene/offers/offer';
 import { listenToDrags } from '../../view/dragging';
 import type { DragListener, Grab } from '../../view/dragging';
-import { moveBoundary, moveReplica, tell } from '../act/gesturing';
+import { moveBoundary, moveHalf, moveReplica, tell } from '../act/gesturing';
 
 export interface BoundaryDrag {
   readonly kind: 'boundary';
@@ -28,7 +36,14 @@ export interface ReplicaDrag {
   readonly over: string | null;
 }
 
-export type Drag = BoundaryDrag | ReplicaDrag;
+export interface HalfDrag {
+  readonly kind: 'half';
+  readonly half: Half;
+  readonly at: Point;
+  readonly over: string | null;
+}
+
+export type Drag = BoundaryDrag | HalfDrag | ReplicaDrag;
 
 interface Seen {
   readonly layout: Layout;
@@ -64,6 +79,34 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
     },
     cancel: () => cancel(show),
   };
+}
+
+/** Slots on their way to an empty master. A press on a boundary moves that, unless it ends on such a master. */
+function grabHalf(
+  half: Half,
+  boundary: Grab | null,
+  seen: () => Seen,
+  show: (drag: Drag | null) => void,
+): Grab {
+  const overAt = (at: Point) => seatNear(at, seen().layout, reach.finger);
+  const isOnEmpty = (at: Point) => emptyMastersIn(seen().context).some(({ name }) => name === overAt(at));
+  return {
+    move(at) {
+      boundary?.move(at);
+      if (!boundary || isOnEmpty(at)) show({ kind: 'half', half, at, over: overAt(at) });
+    },
+    drop(at) {
+      if (boundary && !isOnEmpty(at)) return boundary.drop(at);
+      show(null);
+      moveHalf(half, overAt(at), seen().context);
+    },
+    cancel: () => cancel(show),
+  };
+}
+
+function halfNear(at: Point, { layout, context }: Seen, near: number): Half | null {
+  const slot = slotNear(at, layout.geometry, near);
+  return slot === null || emptyMastersIn(context).length === 0 ? null : halfAt(slot, context.ring);
 }
 
 function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
@@ -104,14 +147,19 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
         const { layout, context, boundaries, handles } = seen();
         const near = reach[isFinger ? 'finger' : 'mouse'];
         const boundary = boundaryNear(at, isFinger ? handles : boundaries, layout.geometry, near);
-        if (boundary) return grabBoundary(boundary, seen, show);
+        const [along, half] = [boundary && grabBoundary(boundary, seen, show), halfNear(at, seen(), near)];
+        if (half) return grabHalf(half, along, seen, show);
+        if (along) return along;
         const node = serverNamed(context, seatNear(at, layout, near));
         return node && isMovable(node) ? grabReplica(node.name, seen, show) : null;
       },
       hover(at) {
         const { layout, boundaries } = seen();
         const boundary = at && boundaryNear(at, boundaries, layout.geometry, reach.mouse);
-        stage.toggleAttribute('data-grab', boundary !== null);
+        stage.toggleAttribute(
+          'data-grab',
+          boundary !== null || (at !== null && halfNear(at, seen(), reach.mouse) !== null),
+        );
         setHovered(boundary?.at ?? null);
       },
     };
