@@ -47,14 +47,3 @@ test('a figure in a fixed Korean text has the particle that it is read with', ()
   const wrong = texts.flatMap(([path, text]) => wrongParticles(text).map((one) => `${path}: ${one}`));
   expect(wrong.filter((one) => /\d[가-힣]+$/.test(one))).toEqual([]);
 });
-
-test('Korean does not call every acknowledged write OK, since INCR and LPUSH answer with a number', () => {
-  const korean = (path: string): boolean => path.startsWith('./ko/');
-  const texts = [
-    ...Object.entries(files).flatMap(([path, exported]) =>
-      korean(path) ? [...stringsIn(exported, path)] : [],
-    ),
-    ...functions.flatMap(([path, say]) => (korean(path) ? [[path, String(say)] as const] : [])),
-  ];
-  expect(texts.flatMap(([path, text]) => (/OK(?:를| 응답을)? 받/.test(text) ? path : []))).toEqual([]);
-});

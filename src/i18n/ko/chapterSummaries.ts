@@ -320,7 +320,7 @@ export const summaries: ChapterTexts['summaries'] = {
   keysLost,
   lost: {
     title: ({ writes, before }) =>
-      `성공 응답을 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
+      `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
     line: (lost) => lossLine(lost, at),
   },
   moved: {

@@ -160,7 +160,7 @@ export const chapters: ChapterTexts = {
     },
     'lagging-replica': {
       title: '뒤처진 레플리카',
-      line: 'n1은 복제되기 전에 성공으로 응답합니다. n1을 종료하면 성공으로 응답한 쓰기 일부가 유실됩니다.',
+      line: 'n1은 복제되기 전에 OK로 응답합니다. n1을 종료하면 OK로 응답한 쓰기 일부가 유실됩니다.',
     },
     partition: {
       title: '곧 네트워크가 끊깁니다',

@@ -10,7 +10,7 @@ export const compare: CompareTexts = {
     },
     clusterGuarded: {
       title: '쓰기 유실과 쓰기 거부',
-      text: '마스터 1대가 네트워크에서 차단됩니다. 한쪽은 계속 성공으로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.',
+      text: '마스터 1대가 네트워크에서 차단됩니다. 한쪽은 계속 OK로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.',
     },
     aloneSentinel: {
       title: '단일 서버와 센티널',

@@ -23,7 +23,7 @@ const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonl
   lost: ['유실된 쓰기', '개'],
   'at-risk': ['유실될 수 있는 쓰기', '개'],
   deleted: ['데이터를 없앤 명령', '개'],
-  acknowledged: ['성공 응답 받은 쓰기', '개'],
+  acknowledged: ['OK 받은 쓰기', '개'],
   requests: ['요청', '개'],
   errors: ['클라이언트가 받은 오류', '개'],
   redirects: ['리다이렉트', '회'],
@@ -66,7 +66,7 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
   synced: (name, than) => `${name}에서 정상 복제 중인 ${counted(['레플리카', '대'], than)}`,
   behind: (name, than) =>
     isNone(than)
-      ? `${name}에 성공 응답 받은 쓰기가 모두 있음`
+      ? `${name}에 OK 받은 쓰기가 모두 있음`
       : `${name}의 복제 지연 ${bounds[than.comparison](length(than.number))}`,
   lag: (name, than) =>
     isNone(than)

@@ -224,7 +224,7 @@ export const notes: NoteTexts = {
 
   writeLost: ({ process, by, key, why }) =>
     by === process
-      ? say`${term('acknowledged', '성공으로 응답')}한 ${readable(key)} 쓰기를 유실했습니다(${losses[why]})`
+      ? say`${term('acknowledged', 'OK로 응답')}한 ${readable(key)} 쓰기를 유실했습니다(${losses[why]})`
       : say`${by}에서 ${term('acknowledged', '성공 응답')}을 받은 ${readable(key)} 쓰기를 유실했습니다(${losses[why]})`,
   violation: ({ rule, detail }) => say`Hashslot 오류: ${rule} 규칙 위반(${detail})`,
 };

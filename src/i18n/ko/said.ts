@@ -27,7 +27,7 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
   `${nodes.length > 3 ? '' : '레플리카 '}${josa(names(nodes, '레플리카'), '이/가')} ${ends[away]}`;
 
 export const atRisk = (writes: number): string =>
-  `성공 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
+  `OK 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
 
 export function lossOf({
   lost,
@@ -37,14 +37,14 @@ export function lossOf({
 }: Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss'>): string {
   const none = earlierLoss
     ? '추가로 유실된 쓰기는 없습니다.'
-    : '성공 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
+    : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
   const keys = keysLost > 0 ? `초기 키 ${number(keysLost)}개가 유실됐습니다. ` : '';
   if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;
-  const sure = `${keys}성공 응답을 받은 쓰기 ${number(lost)}개가 ${earlierLoss ? '추가로 ' : ''}유실됐`;
+  const sure = `${keys}OK 응답을 받은 쓰기 ${number(lost)}개가 ${earlierLoss ? '추가로 ' : ''}유실됐`;
   return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
 }
 
-/** 서비스 중단 7.8초. 성공 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
+/** 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, ongoing, earlierOutage } = cost;
   if (ongoing) return `서비스가 아직 복구되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();

@@ -285,7 +285,7 @@ export const situations: SituationTexts = {
   astray: (cost) =>
     cost.atRisk > 0
       ? {
-          headline: `성공 응답을 받은 쓰기 ${number(cost.atRisk)}개가 유실될 수 있습니다`,
+          headline: `OK 응답을 받은 쓰기 ${number(cost.atRisk)}개가 유실될 수 있습니다`,
           line: sentences(
             '이대로라면 슬롯을 담당하는 마스터에서 읽을 수 없습니다.',
             cost.lost + cost.keysLost > 0 ? lossOf({ ...cost, atRisk: 0 }) : '',

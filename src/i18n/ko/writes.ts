@@ -9,14 +9,14 @@ const failures: ReadonlyMap<string, string> = new Map([
 ]);
 
 export const writes: WritesTexts = {
-  none: '아직 성공 응답을 받은 쓰기가 없습니다.',
-  safe: (n) => `성공 응답을 받은 쓰기 ${number(n)}개 중 유실된 것은 없습니다.`,
-  lost: (n) => `성공 응답을 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
-  atRisk: (n) => `성공 응답을 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
+  none: '아직 OK를 받은 쓰기가 없습니다.',
+  safe: (n) => `OK를 받은 쓰기 ${number(n)}개 중 유실된 것은 없습니다.`,
+  lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
+  atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
   metrics: {
     requests: '요청',
-    acknowledged: '성공 응답 받은 쓰기',
-    lost: '성공 응답 후 유실',
+    acknowledged: 'OK 받은 쓰기',
+    lost: 'OK 받고 유실',
     redirects: '리다이렉트',
   },
   places: '쓰기가 반영된 곳',
@@ -28,9 +28,9 @@ export const writes: WritesTexts = {
     elsewhere: '실행 중인 마스터에 없음',
     superseded: '마스터에 없지만 더는 필요 없음',
     lost: '유실',
-    durable: '성공 응답을 받았고 디스크에서 복구 가능',
+    durable: 'OK를 받았고 디스크에서 복구 가능',
     outdated: '이후 덮어쓰기·삭제·만료됨',
-    failed: '성공 응답을 받지 못함',
+    failed: 'OK를 받지 못함',
   },
   others: '기타 집계',
   forgotten: (n) =>
@@ -54,5 +54,5 @@ export const writes: WritesTexts = {
     durable: '디스크',
   },
   nobody: '없음',
-  failed: (why) => `성공 응답을 받지 못함: ${failures.get(why) ?? `${why} 오류`}`,
+  failed: (why) => `OK를 받지 못함: ${failures.get(why) ?? `${why} 오류`}`,
 };
