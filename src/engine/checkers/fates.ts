@@ -83,10 +83,8 @@ function amongNodes(world: Observed): Succession {
       replica.cluster !== null &&
       myMaster(replica.cluster) === master.cluster?.id &&
       hasMajority(replica, replica.cluster),
-    isReplaced({ index, cluster }) {
-      const slot = cluster === null ? -1 : firstSlot(cluster);
-      return slot !== -1 && owners.of(slot)?.index !== index;
-    },
+    isReplaced: ({ index, cluster }) =>
+      cluster !== null && hasLostAll(cluster, (slot) => owners.of(slot)?.index === index),
   };
 }
 
@@ -106,10 +104,13 @@ function knowsOwners({ ownership }: ClusterState): boolean {
   return knows;
 }
 
-function firstSlot({ ownership, id }: ClusterState): number {
-  let slot = -1;
-  eachRun(ownership, (first, _last, owner) => {
-    if (owner === id && slot === -1) slot = first;
+/** It claims slots, and owns none of them. In a reshard, the target owns a slot before the source hears of that. */
+function hasLostAll({ ownership, id }: ClusterState, owns: (slot: number) => boolean): boolean {
+  let [claims, keeps] = [false, false];
+  eachRun(ownership, (first, last, owner) => {
+    if (owner !== id) return;
+    claims = true;
+    for (let slot = last; slot >= first && !keeps; slot--) keeps = owns(slot);
   });
-  return slot;
+  return claims && !keeps;
 }

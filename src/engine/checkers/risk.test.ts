@@ -167,6 +167,18 @@ test('[W11] nothing is at risk at any instant of a reshard or a manual failover'
   }
 });
 
+test('[W11] a master that hands over its first slot is not replaced, even while some other node is frozen', () => {
+  const simulation = create({ rate: 100, reads: 0 }, 7);
+  const reshard = 'reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 5 --cluster-yes';
+  until(simulation, 1);
+  act(simulation, { type: 'operate', argv: reshard.split(' '), answers: ['yes'] });
+  simulation.runUntil(1_020_000 as never);
+  act(simulation, { type: 'freeze', id: 'n6' });
+  while (simulation.step(1_200_000 as never))
+    expect(simulation.survey().totals.writesAtRisk, `at ${simulation.now}`).toBe(0);
+  expect(simulation.survey().nodes[0]?.slots).toEqual([[5, 5460]]);
+});
+
 test.each([
   ['cluster', 'yes', 'SHUTDOWN'],
   ['cluster', 'no', 'SHUTDOWN SAVE'],
