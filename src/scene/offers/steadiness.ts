@@ -39,7 +39,10 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
 }
 
 /** A forced failover does not pause the master, which takes writes until it hears of the result. */
-function overtakesMaster({ who, actions: [first] }: Offer, context: OfferContext): boolean {
+function overtakesMaster({ kind, who, actions: [first] }: Offer, context: OfferContext): boolean {
+  // Even if no client writes to it yet: sentinels send clients there until they have switched.
+  if (kind === 'replace')
+    return context.servers.some((one) => one.name === who && isUp(one) && isMaster(one));
   if (first?.type !== 'command' || !['FORCE', 'TAKEOVER'].includes(first.argv.at(-1) ?? '')) return false;
   const master = serverNamed(context, serverNamed(context, who)?.master ?? null);
   return master !== undefined && isUp(master) && hasSlots(master) && master.downBecause === null;

@@ -77,6 +77,11 @@ test.each<[what: string, lines: string, suggested: string[]]>([
     [warned('Freeze n5'), warned('Reconnect n1')],
   ],
   [
+    'an emptied master is about to take writes, and a forced failover would not stop it',
+    'sentinel replicas=3 sentinels=5 quorum=3 down-after-milliseconds=2000 rate=20 reads=50% seed=1326; at 1366.419ms unplug n1; at 2387.086ms restart n1; run until=2.5s',
+    [warned('Force a failover of n1 without a vote')],
+  ],
+  [
     'no running node knows the frozen master',
     'cluster masters=1 replicas=1 spares=1 rate=20 seed=7; run until=2s; freeze n1; kill n2; run for=2s',
     ['Thaw n1', warned('Bring n2 back')],
