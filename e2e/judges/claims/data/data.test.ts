@@ -65,6 +65,12 @@ test.each<[string, string, (data: DataView) => Partial<DataView>]>([
   expect(read(lines, (data) => ({ ...data, ...broken(data) })).wrong.join()).toContain(clause);
 });
 
+test('[W13] a write that its client sent again is only on the new master, although the old one runs the first attempt', () => {
+  const lines =
+    'cluster cluster-node-timeout=1000 rate=20 reads=0% seed=7; run until=2s; freeze n1; run until=promoted; run for=1s; thaw n1; run for=200ms';
+  expect(read(lines)).toMatchObject({ data: { unreplicated: [{ name: 'n4' }] }, wrong: [] });
+});
+
 test('a pile that adds up several losses says so', () => {
   const once = `${alone('')}; kill n1; restart n1; run for=1s`;
   expect(read(once).text).toMatch(/^50 writes lost$/m);

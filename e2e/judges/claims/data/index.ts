@@ -75,6 +75,9 @@ function hotClauses({ key, slot, share }: HotKey, screen: Screen): Clauses {
   };
 }
 
+/** A client waits so long before it sends a command again (C25), µs. */
+const RETRY_AFTER = 100_000;
+
 function pileClauses({ name, writes, isPartial }: Unreplicated, screen: Screen): Clauses {
   const simulation: Simulation = screen.run.simulation;
   const servers = serversOn(screen);
@@ -84,13 +87,18 @@ function pileClauses({ name, writes, isPartial }: Unreplicated, screen: Screen):
   const alone = own.filter(({ on }) => on.every((other) => other === name));
   const sole = alone.filter(({ on }) => on.length > 0);
   const values = valuesIn(serverOf(screen, name));
-  const elsewhere = servers.flatMap((other) => (other.name === name ? [] : valuesIn(other.server)));
-  const isCopied = ({ db, key }: (typeof own)[number]): boolean => {
+  const { replid } = serverOf(screen, name);
+  const elsewhere = servers
+    .filter((other) => other.name !== name)
+    .map(({ server }) => ({ held: valuesIn(server), isFed: server.replid === replid }));
+  const isCopied = ({ db, key, at, sentAt }: (typeof own)[number]): boolean => {
     const value = values.get(`${db} ${key}`);
+    // A replaced master may run the client's first attempt. That is another write, in a history that will be discarded.
+    const mayBeResent = sentAt !== null && at - sentAt >= RETRY_AFTER;
     return (
       typeof value === 'string' &&
       value.startsWith('write-') &&
-      elsewhere.some((other) => other.get(`${db} ${key}`) === value)
+      elsewhere.some(({ held, isFed }) => (isFed || !mayBeResent) && held.get(`${db} ${key}`) === value)
     );
   };
   // The ledger's rows do not say what a dead server has on its disk.
