@@ -37,6 +37,11 @@ const isSentinel = ({ role }: { readonly role: string }): boolean => role === 's
 
 export function Scene({ fallen, name, acts = true, looks = true, field = false }: Props) {
   const [layout, setLayout] = useState<Layout | null>(null);
+  // Measured before the first layout, so that the ring does not shrink when the field gets a row.
+  const [firstWidth, setFirstWidth] = useState(innerWidth);
+  const measure = useCallback((scene: HTMLElement | null) => {
+    if (scene) setFirstWidth(scene.clientWidth);
+  }, []);
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
   const onPress = useCallback((name: string | null) => press((old) => (old === name ? null : name)), []);
@@ -47,10 +52,11 @@ export function Scene({ fallen, name, acts = true, looks = true, field = false }
   const hasField = field && !isJudged && !isEmpty;
   return (
     <div
+      ref={measure}
       className="scene"
       data-verdict={isJudged}
       data-field={hasField}
-      data-narrow={layout ? !hasCorner(layout) : !hasCorner({ width: innerWidth })}
+      data-narrow={!hasCorner(layout ?? { width: firstWidth })}
     >
       {name}
       <ErrorBoundary>
