@@ -9,6 +9,7 @@ import type { Drawn } from './pill';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
 import type { Chip, StageKey } from './stage';
 import { cornerBox, freeCorner } from './corner';
+import { wallBoxes } from './wallBoxes';
 
 type Size = { readonly width: number; readonly height: number };
 type Parts = Pick<Scene, 'nodes' | 'tags' | 'walls' | 'links' | 'data'>;
@@ -101,12 +102,9 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
 }
 
 function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room {
-  const { layout, type, measure } = drawn;
+  const { layout } = drawn;
   const outside = surroundingsOf([...layout.seats.values()], layout.geometry, layout);
-  const signs = [
-    ...links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle),
-    ...walls.flatMap((wall) => wall.signs),
-  ];
+  const signs = links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle);
   const ballots = nodes.flatMap(({ votes, x, y, r, ballots: side }) =>
     votes ? [boxAt({ x, y: y + side * (r + 14) }, { width: 3 * r, height: 24 })] : [],
   );
@@ -117,9 +115,7 @@ function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room 
     ...ballots,
     ...(data ? [...data.piles, ...data.stores] : []).map(({ box }) => box),
     ...(layout.width > NARROW ? [cornerBox(layout, freeCorner(layout))] : []),
-    ...walls.flatMap(({ words }) =>
-      words ? boxAt(words, { width: measure(words.text, 'strong', type.facts), height: type.line }) : [],
-    ),
+    ...wallBoxes(walls, drawn),
   ];
   const circles = outside.circles.filter(({ r }) => r !== ARROW_DOT);
   const client = { ...layout.geometry, r: layout.geometry.client + GAP };

@@ -6,9 +6,10 @@ import { histogramShape, hotShape } from './histogram';
 import { keyCountOf } from './keyCounts';
 import { pileShapes, pileText, pilesIn } from './piles';
 import type { Drawn } from './pill';
-import type { NodeShape } from './shapes';
+import type { NodeShape, Scene } from './shapes';
 import type { NodeView, StageInput } from './stage';
 import { storeShapes, storeText, storesIn } from './stores';
+import { wallBoxes } from './wallBoxes';
 
 /** The place that is kept for a label does not change with its words. */
 function takenBy(nodes: readonly NodeShape[], drawn: Drawn): Box[] {
@@ -17,11 +18,15 @@ function takenBy(nodes: readonly NodeShape[], drawn: Drawn): Box[] {
   );
 }
 
-export function dataShapes(input: StageInput, nodes: readonly NodeShape[], drawn: Drawn): DataShapes | null {
+export function dataShapes(
+  input: StageInput,
+  { nodes, walls }: Pick<Scene, 'nodes' | 'walls'>,
+  drawn: Drawn,
+): DataShapes | null {
   const { data } = input;
   if (!data) return null;
   const isPlain = !data.disk && data.lost.length + data.unreplicated.length === 0;
-  const labels = isPlain ? [] : takenBy(nodes, drawn);
+  const labels = isPlain ? [] : [...takenBy(nodes, drawn), ...wallBoxes(walls, drawn)];
   const stores = storeShapes(input, labels, drawn);
   return {
     histogram: histogramShape(input, drawn),

@@ -88,6 +88,7 @@ export function scene(request: SceneRequest): Scene {
   const client = input.whatIf ? null : clientOf(input, exchange);
   const nodes = nodeShapes({ input, layout, type, measure });
   const labels = nodes.flatMap(({ label }) => label ?? []);
+  const walls = wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn);
   const shapes: Omit<Scene, 'chips' | 'pin'> = {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
@@ -96,8 +97,8 @@ export function scene(request: SceneRequest): Scene {
     thread: threadOf(input, layout),
     nodes,
     tags: tagShapes(input, drawn),
-    data: dataShapes(input, nodes, drawn),
-    walls: wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn),
+    data: dataShapes(input, { nodes, walls }, drawn),
+    walls,
     ...clientShapes(exchange, quiet, drawn, input.cuts),
     ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
     client,

@@ -5,6 +5,7 @@ import { boxAround, distance, gapTo, grown, overlaps } from './geometry';
 import type { Box, Circle, Point } from './geometry';
 import type { Drawn } from './pill';
 import type { Scene } from './shapes';
+import { wallBoxes } from './wallBoxes';
 
 /** The part of a layout that is needed here. */
 export interface Places {
@@ -13,7 +14,7 @@ export interface Places {
   readonly geometry: Point & { readonly road: number; readonly client: number };
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
-  /** Data that must stay in sight: the chip of a node, piles, memory and disk, and labels that have left their place. */
+  /** Data that must stay in sight: the chip of a node, piles, memory and disk, cuts, and labels that have left their place. */
   readonly shown?: readonly { readonly node: string | null; readonly box: Box }[];
 }
 
@@ -22,14 +23,18 @@ const isWithin = (box: Box, outer: Box): boolean =>
 
 /** What a scene shows outside the places of its layout. */
 export function shownIn(
-  { layout, nodes, chips, data }: Scene,
+  { layout, nodes, chips, data, walls }: Scene,
   letters: Pick<Drawn, 'type' | 'measure'>,
 ): NonNullable<Places['shown']> {
   const strays = nodes.flatMap(({ name, label }) => {
     const place = layout.labels.get(name)?.box;
     return label ? boxesOf(label, letters).filter((box) => !place || !isWithin(box, grown(place, 1))) : [];
   });
-  const others = [...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box), ...strays];
+  const others = [
+    ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
+    ...strays,
+    ...wallBoxes(walls, letters),
+  ];
   return [...chips.map(({ node, box }) => ({ node, box })), ...others.map((box) => ({ node: null, box }))];
 }
 
