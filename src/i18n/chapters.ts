@@ -51,6 +51,8 @@ export type ChapterSummary =
       readonly who: readonly string[];
       readonly by: By;
       readonly hasMoved: boolean;
+      /** It has lost power, and there is no other server or sentinel. */
+      readonly isAlone: boolean;
     }
   /** What a restarted process got back from its disk. */
   | {

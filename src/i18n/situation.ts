@@ -60,6 +60,9 @@ export interface WrongPassword {
   readonly master: string;
 }
 
+/** With `overlaps`, the time without service has other causes than the failover, too. */
+export type FailoverCost = Cost & { readonly overlaps?: boolean };
+
 /** What the last incident has cost. */
 export interface Cost {
   /** µs without service, rounded as the counter rounds. */
@@ -125,6 +128,8 @@ export type Situation =
       readonly nodes: readonly string[];
       readonly away: Away;
       readonly partly: boolean;
+      /** A shell has more servers to stop or start, so nothing is promised. */
+      readonly scripted: boolean;
       readonly timeout: number | null;
       readonly atRisk: number;
     }
@@ -206,7 +211,7 @@ export type Situation =
   // What came of it.
   /** New masters, while requests still fail: at the `old` master, or else at masters with an outdated table. */
   | { readonly type: 'switchover'; readonly nodes: readonly string[]; readonly old: string | null }
-  | (Cost & {
+  | (FailoverCost & {
       readonly type: 'promoted';
       readonly nodes: readonly string[];
       readonly busy: LongCommand | null;
@@ -233,7 +238,7 @@ export type Situation =
       readonly refused: Refused;
     }
   /** A manual failover is done, or has timed out. */
-  | (Cost & { readonly type: 'handedOver'; readonly node: string; readonly master: string })
+  | (FailoverCost & { readonly type: 'handedOver'; readonly node: string; readonly master: string })
   | { readonly type: 'notHandedOver'; readonly node: string; readonly master: string }
   /** redis-cli moves slots to another master. `from` and `to` are null if there are several. */
   | { readonly type: 'moving'; readonly from: string | null; readonly to: string | null }

@@ -2,7 +2,16 @@
 // Boundary: types only; scene/story finds out which one holds.
 import type { Prospects, SentinelObstacle, Unsuitable } from '../engine/survey/view';
 import type { Outage } from './outage';
-import type { AwaitsCopy, Away, Cost, CutLine, RepeatedCopy, Said, WrongPassword } from './situation';
+import type {
+  AwaitsCopy,
+  Away,
+  Cost,
+  FailoverCost,
+  CutLine,
+  RepeatedCopy,
+  Said,
+  WrongPassword,
+} from './situation';
 
 export type Keeps = NonNullable<Prospects['keeps']>;
 export type Shortage = Extract<SentinelObstacle, { type: 'tooFew' }>['why'];
@@ -131,7 +140,7 @@ interface OfServers {
   readonly starting: About & Keepers;
   readonly back: About & Keepers & Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
   /** `others` copy another server, and no sentinel is there to change that. */
-  readonly promoted: About & Cost & { readonly others: readonly string[] };
+  readonly promoted: About & FailoverCost & { readonly others: readonly string[] };
   readonly follows: About & Cost & { readonly master: string; readonly linked: boolean };
   /** A client has just read an old value there. */
   readonly staleRead: About;

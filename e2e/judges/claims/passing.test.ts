@@ -5,7 +5,8 @@ import { builtInLessons } from '../../../src/lessons/known';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { checkClaims } from '../checkClaims';
 import type { ClaimJudge } from './claim';
-import { cluster, judged, runOf } from './judged';
+import { clusterJudge } from './cluster';
+import { cluster, judged, runOf, sentinel } from './judged';
 import { labJudge } from './lab';
 import { slotlessJudge } from './slotless';
 
@@ -77,3 +78,39 @@ test('no step of a lesson ends at the instant of a promotion, when requests are 
   );
   expect(early).toEqual([]);
 });
+
+test('a server that has lost one link is not back when it heals', () => {
+  const said = headlines(clusterJudge, cluster, 'cut n1 | n4\nrun for=4s\nheal\nrun for=1s');
+  expect(said).not.toContain('is back');
+});
+
+test.each([
+  ['cluster', clusterJudge, cluster, 'kill n2\nrun for=5s\nnode n1 CONFIG SET maxmemory 0'],
+  ['sentinel', slotlessJudge, sentinel, 'kill n1\nrun for=6s'],
+])('the time of another outage is not that of a failover: %s', (_, judge, world, failover) => {
+  const said = headlines(judge, world, 'node n1 CONFIG SET maxmemory 1\nrun for=2s', failover, 'run for=1s');
+  expect(said).toMatch(/All keys are served again \/ [\d.]+ s without service/);
+  expect(said).not.toMatch(/new master \/ [\d.]+ s without/);
+});
+
+test('a routine redirect does not hide a recovery', () => {
+  const all = (verb: string): string => ['n1', 'n2', 'n3'].map((name) => `${verb} ${name}`).join('\n');
+  const world = 'cluster cluster-node-timeout=5000 rate=100 reads=50% seed=7\nrun until=2s';
+  expect(
+    headlines(clusterJudge, world, all('freeze'), 'run for=12s', all('thaw'), 'run for=1s'),
+  ).not.toContain('Wrong server');
+}, 30_000);
+
+test('only clients miss a single server that loses power', () => {
+  expect(judged('standalone seed=7\nunplug n1\nrun for=1s').story).toContain('Clients do not see');
+});
+
+test('the quiet line promises no suspicion while the shell has more to stop', () => {
+  const six = created
+    .replaceAll('7002', '7005')
+    .replace('--cluster-yes', '--cluster-replicas 1 --cluster-yes');
+  const loop = '$ for p in {7000..7005}; do redis-cli -p $p shutdown nosave now; sleep 0.1; done';
+  const said = headlines({ ...clusterJudge, statements: () => [] }, six, 'run for=6s', loop, 'run for=1s');
+  expect(said).toContain('have not noticed yet');
+  expect(said).not.toContain('they suspect');
+}, 30_000);

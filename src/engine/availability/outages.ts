@@ -22,3 +22,9 @@ export function record(outages: Outages, isDown: boolean, now: number): Outages 
 }
 
 export const totalAt = ({ total, since }: Outages, now: number): number => total + now - (since ?? now);
+
+/** The beginning of the first ended period that is no part of an earlier total. */
+export function firstAfter({ ended }: Outages, earlier: number): number | undefined {
+  let sum = 0;
+  return ended.find(([from, to]) => (sum += to - from) > earlier)?.[0];
+}

@@ -258,6 +258,7 @@ function copiedMaster(run: RunState, name: string): NoteContext {
 
 const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
+  unplugged: census,
   answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note) }),
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,

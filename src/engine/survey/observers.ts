@@ -22,7 +22,7 @@ import { indexOf } from '../actions/context';
 import type { Action } from '../record';
 import { checkAfterAction, checkAfterInput, createMonitor, markChange } from '../availability/monitor';
 import type { Monitor } from '../availability/monitor';
-import { totalAt } from '../availability/outages';
+import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
 import { followCopies } from './copyLoops';
@@ -362,5 +362,6 @@ export function totals(run: RunState): Totals {
     unreadable: totalAt(monitor.reads, run.now),
     unservedInIncident: unserved - before.unserved,
     lostInIncident: writesLost - before.lost,
+    outageFrom: firstAfter(monitor.writes, before.unserved),
   };
 }

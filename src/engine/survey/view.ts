@@ -326,6 +326,8 @@ export interface Totals {
   /** The parts of `unserved` and `writesLost` since the last fault or manual failover that began while all was served. */
   readonly unservedInIncident: number;
   readonly lostInIncident: number;
+  /** When the first of the outages in `unservedInIncident` began, once it is over, µs. */
+  readonly outageFrom?: number | undefined;
 }
 
 /** What a sentinel believes, and the truth about its process. */

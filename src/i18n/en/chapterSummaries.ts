@@ -132,9 +132,11 @@ function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
 export const summaries: ChapterTexts['summaries'] = {
   action: {
     title: ({ did, who, by }) => actionTitle(did, who, by),
-    line: ({ did, who, hasMoved }) =>
+    line: ({ did, who, hasMoved, isAlone }) =>
       sentences(
-        meaning[did]?.[who.length === 1 ? 0 : 1],
+        isAlone
+          ? 'Clients do not see its connections close. It keeps only what was on disk.'
+          : meaning[did]?.[who.length === 1 ? 0 : 1],
         hasMoved && (who.length === 1 ? 'It has a new address.' : 'They have new addresses.'),
       ),
   },

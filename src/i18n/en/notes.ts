@@ -41,7 +41,7 @@ export const notes: NoteTexts = {
   ...operations,
   ...sentinelNotes,
 
-  unplugged: ({ process }) => say`cut the power to ${process}: the others do not see its connections close`,
+  unplugged: ({ process }) => say`cut the power to ${process}: nobody sees its connections close`,
   killed: ({ process }) => (process === OPERATOR ? say`stopped redis-cli` : say`killed ${process}`),
   restarted: ({ process, disk, address }) => {
     const where = address === undefined ? '' : ` at the new address ${address}`;

@@ -93,3 +93,5 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
   headline: `${node} cannot log in to ${master}`,
   line: `The masterauth of ${node} is not set, or does not match the requirepass of ${master}. It gets no new writes.`,
 });
+
+export const SERVED_AGAIN = 'All keys are served again';

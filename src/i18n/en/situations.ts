@@ -22,6 +22,7 @@ import {
   replicaIsAway,
   some,
   waiting,
+  SERVED_AGAIN,
 } from './said';
 
 const STEADY = 'Every slot was served all the time.';
@@ -75,9 +76,10 @@ function sharing({ masters: owners, replicas, each, stops }: SituationOf<'quiet'
   return `${capital(some(replicas, 'replica follows', 'replicas follow'))} them. ${asking}`;
 }
 
-function missing({ nodes, partly, timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
+function missing({ nodes, partly, timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>): string {
   const unaware = `${partly ? 'They' : 'The other nodes'} have not noticed yet.`;
   if (open > 0) return `${unaware} ${atRisk(open)}`;
+  if (scripted) return unaware;
   const wait = timeout === null ? 'the node timeout' : waiting(timeout);
   const them = nodes.length === 1 ? 'it' : 'them';
   return `${unaware} After ${wait} without an answer they suspect ${them}.`;
@@ -244,7 +246,7 @@ export const situations: SituationTexts = {
       : 'Masters with an outdated slot table still refuse requests.',
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
-    headline: does(nodes, 'is the new master', 'are new masters', 'replicas'),
+    headline: cost.overlaps ? SERVED_AGAIN : does(nodes, 'is the new master', 'are new masters', 'replicas'),
     line: sentences(
       busy?.node ? `${busy.node} was ${busyWith(busy.command)} for too long.` : '',
       costOf(cost, STEADY),
@@ -266,7 +268,7 @@ export const situations: SituationTexts = {
     line: `${master} had replaced it. ${hasLoss(cost) ? lossOf(cost) : `It gets its data from ${master}.`}`,
   }),
   recovered: (cost) => ({
-    headline: cost.unserved > 0 ? 'All keys are served again' : 'All keys are served',
+    headline: cost.unserved > 0 ? SERVED_AGAIN : 'All keys are served',
     line: costOf(cost, STEADY),
   }),
 
@@ -283,8 +285,10 @@ export const situations: SituationTexts = {
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
-    headline: `${node} is the new master`,
-    line: `It was told to take over from ${master}. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,
+    line: cost.overlaps
+      ? costOf(cost, '')
+      : `It was told to take over from ${master}. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
   }),
   notHandedOver: ({ node, master }) => ({
     headline: 'The manual failover has timed out',

@@ -112,7 +112,13 @@ function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
 export const summaries: ChapterTexts['summaries'] = {
   action: {
     title: ({ did, who, by }) => actionTitle(did, who, by),
-    line: ({ did, hasMoved }) => sentences(meaning[did], hasMoved && '주소가 바뀌었습니다.'),
+    line: ({ did, hasMoved, isAlone }) =>
+      sentences(
+        isAlone
+          ? '클라이언트는 연결 종료를 감지하지 못합니다. 이 서버에는 디스크에 쓴 데이터만 남습니다.'
+          : meaning[did],
+        hasMoved && '주소가 바뀌었습니다.',
+      ),
   },
   loaded: {
     title: ({ node, keys }) => `${josa(node, '이/가')} 키 ${number(keys)}개를 복구했습니다`,

@@ -42,7 +42,7 @@ export const notes: NoteTexts = {
   ...operations,
   ...sentinelNotes,
 
-  unplugged: ({ process }) => say`${process}의 전원을 차단했습니다(다른 노드는 연결 종료를 감지하지 못함)`,
+  unplugged: ({ process }) => say`${process}의 전원을 차단했습니다(상대편은 연결 종료를 감지하지 못함)`,
   killed: ({ process }) =>
     process === OPERATOR ? say`redis-cli를 중단했습니다` : say`${josa(process, '을/를')} 강제 종료했습니다`,
   restarted: ({ process, disk, address }) => {

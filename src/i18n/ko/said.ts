@@ -80,3 +80,5 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
   headline: `${node}의 복제 비밀번호가 맞지 않습니다`,
   line: `masterauth 설정이 없거나 ${master}의 requirepass 설정과 다릅니다. 새 쓰기를 받지 못합니다.`,
 });
+
+export const SERVED_AGAIN = '모든 키를 읽고 쓸 수 있습니다';

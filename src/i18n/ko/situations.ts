@@ -19,6 +19,7 @@ import {
   wrongPassword,
   replicaIsAway,
   waiting,
+  SERVED_AGAIN,
 } from './said';
 
 const STEADY = '서비스 중단은 없었습니다.';
@@ -68,12 +69,12 @@ function sharing({ masters, replicas, each, stops }: SituationOf<'quiet'>): stri
     : `마스터마다 레플리카 ${each}대가 데이터를 복제합니다.`;
 }
 
-function missing({ timeout, atRisk: open }: SituationOf<'unnoticed'>): string {
+function missing({ timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>): string {
   const soon =
     timeout === null
       ? '응답이 계속 없으면 장애를 의심합니다.'
       : `${waiting(timeout)} 넘게 응답이 없으면 장애를 의심합니다.`;
-  return `다른 노드는 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : soon}`;
+  return `다른 노드는 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : scripted ? '' : soon}`.trim();
 }
 
 function silence({ node, how, command }: SituationOf<'suspected'>): string {
@@ -226,7 +227,9 @@ export const situations: SituationTexts = {
       : '슬롯 정보가 갱신되지 않은 마스터는 아직 요청을 거부합니다.',
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
-    headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
+    headline: cost.overlaps
+      ? SERVED_AGAIN
+      : `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
     line: sentences(
       busy?.node ? `${busy.node}의 ${work(busy.command)}이 너무 오래 걸렸습니다.` : '',
       costOf(cost, STEADY),
@@ -249,7 +252,7 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
     line: `그사이 ${josa(master, '이/가')} 마스터로 승격됐습니다. ${hasLoss(cost) ? lossOf(cost) : `${master}의 데이터를 복제합니다.`}`,
   }),
-  recovered: (cost) => ({ headline: '모든 키를 읽고 쓸 수 있습니다', line: costOf(cost, STEADY) }),
+  recovered: (cost) => ({ headline: SERVED_AGAIN, line: costOf(cost, STEADY) }),
 
   manualFailover: ({ node, master, step, refused }) => ({
     headline: `${master}에서 ${josa(node, '으로/로')} 수동 페일오버 중입니다`,
@@ -264,8 +267,10 @@ export const situations: SituationTexts = {
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
-    headline: `${josa(node, '이/가')} 새 마스터가 됐습니다`,
-    line: `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    line: cost.overlaps
+      ? costOf(cost, '')
+      : `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
   }),
   notHandedOver: ({ node, master }) => ({
     headline: '수동 페일오버가 시한 안에 끝나지 않았습니다',

@@ -1,5 +1,6 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
 import type { Away, Cost, CutLine } from '../../i18n';
+import type { FailoverCost } from '../../i18n/situation';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from '../run';
 import { hasSeat } from '../../engine/names';
 
@@ -13,7 +14,7 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly recentFrom: number;
 } & Figures;
 
-type Figures = Omit<Cost, 'ongoing'>;
+type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom'>;
 
 /** No figure of a run is read in µs. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
@@ -21,6 +22,7 @@ export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 /** The numbers in sentences, from the totals that the counters show. */
 export const figuresOf = (totals: Totals): Figures => ({
   unserved: toWholeMs(totals.unservedInIncident),
+  outageFrom: totals.outageFrom,
   lost: totals.lostInIncident,
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
@@ -115,4 +117,40 @@ export function isSlow(name: string, notes: readonly Note[], master?: string | n
       (master === undefined || [note.from, note.to].includes(master ?? '')),
   );
   return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
+}
+
+/** Whether the cuts up to that note, since the network was last whole, had parted it from most of the others. */
+export function wasShutOff(name: string, healed: number, { notes, nodes, sentinels }: Known): boolean {
+  const whole = notes.findLast((note) => note.n < healed && note.type === 'healed' && note.from.length === 0);
+  const apart = notes.flatMap((note) => {
+    if (note.type !== 'cut' || note.n < (whole?.n ?? 0) || note.n > healed) return [];
+    return note.from.includes(name) ? note.to : note.to.includes(name) ? note.from : [];
+  });
+  const others = [...nodes, ...sentinels].filter((other) => other.name !== name);
+  return others.filter((other) => apart.includes(other.name)).length > others.length / 2;
+}
+
+/** So much of an outage may have another cause, and it still counts as that of a failover, µs. */
+const OVERLAP_US = 500_000;
+
+/**
+ * The cost under the news of a promotion. It `overlaps` if the outage began before the fault, or if one of the `bystanders`,
+ * the masters that have no part in the failover, was out of order until later.
+ */
+export function failoverCostOf(
+  known: Known,
+  promotedAt: number,
+  bystanders: readonly ServerView[] = [],
+): FailoverCost {
+  const cost = costOf(known);
+  const { notes, outageFrom } = known;
+  if (cost.ongoing || cost.unserved === 0 || outageFrom === undefined) return cost;
+  const fault = notes.find(
+    (note) => isLoss(note) && (note.type === 'cut' || !bystanders.some(({ name }) => name === note.process)),
+  );
+  const beganEarlier = fault !== undefined && fault.at > outageFrom + OVERLAP_US;
+  const endedLater =
+    outageFrom + cost.unserved > promotedAt + OVERLAP_US &&
+    bystanders.some(({ history }) => history?.some(({ overAt }) => (overAt ?? 0) > promotedAt + OVERLAP_US));
+  return beganEarlier || endedLater ? { ...cost, overlaps: true } : cost;
 }

@@ -93,7 +93,7 @@ function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelO
     node,
     by,
     away: isAway ? awayOf(master, notes) : null,
-    timeout,
+    timeout: master.relations.scripted ? null : timeout,
     tilt: areAllTilted(group),
     atRisk,
   };

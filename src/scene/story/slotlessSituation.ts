@@ -3,7 +3,7 @@
 import type { SlotlessSituation } from '../../i18n';
 import type { Note, ServerView } from '../run';
 import { repeatedCopyOf } from './copyLoop';
-import { awayOf, costOf, cutLine, isLoss, latest } from './facts';
+import { awayOf, costOf, cutLine, failoverCostOf, isLoss, latest, wasShutOff } from './facts';
 import type { Known } from './facts';
 import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
@@ -118,7 +118,10 @@ function rivals(group: Group): SlotlessSituation | null {
     return { type: 'twoMasters', nodes: namesOf(masters), refusing, atRisk };
   }
   const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
-  const isBack = returnedAt(group, rival) > when(group, master, 'becameMaster');
+  const [returned, replaced] = [returnedAt(group, rival), when(group, master, 'becameMaster')];
+  const isBack =
+    when(group, rival, 'restarted', 'thawed') > replaced ||
+    (returned > replaced && wasShutOff(rival.name, returned, group));
   const how = promotedAt(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
   return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
 }
@@ -148,7 +151,7 @@ function aftermath(group: Group): SlotlessSituation | null {
     return { type: 'follows', node: rejoined.name, master: master.name, linked: isFed(rejoined), ...cost };
   if (promoted > loss) {
     const others = master.prospects?.readiness ? [] : detached(group, () => true);
-    return { type: 'promoted', node: master.name, others, ...cost };
+    return { type: 'promoted', node: master.name, others, ...failoverCostOf(group, Infinity) };
   }
   if (restarted <= loss) return null;
   const node = master.name;

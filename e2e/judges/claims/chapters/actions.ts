@@ -37,7 +37,7 @@ const statuses = {
   emptied: 'up',
 };
 
-const action: Claim<'action'> = ({ did, who, by, hasMoved }, at, before) => {
+const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone }, at, before) => {
   const done = justNow(at, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   const happened = (name: string): boolean => {
     const [note, ...later] = done.filter(({ process }) => process === name);
@@ -46,6 +46,10 @@ const action: Claim<'action'> = ({ did, who, by, hasMoved }, at, before) => {
     return later.length > 0 || processOf(at, name).status === statuses[did];
   };
   return {
+    'it speaks of others only if there are some':
+      did !== 'unplugged' ||
+      before !== undefined ||
+      isAlone === (namesOfKind(at, 'node', 'server', 'sentinel').length === 1),
     'that was done to them': added(who, before?.who).every(happened),
     'it was their doing': isBy(at, by),
   };

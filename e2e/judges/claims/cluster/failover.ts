@@ -87,8 +87,8 @@ export const failoverClaims = {
         ),
       ...(atRisk > 0 && riskClauses(atRisk, screen)),
     }),
-    later: ({ nodes }, screen) => ({
-      'they get suspected': nodes.every((name) => willBe(screen, 'pfail', name)),
+    later: ({ nodes, scripted }, screen) => ({
+      'they get suspected': scripted || nodes.every((name) => willBe(screen, 'pfail', name)),
     }),
   },
   suspected: {

@@ -6,8 +6,8 @@ import { FAIL, FAILING, isVoter } from '../../../../src/engine/cluster/table';
 import { actionOf } from '../../randomRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
-import { costClauses, riskClauses } from '../headlines/cost';
-import { isAllServed, processOf, serviceOf } from '../headlines/truth';
+import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
+import { isAllServed, processOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { ancestryOf, isByCreate, lastNote, refusedClauses } from './claim';
 import type { Claims } from './claim';
@@ -59,6 +59,17 @@ function hasFollowed(by: string, slot: number, { run: { notes } }: Screen): bool
   return answer.reply.type !== 'error' || !/^(?:MOVED|ASK) /.test(answer.reply.text);
 }
 
+/** The last thing that anybody did is a repair, a moment ago. */
+function hidesRecovery({ run: { notes, simulation } }: Screen): boolean {
+  const last = notes.findLast(
+    (note) => isAction(note) || note.type === 'exited' || note.type === 'nodeReset',
+  );
+  return (
+    ['restarted', 'thawed', 'healed'].includes(last?.type ?? '') &&
+    simulation.now - (last?.at ?? 0) < 4_000_000
+  );
+}
+
 export const outcomeClaims = {
   switchover: {
     alarms: true,
@@ -93,7 +104,7 @@ export const outcomeClaims = {
       const sent = JSON.stringify(screen.run.timeline).toUpperCase();
       return {
         ...newMasters(nodes, screen),
-        ...costClauses(said, screen),
+        ...failoverClauses(said, screen),
         'the old master was suspected while it was busy with that':
           !busy ||
           (sent.includes(busy.command ?? '') &&
@@ -105,11 +116,6 @@ export const outcomeClaims = {
     alarms: true,
     now({ node, how, refused }, screen) {
       const seen = nodeOf(screen, node);
-      const wasAway = screen.run.notes.some((note) =>
-        note.type === 'cut'
-          ? [...note.from, ...note.to].includes(node)
-          : note.process === node && ['restarted', 'thawed'].includes(note.type),
-      );
       const unsettled = {
         claims: hasSlots(seen) && !isOwner(screen, node),
         kept: isOwner(screen, node) && flaggedBy(screen, node, FAIL).length > 0,
@@ -118,7 +124,7 @@ export const outcomeClaims = {
       };
       return {
         'it was away, and is back':
-          wasAway &&
+          wasAway(screen, node) &&
           seen.status === 'up' &&
           running(screen).every(({ name }) => !isApart(screen, node, name)),
         [`it is unsettled: ${how}`]: unsettled[how],
@@ -167,7 +173,7 @@ export const outcomeClaims = {
       return {
         ...newMasters([said.node], screen),
         'it was told to': order?.master === said.master && (gaveUp < order.n || gaveUp > (promoted?.n ?? 0)),
-        ...costClauses(said, screen),
+        ...failoverClauses(said, screen),
       };
     },
   },
@@ -264,6 +270,7 @@ export const outcomeClaims = {
       'it says whether redis-cli follows': [null, client === 'follows'].includes(
         hasFollowed(by, slot, screen),
       ),
+      'it does not hide a recovery': !hidesRecovery(screen),
       'it gave that answer in the last five seconds': screen.run.notes.some(
         (note) =>
           screen.run.simulation.now - note.at <= 5_000_000 &&

@@ -26,3 +26,18 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
     ...riskClauses(cost.atRisk, screen),
   };
 }
+
+/** Under the headline of a failover, the time without service has not begun long before the first fault. */
+export function failoverClauses(cost: Cost & { readonly overlaps?: boolean }, screen: Screen): Clauses {
+  const { simulation, notes } = screen.run;
+  const fault = notes.find(({ type }) => ['killed', 'unplugged', 'exited', 'frozen', 'cut'].includes(type));
+  const since = simulation
+    .service()
+    .outages.map(([from, to]) => Math.max(0, to - Math.max(from, fault?.at ?? 0)));
+  return {
+    ...costClauses(cost, screen),
+    'the time belongs to the failover':
+      cost.overlaps === true || cost.ongoing || cost.unserved <= since.reduce((a, b) => a + b, 0) + 1_000_000,
+    'service is back': !cost.overlaps || (!cost.ongoing && cost.unserved > 0),
+  };
+}

@@ -1,4 +1,5 @@
 // What claims about headlines read from the engine's state, in any deployment.
+import { hasSeat } from '../../../../src/engine/names';
 import { isCut } from '../../../../src/engine/kernel/paths';
 import type { ProcessRecord } from '../../../../src/engine/kernel/state';
 import type { ServerProcess, ServerState } from '../../../../src/engine/server/state';
@@ -40,4 +41,16 @@ export function endedAs(screen: Screen, name: string, away: Away | null): boolea
   const { status, fault } = processOf(screen, name);
   if (away === 'frozen') return status === 'frozen';
   return status === 'dead' && screen.run.notes.findLast(({ n }) => n === fault)?.type === away;
+}
+
+/** Cuts have parted it from most of the other servers and sentinels, or it has not run for a while. */
+export function wasAway({ run: { notes, simulation } }: Screen, name: string): boolean {
+  const others = simulation.state.processes.filter((each) => hasSeat(each.name) && each.name !== name);
+  const apart = notes.flatMap((note) =>
+    note.type !== 'cut' ? [] : note.from.includes(name) ? note.to : note.to.includes(name) ? note.from : [],
+  );
+  return (
+    notes.some(({ type, process }) => process === name && (type === 'restarted' || type === 'thawed')) ||
+    others.filter((each) => apart.includes(each.name)).length > others.length / 2
+  );
 }

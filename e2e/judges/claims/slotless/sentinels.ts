@@ -4,7 +4,7 @@ import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SentinelSituation } from '../../../../src/i18n/slotlessSituation';
 import type { Fork, Screen } from '../../screens';
 import { riskClauses } from '../headlines/cost';
-import { endedAs, isBlocked, processOf, serverOf, serviceOf } from '../headlines/truth';
+import { endedAs, isBlocked, processOf, serverOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import {
   SECOND,
@@ -357,10 +357,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
   returning: {
     now: ({ node, master, how, atRisk }, screen) => ({
       'both are masters': node !== master && isMaster(screen, node) && isMaster(screen, master),
-      'it was away':
-        how !== 'back' ||
-        lastNote(screen, node, 'restarted', 'thawed') !== undefined ||
-        screen.run.notes.some(({ type }) => type === 'healed'),
+      'it was away': how !== 'back' || wasAway(screen, node),
       'a person promoted it':
         how !== 'byHand' || /NO.{1,3}ONE|FAILOVER/i.test(JSON.stringify(screen.run.timeline)),
       ...riskClauses(atRisk, screen),

@@ -4,7 +4,7 @@ import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { ServerSituation } from '../../../../src/i18n/slotlessSituation';
 import type { Screen } from '../../screens';
 import { repeatedCopyClauses } from '../headlines/copyLoop';
-import { costClauses, riskClauses } from '../headlines/cost';
+import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { outageClauses } from '../headlines/outage';
@@ -163,7 +163,7 @@ export const serverClaims: Claims<ServerSituation> = {
         (name) => runs(screen, name) && sourceOf(screen, name) !== node && !getsWrites(screen, name, node),
       ),
       'it tells of failing writes': canWrite(screen) || others.length === 0,
-      ...costClauses(cost, screen),
+      ...failoverClauses(cost, screen),
     }),
   },
   follows: {

@@ -19,6 +19,7 @@ import {
   names,
   replicaIsAway,
   some,
+  SERVED_AGAIN,
 } from '../said';
 import { sentinelSituations } from './sentinels';
 
@@ -88,9 +89,9 @@ export const situations: SlotlessSituationTexts = {
     line: `${wiping(keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
-    headline: `${node} is the new master`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,
     line:
-      others.length > 0
+      others.length > 0 && !cost.overlaps
         ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF changes that.'}`
         : costOf(cost, STEADY),
   }),

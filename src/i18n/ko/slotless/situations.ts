@@ -16,6 +16,7 @@ import {
   wrongPassword,
   names,
   replicaIsAway,
+  SERVED_AGAIN,
 } from '../said';
 import { sentinelSituations } from './sentinels';
 
@@ -86,9 +87,9 @@ export const situations: SlotlessSituationTexts = {
     line: `${wiping(keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
-    headline: `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 마스터가 됐습니다`,
     line:
-      others.length > 0
+      others.length > 0 && !cost.overlaps
         ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF 명령으로 연결합니다.'}`
         : costOf(cost, STEADY),
   }),

@@ -16,7 +16,13 @@ const action: Summarize<'action'> = (chapter, scripted) => {
   const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   if (!note) return null;
   const did = note.type === 'restarted' && note.disk === 'empty' ? 'emptied' : note.type;
-  return { did, who: processesOf(chapter.notes), by: byWhom(note, scripted), hasMoved: 'address' in note };
+  return {
+    did,
+    who: processesOf(chapter.notes),
+    by: byWhom(note, scripted),
+    hasMoved: 'address' in note,
+    isAlone: note.context?.nodes === 1,
+  };
 };
 
 /** Terminals and the like are named only on a side that has nothing else. */

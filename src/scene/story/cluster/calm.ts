@@ -90,10 +90,14 @@ function unsettled(known: Known): Situation | null {
 /** The first sentence of a run needs so long to be read: twelve real seconds at the director's calm pace, µs. */
 const OPENING_US = 3_000_000;
 
-/** A redirect of the workload is routine: the first sentence and writes at risk matter more. */
+function isJustRepaired({ notes, recentFrom }: Known): boolean {
+  return (latest(notes, 'restarted', 'thawed', 'healed')?.n ?? -1) >= recentFrom;
+}
+
+/** A redirect of the workload is routine: the first sentence, a recovery and writes at risk matter more. */
 export function passing(known: Known): Situation | null {
   const { notes, justFrom, atRisk } = known;
-  if (atRisk > 0) return null;
+  if (atRisk > 0 || isJustRepaired(known)) return null;
   const note = latest(notes, 'redirected');
   if (!note || note.n < justFrom || note.at < OPENING_US || note.context?.isRetry) return null;
   const isByPerson = notes.some(

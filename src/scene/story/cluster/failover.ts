@@ -174,6 +174,7 @@ function unnoticed({ silence }: Outlook, master: ServerView, known: Known): Situ
     nodes: namesOf([master, ...others.filter(isOwner)]),
     away,
     partly: isUp(master) && !isIsolated(known, master.name),
+    scripted: master.relations.scripted,
     timeout: timeouts.size === 1 ? ([...timeouts][0] ?? null) : null,
     atRisk: isUp(master) ? atRisk : 0,
   };

@@ -2,7 +2,7 @@
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
 import type { Note, ServerView } from '../../run';
-import { costOf, latest, smallerSide } from '../facts';
+import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../facts';
 import type { Known } from '../facts';
 import { claimsSlots, isOwner, isUp, named, namesOf, newsIn, reachesMaster } from './nodes';
 import { refusedBy } from './service';
@@ -69,14 +69,20 @@ export function heirOf({ name }: ServerView, known: Known): ServerView | undefin
     });
 }
 
-function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
+function promotion(
+  { process: node, at }: Note,
+  masters: readonly ServerView[],
+  known: Known,
+): Situation | null {
   if (!namesOf(masters).includes(node)) return null;
   const origin = originOf(node, known);
   const master = origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
+  const bystanders = known.nodes.filter((one) => isOwner(one) && !masters.includes(one));
+  const cost = failoverCostOf(known, at, bystanders);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
-    return { type: 'handedOver', node, master, ...costOf(known) };
+    return { type: 'handedOver', node, master, ...cost };
   const busy = longCommandOf(named(known, master), origin?.n ?? 0, known);
-  return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...costOf(known) };
+  return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...cost };
 }
 
 /** What the master was doing when the others last agreed that it had failed, before that note. */
@@ -122,7 +128,9 @@ function returned(known: Known): readonly string[] {
   const [turn] = newsIn(known);
   if (turn?.type === 'restarted' || turn?.type === 'thawed') return [turn.process];
   const cut = latest(known.notes, 'cut');
-  return turn?.type === 'healed' && cut ? smallerSide(cut) : [];
+  return turn?.type === 'healed' && cut
+    ? smallerSide(cut).filter((name) => wasShutOff(name, turn.n, known))
+    : [];
 }
 
 /** F6. A master with slots has come back before the others may clear its FAIL. */

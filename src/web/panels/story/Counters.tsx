@@ -22,7 +22,7 @@ export const metrics = [
 ] as const;
 export type Metric = (typeof metrics)[number] | 'atRisk' | 'keysLost';
 
-const totalOf: Readonly<Record<Metric, keyof Totals>> = {
+const totalOf: Readonly<Record<Metric, Exclude<keyof Totals, 'outageFrom'>>> = {
   requests: 'requests',
   redirects: 'redirects',
   errors: 'errors',

@@ -12,7 +12,7 @@ import { useWords } from '../../ui/words';
 const MB = 1024 * 1024;
 
 interface MetricProps {
-  readonly of: keyof Totals;
+  readonly of: Exclude<keyof Totals, 'outageFrom'>;
   readonly children: ReactNode;
 }
 
