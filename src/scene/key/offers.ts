@@ -33,12 +33,19 @@ export interface ReplicaRead {
   readonly commands: readonly (readonly string[])[];
 }
 
-/** A read from a running replica of the key's master that has another value. A cluster's replica redirects it without READONLY. */
+/**
+ * A read from a running replica of the key's master that has another value. A cluster's replica redirects it without READONLY,
+ * and is not asked while it takes the cluster for down, as it does right after its start.
+ */
 export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
     context.servers.some(
       (server) =>
-        server.name === name && server.process === 'up' && server.master === view.master && !server.condition,
+        server.name === name &&
+        server.process === 'up' &&
+        server.master === view.master &&
+        !server.condition &&
+        server.clusterState === 'ok',
     );
   const late = view.copies.find(
     ({ name, isMaster, differs }) => !isMaster && differs === 'value' && answers(name),

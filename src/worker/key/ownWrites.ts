@@ -84,9 +84,33 @@ function follow(all: OwnWrites, key: string, stored: Stored | null, to: Place): 
   all.set(key, { fates, write: { ...write, places: [to, ...write.places].slice(0, MOST_PLACES) } });
 }
 
+const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored.until ?? Infinity);
+
+/**
+ * No reply tells of a write whose client has left, or of a FLUSHALL that leaves the count of unsaved changes at 0. The replication
+ * stream does. The DEL of an expiry, of MIGRATE or of a lost slot replaces nothing.
+ */
+function hearStream(
+  all: OwnWrites,
+  commands: readonly (readonly string[])[],
+  from: string,
+  at: number,
+  run: Run,
+): void {
+  for (const [key, { write }] of all) {
+    if (!write || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
+    if (from !== write.by && from !== write.fate?.node && from !== write.places[0]?.by) continue;
+    if (!commands.some((argv) => /^flushall$/i.test(argv[0] ?? '') || argv.includes(key, 1))) continue;
+    const sender = run.read((seen) => keyCopies(seen.run, key)).find(({ name }) => name === from);
+    if (sender?.claims && !holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(all, key);
+  }
+}
+
 /** A reply is sent right after its command, so the key is as the command left it. */
 export function hearReply(all: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
   const message = flight.message as ServerMessage;
+  if (message.kind === 'stream')
+    return hearStream(all, message.commands, names[flight.from] ?? '', flight.sentAt, run);
   if (message.kind !== 'reply' || !message.aside.write) return;
   const { write } = message.aside;
   const { offset } = write;
@@ -112,6 +136,7 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
 
 function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'] | null {
   if (note.type === 'writeLost') {
+    if (hasExpired(write, note.at)) return null; // the ledger means its expiry: an older copy still has the key
     const isIt =
       note.key === key && write.places.some(({ by, offset }) => note.by === by && note.offset === offset);
     // An earlier write may have left the same value.

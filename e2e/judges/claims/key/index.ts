@@ -94,6 +94,17 @@ const sentSet = ({ run }: Truth, value: string): boolean =>
       `${action.argv.slice(0, 2).join(' ')} "${action.argv[2]}"` === `SET ${run.key} ${value}`,
   );
 
+/** By the notes alone, since a value that is replaced within the same step is never seen in a keyspace. */
+const okToSet = ({ run: { notes, key } }: Truth, by: string, value: string): boolean =>
+  notes.some(
+    (set) =>
+      set.type === 'command' &&
+      `${set.argv.slice(0, 2).join(' ')} "${set.argv[2]}"` === `SET ${key} ${value}` &&
+      notes.some(
+        (note) => note.type === 'reply' && note.from === by && isOk(note) && note.causes.includes(set.n),
+      ),
+  );
+
 const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Truth) => Checks } = {
   holds: held,
   set: (news, truth) => ({
@@ -231,6 +242,7 @@ function readStatements(view: KeyView, context: OfferContext, truth: Truth): Sta
   const [replica, master] = [truth.now.get(read.node), truth.now.get(view.master ?? '')];
   const checks = {
     'it is no running replica': replica?.isMaster === false,
+    'it takes the cluster for down': !replica?.isDown,
     'it has the master’s value': replica?.text !== master?.text,
     'no client is cut off from it': !read.isLocal || isCutFromAClient(truth.run.simulation, read.node),
   };
@@ -304,7 +316,7 @@ function statements(screen: Screen): readonly Statement[] {
     (each) => setChapterOf(each, view, look.notes) ?? [],
   ))
     say('chapter set', (words) => Object.values(setText(set, words)).join(' / '), {
-      'the person did not set it': sentSet(truth, set.value) && saidOk(truth, set.node, set.value),
+      'the person did not set it': sentSet(truth, set.value) && okToSet(truth, set.node, set.value),
       'that is not its slot': isSlot(truth, set.slot),
       ...(set.spread && spreadChecks(set.spread, truth)),
       'another value is meant': !set.spread || has(truth, { node: set.node, value: set.value }),

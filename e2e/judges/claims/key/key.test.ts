@@ -111,6 +111,34 @@ test.each([
   expect(told(...lines)).toContain(expected);
 });
 
+test.each([
+  [
+    'overwritten for a client that has left',
+    [cluster, ada, 'freeze n1', grace, 'run for=0.1s\nthaw n1\nrun for=0.1s'],
+  ],
+  [
+    'flushed right after a save',
+    [cluster.replace('rate=10', 'rate=0'), ada, 'node n1 SAVE\nnode n1 FLUSHALL\nrun for=0.1s'],
+  ],
+])('a write that was %s is not missed on the next master', (_, lines) => {
+  expect(told(...lines, 'node n4 CLUSTER FAILOVER\nrun for=0.5s')).not.toContain('your write');
+});
+
+test('a write that has expired is not lost, even if an older value is left', () => {
+  const brief = 'client c1 SET owner Grace PX 300\nrun for=1s';
+  expect(told(pair, ada, 'cut n1 | n2', brief, 'kill n1\nrun for=0.1s')).toContain('n2 owner is "Ada"');
+});
+
+test('a replica that has just started is not offered for a read', () => {
+  expect(told(cluster, 'kill n4', ada, 'restart n4\nrun for=1s')).toContain('n4 owner is "Ada"');
+});
+
+test('a SET is told even if it is flushed in the same instant', () => {
+  const pause = 'node n1 CLIENT PAUSE 500 WRITE\nrun for=0.05s';
+  const set = 'client c1 SET owner Grace wait=no\nrun for=0.1s';
+  expect(told(alone, ada, pause, set, 'node n1 FLUSHALL\nrun for=1s')).toContain('n1 has no key owner');
+});
+
 test('a paused picture of a key does not depend on the way there, and following changes no hash', () => {
   const run = runOf([cluster, ada, 'cut n1 | n4', grace, failover].join('\n'));
   while (run.step(Infinity));

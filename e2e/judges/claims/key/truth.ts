@@ -14,6 +14,8 @@ export interface Found {
   readonly isMaster: boolean;
   /** It takes the key for its own, and is not giving it away. */
   readonly owns: boolean;
+  /** Its cluster state is `fail`. */
+  readonly isDown: boolean;
   readonly life: number;
 }
 
@@ -45,6 +47,7 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
       expiresAt: text === null ? null : expiresAt,
       isMaster,
       owns: isMaster && hasSlot,
+      isDown: cluster?.state === 'fail',
       life,
     });
   }
