@@ -135,7 +135,7 @@ export const situations: SlotlessSituationTexts = {
     line: 'REPLICAOF 명령으로 레플리카로 만들 수 있습니다.',
   }),
   endangered: ({ atRisk: open }) => ({
-    headline: `성공 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
+    headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
     line: '이대로라면 마스터에 남지 않습니다.',
   }),
   well: ({ afterCut, ...cost }) => ({
