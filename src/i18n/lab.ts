@@ -11,7 +11,14 @@ export type LabSituation =
   /** Running nodes without slots, too few for redis-cli. */
   | { readonly type: 'few'; readonly nodes: readonly string[] }
   /** Slots have been given out, and the cluster has never served all of them. */
-  | { readonly type: 'forming' };
+  | { readonly type: 'forming' }
+  /** Two cluster nodes have loaded the same nodes.conf. `copy` joined the lab later; at most one has stopped. */
+  | {
+      readonly type: 'sharedId';
+      readonly copy: string;
+      readonly original: string;
+      readonly stopped: 'copy' | 'original' | null;
+    };
 
 export interface LabTexts {
   readonly situations: {

@@ -59,6 +59,15 @@ const claims: {
     'it does not serve': !isAllServed(screen),
     'no outage is counted': screen.run.simulation.service().since === null,
   }),
+  sharedId({ copy, original, stopped }, screen) {
+    const [one, other] = [processOf(screen, copy), processOf(screen, original)];
+    return {
+      'they are two': one !== other,
+      'their ids are the same': (one.state as NodeState).cluster.id === (other.state as NodeState).cluster.id,
+      'the copy has stopped only if that is said': (one.status === 'dead') === (stopped === 'copy'),
+      'and so has the original': (other.status === 'dead') === (stopped === 'original'),
+    };
+  },
 };
 
 export const labJudge: ClaimJudge = {

@@ -1,11 +1,13 @@
 // Mistakes that people make in the lab: the headline names the cause, and is true.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { openShell } from '../../../src/engine/testdata/openShell';
 import { catalogue as en } from '../../../src/i18n/en';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { createStrip } from '../../../src/worker/strip';
 import { clusterJudge } from './cluster';
 import { runOf } from './judged';
+import { labJudge } from './lab';
 import { slotlessJudge } from './slotless';
 
 /** Numbers are seconds to wait. */
@@ -15,7 +17,8 @@ function after(...steps: readonly (string | number)[]) {
   while (run.step(Infinity));
   const look = eyes(run.simulation, createStrip(), run.notes)();
   const judge = look.run.config.deployment === 'cluster' ? clusterJudge : slotlessJudge;
-  expect(judge.statements({ look, run }).flatMap(({ check }) => check() ?? [])).toEqual([]);
+  const said = [judge, labJudge].flatMap((each) => each.statements({ look, run }));
+  expect(said.flatMap(({ check }) => check() ?? [])).toEqual([]);
   const { headline, line } = headlineOf(look, en);
   return `${headline} / ${line}`;
 }
@@ -32,9 +35,9 @@ const copied = [pair(), 6, `${conf('m')} > s1; redis-sentinel s1 &`, 1, `cp s1 s
 test('sentinels from copies of a used file share an id, until its line is removed', () => {
   expect(after(...copied)).toMatch(/^6379 is not protected.*share an id.*myid/);
   expect(after(...copied, 'redis-cli shutdown', 5)).toMatch(/cannot replace 6379.*share an id/);
-  const stop = 'redis-cli -p 26380 shutdown; redis-cli -p 26381 shutdown';
+  const stopBoth = 'redis-cli -p 26380 shutdown; redis-cli -p 26381 shutdown';
   const mend = `for f in s2 s3; do grep -v myid $f > t; mv t $f; done; ${copies}`;
-  expect(after(...copied, stop, 1, mend, 6)).toMatch(/^All servers are back/);
+  expect(after(...copied, stopBoth, 1, mend, 6)).toMatch(/^All servers are back/);
 });
 
 test.each([
@@ -58,4 +61,47 @@ test('a node that was removed has left, and one that never joined has not', () =
 test('two masters that have stopped are both named', () => {
   const steps = [pair(), 6, 'redis-cli -p 6380 replicaof no one', 1, 'pkill redis-server', 1];
   expect(after(...steps)).toMatch(/^6379 and 6380 have stopped/);
+});
+
+const start = (port: number | string): string => `cd ${port}; redis-server ./redis.conf & cd ..`;
+const stop = (port: number): string => `redis-cli -p ${port} shutdown`;
+const inFolders = [
+  `for p in {7000..7005}; do mkdir $p; echo -e "port $p\\ncluster-enabled yes\\ncluster-node-timeout 5000\\nappendonly yes" > $p/redis.conf; ${start('$p')}; done`,
+  1,
+  'redis-cli --cluster create 127.0.0.1:{7000..7005} --cluster-replicas 1 --cluster-yes',
+  9,
+  'redis-cli -c -p 7000 set b 1',
+  2,
+];
+
+function expectMended(...steps: readonly (string | number)[]): void {
+  expect(after(...steps)).toMatch(/^7006 has joined|^All keys are served/);
+  const shell = openShell();
+  for (const step of steps) shell.paste(typeof step === 'number' ? `sleep ${step}` : step);
+  const table = shell.paste('redis-cli -p 7001 cluster nodes');
+  expect(new Set(table.match(/:700\d@/g)).size).toBe(7);
+  expect(table).not.toMatch(/fail|noaddr|disconnected/);
+  expect(shell.paste('redis-cli -c -p 7006 get b')).toMatch(/"1"$/);
+}
+
+describe.each([7000, 7005])('a copy of the folder of %i', (port) => {
+  const copy = `cp -r ${port} 7006; sed -i 's/${port}/7006/g' 7006/redis.conf; ${start(7006)}`;
+  const mend = `rm -rf 7006/nodes.conf 7006/dump.rdb 7006/appendonlydir; ${start(7006)}`;
+  const join = ['redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7001', 8];
+  const same = `7006 and ${port} have the same node id / nodes.conf was copied.`;
+
+  test('has the same node id, until its files are removed', () => {
+    expect(after(...inFolders, copy, 1)).toContain(same);
+    const steps = [...inFolders, copy, 20];
+    expect(after(...steps)).toContain(`${same} Stop 7006, remove`);
+    expect(after(...steps, stop(7006), 3)).toMatch(/^7006 has stopped, and had .* node id.*only without/);
+    expectMended(...steps, stop(7006), 3, mend, 20, ...join);
+  });
+
+  test('has the node id of the original that has stopped', () => {
+    const steps = [...inFolders, stop(port), 1, copy, 20];
+    expect(after(...steps)).toMatch(/has stopped, and 7006 has its node id.*start both/);
+    expect(after(...steps, start(port), 1)).toContain(same);
+    expectMended(...steps, stop(7006), 3, mend, start(port), 20, ...join);
+  });
 });

@@ -23,8 +23,10 @@ export const isCalm = (known: Known): boolean =>
 
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const stage = labSituationOf(known);
-  if (stage)
-    return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone: 'ink' };
+  if (stage) {
+    const tone = stage.type === 'sharedId' && !stage.stopped ? 'failed' : 'ink';
+    return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone };
+  }
   if (known.run.config.deployment === 'cluster') {
     const situation = situationOf(known);
     return sentence(words.situations[situation.type], situation, situationTone[situation.type], {

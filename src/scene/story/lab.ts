@@ -7,8 +7,8 @@ import { isUp, namesOf } from './group';
 export function labSituationOf(known: Known): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = known;
   if (!run.config.lab) return null;
-  const waiting = waitingIn(known);
-  if (waiting) return waiting;
+  const mistake = waitingIn(known) ?? sharedIdIn(known);
+  if (mistake) return mistake;
   if (nodes.length === 0) return { type: 'empty' };
   if (!nodes.every(isUp) || cuts.length > 0 || atRisk > 0) return null;
   if (run.config.deployment === 'cluster') return inCluster(known);
@@ -27,6 +27,29 @@ function waitingIn({ nodes, sentinels }: Known): LabSituation | null {
   if (nodes.some(({ role }) => role === 'master')) return null;
   const node = [...nodes, ...sentinels].findLast(awaitedBy);
   return node ? { type: 'waiting', node: node.name, address: awaitedBy(node) ?? '' } : null;
+}
+
+/** Two that run come first. Once one has stopped, the failure of a third server or a cut is the greater news. */
+function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
+  if (run.config.deployment !== 'cluster') return null;
+  const pairs = nodes.flatMap((copy, at) =>
+    nodes
+      .filter(({ id }, before) => before < at && id === copy.id)
+      .map((original) => {
+        const dead = [copy, original].filter(({ process }) => process === 'dead');
+        return { copy, original, dead };
+      }),
+  );
+  const pair =
+    pairs.find(({ dead }) => dead.length === 0) ??
+    pairs.find(
+      ({ copy, dead }) =>
+        dead.length === 1 && cuts.length === 0 && nodes.every((node) => isUp(node) || node.id === copy.id),
+    );
+  if (!pair) return null;
+  const { copy, original, dead } = pair;
+  const stopped = dead.length === 0 ? null : dead.includes(copy) ? 'copy' : 'original';
+  return { type: 'sharedId', copy: copy.name, original: original.name, stopped };
 }
 
 function inCluster({ nodes, ring, run }: Known): LabSituation | null {
