@@ -64,6 +64,8 @@ export interface NoteContext {
   readonly isCutOff?: boolean;
   /** The server that has answered a terminal although it is cut off. */
   readonly cutOffServer?: string;
+  /** A terminal got CLUSTERDOWN from a node that only waits before it serves. */
+  readonly isTooEarly?: boolean;
   /** The slots that a failover leaves with the failed `master`, and whether they keep the note's process down. */
   readonly stranded?: number;
   readonly staysDown?: boolean;

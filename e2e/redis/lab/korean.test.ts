@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { shellLine } from '../../../src/i18n/ko/shell';
-import { hintOnCut } from '../../../src/runs/rediscli/screen';
+import { HINT_ON_WAITING, hintOnCut, hintOnPlaceholder } from '../../../src/runs/rediscli/hints';
 
 const programs =
   'docker apt service redis-trib create-cluster git ruby bash a.sh chmod top less tee cut yes watch exit ping \u00A0 foo';
@@ -85,4 +85,11 @@ test('each refusal in the source is in Korean, unless it imitates bash', () => {
 
 test('the hint on a server that is cut off is in Korean', () => {
   expect(shellLine(hintOnCut('n1'))).toMatch(/^힌트: n1 /);
+});
+
+test('the hints on placeholders and on a cluster that waits are in Korean', () => {
+  const hints = ['cluster forget <id>', 'kill <pid>'].map((line) =>
+    hintOnPlaceholder(line, 'sh: syntax error near'),
+  );
+  for (const hint of [...hints, HINT_ON_WAITING]) expect(shellLine(hint ?? '')).toMatch(/^힌트: /);
 });

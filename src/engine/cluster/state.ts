@@ -38,6 +38,12 @@ export function updateState(node: NodeState, out: Outbox): void {
   } else if (cluster.state === 'fail' && mayReturn(node, now)) goUp(cluster, out);
 }
 
+/** S9, S10. It is down although it sees every slot covered and a majority: only a delay has to pass. */
+export const isOnlyWaiting = ({ cluster }: NodeState): boolean =>
+  cluster.state === 'fail' &&
+  lackOfCover(cluster) === null &&
+  lackOfMajority(cluster, countVoters(cluster).reachable) === null;
+
 /** Masters with slots, and how many of them are not suspected. */
 export function countVoters({ table }: ClusterState): {
   readonly voters: number;

@@ -1,6 +1,8 @@
 // What the running redis-cli programs are doing, in terminals and as the operator. Boundary: reads only.
 import { operatorsIn } from '../actions/operator';
 import { isServer } from '../checkers/world';
+import type { NodeState } from '../cluster/cluster';
+import { isOnlyWaiting } from '../cluster/state';
 import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -32,15 +34,28 @@ export function isFollowed(run: RunState, { process, causes }: Note): boolean {
   );
 }
 
-/** T15. The server that has given this answer, if cuts separate it from a client or from all running servers and sentinels. */
-export function cutOffAnswerer(run: RunState, { process, causes }: Note): string | undefined {
-  const { processes, paths } = run;
-  if (paths.cuts.size === 0) return undefined;
-  const terminal = processes.find(({ name }) => name === process)?.state as TerminalState | undefined;
+/** The index of the server that has given a terminal this answer, or -1. */
+function answererOf(run: RunState, { process, causes }: Note): number {
+  const terminal = run.processes.find(({ name }) => name === process)?.state as TerminalState | undefined;
   const session = terminal?.programs.find(
     (one) => one.kind === 'session' && one.job !== null && causes.includes(one.job.cause),
   );
-  const server = session?.kind === 'session' ? listenerAt(run, session.to) : -1;
+  return session?.kind === 'session' ? listenerAt(run, session.to) : -1;
+}
+
+/** T15. The answer is CLUSTERDOWN from a node that only waits before it serves. */
+export function isTooEarly(run: RunState, note: Note): boolean {
+  if (note.type !== 'answered' || note.reply.type !== 'error') return false;
+  if (!note.reply.text.startsWith('CLUSTERDOWN The cluster is down')) return false;
+  const server = run.processes[answererOf(run, note)];
+  return server?.kind === 'node' && isOnlyWaiting(server.state as NodeState);
+}
+
+/** T15. The server that has given this answer, if cuts separate it from a client or from all running servers and sentinels. */
+export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
+  const { processes, paths } = run;
+  if (paths.cuts.size === 0) return undefined;
+  const server = answererOf(run, note);
   if (server < 0) return undefined;
   const cutsTo = (isWanted: (kind: string) => boolean): boolean[] =>
     processes.flatMap(({ kind, status }, other) =>

@@ -27,6 +27,18 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     '%1 is cut off. It answers here because redis-cli runs on its machine.',
     '%1 서버는 네트워크가 단절된 상태입니다. redis-cli가 같은 머신에서 실행되므로 여기서는 응답합니다.',
   ],
+  [
+    'The cluster needs a moment before it serves. Try again in a few seconds.',
+    '클러스터가 요청을 처리하려면 잠시 시간이 필요합니다. 몇 초 뒤에 다시 시도하세요.',
+  ],
+  [
+    "%1 is a placeholder. Replace it, with its brackets, by the node's id: %2",
+    '%1 부분은 자리 표시자입니다. 꺾쇠까지 지우고 노드 ID를 넣으세요. ID 확인: %2',
+  ],
+  [
+    '%1 is a placeholder. Replace it, with its brackets, by your own value.',
+    '%1 부분은 자리 표시자입니다. 꺾쇠까지 지우고 실제 값을 넣으세요.',
+  ],
   // Limits
   [
     'stopped. Scripts may call each other %1 deep.',

@@ -5,6 +5,7 @@ import { formatPush, formatReply } from '../../engine/printing';
 import type { Output } from '../../engine/printing';
 import { splitArguments } from '../../engine/quoting';
 import { echoed } from './echo';
+import { HINT_ON_WAITING, hintOnCut, hintOnPlaceholder } from './hints';
 import type { Reply } from './reply';
 
 export interface ScreenLine {
@@ -30,6 +31,8 @@ export interface Screen {
   hints: boolean;
   /** It has said why a server that is cut off answers. */
   hasExplainedCut?: boolean;
+  /** The last answer came from a node that only waits before it serves. */
+  wasTooEarly?: boolean;
   /** Its window has been closed. */
   closed: boolean;
   keys: number;
@@ -85,9 +88,11 @@ function show(screen: Screen, note: Note, texts: Texts): void {
       return onTyped(screen, note.line, texts);
     case 'printed':
     case 'operatorSaid':
-      return put(screen, note.text.replace(/\r$/, '').split(/\r?\n/).slice(-MOST_LINES));
+      put(screen, note.text.replace(/\r$/, '').split(/\r?\n/).slice(-MOST_LINES));
+      return explainPlaceholder(screen, note.text);
     case 'answered':
       put(screen, answerLines(texts.documented(note.reply), note.argv, note.output));
+      explainWaiting(screen, note.context?.isTooEarly ?? false);
       return explainCut(screen, note.context?.cutOffServer);
     case 'hungUp':
       Object.assign(screen, { ...newScreen(screen.name), typed: screen.typed, closed: true, ...IDLE });
@@ -97,8 +102,16 @@ function show(screen: Screen, note: Note, texts: Texts): void {
   }
 }
 
-export const hintOnCut = (server: string): string =>
-  `hint: ${server} is cut off. It answers here because redis-cli runs on its machine.`;
+function explainPlaceholder(screen: Screen, printed: string): void {
+  const hint = hintOnPlaceholder(screen.typed.at(-1) ?? '', printed);
+  if (hint !== null) put(screen, [hint]);
+}
+
+/** Once for answers in a row. */
+function explainWaiting(screen: Screen, isTooEarly: boolean): void {
+  if (isTooEarly && !screen.wasTooEarly) put(screen, [HINT_ON_WAITING]);
+  screen.wasTooEarly = isTooEarly;
+}
 
 /** T15. The line is not in the run, so stored runs keep their hashes. */
 function explainCut(screen: Screen, server: string | undefined): void {
