@@ -17,6 +17,7 @@ export const shapes = {
   lead: 'election',
   forced: 'election',
   promoted: 'promoted',
+  lost: 'lost',
 } as const;
 
 export type Saying = keyof typeof shapes;
@@ -50,6 +51,8 @@ export function sayingOf(note: Note): Saying | null {
     case 'promoted':
     case 'becameMaster':
       return 'promoted';
+    case 'writeLost':
+      return 'lost';
     default:
       return null;
   }

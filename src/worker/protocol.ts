@@ -243,7 +243,7 @@ export interface BranchList extends PrintedBranches {
 export interface Strip {
   readonly marks: readonly {
     readonly at: number;
-    readonly kind: 'action' | 'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted';
+    readonly kind: 'action' | 'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted' | 'lost';
     /** The note behind the mark and the process that it is about; 0 and '' for an action that is no fault, or that lies ahead. */
     readonly n: number;
     readonly who: string;

@@ -38,11 +38,20 @@ export function markNote(strip: StripLog, note: Note): boolean {
   const says = sayingOf(note);
   if (says === null) return false;
   const [kind, who] = [shapes[says], whoIn(note)];
+  if (kind === 'lost' && isLossMarked(strip.marks, note.at)) return false;
   if (!isNews(strip.marks, { kind, who, by: note.process })) return false;
   strip.marks.push({ at: note.at, kind, n: note.n, who, says });
   strip.changed = true;
   return true;
 }
+
+/** Losses so soon after a marked one belong to it, µs. */
+const ONE_LOSS_US = 1_000_000;
+
+/** Each lost write has a note. What is lost at the instant of another mark, such as a kill, is found by that mark. */
+const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
+  marks.at(-1)?.at === at ||
+  at - (marks.findLast(({ kind }) => kind === 'lost')?.at ?? -Infinity) < ONE_LOSS_US;
 
 /** The processes that the mark is about: of a cut, the smaller side. */
 function whoIn(note: Note): string {
@@ -63,7 +72,9 @@ function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | '
     (mark) => (mark.kind === 'fault' || mark.kind === 'mended') && isAbout(mark, by),
   );
   if (own?.kind === 'fault') return false;
-  const before = marks.findLast((mark) => mark.kind !== 'election' && isAbout(mark, who))?.kind;
+  const before = marks.findLast(
+    (mark) => mark.kind !== 'election' && mark.kind !== 'lost' && isAbout(mark, who),
+  )?.kind;
   return before !== 'fail' && before !== kind;
 }
 

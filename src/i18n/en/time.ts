@@ -23,6 +23,7 @@ export const time: TimeTexts = {
     lead: (who) => `${who} asks to lead the failover`,
     forced: (who) => `${who} begins a forced failover`,
     promoted: (who) => `${who} becomes master`,
+    lost: () => 'acknowledged writes are lost',
   },
   you: (act) => `you: ${act}`,
   unserved: 'without service',

@@ -23,6 +23,7 @@ export const time: TimeTexts = {
     lead: (who) => `${who} 리더 투표 요청`,
     forced: (who) => `${who} 강제 페일오버 시작`,
     promoted: (who) => `${who} 마스터 승격`,
+    lost: () => 'OK 받은 쓰기 유실',
   },
   you: (act) => act,
   unserved: '서비스 중단',

@@ -67,6 +67,7 @@ const claims: Readonly<Record<Saying, Claim>> = {
     'it was told so': !followsOdown(note, screen),
   }),
   promoted: did('promoted', 'becameMaster'),
+  lost: did('writeLost'),
 };
 
 const checked = new WeakSet<object>();

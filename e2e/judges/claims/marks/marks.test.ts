@@ -13,6 +13,7 @@ const slow = 'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5
 test.each([
   ['s1 begins a forced failover', sentinel, forced],
   ['asks to lead the failover', sentinel, 'kill n1'],
+  ['acknowledged writes are lost', sentinel, `${forced}\nrun for=20s`],
   ['n1 counts as failed', sentinel.replace('rate=', 'quorum=1 rate='), 'kill n1'],
   ['n1 shuts down', cluster, 'node n1 SHUTDOWN NOSAVE NOW'],
   ['links of n1 are cut', cluster, 'cut n1 | n4'],

@@ -21,6 +21,7 @@ const tones = {
   fail: 'failed',
   election: 'asking',
   promoted: 'agreed',
+  lost: 'failed',
 } as const satisfies Record<Kind, string>;
 
 /** Elements that move with every frame, past React. */
