@@ -4,6 +4,7 @@ import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
 import type { Note, ServerView } from '../../run';
+import { latest } from '../facts';
 import type { Known } from '../facts';
 import { claimsSlots, isOwner, isUp, named, newsIn } from './nodes';
 import { refusedBy } from './service';
@@ -111,8 +112,24 @@ const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): bo
   !relations.stillListed &&
   notes.some((note) => note.type === 'forgotten' && note.about === name);
 
+/** The server that has joined after all other changes, however long ago it was started. */
+function lastJoined(news: readonly Note[], known: Known): ServerView | undefined {
+  const last = latest(news, 'met', 'promoted', 'demoted', 'replicates', 'replicaMigrated', 'slotOpened');
+  if (last?.type !== 'met' || latest(news, 'demoted') === undefined) return undefined;
+  return known.nodes.find(
+    (node) =>
+      [last.process, last.with].includes(node.name) &&
+      isUp(node) &&
+      node.role === 'master' &&
+      !claimsSlots(node) &&
+      node.knows > 1,
+  );
+}
+
 export function newcomer(known: Known): Situation | null {
   const news = newsIn(known);
+  const joined = lastJoined(news, known);
+  if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
   const [turn] = news;
   if (turn?.type !== 'added' && turn?.type !== 'nodeReset' && turn?.type !== 'restarted') return null;
   const node = named(known, turn.process);

@@ -120,6 +120,7 @@ function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Know
       : null;
   if (note.context?.isDrained) return { type: 'drained', node, master };
   if (namesOf(promoted).includes(master) || !originOf(master, known)) return null;
+  if (known.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
   return { type: 'rejoined', node, master, ...costOf(known) };
 }
 
