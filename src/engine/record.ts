@@ -94,6 +94,8 @@ export interface NoteContext {
   readonly isNewcomer?: boolean;
   /** A master has given its last slot away. */
   readonly isDrained?: boolean;
+  /** redis-cli has ended because a replica refused SETSLOT, and no slot is left open. */
+  readonly isRefusedByReplica?: boolean;
   /** A key that the old master has deleted with a long command, and that the new one still has. */
   readonly undeleted?: string;
   /** The number of a full copy among those that have begun in a row. */

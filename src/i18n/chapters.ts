@@ -23,7 +23,7 @@ export interface Opening {
 /** What a person, chaos or the preset did to processes. */
 export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
 /** How redis-cli --cluster fix has ended. */
-export type FixOutcome = 'finished' | 'failed';
+export type FixOutcome = 'finished' | 'failed' | 'harmless';
 export type By = 'you' | 'chaos' | 'world';
 
 /** One side of a cut. */
@@ -61,7 +61,12 @@ export type ChapterSummary =
       readonly from: 'rdb' | 'aof';
       readonly keys: number;
     }
-  | { readonly type: 'ended'; readonly node: string; readonly how: 'shutdown' | 'crash' }
+  | {
+      readonly type: 'ended';
+      readonly node: string;
+      readonly how: 'shutdown' | 'crash';
+      readonly isPlanned?: true;
+    }
   | {
       readonly type: 'cut';
       readonly from: Side;
@@ -239,6 +244,8 @@ export type ChapterSummary =
       readonly to: readonly string[];
       readonly step: 'opened' | 'moving' | 'done';
       readonly hasFailed: boolean;
+      /** The master that has given all its slots away, if redis-cli has failed only because that one is a replica now. */
+      readonly emptied?: string;
     }
   | {
       readonly type: 'claimed';
@@ -251,7 +258,12 @@ export type ChapterSummary =
   | { readonly type: 'added'; readonly node: string }
   | { readonly type: 'joined'; readonly node: string }
   | { readonly type: 'forgotten'; readonly node: string; readonly by: readonly string[] }
-  | { readonly type: 'reset'; readonly node: string; readonly how: 'soft' | 'hard' }
+  | {
+      readonly type: 'reset';
+      readonly node: string;
+      readonly how: 'soft' | 'hard';
+      readonly isPlanned?: true;
+    }
   // Clients
   | {
       readonly type: 'asked';

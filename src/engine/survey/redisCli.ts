@@ -68,3 +68,12 @@ export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
   const isCutOff = clients.includes(true) || (peers.length > 0 && !peers.includes(false));
   return isCutOff ? processes[server]?.name : undefined;
 }
+
+/** The last line of redis-cli is a replica's refusal of SETSLOT, and no node has a slot open. */
+export function isRefusedByReplica({ processes }: RunState, last: Note | null): boolean {
+  if (last?.type !== 'operatorSaid' || !last.text.includes('SETSLOT only with masters')) return false;
+  return processes.every(({ kind, state }) => {
+    const cluster = kind === 'node' ? (state as Partial<NodeState> | null)?.cluster : undefined;
+    return !cluster || cluster.migrating.size + cluster.importing.size === 0;
+  });
+}

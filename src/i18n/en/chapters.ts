@@ -8,6 +8,7 @@ export const chapters: ChapterTexts = {
   operatorOutcomes: {
     finished: 'redis-cli has finished its checks and repairs.',
     failed: 'redis-cli has ended with an error.',
+    harmless: 'Its error is harmless: the emptied master is a replica now, and refused SETSLOT.',
   },
   ahead: {
     killMaster: 'You kill a master',

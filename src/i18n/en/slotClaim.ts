@@ -18,9 +18,11 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
 
 export const moves = { opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' };
 
-export const moveLine = ({ from, step, hasFailed }: SummaryOf<'moved'>): string =>
-  hasFailed
-    ? 'redis-cli stopped before it had finished.'
-    : step === 'moving' && from.length > 0
-      ? 'If a key has moved already, its client is redirected (ASK).'
-      : '';
+export const moveLine = ({ from, step, hasFailed, emptied }: SummaryOf<'moved'>): string =>
+  emptied !== undefined
+    ? `All slots of ${emptied} have moved. No slot is left half moved.`
+    : hasFailed
+      ? 'redis-cli stopped before it had finished.'
+      : step === 'moving' && from.length > 0
+        ? 'If a key has moved already, its client is redirected (ASK).'
+        : '';

@@ -10,7 +10,7 @@ import { abandoned, unanswered } from './clientChapters';
 import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
-import { claimed } from './slotClaim';
+import { claimed, moveLine } from './slotClaim';
 import { isClientName } from '../../engine/names';
 
 const done: Readonly<Record<Did, string>> = {
@@ -334,12 +334,7 @@ export const summaries: ChapterTexts['summaries'] = {
       if (from.length === 0) return `${subject(to)} 슬롯을 받았습니다`;
       return `${some(from)}의 슬롯을 ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
     },
-    line: ({ from, step, hasFailed }) =>
-      hasFailed
-        ? 'redis-cli가 작업 도중 중단됐습니다.'
-        : step === 'moving' && from.length > 0
-          ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
-          : '',
+    line: moveLine,
   },
   claimed,
   added,

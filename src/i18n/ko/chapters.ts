@@ -8,6 +8,8 @@ export const chapters: ChapterTexts = {
   operatorOutcomes: {
     finished: 'redis-cli가 점검과 복구 작업을 마쳤습니다.',
     failed: 'redis-cli가 오류로 종료됐습니다.',
+    harmless:
+      '이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 마스터가 레플리카가 되어 SETSLOT을 거부한 것입니다.',
   },
   ahead: {
     killMaster: '마스터 강제 종료',

@@ -1,5 +1,5 @@
 // The chapter of a slot that two masters claim, in Korean.
-import type { ChapterTexts } from '../chapters';
+import type { ChapterTexts, SummaryOf } from '../chapters';
 import { josa } from '../josa';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
@@ -16,3 +16,12 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
         ? `config epoch가 더 높은 ${josa(rival, '이/가')} 우선합니다.`
         : `이 명령은 ${node}의 슬롯 테이블만 바꿨습니다. ${josa(rival, '은/는')} 슬롯을 넘기지 않은 상태였습니다.`,
 };
+
+export const moveLine = ({ from, step, hasFailed, emptied }: SummaryOf<'moved'>): string =>
+  emptied !== undefined
+    ? `${emptied}의 슬롯을 모두 옮겼습니다. 옮기다 만 슬롯은 없습니다.`
+    : hasFailed
+      ? 'redis-cli가 작업 도중 중단됐습니다.'
+      : step === 'moving' && from.length > 0
+        ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
+        : '';

@@ -1,6 +1,7 @@
 // The text in the middle: the client's command, and one quiet line with the key's slot or with what became of the request.
 // Boundary: pure; a long text is cut where the least is lost.
 import type { Drawn } from './pill';
+import { isShutDown } from './exchange';
 import type { CentreLine, CentreShape } from './shapes';
 import type { Exchange, StageTexts, WhatIf } from './stage';
 import { shortened } from './type';
@@ -66,6 +67,7 @@ interface Detail extends Pick<CentreLine, 'text'>, Pick<CentreShape, 'tone'> {
 
 /** What became of the request, if it failed or was stale; else the key's slot. */
 export function detailOf({ text, slot, hops }: Exchange, texts: StageTexts): Detail {
+  if (isShutDown({ text, hops })) return { kind: 'none', text: '', tone: 'quiet' };
   const last = hops.at(-1);
   switch (last?.how) {
     case 'timeout':

@@ -49,6 +49,10 @@ function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
   }
 }
 
+/** A SHUTDOWN that works has no answer: the server closes the connection. */
+export const isShutDown = ({ text, hops }: Pick<Exchange, 'text' | 'hops'>): boolean =>
+  /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
+
 const isOutward = (kind: RayKind) => kind === 'request' || kind === 'again' || kind === 'lost';
 const isSentOn = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
 
@@ -83,7 +87,7 @@ export function raysOf(exchange: Exchange | null, drawn: Drawn, cuts: readonly C
     const seat = layout.seats.get(hop.to);
     if (!seat) continue;
     const isSwallowed = hop.answer === '' && cutTest(cuts)(exchange.client, hop.to);
-    const kinds = kindsOf(hop, index > 0);
+    const kinds = isShutDown(exchange) ? (['request'] as const) : kindsOf(hop, index > 0);
     for (const kind of kinds) {
       const way = isOutward(kind) ? 'there' : 'back';
       const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${way}`;

@@ -63,7 +63,9 @@ export function toneOfSummary(summary: {
   readonly type: SummaryType;
   readonly did?: string;
   readonly isRefused?: boolean;
+  readonly isPlanned?: boolean;
 }): Tone {
+  if (summary.isPlanned) return 'quiet';
   if (summary.isRefused) return 'suspected';
   if (summary.did !== undefined && mending.has(summary.did)) return 'agreed';
   return tones[summary.type];

@@ -9,6 +9,7 @@ import type { By, Side } from '../../../../src/i18n/chapters';
 import { commandText, replyText } from '../../../../src/i18n/wire';
 import { isCutFromAClient } from '../cutClients';
 import { isBlocked, processOf, serverOf } from '../headlines/truth';
+import { harmlessClauses } from './emptied';
 import {
   actionsAt,
   added,
@@ -146,6 +147,7 @@ export const actionClaims = {
     const [note] = at.chapter.notes;
     if (note && outcome)
       return {
+        ...(outcome === 'harmless' && harmlessClauses(at)),
         'redis-cli has ended like that': notesOf(at, 'operatorDone').some(
           ({ ok, causes }) => causes.includes(note.n) && ok === (outcome === 'finished'),
         ),

@@ -7,6 +7,7 @@ import { chaptersOf } from '../../../../src/scene/story/chapters';
 import type { Screen } from '../../screens';
 import { allNodes, claims } from '../cluster/nodes';
 import { processOf, serverOf } from '../headlines/truth';
+import { harmlessClauses } from './emptied';
 import {
   added,
   clusterOf,
@@ -97,7 +98,7 @@ export const isRedisCliAtWork = ({ run }: Screen): boolean =>
       type === 'operatorSaid' || type === 'operatorDone' || (type === 'killed' && process === 'op'),
   )?.type === 'operatorSaid';
 
-const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
+const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied }, at, before) => {
   // A contested slot has a chapter of its own, and so have slots that came from nobody.
   const toldApart = chaptersOf(at.look.notes, at.look.run).flatMap(({ summary, notes }) =>
     summary.type === 'claimed' || (summary.type === 'moved' && from.length > 0 && summary.from.length === 0)
@@ -122,6 +123,7 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed }, at, before) => {
   const isFailed = isItsWork && ends.some(({ ok }) => !ok);
   // "n1 gets slots" tells of no move, so it may be silent about redis-cli.
   const failure = {
+    ...(emptied !== undefined && harmlessClauses(at, emptied)),
     'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')
