@@ -49,3 +49,16 @@ test('[W5] [W8] old writes are folded, but not across a snapshot, and the rows s
   const { everywhere, someReplicas, masterOnly, elsewhere, superseded } = placesOf(ledger, run.run);
   expect(everywhere + someReplicas + masterOnly + elsewhere + superseded).toBe(1234);
 }, 60_000);
+
+test('[W5] a FLUSHALL is an acknowledged write, also if nothing was unsaved', () => {
+  const { run, send, ledger } = start();
+  run.act({ type: 'command', id: 'c1', argv: ['CONFIG', 'SET', 'save', '3600 1'] });
+  run.forAnother(0.1);
+  send('SET k 1');
+  send('SAVE');
+  run.forAnother(0.1);
+  const before = ledger.acknowledged;
+  send('FLUSHALL');
+  run.forAnother(0.1);
+  expect(ledger.acknowledged).toBe(before + 1);
+});

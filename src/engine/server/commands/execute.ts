@@ -216,7 +216,8 @@ function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | n
   out.spend(serviceTime.command as Duration);
   const reply = found.command.run(call);
   if (server.keyEvents.length > 0) tellKeyEvents(server, client, out);
-  if (server.dirty !== before && hasFlag(found, 'write'))
+  // A FLUSHALL that saves leaves `dirty` at 0, as it may have been before.
+  if ((server.dirty !== before || server.dataset !== dataset) && hasFlag(found, 'write'))
     call.wrote ??= writtenKey(call, keysOf(found.command, argv));
   if (server.dataset !== dataset && hasFlag(found, 'write')) call.changes.push(...flushesOf(dataset, server));
   const work = workOf(call.work, argv, reply);
