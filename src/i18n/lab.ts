@@ -12,12 +12,11 @@ export type LabSituation =
   | { readonly type: 'few'; readonly nodes: readonly string[] }
   /** Slots have been given out, and the cluster has never served all of them. */
   | { readonly type: 'forming' }
-  /** Two cluster nodes have loaded the same nodes.conf. `copy` joined the lab later; at most one has stopped. */
+  /** Two cluster nodes have loaded the same nodes.conf. `isStopped` is said of the first. */
   | {
       readonly type: 'sharedId';
-      readonly copy: string;
-      readonly original: string;
-      readonly stopped: 'copy' | 'original' | null;
+      readonly nodes: readonly [string, string];
+      readonly isStopped: boolean;
     };
 
 export interface LabTexts {

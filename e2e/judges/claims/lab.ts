@@ -59,13 +59,13 @@ const claims: {
     'it does not serve': !isAllServed(screen),
     'no outage is counted': screen.run.simulation.service().since === null,
   }),
-  sharedId({ copy, original, stopped }, screen) {
-    const [one, other] = [processOf(screen, copy), processOf(screen, original)];
+  sharedId({ nodes, isStopped }, screen) {
+    const [one, other] = [processOf(screen, nodes[0]), processOf(screen, nodes[1])];
     return {
       'they are two': one !== other,
       'their ids are the same': (one.state as NodeState).cluster.id === (other.state as NodeState).cluster.id,
-      'the copy has stopped only if that is said': (one.status === 'dead') === (stopped === 'copy'),
-      'and so has the original': (other.status === 'dead') === (stopped === 'original'),
+      'the first has stopped only if that is said': (one.status === 'dead') === isStopped,
+      'the second has not': other.status !== 'dead',
     };
   },
 };

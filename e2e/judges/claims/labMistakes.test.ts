@@ -88,19 +88,19 @@ describe.each([7000, 7005])('a copy of the folder of %i', (port) => {
   const copy = `cp -r ${port} 7006; sed -i 's/${port}/7006/g' 7006/redis.conf; ${start(7006)}`;
   const mend = `rm -rf 7006/nodes.conf 7006/dump.rdb 7006/appendonlydir; ${start(7006)}`;
   const join = ['redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7001', 8];
-  const same = `7006 and ${port} have the same node id / nodes.conf was copied.`;
+  const same = `${port} and 7006 have the same node id / nodes.conf was copied.`;
 
   test('has the same node id, until its files are removed', () => {
     expect(after(...inFolders, copy, 1)).toContain(same);
     const steps = [...inFolders, copy, 20];
-    expect(after(...steps)).toContain(`${same} Stop 7006, remove`);
-    expect(after(...steps, stop(7006), 3)).toMatch(/^7006 has stopped, and had .* node id.*only without/);
+    expect(after(...steps)).toContain(`${same} Stop the server that got the copy`);
+    expect(after(...steps, stop(7006), 3)).toMatch(/^7006 has stopped, and .* has the same node id/);
     expectMended(...steps, stop(7006), 3, mend, 20, ...join);
   });
 
   test('has the node id of the original that has stopped', () => {
     const steps = [...inFolders, stop(port), 1, copy, 20];
-    expect(after(...steps)).toMatch(/has stopped, and 7006 has its node id.*start both/);
+    expect(after(...steps)).toMatch(/has stopped, and 7006 has the same node id/);
     expect(after(...steps, start(port), 1)).toContain(same);
     expectMended(...steps, stop(7006), 3, mend, start(port), 20, ...join);
   });

@@ -25,20 +25,12 @@ export const lab: LabTexts = {
       headline: 'The cluster is being set up',
       line: 'Clients cannot use all keys yet.',
     }),
-    sharedId({ copy, original, stopped }) {
-      const files = 'its nodes.conf and data files';
-      if (stopped === 'copy')
-        return {
-          headline: `${copy} has stopped, and had ${original}'s node id`,
-          line: `nodes.conf was copied. Start ${copy} again only without ${files}.`,
-        };
-      return {
-        headline: stopped
-          ? `${original} has stopped, and ${copy} has its node id`
-          : `${copy} and ${original} have the same node id`,
-        line: `nodes.conf was copied. Stop ${copy}, remove ${files}, and start ${stopped ? 'both' : 'it again'}.`,
-      };
-    },
+    sharedId: ({ nodes: [one, other], isStopped }) => ({
+      headline: isStopped
+        ? `${one} has stopped, and ${other} has the same node id`
+        : `${one} and ${other} have the same node id`,
+      line: 'nodes.conf was copied. Stop the server that got the copy, remove its nodes.conf and data files, and start it again.',
+    }),
   },
 };
 

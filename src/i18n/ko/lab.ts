@@ -28,18 +28,10 @@ export const lab: LabTexts = {
       headline: '클러스터를 구성하는 중입니다',
       line: '아직 사용할 수 없는 키가 있습니다.',
     }),
-    sharedId({ copy, original, stopped }) {
-      const [cause, remove] = ['nodes.conf를 복사했기 때문입니다.', 'nodes.conf와 데이터 파일을 지운 뒤'];
-      if (stopped === 'copy')
-        return {
-          headline: `종료된 ${copy}의 노드 ID가 ${josa(original, '과/와')} 같습니다`,
-          line: `${cause} ${josa(copy, '은/는')} ${remove}에만 다시 시작하세요.`,
-        };
-      return {
-        headline: `${copy}의 노드 ID가 ${stopped ? '종료된 ' : ''}${josa(original, '과/와')} 같습니다`,
-        line: `${cause} ${josa(copy, '을/를')} 종료하고 그 서버의 ${remove} ${stopped ? '두 서버를' : '다시'} 시작하세요.`,
-      };
-    },
+    sharedId: ({ nodes: [one, other], isStopped }) => ({
+      headline: `${isStopped ? '종료된 ' : ''}${josa(one, '과/와')} ${other}의 노드 ID가 같습니다`,
+      line: 'nodes.conf를 복사했기 때문입니다. 복사본을 받은 서버를 종료하고, nodes.conf와 데이터 파일을 지운 뒤 다시 시작하세요.',
+    }),
   },
 };
 

@@ -24,7 +24,7 @@ export const isCalm = (known: Known): boolean =>
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const stage = labSituationOf(known);
   if (stage) {
-    const tone = stage.type === 'sharedId' && !stage.stopped ? 'failed' : 'ink';
+    const tone = stage.type === 'sharedId' && !stage.isStopped ? 'failed' : 'ink';
     return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone };
   }
   if (known.run.config.deployment === 'cluster') {

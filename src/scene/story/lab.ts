@@ -32,24 +32,21 @@ function waitingIn({ nodes, sentinels }: Known): LabSituation | null {
 /** Two that run come first. Once one has stopped, the failure of a third server or a cut is the greater news. */
 function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
   if (run.config.deployment !== 'cluster') return null;
-  const pairs = nodes.flatMap((copy, at) =>
-    nodes
-      .filter(({ id }, before) => before < at && id === copy.id)
-      .map((original) => {
-        const dead = [copy, original].filter(({ process }) => process === 'dead');
-        return { copy, original, dead };
-      }),
+  const pairs = nodes.flatMap((one, at) =>
+    nodes.slice(at + 1).flatMap((other) => (other.id === one.id ? [[one, other] as const] : [])),
   );
+  const isDead = ({ process }: (typeof nodes)[number]): boolean => process === 'dead';
   const pair =
-    pairs.find(({ dead }) => dead.length === 0) ??
+    pairs.find((both) => !both.some(isDead)) ??
     pairs.find(
-      ({ copy, dead }) =>
-        dead.length === 1 && cuts.length === 0 && nodes.every((node) => isUp(node) || node.id === copy.id),
+      (both) =>
+        !both.every(isDead) &&
+        cuts.length === 0 &&
+        nodes.every((node) => isUp(node) || node.id === both[0].id),
     );
   if (!pair) return null;
-  const { copy, original, dead } = pair;
-  const stopped = dead.length === 0 ? null : dead.includes(copy) ? 'copy' : 'original';
-  return { type: 'sharedId', copy: copy.name, original: original.name, stopped };
+  const [one, other] = isDead(pair[1]) ? [pair[1], pair[0]] : pair;
+  return { type: 'sharedId', nodes: [one.name, other.name], isStopped: isDead(one) };
 }
 
 function inCluster({ nodes, ring, run }: Known): LabSituation | null {
