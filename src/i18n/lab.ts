@@ -12,10 +12,11 @@ export type LabSituation =
   | { readonly type: 'few'; readonly nodes: readonly string[] }
   /** Slots have been given out, and the cluster has never served all of them. */
   | { readonly type: 'forming' }
-  /** Two cluster nodes have loaded the same nodes.conf. `isStopped` is said of the first. */
+  /** Two cluster nodes have loaded the same nodes.conf. `isStopped` is said of `one`. */
   | {
       readonly type: 'sharedId';
-      readonly nodes: readonly [string, string];
+      readonly one: string;
+      readonly other: string;
       readonly isStopped: boolean;
     };
 

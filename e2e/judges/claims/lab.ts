@@ -59,8 +59,8 @@ const claims: {
     'it does not serve': !isAllServed(screen),
     'no outage is counted': screen.run.simulation.service().since === null,
   }),
-  sharedId({ nodes, isStopped }, screen) {
-    const [one, other] = [processOf(screen, nodes[0]), processOf(screen, nodes[1])];
+  sharedId({ isStopped, ...names }, screen) {
+    const [one, other] = [processOf(screen, names.one), processOf(screen, names.other)];
     return {
       'they are two': one !== other,
       'their ids are the same': (one.state as NodeState).cluster.id === (other.state as NodeState).cluster.id,

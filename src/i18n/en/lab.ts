@@ -25,7 +25,7 @@ export const lab: LabTexts = {
       headline: 'The cluster is being set up',
       line: 'Clients cannot use all keys yet.',
     }),
-    sharedId: ({ nodes: [one, other], isStopped }) => ({
+    sharedId: ({ one, other, isStopped }) => ({
       headline: isStopped
         ? `${one} has stopped, and ${other} has the same node id`
         : `${one} and ${other} have the same node id`,

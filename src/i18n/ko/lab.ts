@@ -28,7 +28,7 @@ export const lab: LabTexts = {
       headline: '클러스터를 구성하는 중입니다',
       line: '아직 사용할 수 없는 키가 있습니다.',
     }),
-    sharedId: ({ nodes: [one, other], isStopped }) => ({
+    sharedId: ({ one, other, isStopped }) => ({
       headline: `${isStopped ? '종료된 ' : ''}${josa(one, '과/와')} ${other}의 노드 ID가 같습니다`,
       line: 'nodes.conf를 복사했기 때문입니다. 복사본을 받은 서버를 종료하고, nodes.conf와 데이터 파일을 지운 뒤 다시 시작하세요.',
     }),

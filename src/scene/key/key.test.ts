@@ -124,7 +124,7 @@ test.each([
   }
 });
 
-test('the chips do not wait for the ray of a command, as headline and field do not', () => {
+test('the chips and the answer of a command are drawn at once, as headline and field are', () => {
   const [input] = Object.values(moments);
   if (!input) throw new Error('no moment');
   const key = stageKeyOf(viewIn(input), null, en);
@@ -134,6 +134,6 @@ test('the chips do not wait for the ray of a command, as headline and field do n
   const hops = [{ to: 'n1', how: 'ok', answer: 'OK', askedAt: 0, answeredAt: 1 }] as const;
   const set = { client: 'c1', number: 1, text: 'SET name Bob', key: 'name', slot: 1, done: true, hops };
   const { scene } = updateStaging(staging, { ...playing, exchanges: [set], key }, 2);
-  expect(staging.showcase.shown?.hops.at(-1)?.how).toBe('waiting');
+  expect(staging.showcase.shown?.hops.at(-1)?.how).toBe('ok');
   expect(scene.chips).not.toEqual([]);
 });

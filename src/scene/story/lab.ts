@@ -46,7 +46,7 @@ function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
     );
   if (!pair) return null;
   const [one, other] = isDead(pair[1]) ? [pair[1], pair[0]] : pair;
-  return { type: 'sharedId', nodes: [one.name, other.name], isStopped: isDead(one) };
+  return { type: 'sharedId', one: one.name, other: other.name, isStopped: isDead(one) };
 }
 
 function inCluster({ nodes, ring, run }: Known): LabSituation | null {
