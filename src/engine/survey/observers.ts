@@ -27,6 +27,8 @@ import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
 import { followCopies } from './copyLoops';
 import type { CopyLoops } from './copyLoops';
+import { createIncident, followIncident, rememberLosses } from './incident';
+import type { Incident } from './incident';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
 import { actingMaster, createRoles, followRoles } from './roles';
@@ -45,8 +47,7 @@ import type { LedgerRow, RowsWanted } from '../checkers/row';
 
 interface Observed {
   readonly monitor: Monitor;
-  /** The totals when the last incident began. */
-  before: { readonly unserved: number; readonly lost: number };
+  readonly incident: Incident;
   network: { readonly immutable: true; readonly cuts: readonly Cut[] };
   readonly checkers: CheckerState;
   readonly past: Past;
@@ -82,17 +83,6 @@ const turns: ReadonlySet<string> = new Set([
   '+switch-master',
 ]);
 
-/** Notes that begin an incident, unless an outage is going on. */
-const incidents: ReadonlySet<string> = new Set([
-  'killed',
-  'unplugged',
-  'exited',
-  'frozen',
-  'cut',
-  'diskStalled',
-  'manualFailoverStarted',
-]);
-
 export interface Observers {
   onNote(n: NoteNumber, process: string, body: NoteBody): void;
   onHandled(process: number, input: Input): void;
@@ -113,7 +103,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
   for (const [index, number] of shards) shards.set(index, firstShard(config, number));
   return {
     monitor: createMonitor(run, config),
-    before: { unserved: 0, lost: 0 },
+    incident: createIncident(),
     network: { immutable: true, cuts: [] },
     checkers,
     roles: createRoles(),
@@ -141,6 +131,7 @@ export function createObservers(
   const onRestored = (): void => void watch.memories.splice(0, Infinity, ...memoriesIn(held.run));
   const lookAtAll = (hasChanged: boolean): void => {
     watch.world = held.run;
+    keepLosses(held.run);
     if (first.lab) lookAtLab(held.run);
     if (hasChanged) checkAfterAction(monitorOf(held.run), held.run);
     afterAction(stateOf(held.run).checkers, watch);
@@ -166,6 +157,7 @@ export function createObservers(
     },
     onHandled(process, input) {
       watch.world = held.run;
+      keepLosses(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
@@ -177,6 +169,11 @@ export function createObservers(
       lookAtAll(!isRefused);
     },
   };
+}
+
+function keepLosses(run: RunState): void {
+  const { incident, monitor, checkers } = stateOf(run);
+  rememberLosses(incident, monitor.writes, checkers.ledger.lost);
 }
 
 function lookAtLab(run: RunState): void {
@@ -192,8 +189,8 @@ function followNote(
   const state = stateOf(run);
   const { writes } = state.monitor;
   if (turns.has(body.type)) markChange(state.monitor, run.now);
-  if (writes.since === null && incidents.has(body.type))
-    state.before = { unserved: writes.total, lost: state.checkers.ledger.lost };
+  keepLosses(run);
+  followIncident(state.incident, run, writes, body);
   followCopies(state.copyLoops, process, body);
   followScaling(state.scalings, process, body);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
@@ -343,7 +340,8 @@ const terminalsOf = (run: RunState): TerminalState[] =>
 
 /** The totals that the page shows. */
 export function totals(run: RunState): Totals {
-  const { monitor, before, checkers } = stateOf(run);
+  const { monitor, incident, checkers } = stateOf(run);
+  const { before } = incident;
   const unserved = totalAt(monitor.writes, run.now);
   const writesLost = checkers.ledger.lost;
   const sum = { requests: 0, redirects: 0, errors: 0 };

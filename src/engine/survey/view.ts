@@ -323,7 +323,7 @@ export interface Totals {
   /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */
   readonly unserved: number;
   readonly unreadable: number;
-  /** The parts of `unserved` and `writesLost` since the last fault or manual failover that began while all was served. */
+  /** The parts of `unserved` and `writesLost` since the last fault or change of master began (`incident.ts`). */
   readonly unservedInIncident: number;
   readonly lostInIncident: number;
   /** When the first of the outages in `unservedInIncident` began, once it is over, µs. */

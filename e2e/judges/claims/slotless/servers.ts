@@ -11,6 +11,7 @@ import { outageClauses } from '../headlines/outage';
 import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { wrongPasswordClauses } from '../headlines/wrongPassword';
+import { ownCostClauses } from './promotion';
 import {
   SECOND,
   areSame,
@@ -164,6 +165,7 @@ export const serverClaims: Claims<ServerSituation> = {
       ),
       'it tells of failing writes': canWrite(screen) || others.length === 0,
       ...failoverClauses(cost, screen),
+      ...ownCostClauses(node, cost, screen),
     }),
   },
   follows: {

@@ -138,6 +138,58 @@ test.each(presets.filter((preset) => deploymentOf(preset) !== 'cluster'))(
   },
 );
 
+describe('a change of master is charged only with its own cost', () => {
+  const typed = (...lines: string[]): Steps =>
+    lines.flatMap((line) => [{ type: 'type', id: 't1', line } as const, line.includes('127') ? 8 : 1]);
+  const lossInLab = typed(
+    'redis-server & redis-server --port 6380 &',
+    'redis-cli set a 1',
+    'redis-cli -p 6380 mset mine 2 other 3',
+    'redis-cli -p 6380 set third 2',
+    'redis-cli -p 6380 replicaof 127.0.0.1 6379',
+  );
+  const promote = 'redis-cli -p 6380 replicaof no one';
+  const follow = 'redis-cli replicaof 127.0.0.1 6380';
+  const noLoss = 'No further acknowledged write was lost.';
+
+  test.each([
+    ['REPLICAOF', typed(promote, 'redis-cli -p 6380 set z 1', follow)],
+    ['REPLICAOF, the old master first', typed(follow, promote, 'redis-cli ping')],
+    ['FAILOVER', [...typed('redis-cli failover'), 2]],
+  ])('in the lab, by %s', (_, steps) => {
+    const words = lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps]));
+    expect(words).toContain('6380 is the new master');
+    expect(words).toContain(noLoss);
+  });
+
+  const pair = 'replication replicas=1 save=no rate=0 seed=1';
+  const guarded = 'sentinel replicas=1 down-after-milliseconds=2000 save=no rate=0 seed=1';
+  const loss = ['node n1 SET a 1', 1, 'kill n1', 0.5, 'restart n1', 25];
+  const byHand = ['node n2 REPLICAOF NO ONE', 1, 'node n1 REPLICAOF 127.0.0.1 7001'];
+
+  test.each<[how: string, world: string, steps: Steps]>([
+    ['REPLICAOF', pair, [...byHand, { type: 'repoint', id: 'n2' }, 8]],
+    ['FAILOVER', pair, ['node n1 FAILOVER', 2, { type: 'repoint', id: 'n2' }, 2]],
+    ['SENTINEL FAILOVER', guarded, ['node s1 SENTINEL FAILOVER mymaster', 25]],
+    [
+      'sentinels that miss a busy master',
+      `${guarded} enable-debug-command=yes`,
+      ['node n1 DEBUG SLEEP 8', 30],
+    ],
+  ])('after a crash, by %s', (_, world, steps) => {
+    const words = lastWords(runOf(worldOf(world), [...loss, ...steps]));
+    expect(words).toContain('n2 is the new master');
+    expect(words).toContain(noLoss);
+  });
+
+  test('the writes that a switchover loses are its own', () => {
+    const steps = typed(promote, 'redis-cli set z 1', follow);
+    expect(lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps]))).toMatch(
+      /(1|One) further acknowledged write was lost/,
+    );
+  });
+});
+
 describe('the judge rejects', () => {
   const node = 'n1';
   test.each<[why: string, steps: Steps, said: SlotlessSituation]>([
