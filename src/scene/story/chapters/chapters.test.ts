@@ -23,6 +23,16 @@ function coming(played: Played): string[] {
   ];
 }
 
+test.each(['CLUSTER REPLICATE', 'CLUSTER SETSLOT 12345 IMPORTING'])(
+  'a title shortens the id in %s',
+  (words) => {
+    const argv = [...words.split(' '), '0123456789abcdef'.repeat(3).slice(0, 40)];
+    const played = play('three-masters', [[2, { type: 'command', id: 'n4', argv }]], 3);
+    expect(titles(played)).toContain(`You sent ${words} 01234567… to n4`);
+    expect(titles(played, korean)).toContain(`n4에 보낸 명령: ${words} 01234567…`);
+  },
+);
+
 describe('a failover by vote', () => {
   const killed = [2, kill('n1')] as const;
 

@@ -10,11 +10,16 @@ export interface ChapterText {
   readonly line: string;
 }
 
+/** A node id, also one that the end of a long command has cut short. */
+const NODE_ID = /\b([\da-f]{8})(?:[\da-f]{32}\b|[\da-f]{12,31}…)/g;
+
+const withShortIds = (title: string): string => title.replace(NODE_ID, '$1…');
+
 /** The table has texts for each type of chapter, but the compiler cannot follow that. */
 export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogue): ChapterText {
   if (summary.type === 'did')
     return {
-      title: note ? words.whole(whoOf(words, note), plain(noteText(words, note))) : '',
+      title: note ? withShortIds(words.whole(whoOf(words, note), plain(noteText(words, note)))) : '',
       line: summary.outcome ? words.chapters.operatorOutcomes[summary.outcome] : '',
     };
   const { summaries } = words.chapters;
@@ -22,5 +27,5 @@ export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogu
     readonly title: (of: ChapterSummary) => string;
     readonly line?: (of: ChapterSummary) => string;
   };
-  return { title: title(summary), line: line?.(summary) ?? '' };
+  return { title: withShortIds(title(summary)), line: line?.(summary) ?? '' };
 }
