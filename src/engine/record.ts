@@ -122,6 +122,8 @@ export interface NoteContext {
   readonly isCreating?: boolean;
   /** A workload still waits for a silent server, or has one in its slot table. */
   readonly isWaiting?: boolean;
+  /** A person's client has found the master with nothing to send, while a workload runs. */
+  readonly isIdle?: boolean;
   /** Of the nodes that a client is sent to, those whose cluster state is `fail`. */
   readonly refusing?: readonly string[];
   /** What became of the connection at the only try of a command. */

@@ -349,3 +349,9 @@ describe('the judges reject', () => {
     expect(ruledOut?.checkInFork?.()).toContain('n4 notes promoted');
   });
 });
+
+test('an idle client outside the cut is not told as the clients that follow', () => {
+  const cut = ['client c1 SET bal 100', 'run for=1s', 'cut n1 w1 | n2 n3 s1 s2 s3', 'run for=8s'];
+  expect(judged(sentinel, ...cut).story).not.toMatch(/A client is sent|Clients follow/);
+  expect(judged(sentinel, ...cut, 'heal', 'run for=15s').story).toMatch(/Clients follow/);
+});

@@ -29,6 +29,7 @@ import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
 import { outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
+import { isIdleBesideWorkload } from './writers';
 
 /** `previous` is the note before this one. */
 type Reader<K extends NoteType> = (
@@ -366,7 +367,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       isWaiting: waitsInVain(run),
     };
   },
-  foundMaster: (run, { master }) => ({
+  foundMaster: (run, { master, process }) => ({
+    ...(isIdleBesideWorkload(run, stateOf(run, process) as ClientState) && { isIdle: true }),
     isWaiting: waitsInVain(run) || barredAmong(run, [master]).length > 0,
   }),
   gaveUp(_, { after, causes }, previous) {

@@ -1,9 +1,12 @@
-// What an observer remembers because the processes do not: which masters were replaced, and where a process was at first.
+// What an observer remembers because the processes do not: which masters were replaced, where a process was at first,
+// and where a person has written.
+import type { ClientNote } from '../client/notes';
 import { headOf } from '../checkers/staleness';
 import { mastersIn, serversOf } from '../checkers/world';
 import type { Address, NoteBody } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { isWorkloadName } from '../names';
 import type { SentinelNote } from '../sentinel/notes';
 
 export interface Past {
@@ -15,6 +18,8 @@ export interface Past {
   readonly outlived: Set<string>;
   /** Only of processes that have ended once, since no other one can have moved. */
   readonly firstAddresses: Map<string, Address>;
+  /** When each server last acknowledged a write that came from no workload, µs. */
+  readonly writtenAt: Map<string, number>;
 }
 
 export const createPast = (): Past => ({
@@ -22,6 +27,7 @@ export const createPast = (): Past => ({
   promoted: new Set(),
   outlived: new Set(),
   firstAddresses: new Map(),
+  writtenAt: new Map(),
 });
 
 const ends: ReadonlySet<string> = new Set(['killed', 'unplugged', 'exited']);
@@ -34,12 +40,13 @@ const newRoles: ReadonlySet<string> = new Set([
 ]);
 
 export function followPast(
-  { replaced, promoted, outlived, firstAddresses }: Past,
+  { replaced, promoted, outlived, firstAddresses, writtenAt }: Past,
   run: RunState,
   name: string,
   note: NoteBody,
 ): void {
   const { type } = note;
+  if (isWrite(note) && !isWorkloadName(name)) writtenAt.set(note.by, run.now);
   // Sentinels may choose a server that is a master already, and then there is no promotion.
   if (isSwitch(note) && isDeadMaster(run, note.from)) replaced.add(note.from);
   if (ends.has(type) && !firstAddresses.has(name)) {
@@ -58,6 +65,9 @@ export function followPast(
   if (old !== undefined) replaced.add(old);
   replaced.delete(name);
 }
+
+const isWrite = (note: NoteBody): note is Extract<ClientNote, { readonly type: 'writeAcknowledged' }> =>
+  note.type === 'writeAcknowledged';
 
 const isSwitch = (note: NoteBody): note is Extract<SentinelNote, { readonly type: '+switch-master' }> =>
   note.type === '+switch-master';

@@ -1,7 +1,5 @@
 // How each process stands to the others and to a person who wants to command it. Source: SPEC N19, V1, E5, E6, Q8, C33.
 // Boundary: reads only. Labels and offers are chosen from it.
-import { attemptInGroup } from '../availability/group';
-import { callersIn } from '../availability/monitor';
 import { LONG_WAIT, serverOf } from '../availability/condition';
 import { compareWrites, hasLastCopy } from '../checkers/lastCopy';
 import { lacksPassword, watchersIn } from '../checkers/sentinelReach';
@@ -25,6 +23,7 @@ import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
 import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
+import { writersIn } from './writers';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
 
@@ -165,13 +164,10 @@ function isSoughtAt(run: RunState, old: Address): boolean {
 }
 
 function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => Partial<Relations> {
-  const monitor = monitorOf(run);
-  const writes = callersIn(monitor, run, true).map((caller) =>
-    attemptInGroup(caller, run.endpoint ?? monitor.master),
-  );
+  const writersOf = writersIn(run);
   const watchers = watchersIn(run);
-  return ({ index }, movedFrom) => {
-    const watcher = watchers.find((each) => each.index === index);
+  return (view, movedFrom) => {
+    const watcher = watchers.find(({ index }) => index === view.index);
     if (watcher) {
       const { sentinel, group, startTimeMs } = watcher;
       const replica = selectReplica(sentinel, group, startTimeMs + Math.floor(run.now / 1000));
@@ -179,9 +175,8 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
       const wouldPromote = heir && serverOf(heir).parameters['replica-priority'] > 0 ? heir.name : null;
       return { wouldPromote, manualFailover: group.forced };
     }
-    const { length } = writes.filter(({ at, blocker }) => at === index && blocker === null);
     return {
-      writers: length === 0 ? 'none' : length === writes.length ? 'all' : 'some',
+      writers: writersOf(view),
       addressUnknown: movedFrom !== null && isSoughtAt(run, movedFrom),
     };
   };

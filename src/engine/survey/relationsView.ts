@@ -55,7 +55,7 @@ export interface Relations {
   readonly manualFailover: boolean;
   /** Its FAILOVER is not over, although it may be a replica already. */
   readonly handsOver: boolean;
-  /** Without a cluster: the clients whose writes it would acknowledge. */
+  /** Without a cluster: its share of the workload's writes and of those just typed. Null if that cannot be known. */
   readonly writers: 'all' | 'some' | 'none' | null;
   /** Without a cluster: some client takes it for the master, or awaits an answer that may still name it. */
   readonly isRemembered: boolean;

@@ -186,7 +186,17 @@ export const actionClaims = {
           (group ? group.master === index : table.includes(index)),
       );
     };
+    const isIdle = (name: string): boolean => {
+      const { kind, exchanges } = processOf(at, name).state as ClientState;
+      return kind === 'client' && exchanges.length === 0;
+    };
+    const hasLoad = namesOfKind(at, 'workload').some(
+      (name) => (processOf(at, name).state as ClientState).workload?.rate,
+    );
+    const finders = justNow(at, 'foundMaster');
     return {
+      'beside a workload, it is no idle client':
+        !hasLoad || finders.length === 0 || finders.some(({ process }) => !isIdle(process)),
       'a client is cut off from it':
         !isBarred ||
         namesOfKind(at, 'workload').some((name) => isBlocked(at, name, to) || isBlocked(at, to, name)),

@@ -14,6 +14,10 @@ const promoted = `${replicas}; kill n1; node n2 REPLICAOF NO ONE`;
 const follow = 'node n3 REPLICAOF 127.0.0.1 7001; node n4 REPLICAOF 127.0.0.1 7002; run for=12s';
 const chain = `replication replicas=4 rate=20 seed=7; ${follow}`;
 const watchedChain = `sentinel replicas=4 down-after-milliseconds=2000 rate=20 seed=7; run for=1s; ${follow}`;
+const splitBrain = `${watched}; client c1 SET bal 100; run for=1s; cut n1 w1 | n2 n3 s1 s2 s3; run for=8s`;
+const twoInLab =
+  'lab seed=7; $ redis-server --port 6379 --daemonize yes; $ redis-server --port 6380 --daemonize yes; run for=1s';
+const twoMasters = 'node n2 REPLICAOF NO ONE; run for=1s; node n2 SET a 1';
 const bigKey = `${cluster}; node n1 SADD b ${Array.from({ length: 2500 }, (_, n) => n).join(' ')}; cpu n1 elements-per-ms=1`;
 
 test.each<[what: string, lines: string, said: string[]]>([
@@ -94,6 +98,32 @@ test.each<[what: string, lines: string, said: string[]]>([
     'clients are on both sides',
     `${watched}; cut n1 w1 | *; run for=8s; client c1 SET a 1`,
     ['n1: still takes writes', ': takes some writes'],
+  ],
+  ['an idle client is on the other side', splitBrain, ['n1: still takes writes', ': no client writes to it']],
+  [
+    'a person writes to two servers in the lab',
+    `${twoInLab}; $ redis-cli set a 1; $ redis-cli -p 6380 set third 2; run for=0.1s`,
+    ['6379: \n', '6380: \n'],
+  ],
+  [
+    'a person writes to a second master, and no workload runs',
+    `replication replicas=1 rate=0 seed=7; run for=1s; ${twoMasters}`,
+    ['n1: \n', 'n2: \n'],
+  ],
+  [
+    'a person writes beside the workload',
+    `${replicas}; ${twoMasters}`,
+    ['n1: takes some writes', 'n2: takes some writes'],
+  ],
+  [
+    'that was a while ago',
+    `${replicas}; ${twoMasters}; run for=4s`,
+    ['n1: takes all writes', 'n2: no client writes to it'],
+  ],
+  [
+    'a terminal writes beside the workload',
+    `${replicas}; node n2 REPLICAOF NO ONE; $ redis-cli -p 7001 set a 1; run for=0.1s`,
+    ['n1: takes some writes', 'n2: takes some writes'],
   ],
   ['a chain is whole', chain, ['n4: keeps up']],
   ['the middle of a chain is dead', `${chain}; kill n2; run for=5s`, ['n4: 5 s behind', 'n5: keeps up']],

@@ -13,6 +13,7 @@ import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';
 import { hasLeft, segmentsOf, shared, unserved, wasReplaced } from './shared';
 import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
+import { isOnlyMaster, justWritten, steadyWriters } from './writes';
 
 /** The running nodes or sentinels that suspect it, or with `agreed` hold it failed. */
 export function accusers(name: string, truth: Truth, agreed: boolean): string[] {
@@ -56,9 +57,9 @@ export function isWell(name: string, truth: Truth): boolean {
 const accepts = (name: string, truth: Truth): boolean =>
   isWell(name, truth) && truth.server(name).master === null;
 
-/** For each client, the master that it is connected to and gets answers from, or null. */
+/** For each client that writes all the time, the master that it is connected to and gets answers from, or null. */
 const connections = (truth: Truth): (string | null)[] =>
-  truth.named('client', 'workload').map((client) => {
+  steadyWriters(truth).map((client) => {
     const { nodes, group } = truth.process(client).state as ClientState;
     const link = nodes[group?.master ?? -1];
     const name = link && truth.at(link);
@@ -69,10 +70,10 @@ const connections = (truth: Truth): (string | null)[] =>
       : null;
   });
 
-const someWrites: Claim = ({ name }, truth) => ({
+const someWrites: Claim = ({ name, screen }, truth) => ({
   'it accepts writes': accepts(name, truth),
-  'not all clients are elsewhere':
-    connections(truth).length === 0 || connections(truth).some((at) => at === null || at === name),
+  'it gets writes':
+    connections(truth).some((at) => at === null || at === name) || justWritten(screen, truth).includes(name),
 });
 
 function owns({ name, node }: Said, truth: Truth): boolean {
@@ -179,15 +180,20 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   someWrites: (said, truth) => ({
     ...someWrites(said, truth),
     'another client does not write to it':
-      connections(truth).some((at) => at !== said.name) || !said.screen.look.ring[0]?.served,
+      [...connections(truth), ...justWritten(said.screen, truth)].some((at) => at !== said.name) ||
+      !said.screen.look.ring[0]?.served,
   }),
   allWrites: ({ name, screen }, truth) => ({
     'it accepts writes': accepts(name, truth),
     'all writes succeed': screen.look.ring.every(({ blocker }) => !blocker),
     'no client is at another master': connections(truth).every((at) => at === null || at === name),
+    'no other server has just taken a write': justWritten(screen, truth).every((at) => at === name),
+    'it is known where writes go': steadyWriters(truth).length > 0 || isOnlyMaster(name, truth),
   }),
   noWrites: ({ name, screen }, truth) => ({
     'no client writes to it': !connections(truth).includes(name) || !screen.look.ring[0]?.served,
+    'it has not just taken a write': !justWritten(screen, truth).includes(name),
+    'it is known where writes go': steadyWriters(truth).length > 0,
   }),
   barred: ({ name, screen }, truth) => ({
     'a client whose writes fail is cut off from it': segmentsOf(name, screen).some(

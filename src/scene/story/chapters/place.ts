@@ -293,7 +293,8 @@ const places: Places = {
     const found = [...successors].findLast((name) => context?.owners?.includes(name));
     return found === undefined ? null : opens('followed', found);
   },
-  foundMaster: (note, known) => (known.successors.has(note.master) ? opens('followed', note.master) : null),
+  foundMaster: ({ master, context }, { successors }) =>
+    successors.has(master) ? (context?.isIdle ? joins : opens)('followed', master) : null,
   reply: replyPlace,
   gaveUp: gaveUpPlace,
   clientError: ({ error }, known) =>
