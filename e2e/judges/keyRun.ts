@@ -78,6 +78,13 @@ function drawLines(
     [`${set} PX ${1 + chance(3000)}`],
     [`client c1 PEXPIRE ${key} ${1 + chance(3000)}`],
     [set, oneOf(chance, [`client c1 DEL {${key}}b ${key}`, `node ${owner} FLUSHALL`])],
+    [
+      oneOf(chance, [set, `${set} EX 900`]),
+      `cut ${owner} | ${replica}`,
+      `client c1 ${oneOf(chance, [`EXPIRE ${key} 500`, `PERSIST ${key}`, `DEL ${key}`, `GETDEL ${key}`])}`,
+      `kill ${owner}`,
+      'heal',
+    ],
     [`client c1 GET ${key}`],
     [`cut ${owner} | ${replica}`, set, `node ${replica} READONLY`, `node ${replica} GET ${key}`, 'heal'],
     [`client c2 MSET {${key}}b 1 ${key} ${value}`],

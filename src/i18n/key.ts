@@ -31,7 +31,10 @@ interface Acknowledged {
 interface Missing extends Acknowledged {
   readonly key: string;
   readonly by: string;
-  readonly value: string;
+  /** Null for a deletion. */
+  readonly value: string | null;
+  /** Only the time to live differs: whether the write left one, and whether the master has one. */
+  readonly ttl: { readonly written: boolean; readonly now: boolean } | null;
   readonly master: string;
   readonly now: string | null;
 }
@@ -93,7 +96,8 @@ export interface KeyTexts {
     readonly set: (of: Written & { readonly slot: number | null }) => Told;
     readonly promoted: (of: Written) => Told;
     readonly loaded: (of: Written) => Told;
-    readonly lost: (of: Written & Acknowledged) => Told;
+    readonly lost: (of: Written & Acknowledged & { readonly ttl: 'set' | 'removed' | null }) => Told;
+    readonly lostDeletion: (of: Omit<Written, 'value'>) => Told;
     readonly stale: (of: Written) => Told;
   };
   readonly spread: (spread: Spread) => string;

@@ -16,8 +16,16 @@ function spread({ master, others, odd }: Spread): string {
 
 const tookWrite = (isOk: boolean): string => (isOk ? 'said OK to' : 'acknowledged the write of');
 
-const missingLine = ({ by, isOk, value, master, now }: KeyNewsFields['lost']): string =>
-  `${by} ${tookWrite(isOk)} ${value}. ${has({ node: master, value: now })}`;
+function missingLine({ key: name, by, isOk, value, ttl, master, now }: KeyNewsFields['lost']): string {
+  const found = has({ node: master, value: now });
+  if (value === null) return `${name} is back: ${by} acknowledged its deletion. ${found}`;
+  if (!ttl) return `${by} ${tookWrite(isOk)} ${value}. ${found}`;
+  if (!ttl.written) return `${name} expires again: ${by} had removed its time to live. ${master} has one.`;
+  const given = `${by} had set a time to live.`;
+  return ttl.now
+    ? `${name} expires at another time: ${given} ${master} has a different one.`
+    : `${name} no longer expires: ${given} ${master} has none.`;
+}
 
 export const key: KeyTexts = {
   field: {
@@ -99,9 +107,13 @@ export const key: KeyTexts = {
       title: `Your key ${name} survived`,
       line: `${node} loaded ${value} from its disk.`,
     }),
-    lost: ({ key: name, value, node, isOk }) => ({
+    lost: ({ key: name, value, node, isOk, ttl }) => ({
       title: `Your write to ${name} is lost`,
-      line: `${node} had ${tookWrite(isOk)} ${value}.`,
+      line: `${node} had ${tookWrite(isOk)} ${value}${ttl ? ` ${ttl === 'set' ? 'with' : 'without'} a time to live` : ''}.`,
+    }),
+    lostDeletion: ({ key: name, node }) => ({
+      title: `Your write to ${name} is lost`,
+      line: `${node} had acknowledged the deletion of ${name}.`,
     }),
     stale: ({ key: name, value, node }) => ({
       title: `A stale read from ${node}`,

@@ -20,8 +20,20 @@ function spread({ master, others, odd }: Spread): string {
 
 const replyAs = (isOk: boolean): string => (isOk ? 'OK로' : '성공으로');
 
-const missingLine = ({ by, isOk, value, master, now }: KeyNewsFields['lost']): string =>
-  `${josa(by, '이/가')} ${value} 쓰기에 ${replyAs(isOk)} 응답했지만, ${has({ node: master, value: now })}`;
+function missingLine({ by, isOk, value, ttl, master, now }: KeyNewsFields['lost']): string {
+  const replied = (to: string): string => `${josa(by, '이/가')} ${to}에 ${replyAs(isOk)} 응답했지만,`;
+  const found = has({ node: master, value: now });
+  if (value === null) return `${replied('삭제')} 키가 되살아났습니다. ${found}`;
+  if (!ttl) return `${replied(`${value} 쓰기`)} ${found}`;
+  if (!ttl.written) return `${replied('TTL 제거')} ${master}에는 TTL이 남아 있습니다.`;
+  return `${replied('TTL 설정')} ${master}에서는 ${ttl.now ? '만료 시각이 다릅니다' : '키가 만료되지 않습니다'}.`;
+}
+
+/** The subject of a sentence about the write. */
+const written = ({ key: name, value, ttl }: KeyNewsFields['lost']): string =>
+  value === null ? `${name} 키 삭제` : ttl ? `${name} 키의 TTL 변경` : `${name} 키에 쓴 값`;
+
+const ttlWords = { set: 'TTL을 설정한 쓰기였습니다.', removed: 'TTL을 제거한 쓰기였습니다.' };
 
 export const key: KeyTexts = {
   field: {
@@ -71,14 +83,14 @@ export const key: KeyTexts = {
       return { headline: `${name} 키가 보존됐습니다`, line, aside: `${name} 키는 보존됐습니다. ${line}` };
     },
     lost: (missing) => ({
-      headline: `${missing.key} 키에 쓴 값이 유실됐습니다`,
+      headline: `${josa(written(missing), '이/가')} 유실됐습니다`,
       line: missingLine(missing),
-      aside: `${missing.key} 키에 쓴 값은 유실됐습니다. ${missingLine(missing)}`,
+      aside: `${josa(written(missing), '은/는')} 유실됐습니다. ${missingLine(missing)}`,
     }),
     missed: (missing) => ({
-      headline: `${missing.key} 키에 쓴 값이 ${missing.master}에 없습니다`,
+      headline: `${josa(written(missing), '이/가')} ${missing.master}에 반영되지 않았습니다`,
       line: missingLine(missing),
-      aside: `${missing.key} 키에 쓴 값이 없습니다. ${missingLine(missing)}`,
+      aside: `${josa(written(missing), '이/가')} 반영되지 않았습니다. ${missingLine(missing)}`,
     }),
     expired: ({ key: name, master }) => ({
       headline: `${name} 키가 만료됐습니다`,
@@ -102,9 +114,16 @@ export const key: KeyTexts = {
       title: `${name} 키가 보존됐습니다`,
       line: `${josa(node, '이/가')} 디스크에서 ${value} 값을 읽어 왔습니다.`,
     }),
-    lost: ({ key: name, value, node, isOk }) => ({
-      title: `${name} 키에 쓴 값이 유실됐습니다`,
-      line: `${josa(node, '이/가')} ${replyAs(isOk)} 응답했던 값은 ${value}입니다.`,
+    lost: ({ key: name, value, node, isOk, ttl }) => ({
+      title: ttl ? `${name} 키의 마지막 쓰기가 유실됐습니다` : `${name} 키에 쓴 값이 유실됐습니다`,
+      line: join(
+        `${josa(node, '이/가')} ${replyAs(isOk)} 응답했던 값은 ${value}입니다.`,
+        ttl && ttlWords[ttl],
+      ),
+    }),
+    lostDeletion: ({ key: name, node }) => ({
+      title: `${name} 키 삭제가 유실됐습니다`,
+      line: `${josa(node, '이/가')} 성공으로 응답했던 삭제입니다.`,
     }),
     stale: ({ key: name, value, node }) => ({
       title: `${node}에서 오래된 값을 읽었습니다`,

@@ -33,7 +33,8 @@ export function setChapterOf(chapter: Chapter, view: KeyView, notes: readonly No
   const reply = notes.find((note) => note.type === 'reply' && note.causes.includes(command.n));
   if (reply?.type !== 'reply' || reply.reply.type !== 'simple' || reply.reply.text !== 'OK') return null;
   const { write, master, slot } = view;
-  const isPresent = write?.causes.includes(command.n) && master === reply.from && actingCopy(view)?.isOwn;
+  const isPresent =
+    write?.value && write.causes.includes(command.n) && master === reply.from && actingCopy(view)?.isOwn;
   return {
     key: keyText(view.key),
     value: valueText({ type: 'string', elements: [[command.argv[2] ?? '']], count: 1 }),
@@ -48,8 +49,11 @@ export function setText(set: SetChapter, { key: texts }: Catalogue): ChapterText
   return { title, line: set.spread ? `${line} ${texts.spread(set.spread)}` : line };
 }
 
-export const fateText = ({ type, node, value, isOk }: Fate, key: string, words: Catalogue): ChapterText =>
-  words.key.chapters[type]({ key: keyText(key), value: valueText(value), node, isOk });
+export function fateText({ type, node, value, isOk, ttl }: Fate, key: string, words: Catalogue): ChapterText {
+  const { chapters } = words.key;
+  const of = { key: keyText(key), node, isOk, ttl };
+  return value ? chapters[type]({ ...of, value: valueText(value) }) : chapters.lostDeletion(of);
+}
 
 /** Chapters and fates in reading order. Within one instant, a fate stands before the chapters that begin with later notes. */
 export function withFates(chapters: readonly Chapter[], view: KeyView | null): readonly (Chapter | Fate)[] {

@@ -52,9 +52,13 @@ function missing(view: KeyView, acting: CopyView): KeyNews | null {
   const { write, copies } = view;
   if (!write || acting.isOwn) return null;
   const [key, master, now] = [keyText(view.key), acting.name, copyOf(acting).value];
-  const fields = { key, master, now, by: write.by, isOk: write.isOk, value: valueText(write.value) };
-  if (write.fate?.type === 'lost' && !copies.some(({ isOwn }) => isOwn)) return { type: 'lost', ...fields };
-  if (write.hasExpired) return now === null ? { type: 'expired', key, master } : null;
+  const value = write.value && valueText(write.value);
+  if (value === null && now === null) return null;
+  const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
+  const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
+  const isGone = value === null || !copies.some(({ isOwn }) => isOwn);
+  if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
+  if (write.hasExpired && !ttl) return now === null ? { type: 'expired', key, master } : null;
   return write.by === master ? null : { type: 'missed', ...fields };
 }
 
@@ -156,7 +160,7 @@ export function keyHeadlineOf(view: KeyView, known: Known): KeyHeadline | null {
   if (command && isServed) return endOf(command, notes) ? whole : null;
   if (kind === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
   const isOdd = view.copies.some(({ differs }) => differs === 'value');
-  const isUsed = view.write !== null || notes.some((note) => isAbout(note, view.key));
+  const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));
   return isServed && isUsed && (kind === 'calm' || (kind === 'lagging' && isOdd)) ? whole : null;
 }
 

@@ -2,6 +2,7 @@
 // Boundary: follows from the run, the instant and the key alone; scene/key makes words of it.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
+import { hasExpired, hasValue, hasWrite } from './ownWrites';
 import type { Fate, OwnWrite, OwnWrites } from './ownWrites';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
@@ -17,12 +18,16 @@ export interface CopyView {
   readonly differs: 'value' | 'ttl' | null;
   /** It is in the history of the key's master, so a value that differs is an older one. Otherwise it may be newer. */
   readonly isEarlier: boolean;
-  /** It has the value of the person's last write. */
+  /** It is as the person's last write left it, its time to live included. */
   readonly isOwn: boolean;
 }
 
 export interface WriteView {
-  readonly value: ShortValue;
+  /** Null for a deletion. */
+  readonly value: ShortValue | null;
+  readonly hasTtl: boolean;
+  /** The key's master has the value, whatever its time to live. */
+  readonly isValueKept: boolean;
   readonly by: string;
   /** The reply was OK. */
   readonly isOk: boolean;
@@ -66,17 +71,19 @@ function differenceOf({ stored }: KeyCopy, master: KeyCopy | undefined): CopyVie
   return stored?.until === master.stored?.until ? null : 'ttl';
 }
 
-function writeView({ stored, by, isOk, acknowledged, fate }: OwnWrite, now: number): WriteView | null {
+function writeView(write: OwnWrite, master: KeyCopy | undefined, now: number): WriteView | null {
+  const { stored, by, isOk, acknowledged, fate } = write;
   if (!acknowledged) return null;
   const { at, causes } = acknowledged;
-  const hasExpired = now > (stored.until ?? Infinity);
   return {
-    value: shortValue(stored.value),
+    value: stored && shortValue(stored.value),
+    hasTtl: stored?.until != null,
+    isValueKept: master !== undefined && hasValue(master, write),
     by,
     isOk,
     causes,
     isFresh: now - at < FRESH_US,
-    hasExpired,
+    hasExpired: hasExpired(write, now),
     fate,
   };
 }
@@ -99,7 +106,7 @@ export function keyViewOf(
   const { write = null, fates = [] } = writes.get(key) ?? {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
     claims && movesTo !== master && !nodes.some((node) => node.name === name && node.spare);
-  const exists = all.some(({ stored }) => stored) || write !== null;
+  const exists = all.some(({ stored }) => stored) || write?.stored != null;
   const others = all.filter(
     (copy) =>
       copy !== acting &&
@@ -114,11 +121,20 @@ export function keyViewOf(
       isMaster,
       differs: differenceOf(copy, acting),
       isEarlier: !isMaster && copy.history !== null && copy.history === acting?.history,
-      isOwn: write !== null && isSameValue(stored?.value, write.stored.value),
+      isOwn: write !== null && hasWrite(copy, write),
     };
   });
   const hashed = key.slice(...hashedPart(key));
   const crc = crc16(hashed, 0, hashed.length);
   const shownSlot = config.deployment === 'cluster' ? slot : null;
-  return { key, slot: shownSlot, hashed, crc, master, copies, write: write && writeView(write, now), fates };
+  return {
+    key,
+    slot: shownSlot,
+    hashed,
+    crc,
+    master,
+    copies,
+    write: write && writeView(write, acting, now),
+    fates,
+  };
 }

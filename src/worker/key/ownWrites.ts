@@ -1,6 +1,6 @@
 // A person's last write to each key, and what became of such writes. It is saved with each checkpoint and does not know which key is
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
-import type { Flight, Note, ServerMessage, Simulation, Stored } from '../../engine';
+import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
 import { keyCopies, storedAt } from '../../engine';
 import { hasSeat, isWorkloadName } from '../../engine/names';
 import { isSameValue, shortValue } from './values';
@@ -12,8 +12,12 @@ interface Place {
 }
 
 export interface OwnWrite {
-  /** What it left in the key. */
-  readonly stored: Stored;
+  /** What it left in the key. Null: it has deleted the key. */
+  readonly stored: Stored | null;
+  /** When it expires on the target of MIGRATE, which is told only the time that is left. */
+  readonly movedUntil?: Stored['until'];
+  /** The person's write before it had left a time to live. */
+  readonly hadTtl: boolean;
   readonly by: string;
   readonly offset: number;
   /** The reply was OK, not a number or a value. */
@@ -34,7 +38,10 @@ export interface OwnWrite {
 export interface Fate {
   readonly type: 'promoted' | 'loaded' | 'lost' | 'stale';
   readonly node: string;
-  readonly value: ShortValue;
+  /** Null for a deletion. */
+  readonly value: ShortValue | null;
+  /** The write has left a time to live, or taken one away. */
+  readonly ttl: 'set' | 'removed' | null;
   /** The write was answered with OK. */
   readonly isOk: boolean;
   /** The note that decided it. */
@@ -64,27 +71,40 @@ function supersede(all: OwnWrites, key: string): void {
   if (record?.write) all.set(key, { ...record, write: null });
 }
 
-function remember(all: OwnWrites, key: string, write: OwnWrite): void {
-  const fates = all.get(key)?.fates ?? [];
+function remember(all: OwnWrites, key: string, made: Place & Pick<OwnWrite, 'stored' | 'isOk'>): void {
+  const { write: before, fates = [] } = all.get(key) ?? {};
+  const hadTtl = before?.stored?.until != null;
   all.delete(key);
-  all.set(key, { write, fates });
+  all.set(key, { write: { ...made, hadTtl, places: [], acknowledged: null, fate: null }, fates });
   const [oldest] = all.keys();
   if (all.size > MOST_KEYS && oldest !== undefined) all.delete(oldest);
 }
 
-const holders = (run: Run, key: string, { stored }: OwnWrite) =>
-  run
-    .read((seen) => keyCopies(seen.run, key))
-    .filter((copy) => isSameValue(copy.stored?.value, stored.value));
-
-/** MIGRATE has brought the key to another node. */
-function follow(all: OwnWrites, key: string, stored: Stored | null, to: Place): void {
-  const { write, fates = [] } = all.get(key) ?? {};
-  if (!write || !isSameValue(stored?.value, write.stored.value)) return;
-  all.set(key, { fates, write: { ...write, places: [to, ...write.places].slice(0, MOST_PLACES) } });
+/** The key is as the write left it, its time to live included. Other shards lack the key too, but have no deletion of it. */
+export function hasWrite({ stored, claims }: KeyCopy, write: OwnWrite): boolean {
+  if (!stored || !write.stored) return stored === write.stored && claims;
+  const isInTime = stored.until === write.stored.until || stored.until === write.movedUntil;
+  return isInTime && isSameValue(stored.value, write.stored.value);
 }
 
-const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored.until ?? Infinity);
+/** It has the value of the write, whatever its time to live. */
+export const hasValue = ({ stored }: KeyCopy, write: OwnWrite): boolean =>
+  stored !== null && isSameValue(stored.value, write.stored?.value);
+
+const copiesOf = (run: Run, key: string) => run.read((seen) => keyCopies(seen.run, key));
+const holders = (run: Run, key: string, write: OwnWrite) =>
+  copiesOf(run, key).filter((copy) => hasWrite(copy, write));
+
+/** MIGRATE has brought the key to another node. */
+function follow(all: OwnWrites, key: string, stored: Stored | null, to: Place, run: Run): void {
+  const { write, fates = [] } = all.get(key) ?? {};
+  if (!write || !stored || !isSameValue(stored.value, write.stored?.value)) return;
+  if (!holders(run, key, write).some(({ isMaster }) => isMaster)) return;
+  const places = [to, ...write.places].slice(0, MOST_PLACES);
+  all.set(key, { fates, write: { ...write, places, movedUntil: stored.until } });
+}
+
+export const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored?.until ?? Infinity);
 
 /**
  * No reply tells of a write whose client has left, or of a FLUSHALL that leaves the count of unsaved changes at 0. The replication
@@ -101,7 +121,7 @@ function hearStream(
     if (!write || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
     if (from !== write.by && from !== write.fate?.node && from !== write.places[0]?.by) continue;
     if (!commands.some((argv) => /^flushall$/i.test(argv[0] ?? '') || argv.includes(key, 1))) continue;
-    const sender = run.read((seen) => keyCopies(seen.run, key)).find(({ name }) => name === from);
+    const sender = copiesOf(run, key).find(({ name }) => name === from);
     if (sender?.claims && !holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(all, key);
   }
 }
@@ -118,30 +138,53 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   const [by = '', client = ''] = [names[flight.from], names[flight.to]];
   const isPerson = !isWorkloadName(client);
   if (isPerson && hasSeat(client)) {
-    if (write.db === 0 && all.has(write.key)) follow(all, write.key, storedIn(write.key), { by, offset });
+    if (write.db === 0 && all.has(write.key))
+      follow(all, write.key, storedIn(write.key), { by, offset }, run);
     return;
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
   if (write.swaps || write.changes?.some(({ leaves }) => leaves === 'noKeys'))
-    for (const [key, record] of all)
-      if (record.write && !holders(run, key, record.write).some(({ isMaster }) => isMaster))
-        supersede(all, key);
-  for (const { key, db } of write.changes ?? [write]) {
+    for (const [key, { write: own }] of new Map(all)) {
+      if (!own) continue;
+      const isDropped = own.stored && !hasExpired(own, flight.sentAt) && !storedIn(key);
+      const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
+      const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
+      if (isPerson && isFlush && isDropped && isOwner) remember(all, key, { stored: null, by, offset, isOk });
+      else if (!holders(run, key, own).some(({ isMaster }) => isMaster)) supersede(all, key);
+    }
+  for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    const stored = isPerson && storedIn(key);
-    if (stored) remember(all, key, { stored, by, offset, isOk, places: [], acknowledged: null, fate: null });
+    if (isPerson) remember(all, key, { stored: storedIn(key), by, offset, isOk });
     else supersede(all, key);
   }
 }
 
+function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Run): boolean {
+  if (!write.places.some(({ by, offset }) => note.by === by && note.offset === offset)) return false;
+  const others = copiesOf(run, key).filter(({ name }) => name !== note.process);
+  // The note of a flush, or of a DEL of several keys, need not name this one.
+  if (!write.stored)
+    return write.fate?.type !== 'lost' && (note.key === key || others.some(({ stored }) => stored));
+  if (note.key !== key) return false;
+  // The ledger means its expiry: an older copy still has the key. That undoes the write only if the value is the same.
+  if (hasExpired(write, note.at)) return others.some((copy) => hasValue(copy, write));
+  return !others.some((copy) => hasWrite(copy, write)); // an earlier write may have left the same
+}
+
+function describe(key: string, write: OwnWrite, run: Run): Pick<Fate, 'value' | 'ttl' | 'isOk'> {
+  const { stored, isOk, hadTtl } = write;
+  if (!stored) return { value: null, ttl: null, isOk };
+  const isRemoved =
+    hadTtl || copiesOf(run, key).some((copy) => hasValue(copy, write) && !hasWrite(copy, write));
+  return {
+    value: shortValue(stored.value),
+    ttl: stored.until !== null ? 'set' : isRemoved ? 'removed' : null,
+    isOk,
+  };
+}
+
 function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'] | null {
-  if (note.type === 'writeLost') {
-    if (hasExpired(write, note.at)) return null; // the ledger means its expiry: an older copy still has the key
-    const isIt =
-      note.key === key && write.places.some(({ by, offset }) => note.by === by && note.offset === offset);
-    // An earlier write may have left the same value.
-    return isIt && holders(run, key, write).every(({ name }) => name === note.process) ? 'lost' : null;
-  }
+  if (note.type === 'writeLost') return isLost(note, key, write, run) ? 'lost' : null;
   const holder = holders(run, key, write).find(({ name }) => name === note.process);
   if (!holder || write.fate?.type === 'lost') return null;
   if (note.type !== 'loaded') return 'promoted';
@@ -163,17 +206,11 @@ function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'co
 function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'reply'>, run: Run): void {
   for (const [key, { write, fates }] of all) {
     if (write?.read === undefined || !causes.includes(write.read) || reply.type === 'error') continue;
-    const having = holders(run, key, write).map(({ name }) => name);
-    const master = run.read((seen) => keyCopies(seen.run, key)).find(({ name }) => name === from)?.follows;
+    const copies = copiesOf(run, key);
+    const having = copies.filter((copy) => hasValue(copy, write)).map(({ name }) => name);
+    const master = copies.find(({ name }) => name === from)?.follows;
     if (!master || !having.includes(master) || having.includes(from)) continue;
-    const fate = {
-      type: 'stale',
-      node: from,
-      value: shortValue(write.stored.value),
-      isOk: write.isOk,
-      n,
-      at,
-    } as const;
+    const fate = { type: 'stale', node: from, ...describe(key, write, run), n, at } as const;
     all.set(key, { write, fates: [...fates, fate].slice(-MOST_FATES) });
   }
 }
@@ -200,7 +237,8 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
     const type = write.acknowledged && fateOf(note, key, write, run);
     if (!type) continue;
     const node = type === 'lost' ? write.by : process;
-    const fate = { type, node, value: shortValue(write.stored.value), isOk: write.isOk, n, at };
-    all.set(key, { write: { ...write, fate }, fates: [...fates, fate].slice(-MOST_FATES) });
+    const fate = { type, node, ...describe(key, write, run), n, at };
+    const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
+    all.set(key, { write: { ...write, fate }, fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates });
   }
 }

@@ -21,6 +21,7 @@ import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
 import { fieldKinds, fieldStatements } from './field';
+import { acknowledged, hasLastWrite, outlives, ttlChecks } from './lastWrite';
 import { keyIn } from './truth';
 import type { Found } from './truth';
 
@@ -66,10 +67,22 @@ const held = (news: KeyNewsFields['holds'], truth: Truth): Checks => ({
   ...spreadChecks(news, truth),
 });
 
-const missing = ({ by, value, master, now }: KeyNewsFields['lost'], truth: Truth): Checks => ({
-  'it never said OK to that': saidOk(truth, by, value),
-  'the master has something else': has(truth, { node: master, value: now }) && now !== value,
-});
+function missing(news: KeyNewsFields['lost'], truth: Truth, isLost: boolean): Checks {
+  const { by, value, master, now, ttl } = news;
+  const shown = {
+    'the master has something else': has(truth, { node: master, value: now }) && (now === value) === !!ttl,
+  };
+  if (value === null) return { ...shown, 'it never deleted it': deleted(truth, by) };
+  if (ttl) return { ...shown, ...ttlChecks(truth.run, news, truth.now, isLost) };
+  return {
+    ...shown,
+    'it never said OK to that': saidOk(truth, by, value),
+    'a server has it': !isLost || holders(truth, value).length === 0,
+    'it was replaced or has expired': !truth.run.history.replaced.has(value),
+  };
+}
+
+const deleted = ({ run }: Truth, by: string): boolean => acknowledged(run, by, ({ text }) => text === null);
 
 const isOwnValue = (truth: Truth, value: string): boolean =>
   truth.run.history.changes.some(({ name, found }) => found.text === value && saidOk(truth, name, value));
@@ -136,22 +149,17 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
   promoted: (news, truth) => ({
     ...held(news, truth),
     'the person did not write it': isOwnValue(truth, news.value),
+    'it lacks the last write': hasLastWrite(truth.run, truth.now.get(news.master), Infinity),
     'it was not promoted': happened(truth, news.master, 'promoted', 'becameMaster'),
   }),
   loaded: (news, truth) => ({
     ...held(news, truth),
     'the person did not write it': isOwnValue(truth, news.value),
+    'it lacks the last write': hasLastWrite(truth.run, truth.now.get(news.master), Infinity),
     'it has loaded nothing': happened(truth, news.master, 'loaded'),
   }),
-  lost: (news, truth) => ({
-    ...missing(news, truth),
-    'a server has it': holders(truth, news.value).length === 0,
-    'it was replaced or has expired': !truth.run.history.replaced.has(news.value),
-  }),
-  missed: (news, truth) => ({
-    ...missing(news, truth),
-    'it was replaced or has expired': !truth.run.history.replaced.has(news.value),
-  }),
+  lost: (news, truth) => missing(news, truth, true),
+  missed: (news, truth) => missing(news, truth, false),
   expired: ({ master }, truth) => ({
     'the master has it': has(truth, { node: master, value: null }),
     'no time to live has ended': truth.run.history.changes.some(
@@ -165,13 +173,23 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
   }),
 };
 
-function fateChecks({ type, node, value: short, at }: Fate, truth: Truth): Checks {
+function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): Checks {
+  if (!short) return { 'it never deleted it': type === 'lost' && deleted(truth, node) };
   const value = valueText(short);
   const { changes, replaced } = truth.run.history;
   if (type === 'lost')
     return {
       'it never said OK to that': saidOk(truth, node, value),
-      'it had been replaced': (replaced.get(value) ?? Infinity) >= at,
+      'it left another time to live':
+        !ttl ||
+        acknowledged(
+          truth.run,
+          node,
+          ({ text, msLeft }) => text === value && (msLeft !== null) === (ttl === 'set'),
+        ),
+      // A value that lives on elsewhere shows that its expiry is lost.
+      'it had been replaced':
+        (replaced.get(value) ?? Infinity) >= at || (ttl === 'set' && outlives(truth.run, value, at)),
     };
   const then = changes.findLast((change) => change.name === node && change.at <= at)?.found;
   if (type === 'stale')
@@ -183,6 +201,7 @@ function fateChecks({ type, node, value: short, at }: Fate, truth: Truth): Check
   return {
     'it had something else': then?.text === value,
     'the person did not write it': isOwnValue(truth, value),
+    'it lacked the last write': hasLastWrite(truth.run, then, at),
     'it was no master': type === 'loaded' || then?.isMaster === true,
   };
 }
@@ -297,7 +316,8 @@ function statements(screen: Screen): readonly Statement[] {
     {
       ...chipChecks(view, truth),
       'the person’s lost write is not told':
-        lost === null || view.fates.some(({ type, value }) => type === 'lost' && valueText(value) === lost),
+        lost === null ||
+        view.fates.some(({ type, value }) => type === 'lost' && value && valueText(value) === lost),
     },
   );
   const news = keyNewsOf(view, look.notes);
@@ -310,7 +330,7 @@ function statements(screen: Screen): readonly Statement[] {
   for (const fate of view.fates)
     say(`chapter ${fate.type}`, (words) => Object.values(fateText(fate, view.key, words)).join(' / '), {
       ...fateChecks(fate, truth),
-      ...quoteChecks(fateText(fate, view.key, en), truth, fate.node, valueText(fate.value)),
+      ...(fate.value && quoteChecks(fateText(fate, view.key, en), truth, fate.node, valueText(fate.value))),
     });
   for (const set of chaptersOf(look.notes, look.run).flatMap(
     (each) => setChapterOf(each, view, look.notes) ?? [],

@@ -124,6 +124,38 @@ test.each([
   expect(told(...lines, 'node n4 CLUSTER FAILOVER\nrun for=0.5s')).not.toContain('your write');
 });
 
+const sent = (command: string): string => `client c1 ${command}\nrun for=0.2s`;
+const [mortal, back] = [sent('SET owner Ada EX 900'), 'owner is back: n1 acknowledged its deletion'];
+
+test.each([
+  ['EXPIRE owner 500', ada, 'owner no longer expires'],
+  ['PEXPIRE owner 300', ada, 'owner no longer expires'],
+  ['GETEX owner EX 500', mortal, 'owner expires at another time'],
+  ['PERSIST owner', mortal, 'owner expires again'],
+  ['SET owner Ada', mortal, 'owner expires again'],
+  ['DEL owner', ada, back],
+  ['UNLINK owner', ada, back],
+  ['GETDEL owner', ada, back],
+  ['LPOP owner 2', sent('RPUSH owner 1 v7'), back],
+])('%s that a cluster failover loses is told', (command, first, expected) => {
+  expect(told(cluster, first, 'cut n1 | n4', sent(command), failover)).toContain(`is lost. ${expected}`);
+});
+
+test.each([
+  ['EXPIRE owner 500', 'owner no longer expires'],
+  ['DEL owner', back],
+  ['FLUSHALL', back],
+])('%s that a split brain or a restart loses is told', (command, expected) => {
+  const write = `node n1 ${command}\nrun for=0.2s`;
+  const split = told(sentinel, ada, 'cut n1 | *', write, 'run for=8s\nheal\nrun for=20s');
+  expect(split).toMatch(new RegExp(`Your write to owner is lost.*${expected}`));
+  if (command !== 'FLUSHALL') expect(told(alone, ada, 'node n1 SAVE', write, restart)).toContain(expected);
+});
+
+test('a time to live that was copied survives', () => {
+  expect(told(cluster, ada, sent('EXPIRE owner 500'), failover)).toContain('Your key owner survived');
+});
+
 test('a write that has expired is not lost, even if an older value is left', () => {
   const brief = 'client c1 SET owner Grace PX 300\nrun for=1s';
   expect(told(pair, ada, 'cut n1 | n2', brief, 'kill n1\nrun for=0.1s')).toContain('n2 owner is "Ada"');

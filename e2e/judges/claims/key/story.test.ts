@@ -43,6 +43,21 @@ test('in a split brain, a person writes where the clients do, and loses that wri
   expect(senderOf(page.picture(), page.picture().clients)).toBe('c1');
 });
 
+test.each([['EXPIRE Mina 500'], ['DEL Mina']])(
+  'a split brain loses %s, and the key has not survived',
+  (line) => {
+    const page = open('split-brain', 1_000_000);
+    page.send(['SET', 'Mina', '100']);
+    page.press({ type: 'seek', at: 6_000_000 });
+    page.send(line.split(' '));
+    page.press({ type: 'seek', at: 22_000_000 });
+    page.act({ type: 'heal' });
+    page.press({ type: 'seek', at: 43_000_000 });
+    expect(page.titles()).toContain('Your write to Mina is lost');
+    expect(page.titles()).not.toContain('Your key Mina survived');
+  },
+);
+
 test('a write is lost if its master dies while the reply is on its way', () => {
   const page = open('alone', 1_000_000);
   page.act({ type: 'command', id: 'c1', argv: ['SET', 'Mina', 'one'] });
