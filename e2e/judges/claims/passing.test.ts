@@ -114,3 +114,17 @@ test('the quiet line promises no suspicion while the shell has more to stop', ()
   expect(said).toContain('have not noticed yet');
   expect(said).not.toContain('they suspect');
 }, 30_000);
+
+test.each([
+  ['cluster', clusterJudge, cluster, 'n4'],
+  ['sentinel', slotlessJudge, sentinel.replace(/replicas=\d/, 'replicas=1'), 'n2'],
+])(
+  'a later pause adds nothing to the time of a failover: %s',
+  (_, judge, world, heir) => {
+    const pause = `node ${heir} CLIENT PAUSE 3000\nrun for=10s`;
+    const said = headlines(judge, world, 'kill n1\nrun for=7s', pause);
+    expect(said).toMatch(/All keys are served again \/ [\d.]+ s without service/);
+    expect(new Set(said.match(/(?<=new master \/ )[\d.]+ s without/g)).size).toBe(1);
+  },
+  30_000,
+);

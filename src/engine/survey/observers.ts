@@ -361,5 +361,6 @@ export function totals(run: RunState): Totals {
     unservedInIncident: unserved - before.unserved,
     lostInIncident: writesLost - before.lost,
     outageFrom: firstAfter(monitor.writes, before.unserved),
+    lastOutageFrom: monitor.writes.ended.at(-1)?.[0],
   };
 }

@@ -328,6 +328,8 @@ export interface Totals {
   readonly lostInIncident: number;
   /** When the first of the outages in `unservedInIncident` began, once it is over, µs. */
   readonly outageFrom?: number | undefined;
+  /** When the last outage that is over began, µs. */
+  readonly lastOutageFrom?: number | undefined;
 }
 
 /** What a sentinel believes, and the truth about its process. */

@@ -14,7 +14,7 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly recentFrom: number;
 } & Figures;
 
-type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom'>;
+type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom' | 'lastOutageFrom'>;
 
 /** No figure of a run is read in µs. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
@@ -23,6 +23,7 @@ export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 export const figuresOf = (totals: Totals): Figures => ({
   unserved: toWholeMs(totals.unservedInIncident),
   outageFrom: totals.outageFrom,
+  lastOutageFrom: totals.lastOutageFrom,
   lost: totals.lostInIncident,
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
@@ -134,8 +135,8 @@ export function wasShutOff(name: string, healed: number, { notes, nodes, sentine
 const OVERLAP_US = 500_000;
 
 /**
- * The cost under the news of a promotion. It `overlaps` if the outage began before the fault, or if one of the `bystanders`,
- * the masters that have no part in the failover, was out of order until later.
+ * The cost under the news of a promotion. It `overlaps` if the outage began before the fault; if one of the `bystanders`,
+ * the masters that have no part in the failover, was out of order until later; or if another outage began after all was settled.
  */
 export function failoverCostOf(
   known: Known,
@@ -152,5 +153,16 @@ export function failoverCostOf(
   const endedLater =
     outageFrom + cost.unserved > promotedAt + OVERLAP_US &&
     bystanders.some(({ history }) => history?.some(({ overAt }) => (overAt ?? 0) > promotedAt + OVERLAP_US));
-  return beganEarlier || endedLater ? { ...cost, overlaps: true } : cost;
+  const turn = latest(
+    notes,
+    'promoted',
+    'becameMaster',
+    'demoted',
+    'becameReplica',
+    'restarted',
+    'thawed',
+    'healed',
+  );
+  const cameAfter = turn !== undefined && (known.lastOutageFrom ?? 0) > turn.at + OVERLAP_US;
+  return beganEarlier || endedLater || cameAfter ? { ...cost, overlaps: true } : cost;
 }

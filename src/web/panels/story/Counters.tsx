@@ -22,7 +22,7 @@ export const metrics = [
 ] as const;
 export type Metric = (typeof metrics)[number] | 'atRisk' | 'keysLost';
 
-const totalOf: Readonly<Record<Metric, Exclude<keyof Totals, 'outageFrom'>>> = {
+const totalOf: Readonly<Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom'>>> = {
   requests: 'requests',
   redirects: 'redirects',
   errors: 'errors',
