@@ -68,7 +68,9 @@ export function offer(all: Exchanges, request: Request): void {
   const last = request.hops.at(-1);
   if (favoured && last && isRedirect(last))
     Object.assign(all, createExchanges(request), { held: request.hops.length - 1 });
-  else if (shown?.id === request.id) all.shown = request;
+  // All lookups of a client have one id. Each begins its own time, so that the last one is read: it names the new master.
+  else if (shown?.id === request.id)
+    Object.assign(all, { shown: request, age: request.number === 0 ? 0 : age });
   else if (!shown || replaces(request, shown, age))
     Object.assign(all, createExchanges(request), { favoured });
 }

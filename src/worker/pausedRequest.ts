@@ -2,6 +2,7 @@
 // An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../engine';
 import type { Simulation, Survey } from '../engine';
+import { isCutOff, isRepaired } from './overtaken';
 import type { FollowedHop } from './protocol';
 import { ARRIVING_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request, Requests } from './requests';
@@ -22,16 +23,14 @@ function stuckIn(simulation: Run, { ring }: Survey): Request | null {
 }
 
 /** The last hop, after the redirect that led to it, as far as they hold at this instant. */
-function asOfNow(request: Request, { stoppedAt }: Requests, survey: Survey, now: number): Request {
+function asOfNow(request: Request, requests: Requests, survey: Survey, now: number): Request {
   const { client } = request;
-  const holds = ({ to: server, askedAt, reply }: FollowedHop): boolean => {
+  const holds = (hop: FollowedHop): boolean => {
+    const { to: server, askedAt, reply } = hop;
     const node = [...survey.nodes, ...survey.sentinels].find(({ name }) => name === server);
-    if (reply === null) return true;
-    const isCut = survey.cuts.some(
-      ({ from, to }) =>
-        (from.includes(server) && to.includes(client)) || (to.includes(server) && from.includes(client)),
-    );
-    return node?.process === 'up' && !isCut && (stoppedAt.get(server) ?? -1) < askedAt;
+    if (reply === null) return !isRepaired(hop, client, requests, survey);
+    const isCut = isCutOff(survey, client, server);
+    return node?.process === 'up' && !isCut && (requests.stoppedAt.get(server) ?? -1) < askedAt;
   };
   const { hops: all, done } = withoutEarlyAnswer(request, now);
   const [before, last] = [all.at(-2), all.at(-1)];

@@ -172,6 +172,8 @@ export interface Followed {
   /** All hops of a person's command; the last ones of a workload's. */
   readonly hops: readonly FollowedHop[];
   readonly done: boolean;
+  /** While the run plays: when a role, a process or a cut last changed. The page drops what it still shows from before. */
+  readonly changedAt?: number;
 }
 export interface FollowedHop {
   readonly to: string;

@@ -38,7 +38,12 @@ export interface Requests {
   speaker: string;
   /** When each process last died or froze. */
   readonly stoppedAt: Map<string, number>;
+  /** When the role or the state of each process last changed, and under NETWORK the cuts; the latest of all these. */
+  readonly changedAt: Map<string, number>;
+  lastChangeAt: number;
 }
+
+export const NETWORK = '';
 
 const FOLLOWED_AT_MOST = 256;
 /** A client gives up without a message, so a request is forgotten after this long. */
@@ -57,12 +62,15 @@ export const createRequests = (): Requests => ({
   notable: null,
   speaker: '',
   stoppedAt: new Map(),
+  changedAt: new Map(),
+  lastChangeAt: 0,
 });
 
 export const copyRequests = (all: Requests): Requests => ({
   ...all,
   open: new Map(all.open),
   stoppedAt: new Map(all.stoppedAt),
+  changedAt: new Map(all.changedAt),
 });
 
 export const isRedirect = ({ how }: FollowedHop): boolean => how === 'moved' || how === 'ask';
@@ -191,10 +199,30 @@ export function followNote(all: Requests, note: Note): Request | null {
     case 'exited':
     case 'frozen':
       all.stoppedAt.set(note.process, note.at);
-      return null;
+      return onChange(all, note.process, note.at);
+    case 'restarted':
+    case 'thawed':
+    case 'loaded':
+    case 'promoted':
+    case 'demoted':
+    case 'becameMaster':
+    case 'becameReplica':
+    case 'replicates':
+    case 'clusterDown':
+    case 'clusterUp':
+      return onChange(all, note.process, note.at);
+    case 'cut':
+    case 'healed':
+      return onChange(all, NETWORK, note.at);
     default:
       return null;
   }
+}
+
+function onChange(all: Requests, name: string, at: number): null {
+  all.changedAt.set(name, at);
+  all.lastChangeAt = at;
+  return null;
 }
 
 /** The Redis command in a typed line, if there is one, without what the shell does with its output. */

@@ -5,10 +5,11 @@ import { createExchanges, offer, playingRequest, reportRequest } from './exchang
 import type { Exchanges } from './exchanges';
 import { createFlights, isPassing, printFlights, refill, showExactly, takeFlight, takeLost } from './flights';
 import type { Finder, Flights } from './flights';
+import { withoutOvertaken } from './overtaken';
 import { pausedRequest } from './pausedRequest';
 import type { Frame } from './protocol';
 import { copyRequests, createRequests, followFlight, followNote } from './requests';
-import type { Requests } from './requests';
+import type { Request, Requests } from './requests';
 import { beginsDeployment } from './story';
 import { createPlaces, learnPlaces } from './watching';
 import type { Places } from './watching';
@@ -68,6 +69,14 @@ export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): 
   exchanges.age += elapsedMs;
 }
 
+/** The sample as far as it still holds. If nothing of it does, the next request takes its place. */
+function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: number): Request | null {
+  const sample = playingRequest(exchanges, now);
+  const present = sample && withoutOvertaken(sample, requests, survey);
+  if (present !== sample && present?.hops.length === 0) exchanges.age = Infinity;
+  return present;
+}
+
 /** `exact`: the samples give way to what there is at this instant, and play goes on from that. */
 export function printTraffic(
   traffic: Traffic,
@@ -80,7 +89,8 @@ export function printTraffic(
     showExactly(traffic.flights, simulation.flights(), now);
     traffic.exchanges = createExchanges(pausedRequest(traffic.requests, simulation, survey));
   } else if (traffic.jumping) return { flights: new Float64Array(), exchanges: [] };
-  const request = exact ? traffic.exchanges.shown : playingRequest(traffic.exchanges, now);
+  const request = exact ? traffic.exchanges.shown : presentSample(traffic, survey, now);
+  const change = exact ? {} : { changedAt: traffic.requests.lastChangeAt };
   const find: Finder = (name) =>
     (typeof name === 'number'
       ? simulation.read(({ run }) => run.claims.get(name))
@@ -88,6 +98,6 @@ export function printTraffic(
           ?.index) ?? -1;
   return {
     flights: printFlights(traffic.flights, now, find),
-    exchanges: request ? [reportRequest(request, config.deployment === 'cluster')] : [],
+    exchanges: request ? [{ ...reportRequest(request, config.deployment === 'cluster'), ...change }] : [],
   };
 }

@@ -5,7 +5,10 @@ import { toText } from '../runs/transcript/bytes';
 import { quoteText } from '../runs/transcript/words';
 import type { Followed, FollowedHop } from './protocol';
 
-export interface Exchange extends Pick<Followed, 'client' | 'number' | 'key' | 'slot' | 'done'> {
+export interface Exchange extends Pick<
+  Followed,
+  'client' | 'number' | 'key' | 'slot' | 'done' | 'changedAt'
+> {
   /** As typed: `SET foo bar`, shortened for the eye. */
   readonly text: string;
   readonly hops: readonly Hop[];
@@ -18,7 +21,7 @@ export interface Hop extends Omit<FollowedHop, 'reply'> {
 
 const TEXT_LENGTH = 40;
 
-export const inWords = ({ client, number, argv, key, slot, hops, done }: Followed): Exchange => ({
+export const inWords = ({ client, number, argv, key, slot, hops, done, changedAt }: Followed): Exchange => ({
   client,
   number,
   text: shorten(argv.map(quoteText).join(' ')),
@@ -29,6 +32,7 @@ export const inWords = ({ client, number, argv, key, slot, hops, done }: Followe
     answer: shorten(reply ? (placeIn(argv, reply) ?? answerOf(argv, reply)) : ''),
   })),
   done,
+  ...(changedAt !== undefined && { changedAt }),
 });
 
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */

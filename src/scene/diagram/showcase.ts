@@ -1,6 +1,7 @@
 // The client's request in the middle, step by step: asked, answered, asked again elsewhere; each step long enough to be read.
 // Boundary: pure; the worker chooses the request, and the caller keeps the value and hands in wall milliseconds.
 import { isOutdated } from '../../worker/exchanges';
+import { ARRIVING_US } from '../../worker/requests';
 import type { Exchange, Hop, StageInput } from './stage';
 
 export interface Showcase {
@@ -72,6 +73,17 @@ const begin = (latest: Exchange | null, generation: number, whole: boolean): Sho
   age: 0,
 });
 
+/** Whether the worker has left a request, or some of its hops, behind at a change; or a sentinel now names another master. */
+function isOvertaken(old: Exchange, next: Exchange): boolean {
+  const isSame = idOf(old) === idOf(next);
+  const [was, is] = [old.hops.at(-1)?.answer, next.hops.at(-1)?.answer];
+  if (isSame && old.number === 0 && was && is && was !== is) return true;
+  const isKept = (hop: Hop) =>
+    isSame && next.hops.some(({ to, askedAt }) => to === hop.to && askedAt === hop.askedAt);
+  const until = (next.changedAt ?? -Infinity) + ARRIVING_US;
+  return old.hops.some((hop) => hop.answeredAt !== null && hop.answeredAt <= until && !isKept(hop));
+}
+
 /** With reduced motion, everything that is known is shown at once. */
 function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Showcase {
   const { latest, shown, generation } = showcase;
@@ -91,8 +103,10 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
   const whole = settings.reducedMotion;
   const { latest: before, shown } = showcase;
   if (!before || !shown || generation !== showcase.generation) return begin(next, generation, whole);
-  if (whole) return atOnce(showcase, next, elapsed);
   const isSame = next !== null && idOf(next) === idOf(before);
+  if (next && (isOvertaken(shown, next) || isOvertaken(before, next)))
+    return begin(next, generation, whole || isSame);
+  if (whole) return atOnce(showcase, next, elapsed);
   const latest = isSame ? next : before;
   const age = showcase.age + elapsed;
   const isRead = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
