@@ -1,12 +1,13 @@
 // The headline at each stage of a tutorial in the lab, and that it is true.
 import { expect, test } from 'vitest';
 import { create } from '../../../src/engine';
-import type { Instant } from '../../../src/engine';
+import type { Instant, Note } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { createStrip } from '../../../src/worker/strip';
 import { labJudge } from './lab';
+import { slotlessJudge } from './slotless';
 
 const node = (port: number): string =>
   `redis-server --port ${port} --cluster-enabled yes --cluster-config-file ${port}.conf &`;
@@ -28,4 +29,87 @@ test.each([
   expect([headlineOf(look, en).headline, simulation.service().missing]).toEqual([headline, 0]);
   const run = { simulation, notes: [], timeline: [], step: () => false };
   for (const statement of labJudge.statements({ look, run })) expect(statement.check()).toBeNull();
+});
+
+const pair = 'redis-server --port 7000 & redis-server --port 7001 --replicaof 127.0.0.1 7000 &';
+const PROMOTE = 'redis-cli -p 7001 replicaof no one';
+const WRITE = 'redis-cli -p 7001 set b 2';
+const SHUTDOWN = 'redis-cli -p 7000 shutdown nosave';
+
+/** A master with one key and its replica. Each line gets a second. */
+function replicated() {
+  const notes: Note[] = [];
+  const note = (one: Note): void => void notes.push(one);
+  const simulation = create({ lab: true }, 1, { listener: { note, withContext: true } });
+  const see = eyes(simulation, createStrip(), notes);
+  const pass = (us: number): void => simulation.runUntil((simulation.state.now + us) as Instant);
+  function type(...lines: readonly string[]): string {
+    for (const line of lines) {
+      simulation.act({ type: 'type', id: 't1', line });
+      pass(1_000_000);
+    }
+    return headlineOf(see(), en).headline;
+  }
+  type(pair);
+  pass(6_000_000);
+  type('redis-cli -p 7000 set name Ada');
+  const falsehoods = () =>
+    slotlessJudge
+      .statements({ look: see(), run: { simulation, notes, timeline: [], step: () => false } })
+      .flatMap((statement) => statement.check() ?? []);
+  return { simulation, type, pass, falsehoods };
+}
+
+test.each([
+  [SHUTDOWN, 'redis-server --port 7000 &'],
+  ['kill -9 %1', 'redis-server --port 7000 &'],
+  ['kill -STOP %1', 'kill -CONT %1'],
+])('after `%s`, a write to the promoted master ends the outage for good', (fault, back) => {
+  const { simulation, type, falsehoods } = replicated();
+  expect(type(fault, PROMOTE, 'redis-cli -p 7001 get name')).toBe('Clients still use the address of 7000');
+  expect(type(WRITE)).toBe('7001 is the new master');
+  const { missing, since } = simulation.service();
+  expect([since, falsehoods()]).toEqual([null, []]);
+  expect(type(back)).not.toContain('Clients still use');
+  expect([simulation.service().missing, falsehoods()]).toEqual([missing, []]);
+  type('kill -9 %2');
+  expect(simulation.service().blocker?.node).toBe('7001');
+});
+
+test.each([
+  ['a separate server', ['redis-server --port 7002 &', SHUTDOWN, PROMOTE, 'redis-cli -p 7002 set b 2']],
+  ['a writable replica', [SHUTDOWN, 'redis-cli -p 7001 config set replica-read-only no', WRITE]],
+  ['a second master while the first serves', [PROMOTE, WRITE, SHUTDOWN]],
+])('a write to %s does not move the assumed client', (_, lines) => {
+  const { simulation, type } = replicated();
+  type(...lines);
+  expect(simulation.service().blocker?.node).toBe('7000');
+});
+
+test('the assumed client moves at the same instant after a rewind', () => {
+  const { simulation, type } = replicated();
+  type(SHUTDOWN, PROMOTE);
+  const [checkpoint, before] = [simulation.checkpoint(), type()];
+  const play = () => [type(WRITE), simulation.service(), simulation.hash()];
+  const first = play();
+  simulation.restore(checkpoint);
+  expect(type()).toBe(before);
+  expect(play()).toEqual(first);
+});
+
+test.each(['before', 'after'])('a client process that starts %s the write keeps the old address', (when) => {
+  const { simulation, type, pass } = replicated();
+  type(SHUTDOWN, PROMOTE);
+  if (when === 'after') type(WRITE);
+  simulation.act({ type: 'command', id: 'c1', argv: ['GET', 'name'], wait: false });
+  pass(1_000_000);
+  expect(type(WRITE)).toBe('Clients still use the address of 7000');
+});
+
+test('the assumed client stays when the old master returns to a replica of its own', () => {
+  const { simulation, type, pass } = replicated();
+  type('redis-server --port 7002 --replicaof 127.0.0.1 7000 &');
+  pass(6_000_000);
+  type(SHUTDOWN, PROMOTE, WRITE, 'redis-server --port 7000 &', 'kill -9 %2');
+  expect(simulation.service().blocker?.node).toBe('7001');
 });

@@ -36,6 +36,8 @@ export interface Monitor {
   /** Of the assumed client: the processes that it cannot reach, and without a cluster the master that it is connected to. */
   readonly isolated: Set<number>;
   master: Endpoint;
+  /** L4. The assumed client has followed a person's write to another master. */
+  followsWrite: boolean;
   changedAt: number;
   checkAt: number;
 }
@@ -62,6 +64,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
     histories: [],
     isolated: new Set(),
     master: config.lab ? NOWHERE : endpointAt(run, Math.max(0, master)),
+    followsWrite: false,
     changedAt: 0,
     checkAt: 0,
   };

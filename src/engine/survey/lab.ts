@@ -1,5 +1,7 @@
 // Which server a client of the lab would be given, and which stand apart. Source: SPEC L4 (ours).
 // Boundary: an observer's memory. In other worlds the configuration says both from the start.
+import { attemptInGroup } from '../availability/group';
+import { callersIn, markChange } from '../availability/monitor';
 import type { Monitor } from '../availability/monitor';
 import { newestOf, watchersIn } from '../checkers/sentinelReach';
 import { mastersIn, serversOf } from '../checkers/world';
@@ -8,19 +10,44 @@ import { endpoint } from '../kernel/hosts';
 import { endpointAt, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { currentAddress } from '../sentinel/addresses';
+import { placesInLab } from '../world/known';
 import type { Roles } from './roles';
+
+const hasClientsIn = ({ processes }: RunState): boolean =>
+  processes.some(({ kind }) => ['client', 'workload', 'sockets'].includes(kind));
+
+/** While its master does not serve, the assumed client moves to another master that has acknowledged a person's write. */
+export function followWrite(run: RunState, monitor: Monitor, { spares }: Roles, by: string): void {
+  if (monitor.isCluster || monitor.blocker === null || run.endpoint !== null || spares.has(by)) return;
+  if (hasClientsIn(run) || run.processes.some(({ kind }) => kind === 'sentinel')) return;
+  const master = serversOf(run).find(({ name, server }) => name === by && server.master === null);
+  const address = master && endpointAt(run, master.index);
+  if (!address || callersIn(monitor, run, true).some((caller) => attemptInGroup(caller, address).blocker))
+    return;
+  monitor.master = address;
+  monitor.followsWrite = true;
+  markChange(monitor, run.now);
+}
+
+/** A client process knows nothing of a person's writes, so its own first address counts from its start. */
+function yieldToClients(run: RunState, monitor: Monitor): void {
+  if (!monitor.followsWrite || !run.processes.some(({ kind }) => kind === 'client' || kind === 'workload'))
+    return;
+  monitor.master = placesInLab(run)[0] ?? monitor.master;
+  monitor.followsWrite = false;
+}
 
 /** The first master gets the clients. They go with it when it begins to copy another, unless they are processes of the run. */
 export function followLab(run: RunState, monitor: Monitor, { spares }: Roles): void {
+  yieldToClients(run, monitor);
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const newest = newestOf(watchersIn(run));
   const watched =
     newest && servers.find(({ index }) => index === listenerAt(run, currentAddress(newest.group)));
   const given = servers.find(({ name }) => name === monitor.master.name);
-  const hasClients = run.processes.some(({ kind }) => ['client', 'workload', 'sockets'].includes(kind));
   let chosen = given ?? watched ?? servers.find(({ server }) => server.master === null);
-  if (given && !hasClients && run.endpoint === null) {
+  if (given && !hasClientsIn(run) && run.endpoint === null) {
     const isApart = given.server.master === null && !servers.some((seen) => masterOf(seen) === given);
     const copied = servers.map(masterOf).find((seen) => seen !== null);
     if (isApart) chosen = [watched, copied].find((seen) => seen && spares.has(seen.name)) ?? given;

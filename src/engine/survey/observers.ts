@@ -16,7 +16,7 @@ import type { Input, NoteBody, NoteNumber } from '../kernel/process';
 import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { configNow } from '../machine/state';
-import { followLab } from './lab';
+import { followLab, followWrite } from './lab';
 import type { TerminalState } from '../terminal/state';
 import { indexOf } from '../actions/context';
 import type { Action } from '../record';
@@ -33,7 +33,7 @@ import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
 import { actingMaster, createRoles, followRoles } from './roles';
 import type { Roles } from './roles';
-import { createPast, followPast } from './past';
+import { createPast, followPast, isWrite } from './past';
 import type { Past } from './past';
 import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, Totals } from './view';
@@ -195,6 +195,7 @@ function followNote(
   followScaling(state.scalings, process, body);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
+  if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
   followShard(run, config, process, body);
   onNote(state.checkers, n, process, body);
 }

@@ -66,8 +66,9 @@ export function followPast(
   replaced.delete(name);
 }
 
-const isWrite = (note: NoteBody): note is Extract<ClientNote, { readonly type: 'writeAcknowledged' }> =>
-  note.type === 'writeAcknowledged';
+export const isWrite = (
+  note: NoteBody,
+): note is Extract<ClientNote, { readonly type: 'writeAcknowledged' }> => note.type === 'writeAcknowledged';
 
 const isSwitch = (note: NoteBody): note is Extract<SentinelNote, { readonly type: '+switch-master' }> =>
   note.type === '+switch-master';

@@ -31,7 +31,7 @@ export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kin
 }
 
 /** L4. A master, one that is copied if there is one, and the replicas. */
-function placesInLab(run: RunState): Required<KnownNode>[] {
+export function placesInLab(run: RunState): Required<KnownNode>[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const masters = servers.filter(({ server }) => server.master === null);
