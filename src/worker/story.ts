@@ -64,7 +64,7 @@ function topicOf(note: Note, command: number): string {
       return `${note.type} ${note.why}`;
     case 'writeLost':
       // With the second, because a later loss begins a new chapter.
-      return `${note.type} ${Math.floor(note.at / 1_000_000)} ${note.why} ${note.why === 'copiedOver' ? `${note.process} ${note.by}` : ''}`;
+      return `${note.type} ${Math.floor(note.at / 1_000_000)} ${note.why} ${note.why === 'copiedOver' || note.why === 'minority' ? `${note.process} ${note.by}` : ''}`;
     case 'slotsUpdated':
       return `${note.type} ${note.context?.master ?? ''}${note.context?.isOutranked ? ` ${note.process} ${note.owner} ${command}` : ''}`;
     case 'slotOpened':

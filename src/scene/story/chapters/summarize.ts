@@ -180,7 +180,11 @@ const summarizers: Summarizers<NotedType> = {
     const master = losses[0]?.context?.master ?? null;
     const isDropped =
       other === undefined && losses.every(({ why, by }) => why === 'unsynced' && by === master);
-    const isCopied = other === undefined && losses.every(({ why }) => why === 'copiedOver');
+    // One resync drops the writes from before a cut together with those taken during it.
+    const resyncs = new Set(losses.flatMap(({ why, at }) => (why === 'copiedOver' ? at : [])));
+    const isCopied =
+      other === undefined &&
+      losses.every(({ why, at }) => why === 'copiedOver' || (why === 'minority' && resyncs.has(at)));
     return {
       reasons: [...new Set(reasons)],
       copier: isCopied || isDropped ? copier : null,
