@@ -171,7 +171,7 @@ test('the box with the progress is accessible, and a slide has no "+" @long', as
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);
-  await expect(progress(page)).toContainText('redis-cli -p 7001 CLUSTER SETSLOT 5205 IMPORTING');
+  await expect(progress(page)).toContainText('redis-cli -p 7001 CLUSTER SETSLOT 5211 IMPORTING'); // the first with a key
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: 'Add a server' })).toHaveCount(0);
