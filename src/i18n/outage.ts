@@ -16,6 +16,8 @@ export interface Outage {
   readonly onlyAnswers?: true;
   /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
+  /** If `both` fail, but one of the two for another cause or at another server: that one. */
+  readonly also?: Outage;
   /** It is the same for every key. */
   readonly allKeys: boolean;
   /** How a dead process ended. */

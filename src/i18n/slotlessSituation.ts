@@ -122,6 +122,8 @@ interface OfServers {
     readonly hope: 'restart' | 'hand' | 'sentinel' | 'none';
     /** All servers, if there are several and all went away like that. */
     readonly all: readonly string[] | null;
+    /** Another server that does not run, if clients use its address instead of the master's. */
+    readonly awaited: (About & { readonly away: Away }) | null;
   };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
   readonly oldAddress: About & { readonly master: string; readonly readable: boolean };

@@ -60,17 +60,24 @@ const causes: OutageTexts = {
   maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],
 };
 
+const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? 'are held up' : 'fail');
+
 function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
   if (onlyAnswers) return 'A write that times out may still have been carried out.';
   if (onlyWrites) return 'Reads wait only behind a write on their connection.';
   const requests = { both: 'Reads and writes', writes: 'Writes', reads: 'Reads' }[fails];
-  const fate = isWait(cause) ? 'are held up' : 'fail';
+  const fate = fateOf(cause);
   if (!allKeys) return `${requests} ${fate} for some keys.`;
   return `${requests} ${fate}${{ both: '', writes: ', but reads work', reads: ', but writes work' }[fails]}.`;
 }
 
+function secondCause(also: Outage): string {
+  const [what] = causes[also.cause](also);
+  return `${what}, so ${also.allKeys ? '' : 'some '}${also.fails} ${fateOf(also.cause)}.`;
+}
+
 export function outage(found: Outage): Said {
   const [headline, why] = causes[found.cause](found);
-  return { headline, line: `${why} ${effect(found)}`.trim() };
+  return { headline, line: `${why} ${found.also ? secondCause(found.also) : effect(found)}`.trim() };
 }

@@ -80,6 +80,8 @@ const causes: OutageTexts = {
   ],
 };
 
+const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? '지연됩니다' : '실패합니다');
+
 function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
   if (onlyAnswers) return '타임아웃된 쓰기도 실행됐을 수 있습니다.';
@@ -88,10 +90,16 @@ function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): str
   const before = allKeys
     ? { both: '', writes: '읽기는 되지만 ', reads: '쓰기는 되지만 ' }[fails]
     : '일부 키의 ';
-  return `${before}${requests} ${isWait(cause) ? '지연됩니다' : '실패합니다'}.`;
+  return `${before}${requests} ${fateOf(cause)}.`;
+}
+
+function secondCause(also: Outage): string {
+  const [what] = causes[also.cause](also);
+  const requests = `${also.allKeys ? '' : '일부 키의 '}${also.fails === 'reads' ? '읽기가' : '쓰기가'}`;
+  return `${what}. 그래서 ${requests} ${fateOf(also.cause)}.`;
 }
 
 export function outage(found: Outage): Said {
   const [headline, why] = causes[found.cause](found);
-  return { headline, line: `${why} ${effect(found)}`.trim() };
+  return { headline, line: `${why} ${found.also ? secondCause(found.also) : effect(found)}`.trim() };
 }

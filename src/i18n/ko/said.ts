@@ -11,7 +11,7 @@ export const waiting = (us: number): string => length(us).replace('.0초', '초'
 export const names = (nodes: readonly string[], noun = '노드'): string =>
   nodes.length > 3 ? `${noun} ${number(nodes.length)}대` : list(nodes);
 
-const ends: Readonly<Record<Away, string>> = {
+export const ends: Readonly<Record<Away, string>> = {
   killed: '강제 종료됐습니다',
   unplugged: '전원 차단으로 멈췄습니다',
   exited: '종료됐습니다',

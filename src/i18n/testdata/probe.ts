@@ -70,6 +70,8 @@ const anything = (
         if (key in given) return given[key];
         if (one.test(key)) return name;
         if (key === 'odd') return { node: name, value: '"Ada"' };
+        if (key === 'also') return { node: name, cause: 'paused', fails: 'reads' };
+        if (key === 'awaited') return { node: name, away: 'killed' };
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
         if (lists && (oneOrMany.test(key) || manyOrCount.test(key))) return [name];

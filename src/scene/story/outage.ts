@@ -11,7 +11,7 @@ export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () 
   for (const side of ['blocker', 'readBlocker'] as const) {
     const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
     if (!first) continue;
-    const hit = ring.filter((one) => one[side]?.cause === first.cause && one[side].node === first.node);
+    const hit = ring.filter((one) => isSame(one[side], first));
     const both = hit.filter(({ blocker, readBlocker }) => blocker && readBlocker);
     const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
     const allKeys = ring.every(
@@ -24,12 +24,25 @@ export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () 
           : [],
       ),
     );
-    const found: Outage = { ...detailsOf(first, known), fails, allKeys, alsoUnreachable: lost.size };
+    const others = both.flatMap((one) => one[side === 'blocker' ? 'readBlocker' : 'blocker'] ?? []);
+    const [second] = others.some((one) => isSame(one, first)) ? [] : others;
+    const found: Outage = {
+      ...detailsOf(first, known),
+      fails,
+      allKeys,
+      alsoUnreachable: lost.size,
+      ...(second && {
+        also: { ...detailsOf(second, known), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
+      }),
+    };
     const onlyAnswers = side === 'blocker' && lost.size === 0 && losesOnlyAnswers(first, known);
     return onlyAnswers ? { ...found, onlyAnswers } : found;
   }
   return null;
 }
+
+const isSame = (a: Blocker | null | undefined, b: Blocker): boolean =>
+  a?.cause === b.cause && a.node === b.node;
 
 const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): boolean =>
   cause === 'unreachable' &&

@@ -88,6 +88,7 @@ function masterless({
   notes,
   served,
   readable,
+  ring,
 }: Group): SlotlessSituation | null {
   const node = master.name;
   const isLast = !nodes.some(isActiveMaster);
@@ -97,7 +98,10 @@ function masterless({
   const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
   const away = awayOf(master, notes);
   const areAllAway = nodes.length > 1 && nodes.every((one) => !isUp(one) && awayOf(one, notes) === away);
-  return { type: 'silent', node, away, hope, all: areAllAway ? namesOf(nodes) : null };
+  if (areAllAway) return { type: 'silent', node, away, hope, all: namesOf(nodes), awaited: null };
+  const used = nodes.find((one) => one !== master && !isUp(one) && one.name === ring[0]?.blocker?.node);
+  const awaited = used ? { node: used.name, away: awayOf(used, notes) } : null;
+  return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
 function oldAddress({ ring, master, readable }: Group): SlotlessSituation | null {
@@ -112,7 +116,7 @@ function rivals(group: Group): SlotlessSituation | null {
   const masters = nodes.filter(isActiveMaster);
   const rival = masters.find((node) => node !== master);
   const outage = outageOf(group);
-  if (!rival || (outage && outage.cause !== 'noReplicas')) return null;
+  if (!rival || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
   if (outage || masters.length > 2 || !rival.prospects?.willFollow) {
     const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
     return { type: 'twoMasters', nodes: namesOf(masters), refusing, atRisk };

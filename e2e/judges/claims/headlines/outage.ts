@@ -6,7 +6,7 @@ import { nodesOf } from '../../../../src/engine/checkers/world';
 import { memoryUse } from '../../../../src/engine/server';
 import { pausedNow } from '../../../../src/engine/server/clients/pause';
 import type { Request } from '../../../../src/engine/server/messages';
-import type { OutageCause, Segment } from '../../../../src/engine/survey/view';
+import type { Blocker, OutageCause, Segment } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf } from './truth';
@@ -120,7 +120,19 @@ export function outageClauses(said: Outage, screen: Screen): Clauses {
   const { cause, node, fails, allKeys } = said;
   const alike = serviceOf(screen).filter((segment) => failing(segment) === fails);
   const blockers = alike.flatMap(({ blocker, readBlocker }) => [blocker, readBlocker]);
+  const named = [said, ...(said.also ? [said.also] : [])];
+  const isNamed = (blocker: Blocker | null | undefined, side: Outage['fails']): boolean =>
+    named.some(
+      (one) =>
+        one.cause === blocker?.cause &&
+        one.node === (blocker.node ?? '') &&
+        (said.also === undefined || (one === said) === (side !== said.also.fails)),
+    );
   return {
+    'the state shows the second cause': !said.also || causes[said.also.cause](said.also, screen),
+    'it names why writes fail, and why reads do':
+      fails !== 'both' ||
+      alike.some(({ blocker, readBlocker }) => isNamed(blocker, 'writes') && isNamed(readBlocker, 'reads')),
     [`the state shows the cause ${cause}`]: causes[cause](said, screen),
     'requests fail there for that cause':
       fails === 'none' || blockers.some((one) => one?.cause === cause && (one.node ?? '') === node),

@@ -93,7 +93,19 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   silent: {
-    now: ({ node, away, hope, all }, screen) => ({
+    now: ({ node, away, hope, all, awaited }, screen) => ({
+      'it names the stopped server that clients wait for':
+        all !== null ||
+        serversIn(screen).every(
+          (name) =>
+            runs(screen, name) ||
+            name === (awaited?.node ?? node) ||
+            serviceOf(screen).every(({ blocker }) => blocker?.node !== name),
+        ),
+      'clients use that one, which went away like that and is not the master':
+        awaited === null ||
+        (endedAs(screen, awaited.node, awaited.away) &&
+          serviceOf(screen).every(({ blocker, owner }) => blocker?.node === awaited.node && owner === node)),
       'these are all servers, and went away like that':
         all === null ||
         (all.length === serversIn(screen).length && all.every((name) => endedAs(screen, name, away))),

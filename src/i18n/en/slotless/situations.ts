@@ -57,16 +57,18 @@ export const situations: SlotlessSituationTexts = {
               ? `${capital(some(chained, 'replica copies', 'replicas copy'))} another replica instead of ${node}.`
               : `${capital(few(replicas + 1))} copies take ${replicas === 1 ? 'twice' : `${few(replicas + 1)} times`} the memory. If ${node} dies, you have to promote a replica.`,
         },
-  silent: ({ node, away, hope, all }) => ({
-    headline: isAway(all ?? [node], away, 'servers'),
-    line: {
-      restart: 'No other server has its keys: requests fail until it is back.',
-      hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
-      sentinel: 'No running sentinel watches it, so no replica is promoted.',
-      none: all
-        ? 'No server is left to answer requests.'
-        : 'No replica is running that could take its place.',
-    }[hope],
+  silent: ({ node, away, hope, all, awaited }) => ({
+    headline: awaited ? isAway([awaited.node], awaited.away) : isAway(all ?? [node], away, 'servers'),
+    line: awaited
+      ? `Clients still use its address, and the master ${isAway([node], away)}.`
+      : {
+          restart: 'No other server has its keys: requests fail until it is back.',
+          hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
+          sentinel: 'No running sentinel watches it, so no replica is promoted.',
+          none: all
+            ? 'No server is left to answer requests.'
+            : 'No replica is running that could take its place.',
+        }[hope],
   }),
   oldAddress: ({ node, master, readable }) => ({
     headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,

@@ -9,6 +9,7 @@ import {
   atRisk,
   awaitsCopy,
   costOf,
+  ends,
   isAway,
   lineIsCut,
   lossOf,
@@ -55,14 +56,16 @@ export const situations: SlotlessSituationTexts = {
               ? `그중 ${number(chained)}대는 ${node} 대신 다른 레플리카에서 복제합니다.`
               : `메모리를 ${number(replicas + 1)}배로 씁니다. ${josa(node, '이/가')} 종료되면 레플리카를 직접 승격해야 합니다.`,
         },
-  silent: ({ node, away, hope, all }) => ({
-    headline: isAway(all ?? [node], away, '서버'),
-    line: {
-      restart: '대신할 서버가 없어, 복구될 때까지 요청이 실패합니다.',
-      hand: '레플리카는 스스로 승격하지 않습니다. REPLICAOF NO ONE 명령으로 승격합니다.',
-      sentinel: '감시 중인 센티널이 없어 레플리카가 승격되지 않습니다.',
-      none: all ? '요청을 처리할 서버가 없습니다.' : '실행 중인 레플리카가 없어 승격할 수 없습니다.',
-    }[hope],
+  silent: ({ node, away, hope, all, awaited }) => ({
+    headline: awaited ? isAway([awaited.node], awaited.away) : isAway(all ?? [node], away, '서버'),
+    line: awaited
+      ? `클라이언트가 아직 이 주소를 씁니다. 현재 마스터 ${josa(node, '은/는')} ${ends[away]}.`
+      : {
+          restart: '대신할 서버가 없어, 복구될 때까지 요청이 실패합니다.',
+          hand: '레플리카는 스스로 승격하지 않습니다. REPLICAOF NO ONE 명령으로 승격합니다.',
+          sentinel: '감시 중인 센티널이 없어 레플리카가 승격되지 않습니다.',
+          none: all ? '요청을 처리할 서버가 없습니다.' : '실행 중인 레플리카가 없어 승격할 수 없습니다.',
+        }[hope],
   }),
   oldAddress: ({ node, master, readable }) => ({
     headline: `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
