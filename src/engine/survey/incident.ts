@@ -1,19 +1,42 @@
 // Where the last incident began, so that a headline is charged only with the outages and lost writes of its own event.
 // Boundary: an observer's memory.
+import type { Monitor } from '../availability/monitor';
 import type { Outages } from '../availability/outages';
 import { watchersIn } from '../checkers/sentinelReach';
+import type { NodeState } from '../cluster/cluster';
+import { ownerOf } from '../cluster/slots';
 import type { NoteBody } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import { isFailingOver } from '../sentinel/state';
+import type { OutageCause } from './view';
+
+/** How long writes to a slot have failed at a process for a cause, µs. */
+interface Blockage {
+  readonly cause: OutageCause;
+  readonly node: string | null;
+  readonly slot: number;
+  lasted: number;
+}
 
 export interface Incident {
   /** The totals when it began. */
   before: { readonly unserved: number; readonly lost: number };
   /** The lost writes when all was last served. */
   lostBeforeOutage: number;
+  /** What writes have failed for in it, up to `countedAt`. */
+  blockages: Blockage[];
+  countedAt: number;
+  /** The servers that were promoted in it. */
+  heirs: string[];
 }
 
-export const createIncident = (): Incident => ({ before: { unserved: 0, lost: 0 }, lostBeforeOutage: 0 });
+export const createIncident = (): Incident => ({
+  before: { unserved: 0, lost: 0 },
+  lostBeforeOutage: 0,
+  blockages: [],
+  countedAt: 0,
+  heirs: [],
+});
 
 /** Notes that begin an incident, unless an outage is going on. */
 const beginnings: ReadonlySet<string> = new Set([
@@ -35,10 +58,63 @@ export function rememberLosses(incident: Incident, writes: Outages, lost: number
   if (writes.since === null) incident.lostBeforeOutage = lost;
 }
 
+/** Call it before service is checked, since that may find another cause. */
+export function countBlockage(incident: Incident, { writes, blocker, slot }: Monitor, now: number): void {
+  if (writes.since === null || blocker === null) return;
+  const lasted = now - Math.max(incident.countedAt, writes.since);
+  if (lasted === 0) return;
+  incident.countedAt = now;
+  const { cause, node } = blocker;
+  const known = incident.blockages.find(
+    (one) => one.cause === cause && one.node === node && one.slot === slot,
+  );
+  if (known) known.lasted += lasted;
+  else incident.blockages.push({ cause, node, slot, lasted });
+}
+
+/** Until a promotion, these follow from the failure of the old master. */
+const isUncovered = ({ cause }: Blockage): boolean => cause === 'clusterDown' || cause === 'noOwner';
+
 /** Without a cluster, a promotion begins an incident too. During an outage, that incident began with the outage. */
-export function followIncident(incident: Incident, run: RunState, writes: Outages, { type }: NoteBody): void {
+export function followIncident(
+  incident: Incident,
+  run: RunState,
+  writes: Outages,
+  { type, process }: Pick<NoteBody, 'type'> & { readonly process: string },
+): void {
   const isServed = writes.since === null;
   const begins =
     type === 'becameMaster' ? !(isServed && isFaultAnswered(run)) : isServed && beginnings.has(type);
-  if (begins) incident.before = { unserved: writes.total, lost: incident.lostBeforeOutage };
+  if (begins) {
+    incident.before = { unserved: writes.total, lost: incident.lostBeforeOutage };
+    incident.blockages = [];
+    incident.heirs = [];
+  }
+  if (type !== 'promoted' && type !== 'becameMaster') return;
+  if (!incident.heirs.includes(process)) incident.heirs.push(process);
+  // Only one blocker is known at a time, so a master that was away meanwhile may have hidden the one that is replaced.
+  incident.blockages = incident.blockages.filter(
+    (one) => !isUncovered(one) && one.cause !== 'dead' && one.cause !== 'frozen',
+  );
+}
+
+/** The time without service in the incident that its promotions do not explain, µs. */
+export function unexplainedTime({ blockages, heirs }: Incident, run: RunState, isCluster: boolean): number {
+  function owns(heir: string, slot: number): boolean {
+    const process = run.processes.find(({ name, kind }) => name === heir && kind === 'node');
+    if (!process) return false;
+    const { ownership, id } = (process.state as NodeState).cluster;
+    return ownerOf(ownership, slot) === id;
+  }
+  function isExplained(blockage: Blockage): boolean {
+    const { cause, node, slot } = blockage;
+    if (isUncovered(blockage)) return false;
+    // A new master has no replicas yet.
+    if (node !== null && heirs.includes(node))
+      return cause === 'noReplicas' || (isCluster && !owns(node, slot));
+    return !isCluster || heirs.some((heir) => owns(heir, slot));
+  }
+  return heirs.length === 0
+    ? 0
+    : blockages.reduce((sum, one) => sum + (isExplained(one) ? 0 : one.lasted), 0);
 }

@@ -27,7 +27,7 @@ import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
 import { followCopies } from './copyLoops';
 import type { CopyLoops } from './copyLoops';
-import { createIncident, followIncident, rememberLosses } from './incident';
+import { countBlockage, createIncident, followIncident, rememberLosses, unexplainedTime } from './incident';
 import type { Incident } from './incident';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
@@ -131,7 +131,7 @@ export function createObservers(
   const onRestored = (): void => void watch.memories.splice(0, Infinity, ...memoriesIn(held.run));
   const lookAtAll = (hasChanged: boolean): void => {
     watch.world = held.run;
-    keepLosses(held.run);
+    updateIncident(held.run);
     if (first.lab) lookAtLab(held.run);
     if (hasChanged) checkAfterAction(monitorOf(held.run), held.run);
     afterAction(stateOf(held.run).checkers, watch);
@@ -157,7 +157,7 @@ export function createObservers(
     },
     onHandled(process, input) {
       watch.world = held.run;
-      keepLosses(held.run);
+      updateIncident(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
@@ -171,9 +171,10 @@ export function createObservers(
   };
 }
 
-function keepLosses(run: RunState): void {
+function updateIncident(run: RunState): void {
   const { incident, monitor, checkers } = stateOf(run);
   rememberLosses(incident, monitor.writes, checkers.ledger.lost);
+  countBlockage(incident, monitor, run.now);
 }
 
 function lookAtLab(run: RunState): void {
@@ -189,8 +190,8 @@ function followNote(
   const state = stateOf(run);
   const { writes } = state.monitor;
   if (turns.has(body.type)) markChange(state.monitor, run.now);
-  keepLosses(run);
-  followIncident(state.incident, run, writes, body);
+  updateIncident(run);
+  followIncident(state.incident, run, writes, { type: body.type, process });
   followCopies(state.copyLoops, process, body);
   followScaling(state.scalings, process, body);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
@@ -361,6 +362,7 @@ export function totals(run: RunState): Totals {
     unreadable: totalAt(monitor.reads, run.now),
     unservedInIncident: unserved - before.unserved,
     lostInIncident: writesLost - before.lost,
+    unexplained: unexplainedTime(incident, run, monitor.isCluster),
     outageFrom: firstAfter(monitor.writes, before.unserved),
     lastOutageFrom: monitor.writes.ended.at(-1)?.[0],
   };

@@ -326,6 +326,8 @@ export interface Totals {
   /** The parts of `unserved` and `writesLost` since the last fault or change of master began (`incident.ts`). */
   readonly unservedInIncident: number;
   readonly lostInIncident: number;
+  /** The part of `unservedInIncident` that the promotions in it do not explain, µs. */
+  readonly unexplained?: number | undefined;
   /** When the first of the outages in `unservedInIncident` began, once it is over, µs. */
   readonly outageFrom?: number | undefined;
   /** When the last outage that is over began, µs. */

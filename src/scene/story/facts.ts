@@ -14,7 +14,7 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly recentFrom: number;
 } & Figures;
 
-type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom' | 'lastOutageFrom'>;
+type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>;
 
 /** No figure of a run is read in µs. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
@@ -24,6 +24,7 @@ export const figuresOf = (totals: Totals): Figures => ({
   unserved: toWholeMs(totals.unservedInIncident),
   outageFrom: totals.outageFrom,
   lastOutageFrom: totals.lastOutageFrom,
+  unexplained: toWholeMs(totals.unexplained ?? 0),
   lost: totals.lostInIncident,
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
@@ -135,14 +136,10 @@ export function wasShutOff(name: string, healed: number, { notes, nodes, sentine
 const OVERLAP_US = 500_000;
 
 /**
- * The cost under the news of a promotion. It `overlaps` if the outage began before the fault; if one of the `bystanders`,
- * the masters that have no part in the failover, was out of order until later; or if another outage began after all was settled.
+ * The cost under the news of a promotion. It `overlaps` if the outage began before the fault (those of `bystanders`, the
+ * masters that have no part in the failover, do not count); if another cause prolonged it; or if another began after all was settled.
  */
-export function failoverCostOf(
-  known: Known,
-  promotedAt: number,
-  bystanders: readonly ServerView[] = [],
-): FailoverCost {
+export function failoverCostOf(known: Known, bystanders: readonly ServerView[] = []): FailoverCost {
   const cost = costOf(known);
   const { notes, outageFrom } = known;
   if (cost.ongoing || cost.unserved === 0 || outageFrom === undefined) return cost;
@@ -150,9 +147,7 @@ export function failoverCostOf(
     (note) => isLoss(note) && (note.type === 'cut' || !bystanders.some(({ name }) => name === note.process)),
   );
   const beganEarlier = fault !== undefined && fault.at > outageFrom + OVERLAP_US;
-  const endedLater =
-    outageFrom + cost.unserved > promotedAt + OVERLAP_US &&
-    bystanders.some(({ history }) => history?.some(({ overAt }) => (overAt ?? 0) > promotedAt + OVERLAP_US));
+  const endedLater = (known.unexplained ?? 0) > OVERLAP_US;
   const turn = latest(
     notes,
     'promoted',

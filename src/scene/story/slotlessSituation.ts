@@ -155,7 +155,7 @@ function aftermath(group: Group): SlotlessSituation | null {
     return { type: 'follows', node: rejoined.name, master: master.name, linked: isFed(rejoined), ...cost };
   if (promoted > loss) {
     const others = master.prospects?.readiness ? [] : detached(group, () => true);
-    return { type: 'promoted', node: master.name, others, ...failoverCostOf(group, Infinity) };
+    return { type: 'promoted', node: master.name, others, ...failoverCostOf(group) };
   }
   if (restarted <= loss) return null;
   const node = master.name;

@@ -4,6 +4,7 @@ import type { Said, Situation } from '../../../../src/i18n';
 import { situationOf } from '../../../../src/scene/story/situation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
+import { rememberService } from '../headlines/otherOutages';
 import { outageKind, outageKinds } from '../headlines/outage';
 import { firstFalse, isAllServed } from '../headlines/truth';
 import type { Claim, Claims } from './claim';
@@ -36,6 +37,8 @@ export const clusterJudge: ClaimJudge = {
   name: 'cluster',
   deployments: ['cluster'],
   kinds: [...Object.keys(claims), ...outageKinds].filter((kind) => !elsewhere.includes(kind)),
-  statements: (screen) =>
-    labSituationOf(screen.look) ? [] : [statementOf(situationOf(screen.look), screen)],
+  statements(screen) {
+    rememberService(screen);
+    return labSituationOf(screen.look) ? [] : [statementOf(situationOf(screen.look), screen)];
+  },
 };

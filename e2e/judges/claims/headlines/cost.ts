@@ -2,6 +2,7 @@
 import { totals } from '../../../../src/engine/survey/observers';
 import type { Cost } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
+import { otherTimeIn } from './otherOutages';
 import type { Clauses } from './truth';
 
 export const riskClauses = (atRisk: number, { run }: Screen): Clauses => ({
@@ -27,7 +28,20 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
   };
 }
 
-/** Under the headline of a failover, the time without service has not begun long before the first fault. */
+/** The part of the figure, which is the sum of the last outages, that the last promotion does not explain. */
+function otherTime({ unserved }: Cost, screen: Screen): number {
+  const { simulation, notes } = screen.run;
+  const promotedAt = notes.findLast(({ type }) => type === 'promoted' || type === 'becameMaster')?.at ?? 0;
+  let [counted, other] = [0, 0];
+  for (const outage of simulation.service().outages.toReversed()) {
+    counted += outage[1] - outage[0];
+    if (counted > unserved + 500) break;
+    other += otherTimeIn(outage, promotedAt, screen);
+  }
+  return other;
+}
+
+/** Under the headline of a failover, the time without service includes no other outage: no earlier, longer or later one. */
 export function failoverClauses(cost: Cost & { readonly overlaps?: boolean }, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
   const fault = notes.find(({ type }) => ['killed', 'unplugged', 'exited', 'frozen', 'cut'].includes(type));
@@ -38,6 +52,8 @@ export function failoverClauses(cost: Cost & { readonly overlaps?: boolean }, sc
     ...costClauses(cost, screen),
     'the time belongs to the failover':
       cost.overlaps === true || cost.ongoing || cost.unserved <= since.reduce((a, b) => a + b, 0) + 1_000_000,
+    'the time includes no outage that ends or begins later':
+      cost.overlaps === true || cost.ongoing || otherTime(cost, screen) <= 1_000_000,
     'service is back': !cost.overlaps || (!cost.ongoing && cost.unserved > 0),
   };
 }

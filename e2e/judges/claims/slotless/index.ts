@@ -5,6 +5,7 @@ import type { Catalogue, Said, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/scene/story/slotlessSituation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
+import { rememberService } from '../headlines/otherOutages';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { sentinelClaims } from './sentinels';
 import { serverClaims } from './servers';
@@ -92,6 +93,8 @@ export const slotlessJudge: ClaimJudge = {
   name: 'slotless',
   deployments: ['standalone', 'replication', 'sentinel'],
   kinds: Object.keys(claims),
-  statements: (screen) =>
-    labSituationOf(screen.look) ? [] : [statementOf(slotlessSituationOf(screen.look), screen)],
+  statements(screen) {
+    rememberService(screen);
+    return labSituationOf(screen.look) ? [] : [statementOf(slotlessSituationOf(screen.look), screen)];
+  },
 };

@@ -69,16 +69,12 @@ export function heirOf({ name }: ServerView, known: Known): ServerView | undefin
     });
 }
 
-function promotion(
-  { process: node, at }: Note,
-  masters: readonly ServerView[],
-  known: Known,
-): Situation | null {
+function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
   if (!namesOf(masters).includes(node)) return null;
   const origin = originOf(node, known);
   const master = origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
   const bystanders = known.nodes.filter((one) => isOwner(one) && !masters.includes(one));
-  const cost = failoverCostOf(known, at, bystanders);
+  const cost = failoverCostOf(known, bystanders);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
     return { type: 'handedOver', node, master, ...cost };
   const busy = longCommandOf(named(known, master), origin?.n ?? 0, known);

@@ -22,7 +22,9 @@ export const metrics = [
 ] as const;
 export type Metric = (typeof metrics)[number] | 'atRisk' | 'keysLost';
 
-const totalOf: Readonly<Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom'>>> = {
+const totalOf: Readonly<
+  Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>>
+> = {
   requests: 'requests',
   redirects: 'redirects',
   errors: 'errors',

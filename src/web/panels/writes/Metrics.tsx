@@ -12,7 +12,7 @@ import { useWords } from '../../ui/words';
 const MB = 1024 * 1024;
 
 interface MetricProps {
-  readonly of: Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom'>;
+  readonly of: Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>;
   readonly children: ReactNode;
 }
 
