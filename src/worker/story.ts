@@ -21,9 +21,14 @@ const changes: ReadonlySet<NoteType> = new Set([
 /** The key under which `before` has the number of the latest command. */
 const COMMAND = 'latest command';
 
+/** A person's command may end after a change, so it stays known. */
+function forgetTopics(before: Map<string, number>): void {
+  for (const key of before.keys()) if (!/^asked \d+$/.test(key)) before.delete(key);
+}
+
 /** `before` counts the notes shown since the world last changed; it is updated here. */
 export function isShown(note: Note, before: Map<string, number>): boolean {
-  if (changes.has(note.type)) before.clear();
+  if (changes.has(note.type)) forgetTopics(before);
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
   if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
