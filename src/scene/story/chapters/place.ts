@@ -43,11 +43,17 @@ function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: K
   return (isUnrelated ? joins : place)('redirected');
 }
 
-/** The answer is told with its command, unless a redirect came between them. */
+/** A chapter of its own would seem to belong to the later command. */
+const ifOvertaken = (command: string, { asked }: Known): Place | null =>
+  `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
+
+/** The answer is told with its command, unless a redirect and no other command came between them. */
 function replyPlace(note: Note, known: Known): Choice {
   const command = commandOf(note, known);
   return [
-    known.open.has(keyOf(joins('redirected', command))) ? null : joins('asked', command),
+    known.open.has(keyOf(joins('redirected', command)))
+      ? ifOvertaken(command, known)
+      : joins('asked', command),
     begins('answered'),
   ];
 }
@@ -56,7 +62,7 @@ function replyPlace(note: Note, known: Known): Choice {
 function gaveUpPlace(note: Note, known: Known): Choice {
   const command = commandOf(note, known);
   const isRedirected = command !== '' && known.open.has(keyOf(joins('redirected', command)));
-  return isRedirected ? begins('abandoned') : joins('asked', command);
+  return isRedirected ? [ifOvertaken(command, known), begins('abandoned')] : joins('asked', command);
 }
 
 /** Actions of the same kind by the same person, or by chaos, are told together. */
