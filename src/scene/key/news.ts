@@ -56,7 +56,8 @@ function missing(view: KeyView, acting: CopyView): KeyNews | null {
   if (value === null && now === null) return null;
   const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
   const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
-  const isGone = value === null || !copies.some(({ isOwn }) => isOwn);
+  // Without `ttl` the sentence names only the value, so no server may have that.
+  const isGone = value === null || (ttl ? !copies.some(({ isOwn }) => isOwn) : !write.isValueLeft);
   if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
   if (write.hasExpired && !ttl) return now === null ? { type: 'expired', key, master } : null;
   return write.by === master ? null : { type: 'missed', ...fields };

@@ -28,6 +28,8 @@ export interface WriteView {
   readonly hasTtl: boolean;
   /** The key's master has the value, whatever its time to live. */
   readonly isValueKept: boolean;
+  /** Some running server has it. */
+  readonly isValueLeft: boolean;
   readonly by: string;
   /** The reply was OK. */
   readonly isOk: boolean;
@@ -71,7 +73,12 @@ function differenceOf({ stored }: KeyCopy, master: KeyCopy | undefined): CopyVie
   return stored?.until === master.stored?.until ? null : 'ttl';
 }
 
-function writeView(write: OwnWrite, master: KeyCopy | undefined, now: number): WriteView | null {
+function writeView(
+  write: OwnWrite,
+  master: KeyCopy | undefined,
+  all: readonly KeyCopy[],
+  now: number,
+): WriteView | null {
   const { stored, by, isOk, acknowledged, fate } = write;
   if (!acknowledged) return null;
   const { at, causes } = acknowledged;
@@ -79,6 +86,7 @@ function writeView(write: OwnWrite, master: KeyCopy | undefined, now: number): W
     value: stored && shortValue(stored.value),
     hasTtl: stored?.until != null,
     isValueKept: master !== undefined && hasValue(master, write),
+    isValueLeft: all.some((copy) => hasValue(copy, write)),
     by,
     isOk,
     causes,
@@ -134,7 +142,7 @@ export function keyViewOf(
     crc,
     master,
     copies,
-    write: write && writeView(write, acting, now),
+    write: write && writeView(write, acting, all, now),
     fates,
   };
 }

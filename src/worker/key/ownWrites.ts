@@ -29,6 +29,8 @@ export interface OwnWrite {
   readonly fate: Fate | null;
   /** The note of the last command that has asked for the value since. */
   readonly read?: Note['n'];
+  /** Its master has ended, and no server has loaded or taken over the key since. */
+  readonly isAway?: boolean;
 }
 
 /**
@@ -126,9 +128,31 @@ function hearStream(
   }
 }
 
+/** Without replicas, nothing tells of such a write. The note of a server's end comes while it still has its keys. */
+function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
+  for (const [key, { write, fates }] of all) {
+    if (!write || write.isAway || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
+    if (process !== (write.fate?.node ?? write.by)) continue;
+    const isOwner = copiesOf(run, key).some(({ name, claims }) => name === process && claims);
+    if (isOwner && holders(run, key, write).length === 0) supersede(all, key);
+    else all.set(key, { fates, write: { ...write, isAway: true } });
+  }
+}
+
+/** Input that has waited for a server's start may replace or drop a key in the instant it is loaded. Then it has not survived. */
+function retractLoad(all: OwnWrites, run: Run): void {
+  for (const [key, { write, fates }] of all) {
+    const fate = write?.fate;
+    if (!write || fate?.type !== 'loaded' || fate.at !== run.read((seen) => seen.run.now)) continue;
+    if (holders(run, key, write).some(({ name }) => name === fate.node)) continue;
+    all.set(key, { write: { ...write, fate: null }, fates: fates.filter((each) => each !== fate) });
+  }
+}
+
 /** A reply is sent right after its command, so the key is as the command left it. */
 export function hearReply(all: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
   const message = flight.message as ServerMessage;
+  if (message.kind === 'stream' || message.kind === 'reply') retractLoad(all, run);
   if (message.kind === 'stream')
     return hearStream(all, message.commands, names[flight.from] ?? '', flight.sentAt, run);
   if (message.kind !== 'reply' || !message.aside.write) return;
@@ -193,6 +217,7 @@ function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'
     : null;
 }
 
+const endings: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'exited']);
 const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
 
 const readsValue = /^(?:get|lrange|hgetall|smembers|zrange)$/i;
@@ -221,6 +246,8 @@ const isAddress = (by: string): boolean => by.includes(':');
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
+  if (note.type === 'keysDeleted') return retractLoad(all, run);
+  if (endings.has(note.type)) return hearEnd(all, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isWorkloadName(note.process);
   if (!isReply && !deciding.has(note.type)) return;
   const { n, at, causes, process } = note;
@@ -239,6 +266,9 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
     const node = type === 'lost' ? write.by : process;
     const fate = { type, node, ...describe(key, write, run), n, at };
     const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
-    all.set(key, { write: { ...write, fate }, fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates });
+    all.set(key, {
+      write: { ...write, fate, isAway: false },
+      fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates,
+    });
   }
 }

@@ -1,0 +1,70 @@
+// Commands that overlap with a fault, with a start, or with each other.
+import { expect, test } from 'vitest';
+import { keyNewsOf } from '../../../../src/scene/key/news';
+import { checkClaims } from '../../checkClaims';
+import { following } from '../../keyRun';
+import { cluster, judged, runOf } from '../judged';
+import { keyJudge } from '.';
+
+function followed(...lines: string[]) {
+  const run = following(runOf(lines.join('\n')), 'owner');
+  expect(checkClaims(run, [keyJudge])).toEqual([]);
+  const view = run.view();
+  return { fates: view.fates.map(({ type }) => type), news: keyNewsOf(view, run.notes)?.type };
+}
+
+const sent = (command: string): string => `client c1 ${command}\nrun for=0.2s`;
+const slow = 'rate=0 key-load-delay=30000 seed=7\nrun until=1s';
+
+test.each(['SET owner Grace', 'DEL owner'])(
+  'a write that an unanswered %s has replaced is not lost',
+  (line) => {
+    const late = `freeze n1\n${sent(line)}\nthaw n1\nrun for=0.1s\nkill n1\nrun for=0.1s`;
+    expect(followed('standalone seed=7', sent('SET owner Ada'), late).fates).toEqual([]);
+  },
+);
+
+test('a write survives a second kill while it is being loaded', () => {
+  const twice = 'kill n1\nrestart n1\nrun for=10ms\nkill n1\nrestart n1\nrun for=1s';
+  expect(followed(`standalone ${slow}`, sent('SET owner Ada'), 'node n1 SAVE', twice).news).toBe('loaded');
+});
+
+test('after a lost PERSIST, a value that a replica still has is not called lost', () => {
+  const lines = [
+    'node n3 REPLICAOF NO ONE',
+    sent('SET owner Ada EX 900'),
+    'cut n1 | n2',
+    sent('PERSIST owner'),
+  ];
+  const told = followed('replication replicas=2 seed=7\nrun until=1s', ...lines, 'kill n1\nrun for=0.1s');
+  expect(told).toEqual({ fates: ['lost'], news: 'missed' });
+});
+
+test('a key has not survived if a waiting write replaces it as soon as it is loaded', () => {
+  const start = `node n1 SAVE\nkill n1\nrestart n1\nrun for=1ms\n${sent('SET owner Grace')}`;
+  expect(followed(`standalone ${slow}`, sent('SET owner Ada'), start)).toEqual({ fates: [], news: 'set' });
+});
+
+test('a key has not survived if its server loads it and drops its slot at once', () => {
+  const world = `cluster masters=3 replicas=0 ${slow.replace('30000', '300000')}`;
+  const { nodes } = runOf(world).simulation.survey();
+  const [from, to] = ['n1', 'n3'].map((name) => nodes.find((node) => node.name === name)?.id);
+  const taken = `node n3 CLUSTER SETSLOT 1309 IMPORTING ${from}\nnode n3 CLUSTER SETSLOT 1309 NODE ${to}`;
+  const lines = ['node n1 SAVE\nkill n1', taken, 'run for=3s\nrestart n1\nrun for=1s'];
+  expect(followed(world, sent('SET owner Ada'), ...lines).fates).not.toContain('loaded');
+});
+
+test('the field knows that a client gave up on each of two commands', () => {
+  const lines = 'at 1s node n1 SHUTDOWN NOSAVE\nat 1s node n1 GET owner\nrun until=2s';
+  followed('standalone seed=7', lines);
+});
+
+test.each([
+  ['', 'Answer: (nil)'],
+  ['freeze n2', 'The client gave up waiting for an answer.'],
+])('the end of a redirected command stays with it if the next one has been sent (%#)', (fault, end) => {
+  const world = cluster.replace('seed', 'slot-table=empty seed');
+  const { story } = judged(world, fault, 'at 2s client c1 GET name\nat 2s client c1 PING\nrun until=4s');
+  expect(story).toContain('moved to n2');
+  expect(story.split('\n').find((line) => line.includes('GET name'))).toContain(end);
+});
