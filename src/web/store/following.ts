@@ -5,8 +5,12 @@ import { send, session } from './session';
 import type { Opened } from './session';
 import { beside, front, useStore } from './stores';
 
+/** Sends the read that still waits for its key's type, so that the next line does not overtake it. */
+let sendRead: (() => void) | null = null;
+
 /** Follows a key, given as bytes, in this run and in those that are opened later; null stops. */
 export function followKey(key: string | null): void {
+  sendRead?.();
   if (key === useStore.getState().followed) return;
   useStore.setState({ followed: key, isLessonKey: false });
   for (const opened of [session.front, session.beside]) send({ type: 'follow', key }, opened);
@@ -28,6 +32,7 @@ export function followForLesson(key: string | null): void {
 
 /** While the run is paused, time passes until the reply has come and a replica has had time to follow. */
 export function tryCommand(argv: readonly string[], server?: string): void {
+  sendRead?.();
   for (const [opened, { state, live }] of [
     [session.front, front],
     [session.beside, beside],
@@ -40,17 +45,23 @@ export function tryCommand(argv: readonly string[], server?: string): void {
 /** Follows a key and reads it. The command depends on its type, which the next frame tells. */
 export function readKey(key: string, onSent: (argv: readonly string[]) => void): void {
   followKey(key);
-  const stop = useStore.subscribe(read);
+  const stop = useStore.subscribe(readIfKnown);
   function read(): void {
-    const { followed, keyView } = useStore.getState();
-    if (followed === key && keyView?.key !== key) return;
+    sendRead = null;
     stop();
+    const { followed, keyView } = useStore.getState();
     if (followed !== key) return;
-    const argv = readCommand(key, keyView?.copies.find(({ value }) => value)?.value?.type);
+    const copies = keyView?.key === key ? keyView.copies : [];
+    const argv = readCommand(key, copies.find(({ value }) => value)?.value?.type);
     tryCommand(argv);
     onSent(argv);
   }
-  read();
+  function readIfKnown(): void {
+    const { followed, keyView } = useStore.getState();
+    if (followed !== key || keyView?.key === key) read();
+  }
+  sendRead = read;
+  readIfKnown();
 }
 
 /** Marks the slot of the key in the Slots tool on the ring. */

@@ -117,6 +117,16 @@ describe('the store', () => {
     expect(seen).toEqual([null, null, 'n2']);
   });
 
+  test('sends the read of a key before a command that is typed within the same frame', () => {
+    controls.readKey('name', () => {});
+    controls.tryCommand(['PING']);
+    const commands = sent.flatMap((each) =>
+      each.type === 'act' && 'argv' in each.action ? [each.action.argv] : [],
+    );
+    expect(commands).toEqual([['GET', 'name'], ['PING']]);
+    controls.followKey(null);
+  });
+
   test('sends actions to the run that is open', () => {
     sent.length = 0;
     const opened = useStore.getState().run?.number;

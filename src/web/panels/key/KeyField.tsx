@@ -46,7 +46,9 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
     const typed = readTyped(line, known);
     setLast({ line, typed });
     if (typed.type === 'key')
-      controls.readKey(typed.key, (argv) => setLast({ line, typed: { ...typed, type: 'command', argv } }));
+      controls.readKey(typed.key, (argv) =>
+        setLast((now) => (now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now)),
+      );
     else if (typed.type === 'command') {
       if (typed.key !== null) controls.followKey(typed.key);
       controls.tryCommand(typed.argv);
