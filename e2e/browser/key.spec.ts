@@ -25,6 +25,20 @@ test('a key is set while paused, is in the address, and survives its master', as
   await expect(page.locator('.hs-pin')).toHaveCount(1);
 });
 
+test('the headline tells a refused command, and one without a key', async ({ page }) => {
+  await openPage(page, '?t=2s&autoplay=no');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  for (const [line, place, text] of [
+    ['FLUSHALL', '.headline', /^n\d answered FLUSHALL/],
+    ['MSET owner 1 name 2', '.headline', /^n\d refused MSET with CROSSSLOT$/],
+    ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
+  ] as const) {
+    await field.fill(line);
+    await field.press('Enter');
+    await expect(page.locator(place)).toHaveText(text);
+  }
+});
+
 test('a lesson follows its key, and shows the write that is about to be lost', async ({ page }) => {
   await openPage(page, '?lesson=lost&step=2');
   await expect(page.locator('[data-chip="n1"]')).toHaveText('owner "Grace"');

@@ -65,6 +65,15 @@ export interface KeySaid extends Said {
   readonly aside?: string;
 }
 
+/** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. */
+export interface Answer {
+  readonly type: 'crossSlot' | 'error' | 'keyless' | 'anyNode';
+  readonly node: string;
+  /** Its name. */
+  readonly command: string;
+  readonly reply: string;
+}
+
 interface Told {
   readonly title: string;
   readonly line: string;
@@ -89,9 +98,11 @@ export interface KeyTexts {
     /** The client gave up after a redirect to this node. */
     readonly noResult: (to: string) => string;
     readonly quotes: string;
+    readonly curlyQuotes: string;
     readonly needsTerminal: (command: string) => string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeySaid };
+  readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => Said>>;
   readonly chapters: {
     readonly set: (of: Written & { readonly slot: number | null }) => Told;
     readonly promoted: (of: Written) => Told;

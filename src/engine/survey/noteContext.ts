@@ -329,9 +329,9 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     return { isNewcomer: table.slots[id] === 0 && table.members.ids.length === 2 };
   },
   command(run, { argv, process }) {
-    const key = monitorOf(run).isCluster ? firstKey(argv) : null;
+    const key = firstKey(argv);
     return {
-      ...(key !== null && { slot: keySlot(key) }),
+      ...(key === null ? { isKeyless: true } : monitorOf(run).isCluster && { slot: keySlot(key) }),
       ...(isCutFromClients(run, process) && { isCutOff: true }),
     };
   },

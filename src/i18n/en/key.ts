@@ -38,6 +38,7 @@ export const key: KeyTexts = {
     noReply: 'No reply. The client gave up.',
     noResult: (to) => `Redirected to ${to}. The client gave up.`,
     quotes: 'A quote is not closed.',
+    curlyQuotes: 'Use straight quotes ("), not curly ones.',
     needsTerminal: (command) => `${command} needs its own connection. Use the terminal, under Tools.`,
   },
   news: {
@@ -92,6 +93,24 @@ export const key: KeyTexts = {
     absent: ({ key: name, master, slot, odd }) => ({
       headline: `${master} has no key ${name}`,
       line: join(slotOf(slot), odd && has(odd)),
+    }),
+  },
+  answers: {
+    crossSlot: ({ node, command }) => ({
+      headline: `${node} refused ${command} with CROSSSLOT`,
+      line: 'Its keys are in different slots. Keys with the same hash tag in { } share a slot.',
+    }),
+    error: ({ node, command, reply }) => ({
+      headline: `${node} answered ${command} with an error`,
+      line: reply,
+    }),
+    keyless: ({ node, command, reply }) => ({
+      headline: `${node} answered ${command}`,
+      line: `Answer: ${reply}`,
+    }),
+    anyNode: ({ node, command, reply }) => ({
+      headline: `${node} answered ${command}`,
+      line: `It has no key, so the client picked one node. Answer: ${reply}`,
     }),
   },
   chapters: {

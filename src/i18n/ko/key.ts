@@ -46,6 +46,7 @@ export const key: KeyTexts = {
     noReply: '응답이 없어 클라이언트가 포기했습니다.',
     noResult: (to) => `${josa(to, '으로/로')} 리다이렉트된 뒤 포기했습니다.`,
     quotes: '따옴표가 닫히지 않았습니다.',
+    curlyQuotes: '둥근 따옴표 대신 곧은 따옴표(")를 사용하세요.',
     needsTerminal: (command) => `${command} 명령은 전용 연결이 필요합니다. 도구의 터미널을 사용하세요.`,
   },
   news: {
@@ -99,6 +100,24 @@ export const key: KeyTexts = {
     absent: ({ key: name, master, slot, odd }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
       line: join(slotOf(slot), odd && has(odd)),
+    }),
+  },
+  answers: {
+    crossSlot: ({ node, command }) => ({
+      headline: `${josa(node, '이/가')} ${command} 명령을 거부했습니다(CROSSSLOT)`,
+      line: '키가 서로 다른 슬롯에 속합니다. { } 안의 해시 태그가 같은 키는 같은 슬롯에 속합니다.',
+    }),
+    error: ({ node, command, reply }) => ({
+      headline: `${josa(node, '이/가')} ${command} 명령에 오류로 응답했습니다`,
+      line: reply,
+    }),
+    keyless: ({ node, command, reply }) => ({
+      headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
+      line: `응답: ${reply}`,
+    }),
+    anyNode: ({ node, command, reply }) => ({
+      headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
+      line: `키가 없는 명령이라 클라이언트가 노드 하나를 골랐습니다. 응답: ${reply}`,
     }),
   },
   chapters: {

@@ -18,11 +18,13 @@ export const isAbout = (note: Note, key: string): note is CommandNote =>
 
 export const isSet = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpperCase() === 'SET';
 
+/** The last action, or a later change of masters. */
+export const latestDeed = (notes: readonly Note[]): Note | undefined =>
+  notes.findLast((note) => isAction(note) || note.type === 'promoted' || note.type === 'becameMaster');
+
 /** The person's command on the key, if nothing was done and no master has changed since. */
 export function latestCommand(notes: readonly Note[], key: string): CommandNote | null {
-  const last = notes.findLast(
-    (note) => isAction(note) || note.type === 'promoted' || note.type === 'becameMaster',
-  );
+  const last = latestDeed(notes);
   return last && isAbout(last, key) ? last : null;
 }
 
@@ -135,6 +137,12 @@ const kinds: ReadonlyMap<SituationType, Kind> = new Map([
   ...all('lasting', 'newcomer', 'drained', 'unsynced', 'staleRead', 'moving', 'openSlot'),
 ]);
 
+export const kindOf = (known: Known): Kind | undefined =>
+  kinds.get((known.run.config.deployment === 'cluster' ? situationOf : slotlessSituationOf)(known).type);
+
+export const isAllServed = ({ ring }: Pick<Known, 'ring'>): boolean =>
+  ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+
 export interface KeyHeadline {
   readonly news: KeyNews;
   /** It takes only the line below the headline. */
@@ -150,14 +158,13 @@ function isOutcome({ type }: KeyNews, { write }: KeyView, notes: readonly Note[]
 
 /** A failover and an outage keep their headlines, and the opening of a world does until the key is used. */
 export function keyHeadlineOf(view: KeyView, known: Known): KeyHeadline | null {
-  const { notes, run } = known;
+  const { notes } = known;
   const news = keyNewsOf(view, notes);
-  const situation = news && (run.config.deployment === 'cluster' ? situationOf : slotlessSituationOf)(known);
-  const kind = situation && kinds.get(situation.type);
+  const kind = news && kindOf(known);
   if (!news || !kind) return null;
   const whole = { news, isAside: false };
   const command = latestCommand(notes, view.key);
-  const isServed = known.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+  const isServed = isAllServed(known);
   if (command && isServed) return endOf(command, notes) ? whole : null;
   if (kind === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
   const isOdd = view.copies.some(({ differs }) => differs === 'value');

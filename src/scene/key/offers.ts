@@ -9,19 +9,16 @@ import type { Offer, OfferContext } from '../offers/offer';
 import { lifeOffers } from '../offers/offers';
 import { nextSteps } from '../offers/scaling';
 import type { Note } from '../run';
-import { actingCopy, endOf, latestCommand } from './news';
+import { actingCopy, endOf, isAllServed, latestCommand } from './news';
 import { readCommand } from './typed';
 
 /** The value that the page offers for a key that does not exist. */
 export const FIRST_VALUE = 'hello';
 
-const isServed = ({ ring }: OfferContext): boolean =>
-  ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
-
 /** The person has just read a key that no running server has. */
 export function maySet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
   const command = latestCommand(notes, view.key);
-  if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isServed(context))
+  if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isAllServed(context))
     return false;
   return actingCopy(view) !== undefined && view.copies.every(({ value }) => value === null);
 }
@@ -50,7 +47,7 @@ export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead |
   const late = view.copies.find(
     ({ name, isMaster, differs }) => !isMaster && differs === 'value' && answers(name),
   );
-  if (!late || !isServed(context)) return null;
+  if (!late || !isAllServed(context)) return null;
   const read = readCommand(view.key, (late.value ?? actingCopy(view)?.value)?.type);
   return {
     node: late.name,
@@ -77,7 +74,7 @@ export function keyMove({ slot, master: from }: KeyView, context: OfferContext):
 /** The kill of the key's master, if that has the key and all is served. */
 export function keyKill(view: KeyView | null, context: OfferContext): Offer | null {
   const master = view && actingCopy(view)?.value && context.servers.find(({ name }) => name === view.master);
-  if (!master || !isServed(context)) return null;
+  if (!master || !isAllServed(context)) return null;
   return lifeOffers(master).find(({ kind }) => kind === 'kill') ?? null;
 }
 

@@ -29,7 +29,8 @@ export function commandReply(
 
 export function replyTo(typed: Typed, notes: readonly Note[], words: Catalogue): FieldReply | null {
   const { field } = words.key;
-  if (typed.type === 'quotes') return { text: field.quotes, isError: true };
+  if (typed.type === 'quotes' || typed.type === 'curlyQuotes')
+    return { text: field[typed.type], isError: true };
   if (typed.type === 'needsTerminal') return { text: field.needsTerminal(typed.command), isError: true };
   return typed.type === 'command' ? commandReply(typed.argv, notes, words) : null;
 }

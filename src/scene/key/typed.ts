@@ -5,7 +5,7 @@ import { splitText } from '../../runs/transcript/words';
 import type { ShortValue } from '../../worker/key/values';
 
 export type Typed =
-  | { readonly type: 'nothing' | 'quotes' }
+  | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
   | { readonly type: 'key'; readonly key: string }
   /** `key` is its first one. */
   | { readonly type: 'command'; readonly argv: readonly string[]; readonly key: string | null }
@@ -14,6 +14,10 @@ export type Typed =
 /** They would keep the client's connection busy, or change it for the commands after them. */
 const ownConnection =
   /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|multi|exec|discard|(?:un)?watch|wait|select|hello|auth|reset|quit|client|asking|read(?:only|write))$/i;
+
+/** Phones and word processors put them in. Redis would store them, and split the words between them. */
+const curlyQuote = /(?:^|\s)[“”„‘’]/;
+const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 
 type CommandQuestion = Extract<Question, { readonly kind: 'command' }>;
 
@@ -29,10 +33,12 @@ export function readTyped(line: string, { isKnown, isBlocking, key }: AnswerTo<C
   const [first = '', second] = text.split(/\s+/);
   const argv = splitText(text);
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
+  if (curlyQuote.test(first)) return { type: 'curlyQuotes' };
   // A misspelt command gets the server's error.
   if (isQuoted || (!isKnown && !(second !== undefined && /^[A-Z]{3,}$/.test(first)))) {
     return { type: 'key', key: isQuoted ? (argv[0] ?? '') : toBytes(text) };
   }
+  if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
   if (isBlocking || ownConnection.test(first)) return { type: 'needsTerminal', command: first.toUpperCase() };
   return { type: 'command', argv, key };

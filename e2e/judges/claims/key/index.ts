@@ -20,6 +20,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { answerKinds, answerStatements } from './answer';
 import { fieldKinds, fieldStatements } from './field';
 import { acknowledged, hasLastWrite, outlives, ttlChecks } from './lastWrite';
 import { keyIn } from './truth';
@@ -357,6 +358,7 @@ function statements(screen: Screen): readonly Statement[] {
     ...readStatements(view, context, truth),
     ...moveStatements(view, context, screen),
     ...fieldStatements(screen),
+    ...answerStatements(view, screen),
   ];
 }
 
@@ -377,6 +379,6 @@ const others = [
 export const keyJudge: ClaimJudge = {
   name: 'key',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: [...Object.keys(claims), ...others, ...fieldKinds],
+  kinds: [...Object.keys(claims), ...others, ...fieldKinds, ...answerKinds],
   statements,
 };

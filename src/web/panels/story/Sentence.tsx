@@ -8,6 +8,7 @@ import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import { headlineOf, isCalm } from '../../../scene/story/headline';
 import type { Said } from '../../../i18n';
+import { answerOf, answerText } from '../../../scene/key/answer';
 import { keyHeadlineOf, withKey } from '../../../scene/key/news';
 
 /** Null while there is nothing to say. */
@@ -38,6 +39,8 @@ function useHeadline(): Said | null {
     justFrom: now,
     recentFrom: recent,
   };
+  const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
+  if (answer) return answerText(answer, words);
   const usual = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
   return withKey(usual, keyView && keyHeadlineOf(keyView, known), words);
 }

@@ -1,0 +1,35 @@
+// The headline after a client's command of which the followed key tells nothing: it got an error, or it names no key. Pure.
+import { isClientName } from '../../engine/names';
+import type { Catalogue, Said } from '../../i18n';
+import type { Answer } from '../../i18n/key';
+import { readable, replyText } from '../../i18n/wire';
+import type { KeyView } from '../../worker/key/keyView';
+import type { Known } from '../story/facts';
+import { endOf, isAllServed, kindOf, latestDeed } from './news';
+import { cutTo, keyText } from './text';
+
+const REPLY_LETTERS = 90;
+
+/** Trouble keeps its headline, and so does a state that the command may have caused, such as an open slot. */
+export function answerOf(view: KeyView | null, known: Known): Answer | null {
+  const sent = latestDeed(known.notes);
+  if (sent?.type !== 'command' || !isClientName(sent.process)) return null;
+  const isKeyless = sent.context?.isKeyless === true;
+  if (!isKeyless && !(view && sent.argv.includes(view.key, 1))) return null;
+  const end = endOf(sent, known.notes);
+  if (end?.type !== 'reply' || !known.nodes.some(({ name }) => name === end.from)) return null;
+  const kind = isAllServed(known) && kindOf(known);
+  if (!kind) return null;
+  const { from: node, reply } = end;
+  const command = keyText((sent.argv[0] ?? '').replace(/[a-z]/g, (letter) => letter.toUpperCase()));
+  if (reply.type === 'error') {
+    const type = reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
+    return { type, node, command, reply: cutTo(readable(reply.text), REPLY_LETTERS) };
+  }
+  const isKeyNews = kind === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
+  if (!isKeyless || isKeyNews || (kind !== 'calm' && kind !== 'outcome')) return null;
+  const type = known.run.config.deployment === 'cluster' ? 'anyNode' : 'keyless';
+  return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
+}
+
+export const answerText = (answer: Answer, { key }: Catalogue): Said => key.answers[answer.type](answer);
