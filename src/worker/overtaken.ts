@@ -7,7 +7,7 @@ import { ARRIVING_US, NETWORK, isRedirect } from './requests';
 import type { Request, Requests } from './requests';
 
 const changedAt = ({ changedAt: all }: Requests, names: readonly string[]): number =>
-  Math.max(...[NETWORK, ...names].map((name) => all.get(name) ?? -Infinity));
+  Math.max(...names.map((name) => all.get(name) ?? -Infinity));
 
 const nodesOf = ({ nodes, sentinels }: Survey) => [...nodes, ...sentinels];
 
@@ -20,7 +20,8 @@ export const isCutOff = ({ cuts }: Survey, client: string, server: string): bool
 /** Whether a hop has failed at a server that has come back since. A refusal may have been on its way meanwhile. */
 export function isRepaired(hop: FollowedHop, client: string, all: Requests, survey: Survey): boolean {
   const { to, reply, answeredAt } = hop;
-  if (reply !== null || answeredAt === null || answeredAt > changedAt(all, [to]) + ARRIVING_US) return false;
+  if (reply !== null || answeredAt === null || answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US)
+    return false;
   const isUp = nodesOf(survey).some(({ name, process }) => name === to && process === 'up');
   return isUp && !isCutOff(survey, client, to);
 }
@@ -33,15 +34,24 @@ function addressIn(hop: FollowedHop): string | undefined {
   return reply.items.map((item) => (item.type === 'bulk' ? item.value : '')).join(':');
 }
 
-function isOvertaken(hop: FollowedHop, { client, argv }: Request, all: Requests, survey: Survey): boolean {
-  const { to, how, reply, answeredAt } = hop;
-  if (reply === null || answeredAt === null) return isRepaired(hop, client, all, survey);
-  // The OK to a command like CLUSTER FAILOVER announces the change.
-  if (how === 'ok' && reply.type !== 'array' && reply.type !== 'bulk' && firstKey(argv) === null)
-    return false;
+/** The OK to a command like CLUSTER FAILOVER announces the change. */
+const announces = ({ how, reply }: FollowedHop, { argv }: Request): boolean =>
+  how === 'ok' && reply?.type !== 'array' && reply?.type !== 'bulk' && firstKey(argv) === null;
+
+/** Whether the server that answered, or the one that its answer names, has changed its role or state since. */
+export function hasChangedSince(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+  const { to, answeredAt } = hop;
+  if (answeredAt === null || announces(hop, request)) return false;
   const address = addressIn(hop);
   const named = address ? nodesOf(survey).filter((node) => node.address === address) : [];
   return answeredAt < changedAt(all, [to, ...named.map(({ name }) => name)]);
+}
+
+function isOvertaken(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+  const { reply, answeredAt } = hop;
+  if (reply === null || answeredAt === null) return isRepaired(hop, request.client, all, survey);
+  const isBeforeCut = answeredAt < changedAt(all, [NETWORK]) && !announces(hop, request);
+  return isBeforeCut || hasChangedSince(hop, request, all, survey);
 }
 
 /** The request without the hops up to the last one that is overtaken. */

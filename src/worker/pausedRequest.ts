@@ -2,7 +2,7 @@
 // An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../engine';
 import type { Simulation, Survey } from '../engine';
-import { isCutOff, isRepaired } from './overtaken';
+import { hasChangedSince, isCutOff, isRepaired } from './overtaken';
 import type { FollowedHop } from './protocol';
 import { ARRIVING_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request, Requests } from './requests';
@@ -29,6 +29,7 @@ function asOfNow(request: Request, requests: Requests, survey: Survey, now: numb
     const { to: server, askedAt, reply } = hop;
     const node = [...survey.nodes, ...survey.sentinels].find(({ name }) => name === server);
     if (reply === null) return !isRepaired(hop, client, requests, survey);
+    if (hasChangedSince(hop, request, requests, survey)) return false;
     const isCut = isCutOff(survey, client, server);
     return node?.process === 'up' && !isCut && (requests.stoppedAt.get(server) ?? -1) < askedAt;
   };

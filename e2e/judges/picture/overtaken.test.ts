@@ -1,4 +1,4 @@
-// While a run plays, the request in the middle does not outlive a change that makes it untrue.
+// The request in the middle does not outlive a change that makes it untrue.
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
@@ -107,4 +107,21 @@ test('the OK to a write leaves when its master is demoted, and the OK to the dem
   watched.until(shows(/^n1 ok/));
   watched.until(({ nodes }) => nodes[0]?.role === 'replica');
   expect(hopsIn(...watched.watch(3))).toEqual([]);
+});
+
+test('a paused picture drops the OK to a write when its master is demoted', () => {
+  const { act, until, press, picture } = playing('sentinel', 10, { rate: 0 });
+  act('node n2 REPLICAOF NO ONE');
+  press({ type: 'seek', at: 15_000_000 });
+  press({ type: 'speed', speed: 2 }, { type: 'play' });
+  act('node n2 SET name Ada');
+  until(shows(/^n2 ok/));
+  press({ type: 'pause' });
+  expect(hopsIn(picture())).toEqual(['n2 ok OK']);
+  const { at } = picture();
+  press({ type: 'play' });
+  until(({ nodes }) => nodes[1]?.role === 'replica');
+  press({ type: 'pause' });
+  expect(picture().at - at).toBeLessThan(5_000_000);
+  expect(hopsIn(picture())).toEqual([]);
 });
