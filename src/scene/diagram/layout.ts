@@ -89,7 +89,7 @@ function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   const extent = spaceOf(nodes, angles, sizes);
   const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
   // On a small stage, nodes keep the size that their names need, if their neighbours leave room.
-  const share = Math.min(extent, Math.max(1, leastMaster / (wanted * sizes.master)));
+  const share = Math.min(extent, Math.max(1, leastMaster / (wanted * shrunk * sizes.master)));
   const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
   const ring = most * shrunk;
   return {

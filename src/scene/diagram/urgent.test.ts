@@ -84,3 +84,18 @@ test.each([
   expect(shown.nodes.filter(({ label }) => !label).map(({ name }) => name)).toEqual([]);
   expect(collisions(shown)).toEqual([]);
 });
+
+test.each(['', '; kill n1; run for=2500ms'])(
+  'at 260 px, each sentinel has its name and a label%s',
+  (more) => {
+    const input = inputAfter(...`${watched('replicas=2')}${more}`.split('; '));
+    const missing = [en, ko].flatMap(({ slotless }) =>
+      Array.from({ length: 30 }, (_, step) => 208 + step * 8).flatMap((height) =>
+        sceneOn({ ...input, texts: slotless.stage }, { width: 260, height })
+          .nodes.filter(({ role, caption, label }) => role === 'sentinel' && (!label || caption === ''))
+          .map(({ name, label }) => `${name} at ${height}${label ? '' : ' has no label'}`),
+      ),
+    );
+    expect(missing).toEqual([]);
+  },
+);

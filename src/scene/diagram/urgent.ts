@@ -1,5 +1,6 @@
 // A second chance for words that had no room in their label's place. The most urgent one chooses first, anywhere around its
 // node, and a label that matters less gives way. Boundary: pure; moves labels only, and adds no words.
+import { isLabName } from '../../engine/names';
 import { boxesOf } from './gaps';
 import { grown, overlaps, polar, TURN } from './geometry';
 import type { Box, Circle } from './geometry';
@@ -130,8 +131,11 @@ export function urgentLabels(all: readonly Worded[], drawn: Drawn): ReadonlyMap<
   const { layout } = drawn;
   const changed = new Map<string, NodeLabel | null>();
   const labelOf = ({ shape: { name, label } }: Worded) => (changed.has(name) ? changed.get(name) : label);
+  // What a sentinel thinks is only in its label.
+  const needsLabel = ({ shape: { name, watch } }: Worded): boolean =>
+    layout.labels.has(name) || (watch !== null && layout.detail === 'labels' && !isLabName(name));
   const isMissed = (one: Worded): boolean =>
-    (layout.labels.has(one.shape.name) && one.shape.label === null) ||
+    (needsLabel(one) && one.shape.label === null) ||
     (rankOf(one) <= (layout.labels.has(one.shape.name) ? trouble : cutOffMaster) &&
       !labelOf(one)?.lines.some(({ text }) => one.states.includes(text)));
   let tries = 0;
