@@ -4,7 +4,7 @@ import type { RefObject } from 'react';
 import { useLive, useStore } from '../../store';
 import type { Strip } from '../../store';
 import { usePair } from './compared';
-import { marksIn, xOf } from './view';
+import { MARK_RADIUS, hiddenOutages, marksIn, xOf } from './view';
 import type { View } from './view';
 
 const HEIGHT = 44;
@@ -49,20 +49,47 @@ const Outages = memo(function Outages({ view, width }: Props) {
   });
 });
 
+/** The dots, and a bar below each outage that they hide. It is clear of the playhead, too. */
 const Marks = memo(function Marks({ view, width }: Props) {
-  const { marks } = useStore((state) => state.strip);
+  const { marks, unserved, open } = useStore((state) => state.strip);
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const known = useLive(({ end }) => (inLesson ? end : Infinity)); // a step does not give away what it has in store
-  const shown = marks.filter(({ at }) => at <= known);
-  return marksIn(view, shown, width).map(({ mark: { at, kind, n }, x }) => (
-    <circle
-      key={`${at} ${n}`}
-      className={`strip-mark strip-${kind} hs-tone-${tones[kind]}`}
-      cx={x}
-      cy={MIDDLE}
-      r="6"
-    />
-  ));
+  const shown = marksIn(
+    view,
+    marks.filter(({ at }) => at <= known),
+    width,
+  );
+  const ended = (open ? unserved.slice(0, -1) : unserved).filter(([, to]) => to <= known);
+  const hidden = hiddenOutages(
+    view,
+    ended,
+    shown.map(({ x }) => x).toSorted((a, b) => a - b),
+    width,
+  );
+  return (
+    <>
+      {hidden.map(({ from, to }) => (
+        <rect
+          key={from}
+          className="strip-brief"
+          x={from - 3}
+          y={MIDDLE + 11}
+          width={to - from + 6}
+          height="3"
+          rx="1.5"
+        />
+      ))}
+      {shown.map(({ mark: { at, kind, n }, x }) => (
+        <circle
+          key={`${at} ${n}`}
+          className={`strip-mark strip-${kind} hs-tone-${tones[kind]}`}
+          cx={x}
+          cy={MIDDLE}
+          r={MARK_RADIUS}
+        />
+      ))}
+    </>
+  );
 });
 
 /** The mark of the note at which the person looks. */

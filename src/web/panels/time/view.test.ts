@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Strip } from '../../store';
-import { followed, instantAt, marksIn, panned, spanFor, wholeOf, xOf, zoomed } from './view';
+import { followed, hiddenOutages, instantAt, marksIn, panned, spanFor, wholeOf, xOf, zoomed } from './view';
 
 const end = 90_000_000;
 
@@ -61,4 +61,16 @@ test('of several marks in one place the last lies on top, and those out of sight
     ['election', 50],
     ['promoted', 50],
   ]);
+});
+
+test('an outage counts as hidden if the marks leave too little of it', () => {
+  const view = { from: 0, span: 1000, whole: true };
+  const hidden = (from: number, to: number, ...marks: number[]) =>
+    hiddenOutages(view, [[from, to]], marks, 1000).length > 0;
+  expect([hidden(100, 110, 100, 110), hidden(100, 128, 100, 114, 128), hidden(100, 101)]).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect([hidden(100, 110), hidden(100, 120, 100, 120), hidden(2000, 2001)]).toEqual([false, false, false]);
 });

@@ -64,3 +64,28 @@ export const marksIn = (
   width: number,
 ): readonly { mark: Mark; x: number }[] =>
   marks.map((mark) => ({ mark, x: xOf(view, mark.at, width) })).filter(({ x }) => x > -8 && x < width + 8);
+
+export const MARK_RADIUS = 6;
+/** A mark covers so much to each side, with its outline, px. */
+const COVERED = MARK_RADIUS + 1;
+/** A narrower stretch of red is not noticed, px. */
+const LEAST_SEEN = 3;
+
+/** The visible outages of which the marks leave too little, in px. `marks` are in px too, from left to right. */
+export function hiddenOutages(
+  view: View,
+  outages: Strip['unserved'],
+  marks: readonly number[],
+  width: number,
+): readonly { from: number; to: number }[] {
+  return outages.flatMap(([begin, end]) => {
+    const [from, to] = [xOf(view, begin, width), xOf(view, end, width)];
+    if (from < 0 || to > width) return [];
+    let free = from;
+    for (const x of marks) {
+      if (x - COVERED >= to || x - COVERED - free >= LEAST_SEEN) break;
+      free = Math.max(free, x + COVERED);
+    }
+    return to - free < LEAST_SEEN ? { from, to } : [];
+  });
+}
