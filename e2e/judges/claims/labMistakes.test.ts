@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { catalogue as en } from '../../../src/i18n/en';
+import { offerContextOf } from '../../../src/scene/offers/context';
+import { nextOffers } from '../../../src/scene/offers/next';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { createStrip } from '../../../src/worker/strip';
@@ -11,11 +13,15 @@ import { labJudge } from './lab';
 import { slotlessJudge } from './slotless';
 
 /** Numbers are seconds to wait. */
-function after(...steps: readonly (string | number)[]) {
+function screenOf(steps: readonly (string | number)[]) {
   const lines = steps.map((step) => (typeof step === 'number' ? `run for=${step}s` : `$ ${step}`));
   const run = runOf(['lab seed=7', ...lines].join('\n'));
   while (run.step(Infinity));
-  const look = eyes(run.simulation, createStrip(), run.notes)();
+  return { run, look: eyes(run.simulation, createStrip(), run.notes)() };
+}
+
+function after(...steps: readonly (string | number)[]) {
+  const { run, look } = screenOf(steps);
   const judge = look.run.config.deployment === 'cluster' ? clusterJudge : slotlessJudge;
   const said = [judge, labJudge].flatMap((each) => each.statements({ look, run }));
   expect(said.flatMap(({ check }) => check() ?? [])).toEqual([]);
@@ -96,6 +102,11 @@ describe.each([7000, 7005])('a copy of the folder of %i', (port) => {
     expect(after(...steps)).toContain(`${same} Stop the server that got the copy`);
     expect(after(...steps, stop(7006), 3)).toMatch(/^7006 has stopped, and .* has the same node id/);
     expectMended(...steps, stop(7006), 3, mend, 20, ...join);
+  });
+
+  test('is not offered slots', () => {
+    const { look } = screenOf([...inFolders, copy, 5]);
+    expect(nextOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('fill');
   });
 
   test('has the node id of the original that has stopped', () => {

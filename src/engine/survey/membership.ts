@@ -152,7 +152,9 @@ export function membershipIn(
   const nodes = nodesOf(run);
   const members = nodes.filter(({ cluster }) => cluster.table.members.ids.length > 1);
   const membersById = new Map(members.map((node) => [node.cluster.id, node]));
-  const slots = new Map(nodes.map(({ cluster }, at) => [cluster.id, views[at]?.slots ?? []]));
+  const slots = new Map<number, ServerView['slots']>();
+  for (const [at, { cluster }] of nodes.entries())
+    if (!slots.get(cluster.id)?.length) slots.set(cluster.id, views[at]?.slots ?? []);
   const owned = views.reduce((sum, view) => sum + view.slots.length, 0);
   const now = clock(run.now as Instant);
   const voted = votedAbout(nodes, now);

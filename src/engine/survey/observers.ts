@@ -230,10 +230,18 @@ function firstShard({ masters, replicas, formed, servers, lab }: Config, number:
   return number < settled ? Math.floor((number - masters) / replicas) : number - settled + masters;
 }
 
+/** In the lab, every node began with a number of its own, and replicas have given theirs up. */
+function freeShard(shards: ReadonlyMap<number, number>): number {
+  const taken = new Set(shards.values());
+  let shard = 0;
+  while (taken.has(shard)) shard++;
+  return shard;
+}
+
 function followShard(run: RunState, config: Config, name: string, body: NoteBody): void {
   const { shards } = stateOf(run);
   if (body.type === 'added' && !shards.has(indexOf(run, name)))
-    shards.set(indexOf(run, name), firstShard(config, shards.size));
+    shards.set(indexOf(run, name), config.lab ? freeShard(shards) : firstShard(config, shards.size));
   if (!('master' in body) || !moves.includes(body.type)) return;
   const shard = shards.get(indexOf(run, body.master as string));
   if (shard !== undefined) shards.set(indexOf(run, name), shard);

@@ -49,6 +49,7 @@ import { isOutOfMemory } from '../server/reports/memory';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
 import { noRelations } from './noRelations';
+import { copiedBy, holdersOf } from './sharedIds';
 import { withService } from './served';
 
 export const survey = (run: RunState, config: Config): Survey => withRelations(run, observe(run, config));
@@ -76,8 +77,17 @@ function observe(run: RunState, config: Config): Survey {
   const claims = highestClaims(nodes);
   const doubts = doubtsOf(nodes);
   const cut = cutProcesses(run.paths);
-  const byId = new Map(nodes.map((each) => [each.node.cluster.id, each]));
-  const whole = { byId, claims, claimsOf: ownClaims(), doubts, cut, moves: slotMoves(run, nodes), config };
+  const byId = holdersOf(nodes);
+  const whole = {
+    nodes,
+    byId,
+    claims,
+    claimsOf: ownClaims(),
+    doubts,
+    cut,
+    moves: slotMoves(run, nodes),
+    config,
+  };
   const views = nodes.map((each) => viewOf(run, each, whole));
   return {
     nodes: views,
@@ -280,6 +290,7 @@ function doubtsOf(nodes: readonly SeenNode[]): Map<number, Doubt> {
 }
 
 interface Whole {
+  readonly nodes: readonly SeenNode[];
   readonly byId: ReadonlyMap<number, SeenNode>;
   readonly claims: Claims;
   /** The slots that a node claims by its own table. */
@@ -301,9 +312,9 @@ function actingFor(run: RunState, master: SeenNode | null, { byId, claims }: Who
 function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
   const { index, status, cluster } = each;
   const doubt = whole.doubts.get(cluster.id);
-  const held = whole.claims.slots.get(cluster.id);
+  const held = whole.byId.get(cluster.id) === each ? whole.claims.slots.get(cluster.id) : undefined;
   const own = whole.claimsOf(each);
-  const master = whole.byId.get(myMaster(cluster)) ?? null;
+  const master = copiedBy(each, whole.nodes, whole.byId);
   const state = doubt?.failed ? 'failed' : doubt ? 'suspected' : status;
   return {
     ...blank,

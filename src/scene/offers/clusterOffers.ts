@@ -212,6 +212,7 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
   if (!isUp(node))
     return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetting(node, context);
   if (isStranger(node)) return [...joinings(node, context), ...meetings(node, context)];
+  if (sharesOwnersId(node, context)) return [];
   const isFree = isReplica(node) || !hasSlots(node);
   return [
     ...(isReplica(node) ? promotions(node, context) : []),
@@ -247,3 +248,8 @@ export function cluster(context: OfferContext): readonly Offer[] {
       : []),
   ];
 }
+
+/** It has the id of a master with slots, and those slots in its own table: a nodes.conf was copied. */
+export const sharesOwnersId = (node: ServerView, { servers }: OfferContext): boolean =>
+  node.claims !== null &&
+  servers.some((other) => other.id === node.id && other.name !== node.name && hasSlots(other));

@@ -2,7 +2,7 @@
 // Boundary: pure. Most steps are chosen among the offers of clusterOffers.ts and slotlessOffers.ts.
 import { hasSlots, isDispensable, isRetired } from '../diagram/servers';
 import type { ServerView } from '../run';
-import { cluster, clusterRoles, newcomerMeetings } from './clusterOffers';
+import { cluster, clusterRoles, newcomerMeetings, sharesOwnersId } from './clusterOffers';
 import { isOutside } from './clusterRepairs';
 import {
   actingMaster,
@@ -50,11 +50,11 @@ function sentinelResets(node: ServerView, context: OfferContext): readonly Offer
     : [];
 }
 
-const isEmptyMaster = (node: ServerView): boolean =>
-  isUp(node) && isMaster(node) && !isStranger(node) && !hasSlots(node);
+const isEmptyMaster = (node: ServerView, context: OfferContext): boolean =>
+  isUp(node) && isMaster(node) && !isStranger(node) && !hasSlots(node) && !sharesOwnersId(node, context);
 
 const fillings = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  context.deployment === 'cluster' && isEmptyMaster(node)
+  context.deployment === 'cluster' && isEmptyMaster(node, context)
     ? cluster(context)
         .filter(({ kind }) => kind === 'rebalance')
         .map(({ actions }) => offer('fill', { who: node }, ...actions))
@@ -94,7 +94,7 @@ function neediest(offers: readonly Offer[], { servers }: OfferContext): readonly
 function inCluster(node: ServerView, context: OfferContext): readonly Offer[] {
   const { isAdded = false, gaveSlots = false, hasLeft = false } = node.scaling ?? {};
   const isDrained = gaveSlots && !hasSlots(node);
-  if (!isUp(node) || !(isAdded || isDrained || isOutside(node) || isEmptyMaster(node))) return [];
+  if (!isUp(node) || !(isAdded || isDrained || isOutside(node) || isEmptyMaster(node, context))) return [];
   if (hasLeft && isOutside(node)) return shutdowns(node, context);
   const roles = clusterRoles(node, context);
   const some = (wanted: Offer['kind']) => roles.filter(({ kind }) => kind === wanted);
@@ -124,10 +124,10 @@ export const stepsOf = (node: ServerView, context: OfferContext): readonly Offer
   (context.deployment === 'cluster' ? inCluster : withoutSlots)(node, context);
 
 /** It is half way in or out. Its next step may have to wait for redis-cli or for gossip. */
-const isUnderWay = (node: ServerView, { deployment }: OfferContext): boolean =>
+const isUnderWay = (node: ServerView, context: OfferContext): boolean =>
   isUp(node) &&
-  (deployment === 'cluster'
-    ? isEmptyMaster(node) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
+  (context.deployment === 'cluster'
+    ? isEmptyMaster(node, context) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
     : node.spare);
 
 /** It would begin to take away a server that has found its place. */

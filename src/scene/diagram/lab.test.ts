@@ -1,0 +1,39 @@
+// The picture of a lab's cluster after a seventh node has been started.
+import { expect, test } from 'vitest';
+import { inputAfter, sceneOn } from './testdata/played';
+
+const start = (port: string): string =>
+  `$ redis-server --port ${port} --cluster-enabled yes --cluster-config-file ${port}.conf &`;
+const formed = [
+  'lab seed=7',
+  ...['7000', '7001', '7002', '7003', '7004', '7005'].map(start),
+  '$ redis-cli --cluster create 127.0.0.1:{7000..7005} --cluster-replicas 1 --cluster-yes',
+  'run for=8s',
+];
+const copied = [...formed, '$ cp 7000.conf 7006.conf', start('7006'), 'run for=5s'];
+
+function after(...lines: readonly string[]) {
+  const input = inputAfter(...lines);
+  const { nodes, links } = sceneOn(input, { width: 1060, height: 680 });
+  return {
+    owner: input.ring[0]?.owner,
+    crowned: nodes.flatMap(({ name, crowned }) => (crowned ? name : [])),
+    copies: links.find(({ key }) => key === '7005')?.master,
+    hue: nodes.at(-1)?.shard,
+  };
+}
+
+test('a new master gets the first colour that is free', () => {
+  expect(after(...formed, start('7006'), 'run for=1s').hue).toBe(3);
+});
+
+test('of two nodes with one id, the one that the others have listed has the slots and the replica', () => {
+  const original = { owner: '7000', crowned: ['7000', '7001', '7002'], copies: '7000' };
+  expect(after(...copied)).toMatchObject(original);
+  expect(after(...copied, 'kill 7006', 'run for=3s')).toMatchObject(original);
+  expect(after(...copied, 'kill 7000', 'run for=30s')).toMatchObject({
+    owner: '7006',
+    crowned: ['7001', '7002', '7006'],
+    copies: '7006',
+  });
+});
