@@ -2,7 +2,7 @@
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
-import type { Survey } from '../engine/survey/view';
+import type { Survey, Totals } from '../engine/survey/view';
 import { redoneOf, nextAt, notesSoFar, print } from '../runs/timeline';
 import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
@@ -29,6 +29,8 @@ export interface Framing {
   surveyAge: number;
   stripAge: number;
   dataAge: number;
+  /** The totals that went with the data, with the sum of its writes at risk. */
+  piled: Totals | null;
   /** A note came that may have changed the survey. */
   stale: boolean;
   /** The next frame replaces everything that the page has. */
@@ -65,6 +67,7 @@ export function createFraming(names: Traffic['names']): Framing {
     surveyAge: 0,
     stripAge: 0,
     dataAge: Infinity,
+    piled: null,
     stale: true,
     reset: true,
     fresh: [],
@@ -161,27 +164,26 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo, move
   framing.pausedAt = isPaused ? now : null;
   const { reset } = framing;
   const survey = surveyed(framing, player);
-  const { clients, totals } = survey;
+  const { clients } = survey;
   if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0, sentBranches: null });
   const notes = reset ? storySoFar(framing, player) : framing.fresh;
   framing.fresh = [];
   framing.reset = false;
   const changes = changesIn(framing.sent, survey, isPaused);
-  if (isPaused || changes.nodes.length > 0) framing.dataAge = Infinity;
+  if (isPaused || changes.nodes.length > 0 || changes.ring) framing.dataAge = Infinity;
   return {
     ...tempo,
     at: now,
     reset,
     notes,
     clients,
-    totals,
     end: player.end,
     hash: nextAt(player) > now ? player.simulation.hash() : null,
     coming: isTurnComing(situationOf(survey, config.deployment)),
     processes: changedNames(framing, processes),
     ...changedConfig(framing, config),
     ...changes,
-    ...dataIfDue(framing, player, survey),
+    ...countsOf(framing, player, survey),
     metrics: metricsOf(survey, processes.length),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     ...(framing.key !== null && {
@@ -225,10 +227,24 @@ function metricsOf({ nodes }: Survey, processes: number): Float64Array {
   return metrics;
 }
 
-function dataIfDue(framing: Framing, { simulation }: Player, { nodes }: Survey): Pick<Frame, 'data'> {
-  if (framing.dataAge < DATA_EVERY_MS) return {};
+const hasTurned = (before: Totals, now: Totals): boolean =>
+  before.writesLost !== now.writesLost ||
+  before.keysLost !== now.keysLost ||
+  before.writesAtRisk > 0 !== now.writesAtRisk > 0;
+
+/** The data is not sent with each frame. The count of writes at risk waits for it, so that it agrees with the piles. */
+function countsOf(
+  framing: Framing,
+  { simulation }: Player,
+  { nodes, totals }: Survey,
+): Pick<Frame, 'data' | 'totals'> {
+  const { piled, dataAge } = framing;
+  if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
+    return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
+  const data = simulation.data(nodes);
   framing.dataAge = 0;
-  return { data: simulation.data(nodes) };
+  framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
+  return { data, totals: framing.piled };
 }
 
 function changedStrip(framing: Framing, player: Player): Frame['strip'] {

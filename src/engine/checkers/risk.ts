@@ -3,7 +3,7 @@
 import { isWhole } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
-import { storesOf } from './copies';
+import { contains, storesOf } from './copies';
 import type { Store } from './copies';
 import { allEarlier } from './earlier';
 import { lasting } from './fates';
@@ -19,20 +19,48 @@ import type { SeenServer, Observed } from './world';
 import { isDeletion } from './write';
 import type { Write } from './write';
 
-/** W11. */
-export function writesAtRisk(
+type Acting = () => SeenServer | undefined;
+
+/** Null if no write can be at risk. */
+function riskNow(
   ledger: Ledger,
   world: RunState,
   choices: Choices,
-  acting: () => SeenServer | undefined,
-): number {
-  if (ledger.acknowledged === 0) return 0;
+  acting: Acting,
+): ((write: Write) => boolean) | null {
+  if (ledger.acknowledged === 0) return null;
   const servers = serversOf(world);
-  if (isCalm(world, servers)) return ledger.isShaken ? countAll(ledger, riskInCalm(ledger, world)) : 0;
+  if (isCalm(world, servers)) return ledger.isShaken ? riskInCalm(ledger, world) : null;
   const keeping = servers[0]?.cluster
     ? lasting(world, ledger.histories)
     : survivors(world, choices, acting());
-  return countAll(ledger, riskIn(ledger, world, keeping));
+  return riskIn(ledger, world, keeping);
+}
+
+/** W11. */
+export function writesAtRisk(ledger: Ledger, world: RunState, choices: Choices, acting: Acting): number {
+  const isAtRisk = riskNow(ledger, world, choices, acting);
+  return isAtRisk ? countAll(ledger, isAtRisk) : 0;
+}
+
+/** W13. The same writes, by the name of the server at which they are shown. */
+export function writesAtRiskOn(
+  ledger: Ledger,
+  world: RunState,
+  choices: Choices,
+  acting: Acting,
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  const isAtRisk = riskNow(ledger, world, choices, acting);
+  if (!isAtRisk) return counts;
+  const servers = serversOf(world);
+  const byName = new Map(servers.map((seen) => [seen.name, seen]));
+  eachAtRisk(ledger, isAtRisk, (write, count) => {
+    const has = (seen?: SeenServer) => seen !== undefined && contains(ledger.histories, seen.server, write);
+    const name = has(byName.get(write.by)) ? write.by : (servers.find(has)?.name ?? write.by);
+    counts.set(name, (counts.get(name) ?? 0) + count);
+  });
+  return counts;
 }
 
 /** Usually a write is settled by then, µs. */
@@ -61,18 +89,28 @@ function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]):
   });
 }
 
-/** A write of several keys counts once. */
-function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
+/** A write of several keys counts once. `count` includes the older writes that are folded into it. */
+function eachAtRisk(
+  ledger: Ledger,
+  isAtRisk: (write: Write) => boolean,
+  visit: (write: Write, count: number) => void,
+): void {
   const { pending, last, deletions, earlier, rows } = ledger;
-  let folded = 0;
   const numbers = new Set<number>();
   for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier)])
     for (const write of writes) {
       if (!isAtRisk(write)) continue;
-      if (!rows.losses.has(write.number)) numbers.add(write.number);
-      folded += write.folded ?? 0;
+      const count =
+        Number(!rows.losses.has(write.number) && !numbers.has(write.number)) + (write.folded ?? 0);
+      numbers.add(write.number);
+      if (count > 0) visit(write, count);
     }
-  return numbers.size + folded;
+}
+
+function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
+  let sum = 0;
+  eachAtRisk(ledger, isAtRisk, (_, count) => (sum += count));
+  return sum;
 }
 
 function riskInCalm(ledger: Ledger, world: Observed): (write: Write) => boolean {

@@ -1,5 +1,5 @@
-// Where the data of a run is: keys along the ring, a hot key, writes that one master alone has, lost writes, and a single server's
-// disk. Source: SPEC W13, V5. Boundary: reads only, on request, and counts keys by the slot, never one by one.
+// Where the data of a run is: keys along the ring, a hot key, writes that one master alone has, writes at risk, lost writes, and a
+// single server's disk. Source: SPEC W13, V5. Boundary: reads only, on request, and counts keys by the slot, never one by one.
 import { serversOf } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import { hottestKey } from '../client/distribution';
@@ -12,7 +12,7 @@ import type { Group } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
-import { ledgerOf } from './observers';
+import { atRiskOf, ledgerOf } from './observers';
 import { unreplicatedWrites } from './unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
 
@@ -31,6 +31,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
     bins: isSlotted ? binsOf(servers, views) : [],
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),
+    atRisk: [...atRiskOf(run)].map(([name, writes]) => ({ name, writes })),
     lost: lossesIn(run),
     disk: first && servers.length === 1 && !isSlotted ? diskOf(first, run.now as Instant) : null,
   };

@@ -5,6 +5,8 @@ export interface DataView {
   readonly bins: readonly number[];
   readonly hot: HotKey | null;
   readonly unreplicated: readonly Unreplicated[];
+  /** By a server that has them, if possible the one that acknowledged them. They add up to all writes at risk. */
+  readonly atRisk: readonly Writes[];
   /** By the server that had the last copy. They add up to all lost writes and initial keys, or are empty long after the last loss. */
   readonly lost: readonly (Writes & { readonly keys: number })[];
   /** Only of a single server. */

@@ -39,7 +39,7 @@ import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
-import { writesAtRisk } from '../checkers/risk';
+import { writesAtRisk, writesAtRiskOn } from '../checkers/risk';
 import { placesOf, rowsFrom } from '../checkers/rows';
 import { outdatedIn } from '../checkers/since';
 import type { Since } from '../checkers/since';
@@ -321,6 +321,10 @@ export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRo
 /** W7. By number: the writes whose key has been overwritten or has gone since. */
 export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
   outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
+
+/** W13. By server. */
+export const atRiskOf = (run: RunState): ReadonlyMap<string, number> =>
+  writesAtRiskOn(ledgerOf(run), run, rolesOf(run), () => masterWithoutSlots(run));
 
 /** W10. The remembered writes that were sent and never acknowledged. */
 export const ledgerFailures = (run: RunState): readonly LedgerRow[] =>

@@ -8,6 +8,10 @@ export const data: DataTexts = {
     [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'}`, `only on ${master}`],
     [`${number(writes)}${plus} only`, `on ${master}`],
   ],
+  atRisk: (writes, server) => [
+    [count(writes, 'write', 'writes'), `at risk on ${server}`],
+    [number(writes), 'at risk'],
+  ],
   lost(writes, keys) {
     const [some, initial] = [count(writes, 'write', 'writes'), count(keys, 'initial key', 'initial keys')];
     if (keys === 0) return [[`${some} lost`], [some, 'lost'], [`${number(writes)} lost`]];
@@ -41,7 +45,7 @@ export const data: DataTexts = {
       ],
       [
         'A pile at an arrow',
-        'Acknowledged writes that no replica has yet. They count as at risk only once their master’s data is going to be thrown away.',
+        'Grey, “only on”: acknowledged writes that no replica has yet. Amber, “at risk”: writes that will be lost if things go on as they are. Only the amber piles add up to the writes at risk.',
       ],
       [
         'An empty red pile',

@@ -8,6 +8,11 @@ export const data: DataTexts = {
     [`${master}에만 있는`, `쓰기 ${number(writes)}개${plus && ' 이상'}`],
     [`${master}에만`, `${number(writes)}${plus}개`],
   ],
+  atRisk: (writes, server) => [
+    [`${server}의 쓰기 ${number(writes)}개`, '유실 위험'],
+    [`${number(writes)}개`, '유실 위험'],
+    [`${number(writes)}개`, '위험'],
+  ],
   lost(writes, keys) {
     const [some, initial] = [`쓰기 ${number(writes)}개`, `초기 키 ${number(keys)}개`];
     if (keys === 0) return [[`${some} 유실`], [some, '유실'], [`${number(writes)}개 유실`]];
@@ -38,7 +43,7 @@ export const data: DataTexts = {
       ['링 옆의 삼각형', '워크로드의 요청이 몰리는 핫 키의 슬롯입니다.'],
       [
         '화살표 옆의 더미',
-        'OK를 받았지만 아직 어느 레플리카에도 없는 쓰기입니다. 그 마스터의 데이터가 버려질 상황이 되어야 유실 위험으로 집계합니다.',
+        '회색 더미는 OK를 받았지만 아직 어느 레플리카에도 없는 쓰기입니다. ‘유실 위험’이라고 적힌 주황색 더미는 이대로 가면 유실될 쓰기입니다. 유실 위험 집계에는 주황색 더미만 들어갑니다.',
       ],
       [
         '속이 빈 빨간 더미',

@@ -25,7 +25,7 @@ export function dataShapes(
 ): DataShapes | null {
   const { data } = input;
   if (!data) return null;
-  const isPlain = !data.disk && data.lost.length + data.unreplicated.length === 0;
+  const isPlain = !data.disk && data.lost.length + data.atRisk.length + data.unreplicated.length === 0;
   const labels = isPlain ? [] : [...takenBy(nodes, drawn), ...wallBoxes(walls, drawn)];
   const stores = storeShapes(input, labels, drawn);
   return {

@@ -15,7 +15,7 @@ export interface HotShape extends Point {
 
 /** A stack of sheets with words to its right. */
 export interface PileShape {
-  readonly kind: 'unreplicated' | 'lost';
+  readonly kind: 'unreplicated' | 'atRisk' | 'lost';
   readonly name: string;
   readonly sheets: number;
   readonly lines: readonly string[];

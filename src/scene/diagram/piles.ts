@@ -1,4 +1,4 @@
-// Writes that only a master has, as a pile at its replication arrow; and lost writes and initial keys, as an empty pile in the same place.
+// Writes that are at risk, or that only a master has, as a pile at its replication arrow; lost writes and initial keys, as an empty pile.
 // Boundary: pure. Room is kept for more digits, so a pile stays where it is while it grows.
 import type { Wordings } from '../../i18n/data';
 import type { DataView } from '../run';
@@ -23,19 +23,29 @@ export interface Pile extends Pick<PileShape, 'kind' | 'name'> {
   wordings(writes: number): Wordings;
 }
 
-const eachPile = ({ lost, unreplicated }: DataView, { data: texts }: StageTexts): Pile[] => [
+/** At a server with writes at risk, a second count of mostly the same writes is left out. */
+const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: StageTexts): Pile[] => [
   ...lost.map((each): Pile => ({
     ...each,
     kind: 'lost',
     wordings: (writes) => texts.lost(each.writes && writes, each.keys),
   })),
-  ...unreplicated.map(({ name, writes, isPartial }): Pile => ({
-    kind: 'unreplicated',
+  ...atRisk.map(({ name, writes }): Pile => ({
+    kind: 'atRisk',
     name,
     writes,
     keys: 0,
-    wordings: (some) => texts.unreplicated(some, shownName(name), isPartial ? '+' : ''),
+    wordings: (some) => texts.atRisk(some, shownName(name)),
   })),
+  ...unreplicated
+    .filter(({ name }) => atRisk.every((other) => other.name !== name))
+    .map(({ name, writes, isPartial }): Pile => ({
+      kind: 'unreplicated',
+      name,
+      writes,
+      keys: 0,
+      wordings: (some) => texts.unreplicated(some, shownName(name), isPartial ? '+' : ''),
+    })),
 ];
 
 /** The headline counts the last loss alone, so the only red pile says when it counts more. */

@@ -51,6 +51,9 @@ const metricsEveryMs = 240;
 export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
   a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
 
+/** The piles that also have a counter on the page. They must not lag behind it. */
+const countedIn = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
+
 /** Whether a person could see a difference. */
 function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): boolean {
   if (!drawn || !now.playing) return true;
@@ -66,6 +69,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.texts !== drawn.texts ||
     now.cuts !== drawn.cuts ||
     !now.data !== !drawn.data ||
+    (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
     (now.metrics !== drawn.metrics && wall - drawnAt > metricsEveryMs)
   );
 }

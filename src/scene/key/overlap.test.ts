@@ -53,9 +53,7 @@ function faultsIn(scene: Scene, master: string | null): string[] {
     const own = nodes.find((node) => node.name === name);
     const rival = nodes.find((node) => node.crowned && own && gapTo(box, node) < gapTo(box, own));
     if (!/\p{L}/u.test(lines.join())) return `the pile of ${name} has no words`;
-    return rival && kind === 'unreplicated' && layout.width > 900
-      ? `the pile of ${name} is at ${rival.name}`
-      : [];
+    return rival && kind !== 'lost' && layout.width > 900 ? `the pile of ${name} is at ${rival.name}` : [];
   });
   return [...covering, ...unclear];
 }

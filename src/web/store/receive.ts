@@ -95,11 +95,19 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
 
 const liveOf = ({ at, end, speed, totals, clients }: Live): Live => ({ at, end, speed, totals, clients });
 
+/** The stage draws piles at once, so the counters of the same writes must not wait. */
+function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
+  const shown = live.getState().totals;
+  return (['writesAtRisk', 'writesLost', 'keysLost'] as const).some(
+    (count) => shown[count] !== totals[count],
+  );
+}
+
 /** Two runs show the figures of the same instant. The frame of the run beside comes first, and waits for the other. */
 function renewLive(stores: RunStores, frame: Frame): void {
   const now = performance.now();
   // When service returns, the headline states the cost, so the totals must be those of the same frame.
-  const isUrgent = frame.reset || frame.ring || !frame.playing;
+  const isUrgent = frame.reset || frame.ring || !frame.playing || havePilesChanged(stores, frame);
   const isDue = stores !== beside && now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS;
   if (!isUrgent && !isDue) return;
   shownAt.set(stores, now);

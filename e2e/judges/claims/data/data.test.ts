@@ -79,3 +79,26 @@ test('a pile that adds up several losses says so', () => {
     wrong: [],
   });
 });
+
+const watched = 'sentinel replicas=2 rate=100 down-after-milliseconds=2000 seed=7; run until=2s';
+const parted = `${watched}; cut n1 n2 | n3 s1 s2 s3; run for=9s`;
+
+test.each([
+  [['75 writes at risk on n1'], `${watched}; cut n1 | n2 n3 s1 s2 s3; run for=4s`],
+  [['75 writes at risk on n1', '108 writes only on n3'], parted],
+  [['75 writes at risk on n2', '108 writes only on n3'], `${parted}; kill n1`],
+])('[W13] the writes at risk have a pile of their own: %j', (piles, lines) => {
+  const { text, wrong, simulation } = read(lines);
+  expect([text.match(/^.* writes .*$/gm), wrong]).toEqual([piles, []]);
+  expect(simulation.survey().totals.writesAtRisk).toBe(75);
+});
+
+test.each([
+  ['add up to the counter', 'n1', -1],
+  ['that server has so many', 'n3', 0],
+])('the judge notices a wrong pile of writes at risk: %s', (clause, name, more) => {
+  const lines = `${watched.replace('until=2s', 'until=100ms')}; cut n1 | n2 n3 s1 s2 s3; run for=2s`;
+  const [pile] = read(lines).data.atRisk;
+  const writes = (pile?.writes ?? 0) + more;
+  expect(read(lines, (data) => ({ ...data, atRisk: [{ name, writes }] })).wrong.join()).toContain(clause);
+});

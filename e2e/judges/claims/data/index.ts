@@ -112,6 +112,19 @@ function pileClauses({ name, writes, isPartial }: Unreplicated, screen: Screen):
   };
 }
 
+function riskClauses(name: string, { atRisk }: DataView, { run: { simulation } }: Screen): Clauses {
+  const { writes = 0 } = atRisk.find((pile) => pile.name === name) ?? {};
+  const rows = simulation.wholeLedger().filter(({ number }) => number !== null);
+  const there = rows.filter(({ by, on }) => by === name || on.includes(name));
+  // The ledger's rows do not say what a dead server has on its disk.
+  const isDead = serversOf(simulation.state).some((seen) => seen.name === name && seen.status === 'dead');
+  return {
+    'they add up to the counter':
+      atRisk.reduce((sum, pile) => sum + pile.writes, 0) === simulation.survey().totals.writesAtRisk,
+    'that server has so many': isDead || simulation.ledger().firstRow > 1 || writes <= there.length,
+  };
+}
+
 function lossClauses({ lost }: DataView, { run }: Screen): Clauses {
   const noted = run.notes.filter(({ type }) => type === 'writeLost');
   return {
@@ -173,6 +186,7 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
         kind,
         (words) => pilesIn(data, words.stage).map(pileText)[place] ?? '',
         () => {
+          if (kind === 'atRisk') return riskClauses(name, data, screen);
           const pile = unreplicated.find((each) => each.name === name);
           return kind === 'unreplicated' && pile ? pileClauses(pile, screen) : lossClauses(data, screen);
         },
@@ -194,6 +208,6 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
 export const dataJudge: ClaimJudge = {
   name: 'data',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: ['keys', 'bars', 'spike', 'hotKey', 'unreplicated', 'lost', 'memory', 'disk'],
+  kinds: ['keys', 'bars', 'spike', 'hotKey', 'unreplicated', 'atRisk', 'lost', 'memory', 'disk'],
   statements: (screen) => dataStatements(screen, screen.run.simulation.data(screen.look.nodes)),
 };

@@ -109,7 +109,15 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       state = { ...(checkpoint.state as FakeState) };
     },
     survey: () => survey,
-    data: () => ({ bins: [], hot: null, unreplicated: [], lost: [], disk: null, hasLostAgain: false }),
+    data: () => ({
+      bins: [],
+      hot: null,
+      unreplicated: [],
+      atRisk: [],
+      lost: [],
+      disk: null,
+      hasLostAgain: false,
+    }),
     service: () => ({
       missing: 0,
       missingReads: 0,
