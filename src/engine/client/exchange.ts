@@ -239,6 +239,14 @@ export function onNodeLost(
   pause(client, exchange, out);
 }
 
+/** C77. The server has closed the connection. That is how a SHUTDOWN succeeds. */
+export function markShutdowns(client: ClientState, waiting: readonly number[]): void {
+  if (client.kind !== 'plain') return;
+  for (const exchange of client.exchanges)
+    if (waiting.includes(exchange.number) && exchange.request.argv[0]?.toUpperCase() === 'SHUTDOWN')
+      exchange.hasShutDown = true;
+}
+
 function turnAway(client: ClientState, exchange: Exchange): void {
   exchange.lost = nodeAt(client, exchange.node);
   exchange.next = 'another';
@@ -289,7 +297,7 @@ function giveUp(
   cause: NoteNumber | null,
   out: Outbox,
 ): void {
-  countFailure(client, exchange, why);
+  if (!exchange.hasShutDown) countFailure(client, exchange, why);
   forgetExchange(client, exchange.number);
   if (client.kind !== 'workload' && !exchange.quiet)
     say(exchange, { type: 'gaveUp', after: exchange.attempts, why, causes: [cause ?? NO_NOTE] }, out);

@@ -5,7 +5,16 @@ import type { Input, NoteNumber, Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import type { Reply } from '../server/reply';
 import type { ReplyMessage, ServerMessage } from '../server/messages';
-import { ask, askByTable, beginExchange, expire, onAnswer, onNodeLost, onRetry } from './exchange';
+import {
+  ask,
+  askByTable,
+  beginExchange,
+  expire,
+  markShutdowns,
+  onAnswer,
+  onNodeLost,
+  onRetry,
+} from './exchange';
 import { SLOTS_ANSWER, closeLink, forgetConnection, learnNode, linkAt } from './links';
 import { LISTEN_TIMER, commandsAgain, isOver, listenAgainSoon } from './listening';
 import { sayTrouble, tell } from './said';
@@ -161,6 +170,7 @@ function onConnectionLost(client: ClientState, node: number, how: 'refused' | 'c
   const type = how === 'refused' ? 'clientRefused' : 'clientDisconnected';
   const cause = sayTrouble(client, link, { type, to: link.name, causes: [out.blame(link)] }, out);
   const waiting = forgetConnection(link);
+  if (how === 'closed') markShutdowns(client, waiting);
   if (client.group) onGroupLost(client, client.group, { index: node, waiting }, out);
   sendAway(client, node, waiting, cause, out);
   if (node === TRANSACTION) client.transaction = null;

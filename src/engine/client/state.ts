@@ -57,6 +57,8 @@ export interface Exchange {
   next: 'table' | 'another' | 'master';
   /** The error that made it pause, and the node that sent it. */
   refusal: { readonly reply: Reply; readonly from: string; readonly cause: NoteNumber } | null;
+  /** C77. It is a SHUTDOWN, and the server has closed the connection. */
+  hasShutDown?: true;
 }
 
 export interface Workload {
