@@ -46,6 +46,11 @@ export type Note = NoteContent & {
   readonly context?: NoteContext;
 };
 
+export interface SlotShare {
+  readonly node: string;
+  readonly slots: number;
+}
+
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
 export interface NoteContext {
   /** The numbers of processes in the world. `nodes` counts servers and sentinels. */
@@ -98,6 +103,8 @@ export interface NoteContext {
   readonly isDrained?: boolean;
   /** redis-cli has ended because a replica refused SETSLOT, and no slot is left open. */
   readonly isRefusedByReplica?: boolean;
+  /** The masters with the most and the fewest slots then, if a rebalance would move some. */
+  readonly uneven?: readonly [most: SlotShare, fewest: SlotShare];
   /** A key that the old master has deleted with a long command, and that the new one still has. */
   readonly undeleted?: string;
   /** The number of a full copy among those that have begun in a row. */

@@ -1,5 +1,6 @@
 // What a chapter of the story can tell, and the shape of its words.
 // Boundary: scene/story/chapters finds the notes that make a chapter.
+import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
 import type { LossReason, PastCondition } from '../engine/survey/view';
 import type { PresetName } from './labels';
@@ -246,6 +247,7 @@ export type ChapterSummary =
       readonly hasFailed: boolean;
       /** The master that has given all its slots away, if redis-cli has failed only because that one is a replica now. */
       readonly emptied?: string;
+      readonly uneven?: NoteContext['uneven'];
     }
   | {
       readonly type: 'claimed';

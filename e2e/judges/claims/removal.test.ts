@@ -30,3 +30,28 @@ test('only a planned removal is not red', () => {
   expect(redIn(...drained, 'node n4 SHUTDOWN')).toContain('ended');
   expect(redIn(...drained, 'node n4 CLUSTER RESET')).toContain('reset');
 });
+
+const errorsAfter = (...lines: string[]): number =>
+  judged(...lines, 'run for=2s').screen.run.simulation.survey().totals.errors;
+
+test('[C77] a SHUTDOWN that closes the connection is no error, unlike one that finds no server', () => {
+  const left = [...drained, 'operator del-node n1 n4', 'run for=2s', 'node n4 SHUTDOWN'];
+  expect(errorsAfter(...left)).toBe(0);
+  expect(errorsAfter(...left, 'run for=1s', 'node n4 SHUTDOWN')).toBe(1);
+  expect(errorsAfter(...drained, 'freeze n1', 'node n1 PING', 'run for=100ms', 'kill n1')).toBe(1);
+});
+
+test('the story says so if the harmless error leaves the masters uneven', () => {
+  const uneven = [
+    'cluster seed=1',
+    'server n1 10.0.1.1:6379 slots=70-5590',
+    'server n2 10.0.1.2:6379 slots=5591-11111',
+    'server n3 10.0.1.3:6379 slots=11112-16383',
+    'server n4 10.0.1.4:6379 slots=0-69',
+    ...drained.slice(-2),
+  ];
+  const { story } = judged(...uneven);
+  expect(story).toContain('Its error is harmless');
+  expect(story).toMatch(/uneven: n[12] has 5,5\d\d slots, n3 has 5,3\d\d\./);
+  expect(judged(...drained).story).not.toContain('uneven');
+});

@@ -24,7 +24,7 @@ import { holdsKey } from '../server/keyspace/lookup';
 import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
-import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly } from './redisCli';
+import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
 import { outranked, rivalOf, sourceOf } from './slotRivals';
@@ -262,7 +262,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   unplugged: census,
   answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note), isTooEarly: isTooEarly(run, note) }),
   operatorDone: (run, { ok }, previous) =>
-    !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true } : {},
+    !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
   fail: (run, note, previous) => ({

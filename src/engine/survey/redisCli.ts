@@ -2,6 +2,7 @@
 import { operatorsIn } from '../actions/operator';
 import { isServer } from '../checkers/world';
 import type { NodeState } from '../cluster/cluster';
+import { SLOTS, slotsOf } from '../cluster/slots';
 import { isOnlyWaiting } from '../cluster/state';
 import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
@@ -9,7 +10,7 @@ import type { RunState } from '../kernel/state';
 import { parseOptions } from '../operator/options';
 import type { Programs } from '../operator/program';
 import type { Job } from '../operator/state';
-import type { Note } from '../record';
+import type { Note, NoteContext } from '../record';
 import type { Running, TerminalState } from '../terminal/state';
 
 function creates({ program, input }: Job): boolean {
@@ -76,4 +77,21 @@ export function isRefusedByReplica({ processes }: RunState, last: Note | null): 
     const cluster = kind === 'node' ? (state as Partial<NodeState> | null)?.cluster : undefined;
     return !cluster || cluster.migrating.size + cluster.importing.size === 0;
   });
+}
+
+/** The default of --cluster-threshold. */
+const TOLERATED = 0.02;
+
+/** The masters with the most and the fewest slots in their own tables, if one is too far from an even share. */
+export function unevenIn({ processes }: RunState): NoteContext['uneven'] {
+  const shares = processes
+    .flatMap(({ kind, name, status, state }) => {
+      const cluster = kind === 'node' && status === 'up' ? (state as NodeState).cluster : null;
+      const slots = cluster ? slotsOf(cluster.ownership, cluster.id).count : 0;
+      return slots > 0 ? [{ node: name, slots }] : [];
+    })
+    .toSorted((a, b) => b.slots - a.slots);
+  const [most, fewest, even] = [shares[0], shares.at(-1), SLOTS / shares.length];
+  if (!most || !fewest || most.slots === fewest.slots) return undefined;
+  return Math.max(most.slots - even, even - fewest.slots) > even * TOLERATED ? [most, fewest] : undefined;
 }

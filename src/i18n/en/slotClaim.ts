@@ -1,5 +1,6 @@
 // The words for slots that move, or that two masters claim, in English.
 import type { ChapterTexts, SummaryOf } from '../chapters';
+import { count, number } from './format';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -18,9 +19,14 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
 
 export const moves = { opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' };
 
-export const moveLine = ({ from, step, hasFailed, emptied }: SummaryOf<'moved'>): string =>
+const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
+  uneven
+    ? ` But the masters are uneven: ${uneven[0].node} has ${count(uneven[0].slots, 'slot', 'slots')}, ${uneven[1].node} has ${number(uneven[1].slots)}.`
+    : '';
+
+export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
   emptied !== undefined
-    ? `All slots of ${emptied} have moved. No slot is left half moved.`
+    ? `All slots of ${emptied} have moved. No slot is left half moved.${unevenLine(uneven)}`
     : hasFailed
       ? 'redis-cli stopped before it had finished.'
       : step === 'moving' && from.length > 0

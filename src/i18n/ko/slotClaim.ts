@@ -1,6 +1,7 @@
 // The chapter of a slot that two masters claim, in Korean.
 import type { ChapterTexts, SummaryOf } from '../chapters';
 import { josa } from '../josa';
+import { number } from './format';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -17,9 +18,14 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
         : `이 명령은 ${node}의 슬롯 테이블만 바꿨습니다. ${josa(rival, '은/는')} 슬롯을 넘기지 않은 상태였습니다.`,
 };
 
-export const moveLine = ({ from, step, hasFailed, emptied }: SummaryOf<'moved'>): string =>
+const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
+  uneven
+    ? ` 다만 마스터별 슬롯 수가 고르지 않습니다(${uneven.map(({ node, slots }) => `${node} ${number(slots)}개`).join(', ')}).`
+    : '';
+
+export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
   emptied !== undefined
-    ? `${emptied}의 슬롯을 모두 옮겼습니다. 옮기다 만 슬롯은 없습니다.`
+    ? `${emptied}의 슬롯을 모두 옮겼습니다. 옮기다 만 슬롯은 없습니다.${unevenLine(uneven)}`
     : hasFailed
       ? 'redis-cli가 작업 도중 중단됐습니다.'
       : step === 'moving' && from.length > 0

@@ -72,6 +72,7 @@ const anything = (
         if (key === 'odd') return { node: name, value: '"Ada"' };
         if (key === 'also') return { node: name, cause: 'paused', fails: 'reads' };
         if (key === 'awaited') return { node: name, away: 'killed' };
+        if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
         if (lists && (oneOrMany.test(key) || manyOrCount.test(key))) return [name];

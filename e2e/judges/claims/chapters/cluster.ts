@@ -7,7 +7,7 @@ import { chaptersOf } from '../../../../src/scene/story/chapters';
 import type { Screen } from '../../screens';
 import { allNodes, claims } from '../cluster/nodes';
 import { processOf, serverOf } from '../headlines/truth';
-import { harmlessClauses } from './emptied';
+import { harmlessClauses, unevenClauses } from './emptied';
 import {
   added,
   clusterOf,
@@ -98,7 +98,7 @@ export const isRedisCliAtWork = ({ run }: Screen): boolean =>
       type === 'operatorSaid' || type === 'operatorDone' || (type === 'killed' && process === 'op'),
   )?.type === 'operatorSaid';
 
-const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied }, at, before) => {
+const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied, uneven }, at, before) => {
   // A contested slot has a chapter of its own, and so have slots that came from nobody.
   const toldApart = chaptersOf(at.look.notes, at.look.run).flatMap(({ summary, notes }) =>
     summary.type === 'claimed' || (summary.type === 'moved' && from.length > 0 && summary.from.length === 0)
@@ -123,7 +123,7 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied }, at, befor
   const isFailed = isItsWork && ends.some(({ ok }) => !ok);
   // "n1 gets slots" tells of no move, so it may be silent about redis-cli.
   const failure = {
-    ...(emptied !== undefined && harmlessClauses(at, emptied)),
+    ...(emptied !== undefined && { ...harmlessClauses(at, emptied), ...unevenClauses(at, uneven) }),
     'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')

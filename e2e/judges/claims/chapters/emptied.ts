@@ -1,6 +1,7 @@
 // The claim that redis-cli has failed only because a master that it had emptied is a replica now.
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
-import { serverOf } from '../headlines/truth';
+import type { SummaryOf } from '../../../../src/i18n/chapters';
+import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { clusterOf, justNow, namesOfKind, since } from './evidence';
 import type { Evidence } from './evidence';
@@ -23,5 +24,24 @@ export function harmlessClauses(at: Evidence, node?: string): Clauses {
       ({ process }) => process === (node ?? process) && (!isOver || isEmpty(process)),
     ),
     'no slot is open': !isOver || namesOfKind(at, 'node').every(isClosed),
+  };
+}
+
+/** Without `said`, the story is silent: then no master may be more than 2 % from an even share. */
+export function unevenClauses(at: Evidence, said: SummaryOf<'moved'>['uneven']): Clauses {
+  if (justNow(at, 'operatorDone').length === 0) return {};
+  function slotsOf(name: string): number {
+    const { ownership, id } = clusterOf(at, name);
+    return Array.from({ length: SLOTS }, (_, slot) => ownerOf(ownership, slot)).filter(
+      (owner) => owner === id,
+    ).length;
+  }
+  const running = namesOfKind(at, 'node').filter((name) => processOf(at, name).status === 'up');
+  const counts = running.map(slotsOf).filter((slots) => slots > 0);
+  const isUneven = counts.some((slots) => Math.abs((slots * counts.length) / SLOTS - 1) > 0.02);
+  return {
+    'it tells whether the masters are uneven':
+      (said !== undefined) === (isUneven && new Set(counts).size > 1),
+    'they have so many slots': said?.every(({ node, slots }) => slotsOf(node) === slots) ?? true,
   };
 }

@@ -2,9 +2,12 @@
 import type { Note } from '../../run';
 import type { Chapter } from './chapter';
 
+const isRefusedEnd = ({ type, context }: Note): boolean =>
+  type === 'operatorDone' && context?.isRefusedByReplica === true;
+
 /** redis-cli goes on sending SETSLOT to a master that it has emptied, and ends when that one, now a replica, refuses. */
 function emptiedIn({ notes: own }: Chapter, notes: readonly Note[]): string | undefined {
-  const end = own.find(({ type, context }) => type === 'operatorDone' && context?.isRefusedByReplica);
+  const end = own.find(isRefusedEnd);
   if (!end) return undefined;
   const [start = end.n] = end.causes;
   return notes.findLast(
@@ -37,8 +40,7 @@ export function withRemoval(chapter: Chapter, notes: readonly Note[]): Chapter {
   if (summary.type !== 'did' && summary.type !== 'moved') return chapter;
   const emptied = emptiedIn(chapter, notes);
   if (emptied === undefined) return chapter;
-  return {
-    ...chapter,
-    summary: summary.type === 'did' ? { ...summary, outcome: 'harmless' } : { ...summary, emptied },
-  };
+  if (summary.type === 'did') return { ...chapter, summary: { ...summary, outcome: 'harmless' } };
+  const uneven = chapter.notes.find(isRefusedEnd)?.context?.uneven;
+  return { ...chapter, summary: { ...summary, emptied, ...(uneven && { uneven }) } };
 }
