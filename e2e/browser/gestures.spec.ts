@@ -56,7 +56,9 @@ test('mouse: a boundary and a replica are dragged, and Escape or a wrong target 
 
   await hold(page, await bodyOf(page, 'n4'), await bodyOf(page, 'n2'));
   await expect(words(page)).toContainText('Make n4 a replica of n2');
+  await expect(words(page)).toContainText('n1 is left without a replica.');
   await page.mouse.up();
+  await expect(progress(page)).toContainText('n1 is left without a replica.');
   await expect(progress(page)).toContainText('redis-cli -p 7003 CLUSTER REPLICATE');
   await expect(node(page, 'n4')).toHaveAttribute('aria-label', /replica of n2/);
 });

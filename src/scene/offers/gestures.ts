@@ -97,6 +97,13 @@ export function leftBare(node: ServerView, context: OfferContext): string | null
     : master.name;
 }
 
+/** `former` was the master of a replica that has been moved. It has keys to serve, and no running replica now. */
+export function isBareNow(former: string | null, context: OfferContext): boolean {
+  const master = serverNamed(context, former);
+  if (!master || !hasSlots(master)) return false;
+  return replicasOf(master, context).every(({ process }) => process === 'dead');
+}
+
 /** For a target that `newMastersOf` does not have. */
 export function whyNoDrop(
   node: ServerView,

@@ -9,6 +9,7 @@ import type { Boundary, SlotMove } from '../../../../src/scene/diagram/boundarie
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import {
   emptyMastersIn,
+  isBareNow,
   isMovable,
   leftBare,
   newMastersOf,
@@ -157,6 +158,7 @@ export function halfDrag(screen: Screen, context: OfferContext, slot: number, to
   return [preview(screen, context, moveOfHalf(half, to), meant)];
 }
 
+/** `node` is its last running replica, or '' once that has been moved. */
 const leavesBare = ({ run }: Screen, node: string, master: string): Statement => ({
   kind: 'leavesBare',
   text: (words) => words.gestures.leavesBare(master),
@@ -280,6 +282,7 @@ function drags(screen: Screen, context: OfferContext): readonly Statement[] {
   if (movable.length === 0) return statements;
   const [node, target] = [oneOf(chance, movable), oneOf(chance, context.nodes)];
   if (target !== node) statements.push(...replicaDrag(screen, context, node, target));
+  if (isBareNow(target.name, context)) statements.push(leavesBare(screen, '', target.name));
   return [...statements, replicaStatus(screen, node, target.name)];
 }
 

@@ -13,6 +13,8 @@ import { carryOut, takeStep } from './carryOut';
 export interface MovedReplica {
   readonly offer: Offer;
   readonly line: string;
+  /** Its master before the gesture. */
+  readonly former: string | null;
   readonly undoing: ReturnType<typeof undoingOf>;
   /** The run, and the instant (µs) of the last frame before the gesture. */
   readonly run: number;
@@ -61,6 +63,7 @@ export function moveHalf(half: Half, to: string | null, context: OfferContext): 
 export function moveReplica(offer: Offer, context: OfferContext): void {
   const { run = 0, at = 0 } = frames.current() ?? {};
   const line = offer.actions.map((action) => typedLine(action, context)).join('\n');
-  tell({ replica: { offer, line, undoing: undoingOf(offer, context), run, at } });
+  const former = serverNamed(context, offer.who)?.master ?? null;
+  tell({ replica: { offer, line, former, undoing: undoingOf(offer, context), run, at } });
   carryOut(offer);
 }

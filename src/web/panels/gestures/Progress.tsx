@@ -6,7 +6,7 @@ import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
-import { openSlotAt } from '../../../scene/offers/gestures';
+import { isBareNow, openSlotAt } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import { replicaText, reshardText } from '../../../scene/offers/progress';
 import { typedMove } from '../../../scene/offers/typed';
@@ -139,8 +139,9 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
 
 function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved: MovedReplica }) {
   const { gestures: texts, slotless } = useWords();
-  const { offer, line, undoing, at } = moved;
-  const node = serverNamed(useOfferContext(), offer.who);
+  const { offer, line, former, undoing, at } = moved;
+  const context = useOfferContext();
+  const node = serverNamed(context, offer.who);
   const playing = useStore((state) => state.playing);
   const last = useLook({ kind: 'said', count: 1 })?.lines[0];
   const end = last && last.at >= at && (last.type === 'answered' || last.type === 'ended') ? last : null;
@@ -156,7 +157,12 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
       layout={layout}
       text={text}
       spoken={node.copying === null ? text : texts.replica.sent(offer.who, offer.whom)}
-      notes={[!end && !playing && texts.paused, error, !isUndone && undoing && texts.undoing[undoing]]}
+      notes={[
+        !end && !playing && texts.paused,
+        error,
+        former !== null && isBareNow(former, context) && texts.leavesBare(former),
+        !isUndone && undoing && texts.undoing[undoing],
+      ]}
       commands={<Command line={line} />}
       onStop={!end && offer.kind === 'joinAsReplica' ? () => controls.kill(OPERATOR) : null}
       onClose={() => tell()}
