@@ -20,8 +20,10 @@ export const isCutOff = ({ cuts }: Survey, client: string, server: string): bool
 /** Whether a hop has failed at a server that has come back since. A refusal may have been on its way meanwhile. */
 export function isRepaired(hop: FollowedHop, client: string, all: Requests, survey: Survey): boolean {
   const { to, reply, answeredAt } = hop;
-  if (reply !== null || answeredAt === null || answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US)
-    return false;
+  if (reply !== null || answeredAt === null) return false;
+  // redis-cli names no server, and in the lab there may be none yet. So any start may have been the repair.
+  if (to === '') return answeredAt <= all.lastStartAt + ARRIVING_US;
+  if (answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US) return false;
   const isUp = nodesOf(survey).some(({ name, process }) => name === to && process === 'up');
   return isUp && !isCutOff(survey, client, to);
 }

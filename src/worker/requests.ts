@@ -41,6 +41,8 @@ export interface Requests {
   /** When the role or the state of each process last changed, and under NETWORK the cuts; the latest of all these. */
   readonly changedAt: Map<string, number>;
   lastChangeAt: number;
+  /** When a server last started. */
+  lastStartAt: number;
 }
 
 export const NETWORK = '';
@@ -64,6 +66,7 @@ export const createRequests = (): Requests => ({
   stoppedAt: new Map(),
   changedAt: new Map(),
   lastChangeAt: 0,
+  lastStartAt: -Infinity,
 });
 
 export const copyRequests = (all: Requests): Requests => ({
@@ -200,7 +203,10 @@ export function followNote(all: Requests, note: Note): Request | null {
     case 'frozen':
       all.stoppedAt.set(note.process, note.at);
       return onChange(all, note.process, note.at);
+    case 'added':
     case 'restarted':
+      all.lastStartAt = note.at;
+      return onChange(all, note.process, note.at);
     case 'thawed':
     case 'loaded':
     case 'promoted':

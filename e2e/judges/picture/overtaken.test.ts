@@ -125,3 +125,26 @@ test('a paused picture drops the OK to a write when its master is demoted', () =
   expect(picture().at - at).toBeLessThan(5_000_000);
   expect(hopsIn(picture())).toEqual([]);
 });
+
+const daemon = 'terminal t1 redis-server --port 7000 --daemonize yes';
+
+test.for([
+  ['replicas', 'kill n1', 'restart n1'],
+  ['lab', `${daemon}; sleep 0.1; redis-cli -p 7000 SHUTDOWN`, daemon],
+  ['lab', daemon.replace('7000', '7001'), daemon],
+] as const)(
+  "a terminal's refused connection leaves when the server starts (%#)",
+  ([scenario, first, start]) => {
+    const { act, until, watch, press, picture } = playing(scenario, 1, { rate: 0 });
+    act(first);
+    watch(5);
+    act('terminal t1 redis-cli -p 7000 GET name');
+    until(shows(/refused/));
+    expect(watch(3).every(shows(/refused/))).toBe(true);
+    act(start);
+    watch(1);
+    expect(hopsIn(...watch(3))).toEqual([]);
+    press({ type: 'pause' });
+    expect(hopsIn(picture())).toEqual([]);
+  },
+);
