@@ -166,6 +166,16 @@ test.describe('on a phone', () => {
     await expect
       .poll(async () => (await middleOf(page.locator('.chapter').last()))[1])
       .toBeGreaterThan(tabs + 30);
+    // After a redirect, without one, and above a suggestion.
+    for (const line of ['', 'SET name Bob', 'owner']) {
+      await page.getByRole('textbox').fill(line);
+      if (line !== '') await page.keyboard.press('Enter');
+      await expect(page.locator('#story')).toContainText(line.replace('SET name ', ''));
+      const why = page.getByRole('button', { name: 'Why slot' });
+      await expect(why).toBeInViewport({ ratio: 1 });
+      await expect.poll(async () => (await middleOf(why))[1]).toBeGreaterThan(tabs + 28);
+    }
+    await expect(page.getByRole('button', { name: 'Set owner' })).toBeInViewport({ ratio: 1 });
   });
 });
 

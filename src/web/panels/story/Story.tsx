@@ -98,6 +98,15 @@ function withoutGreeting(chapters: readonly Chapter[]): readonly Chapter[] {
   return isGreeting && hasBegun(chapters) ? chapters.slice(1) : chapters;
 }
 
+/** The last chapter of the key's last command. After a redirect that is the answer, and a small panel shows only that one. */
+function endOfKeyRequest(chapters: readonly Chapter[], view: KeyView): Chapter | undefined {
+  const asked = chapters.findLast((each) => isKeyChapter(each, view));
+  const command = asked?.notes[0];
+  const isItsAnswer = ({ summary, notes: [note] }: Chapter): boolean =>
+    summary.type === 'answered' && command !== undefined && note?.causes.includes(command.n) === true;
+  return chapters.findLast(isItsAnswer) ?? asked;
+}
+
 export function Story() {
   const { labels, gestures, chapters: texts } = useWords();
   const chapters = useChapters();
@@ -107,7 +116,7 @@ export function Story() {
   const view = useRunState((state) => state.keyView);
   if (!coming) return <div ref={story} />;
   const entries = withFates(withoutGreeting(chapters), view);
-  const explained = view && chapters.findLast((each) => isKeyChapter(each, view));
+  const explained = view && endOfKeyRequest(chapters, view);
   const { ahead, never } = coming;
   const text = never && texts.never[never.why](never);
   return (

@@ -5,6 +5,7 @@ import type { RefObject } from 'react';
 /** Px between the end of the story and the edge below it. */
 const AIR = 12;
 const LATEST = '.chapter[data-chapter][data-last="true"]';
+const WHY_SLOT = `${LATEST} .key-why > button`;
 
 /** The scrolling element around the story: a small panel scrolls as a whole. */
 const scrollerOf = (story: HTMLElement): Element | undefined =>
@@ -18,9 +19,14 @@ function ceilingOf(story: HTMLElement, scroller: Element): number {
   return Math.max(top, tabs?.bottom ?? top);
 }
 
+/** How many px of the question about the key's slot are below the edge. */
+const whyHiddenOf = (story: HTMLElement, scroller: Element): number =>
+  (story.querySelector(WHY_SLOT)?.getBoundingClientRect().bottom ?? -Infinity) -
+  (scroller.getBoundingClientRect().bottom - AIR);
+
 /**
  * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
- * above all the first two buttons stay in sight.
+ * above all the first two buttons stay in sight, or else the question about the key's slot.
  */
 function hiddenOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST)?.getBoundingClientRect();
@@ -30,14 +36,17 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   );
   const [floor, ceiling] = [scroller.getBoundingClientRect().bottom - AIR, ceilingOf(story, scroller)];
   const toTitle = latest.top - ceiling;
-  const toButtons = first ? Math.min((second ?? first).bottom - floor, first.top - ceiling) : toTitle;
+  const toButtons = first
+    ? Math.min((second ?? first).bottom - floor, first.top - ceiling)
+    : whyHiddenOf(story, scroller);
   const hidden = Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
   return hidden <= 0 ? hidden : toWholeChapter(story, ceiling, hidden);
 }
 
-/** A little more, so that the first thing in sight is the title of a chapter, or else a button. */
+/** A little more, so that the first thing in sight is the title of a chapter, or else a button or the line above it. */
 function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): number {
-  const tops = [...story.querySelectorAll('.chapter, .next-acts > button')].map(
+  const besideWhy = story.querySelector(WHY_SLOT) ? `, ${LATEST} > p, ${WHY_SLOT}` : '';
+  const tops = [...story.querySelectorAll(`.chapter, .next-acts > button${besideWhy}`)].map(
     (part) => part.getBoundingClientRect().top - ceiling,
   );
   return tops.find((top) => top > hidden - 1) ?? hidden; // boxes have fractions of a pixel
@@ -47,7 +56,8 @@ function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): nu
 function overshootOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST);
   if (!latest || story.querySelector('.next-acts > button')) return 0;
-  return Math.max(0, ceilingOf(story, scroller) - latest.getBoundingClientRect().top);
+  const above = Math.max(0, ceilingOf(story, scroller) - latest.getBoundingClientRect().top);
+  return above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
 }
 
 export function useFollowing(): RefObject<HTMLDivElement | null> {
@@ -58,6 +68,7 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     let follows = true;
     let [place, height] = [0, 0];
     let ownPlace = -1; // where the page has scrolled to
+    let lastWhy: Element | null = null;
     const look = ({ target }: Event) => {
       if (!(target instanceof Element && target.contains(current))) return;
       // The page notes its own steps in `place`, and a story that gets shorter moves back by itself. Any other step
@@ -73,7 +84,10 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     const grown = new ResizeObserver(() => {
       const scroller = scrollerOf(current);
       const hidden = scroller ? hiddenOf(current, scroller) : 0;
-      if (hidden <= 0) follows = true;
+      // The question moves on when the person sends a command, and that shifts the story like a step back.
+      const why = current.querySelector(WHY_SLOT);
+      if (hidden <= 0 || (why && why !== lastWhy)) follows = true;
+      lastWhy = why;
       if (!scroller || !follows) return;
       // The button that the page has scrolled to may go away, and would leave a small panel blank.
       const isOwn = scroller.scrollTop <= ownPlace;
