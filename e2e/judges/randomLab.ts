@@ -54,7 +54,11 @@ function linesFor(seed: number, chance: Chance): string[] {
 /** Some begin with a server of an earlier try. The last line has time to take effect. */
 export function drawSetUp(seed: number, chance: Chance): Planned[] {
   const earlier = chance(4) === 0 ? [serverAt(6379, ''), 'redis-cli SET a b', 'redis-cli SHUTDOWN'] : [];
-  const setUp = [...earlier, ...linesFor(seed, chance)].map((line, at, all) => ({
+  const lines = [...earlier, ...linesFor(seed, chance)];
+  // Some do not wait for the cluster, and paste a placeholder as it is.
+  const isHasty = seed % 3 === 0;
+  if (isHasty && deploymentOf(seed) === 'cluster') lines.push(`${lines.pop()}; redis-cli -p 7000 GET b`);
+  const setUp = lines.map((line, at, all) => ({
     line: `terminal t2 ${line}`,
     wait: at === all.length - 1 ? 12_000_000 : oneOf(chance, [100_000, 600_000, 2_500_000]),
   }));
@@ -63,5 +67,7 @@ export function drawSetUp(seed: number, chance: Chance): Planned[] {
     line: `terminal t2 redis-cli ${words}`,
     wait: 1_000_000,
   }));
+  const unfilled = deploymentOf(seed) === 'cluster' ? '-p 7000 CLUSTER FORGET <node-id>' : '-p <port> PING';
+  if (isHasty) setUp.push({ line: `terminal t2 redis-cli ${unfilled}`, wait: 100_000 });
   return deploymentOf(seed) === 'cluster' ? [...setUp, ...tried] : setUp;
 }

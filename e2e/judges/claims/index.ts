@@ -16,6 +16,7 @@ import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
 import { slotlessJudge } from './slotless';
+import { terminalJudge } from './terminal';
 
 export const claimJudges: readonly ClaimJudge[] = [
   clusterJudge,
@@ -34,4 +35,5 @@ export const claimJudges: readonly ClaimJudge[] = [
   offers,
   gestures,
   marks,
+  terminalJudge,
 ];
