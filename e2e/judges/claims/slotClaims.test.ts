@@ -28,3 +28,8 @@ test.each([
   const { story } = judged(cluster, ...lines.split('; '), 'run for=5s');
   expect(story.match(/^.*(?:ha(?:s|ve) moved from|claim|gets slots).*$/gm) ?? [], story).toEqual(told);
 });
+
+test('an imported slot of a lost id does not come from the server that had this id', () => {
+  const lines = `kill n5; kill n2; restart n2 disk=no; run for=1s; node n1 CLUSTER SETSLOT 7000 IMPORTING <n3>; ${give('n1', 'n1')}`;
+  expect(judged(cluster, ...lines.split('; '), 'run for=1s').story).not.toContain('moved from n2');
+});

@@ -14,14 +14,14 @@ export function rivalOf({ processes }: RunState, claimant: string, known: string
   return rival ? { rival: rival.name } : {};
 }
 
-/** The owner in the taker's table, unless that is outdated: it neither has the slot nor has handed it over. */
+/** The owner in the taker's table, unless that is outdated: its id is lost, or it neither has the slot nor has handed it over. */
 export function sourceOf(run: RunState, taker: ClusterState, slot: number): string {
   const listed = ownerOf(taker.ownership, slot);
   const process = run.processes[run.claims.get(listed) ?? -1];
   const source = (process?.state as Partial<NodeState> | null | undefined)?.cluster;
   const isSource =
-    taker.importing.has(slot) ||
-    (source?.id === listed && [listed, taker.id].includes(ownerOf(source.ownership, slot)));
+    source?.id === listed &&
+    (taker.importing.has(slot) || [listed, taker.id].includes(ownerOf(source.ownership, slot)));
   return process && isSource ? process.name : '';
 }
 
