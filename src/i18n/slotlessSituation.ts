@@ -109,7 +109,7 @@ interface OfSentinels {
 }
 
 interface Keepers {
-  /** Its running replicas with acknowledged writes that it lacks. */
+  /** Its running replicas with acknowledged writes or initial keys that it lacks. */
   readonly keepers: readonly string[];
 }
 

@@ -11,6 +11,7 @@ import { outageClauses } from '../headlines/outage';
 import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { wrongPasswordClauses } from '../headlines/wrongPassword';
+import { initialKeysOf, valueIn } from '../initialKeys/truth';
 import { ownCostClauses } from './promotion';
 import {
   SECOND,
@@ -47,10 +48,15 @@ function loadedAtStart(screen: Screen, node: string) {
 
 function keeping(node: string, keepers: readonly string[], screen: Screen): Clauses {
   const rows = keepers.length > 0 ? wholeLedger(stateOf(screen)) : [];
+  const valueAt = (name: string, key: string) => valueIn(serverOf(screen, name).dataset, key);
+  const hasMore = (name: string): boolean =>
+    rows.some(({ on }) => on.includes(name) && !on.includes(node)) ||
+    initialKeysOf(screen.run.simulation).some(
+      (key) => valueAt(name, key) === 'initial' && valueAt(node, key) === undefined,
+    );
   return {
-    'these copy it, and have writes that it lacks': keepers.every(
-      (name) =>
-        sourceOf(screen, name) === node && rows.some(({ on }) => on.includes(name) && !on.includes(node)),
+    'these copy it, and have data that it lacks': keepers.every(
+      (name) => sourceOf(screen, name) === node && hasMore(name),
     ),
   };
 }

@@ -84,7 +84,12 @@ test.each<[words: string, world: string, steps: Steps]>([
   ['n1 and n2 are masters at once', `${watched} quorum=1`, ['cut n1 s1 w1 | n2 s2 s3', 8]],
   ['n1 and n2 are masters at once', `${watched} sentinels=5`, ['cut n1 s1 s2 w1 | n2 s3 s4 s5', 8]],
   [
-    'n2 has writes that it lacks, and will lose them',
+    'n2 has data that n1 lacks',
+    'replication replicas=1 save=no rate=0 keys=40 preload=40 seed=1',
+    ['kill n1', 0.1, 'restart n1', 0.5],
+  ],
+  [
+    'n2 has data that n1 lacks, and will lose it',
     'replication replicas=1 save=no rate=10 seed=1',
     ['kill n1', 1, 'restart n1', 2],
   ],

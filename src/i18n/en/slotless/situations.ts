@@ -23,9 +23,9 @@ import {
 } from '../said';
 import { sentinelSituations } from './sentinels';
 
-const wiping = (keepers: readonly string[]): string | null =>
+const wiping = (node: string, keepers: readonly string[]): string | null =>
   keepers.length > 0
-    ? `${does(keepers, 'has', 'have', 'replicas')} writes that it lacks, and will lose them by copying it.`
+    ? `${does(keepers, 'has', 'have', 'replicas')} data that ${node} lacks, and will lose it by copying ${node}.`
     : null;
 
 const keeping: Readonly<Record<Keeps, string>> = {
@@ -84,11 +84,11 @@ export const situations: SlotlessSituationTexts = {
   }),
   starting: ({ node, keepers }) => ({
     headline: `${node} is back`,
-    line: wiping(keepers) ?? 'It starts with only the data on its disk.',
+    line: wiping(node, keepers) ?? 'It starts with only the data on its disk.',
   }),
   back: ({ node, keepers, from, keys, ...cost }) => ({
     headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}` : 'empty'}`,
-    line: `${wiping(keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
+    line: `${wiping(node, keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
     headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,

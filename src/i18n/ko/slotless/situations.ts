@@ -23,7 +23,7 @@ import { sentinelSituations } from './sentinels';
 
 const wiping = (keepers: readonly string[]): string | null =>
   keepers.length > 0
-    ? `${names(keepers, '레플리카')}에만 남은 쓰기는 이 마스터를 복제하면 지워집니다.`
+    ? `${names(keepers, '레플리카')}에만 남은 데이터는 이 마스터를 복제하면 지워집니다.`
     : null;
 
 const keeping: Readonly<Record<Keeps, string>> = {
