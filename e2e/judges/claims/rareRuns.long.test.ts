@@ -60,3 +60,14 @@ test.each([
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });
+
+test.each([
+  ['a server that starts just after another took a write and stopped', 200_030],
+  ['a slot that a node outside the cluster gives itself', 300_001],
+  ['an initial key whose overwrite is not acknowledged yet', 300_015],
+  ['initial keys that no file has', 300_016],
+  ['overwritten initial keys in an old file', 300_020],
+  ['initial keys in an append-only file that awaits its rewrite', 300_035],
+])('no claim refuses what is true of %s', (_, seed) => {
+  expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
+});

@@ -121,9 +121,12 @@ export const serviceClaims = {
     alarms: true,
     now({ count, range, down, reads, refused }, screen) {
       const free = serviceOf(screen).filter(({ blocker }) => blocker?.cause === 'noOwner');
+      const joined = running(screen).filter(({ cluster }) => cluster.table.members.ids.length > 1);
+      // A node that knows no other, as after a restart without its disk, is no part of the cluster.
+      const members = joined.length > 0 ? joined : running(screen);
       return {
-        'no running node claims them': free.every(({ first, last }) =>
-          running(screen).every((node) => !claims(node, first) && !claims(node, last)),
+        'no running member claims them': free.every(({ first, last }) =>
+          members.every((node) => !claims(node, first) && !claims(node, last)),
         ),
         'these refuse all keys': down.every((name) => nodeOf(screen, name).cluster.state === 'fail'),
         'they refuse reads':

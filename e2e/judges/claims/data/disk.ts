@@ -44,10 +44,11 @@ export function diskClauses({ name, file, keys, pending }: DiskView, screen: Scr
     processOf(screen, name).status !== 'dead' &&
     !server.persistence.loading &&
     (file !== 'aof' || (server.persistence.aof.state === 'on' && !server.persistence.aof.unwritten));
+  // An initial key is no change. Without a file, "empty" already says that it does not come back.
+  const changed = new Map([...valuesIn(server)].filter(([, value]) => file !== null || value !== 'initial'));
   return {
     'a restart reads that file': source === file,
     'it brings back so many keys, apart from expired ones': values.size + expired === keys,
-    'no more changes are missing then':
-      !isCounted || missing(valuesIn(server), back.values) <= pending + back.expired,
+    'no more changes are missing then': !isCounted || missing(changed, back.values) <= pending + back.expired,
   };
 }

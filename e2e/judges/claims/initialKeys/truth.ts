@@ -32,9 +32,16 @@ const owns = ({ server, cluster }: SeenServer, key: string): boolean =>
 const answers = (seen: SeenServer, key: string): boolean =>
   seen.status !== 'dead' && (owns(seen, key) || seen.cluster?.importing.has(keySlot(key)) === true);
 
-/** The old file of a running server is a leftover if that server is in a cluster and the slot is another's. */
+/** After a full copy, its append-only file has the old data until it is rewritten. */
+const awaitsRewrite = ({ server }: SeenServer): boolean =>
+  server.master !== null && server.persistence.aof.state === 'waitRewrite';
+
+/** Any other old file of a running server is a leftover if that server is in a cluster and the slot is another's. */
 export const copiesFor = (seen: SeenServer, key: string) =>
-  copiesOf(seen).filter(({ server }) => server || seen.status === 'dead' || !seen.cluster || owns(seen, key));
+  copiesOf(seen).filter(
+    ({ server }) =>
+      server || seen.status === 'dead' || !seen.cluster || owns(seen, key) || awaitsRewrite(seen),
+  );
 
 export const hasData = ({ run }: Screen, name: string): boolean =>
   serversOf(run.simulation.state)

@@ -3,6 +3,7 @@
 import type { Simulation } from '../../../../src/engine';
 import { arrivals } from '../../../../src/engine/checkers/underWay';
 import { serversOf } from '../../../../src/engine/checkers/world';
+import type { ClientState } from '../../../../src/engine/client/state';
 import type { ServerMessage } from '../../../../src/engine/server/messages';
 import type { Screen } from '../../screens';
 import { copiesFor, initialKeysOf, mayHaveDeleted, valueIn } from './truth';
@@ -10,6 +11,8 @@ import { copiesFor, initialKeysOf, mayHaveDeleted, valueIn } from './truth';
 interface Watch {
   /** Those that had their first value in some copy, when last seen. */
   readonly kept: Set<string>;
+  /** Of these, the ones that had it only in a file, while a copy had a client's value. Their loss is that of a write. */
+  readonly overwritten: Set<string>;
   readonly vanished: Set<string>;
   /** How many notes have been read. */
   read: number;
@@ -29,15 +32,24 @@ function isUnderWay({ state }: Simulation, key: string): boolean {
   return false;
 }
 
+/** A client has sent a SET of it, which may have been carried out. */
+const awaitsReply = ({ state }: Simulation, key: string): boolean =>
+  state.processes.some(
+    ({ kind, state: client }) =>
+      (kind === 'client' || kind === 'workload') &&
+      (client as ClientState).exchanges.some(({ request: { argv } }) => argv[0] === 'SET' && argv[1] === key),
+  );
+
 export function vanishedOn(screen: Screen): number {
   const { simulation, notes } = screen.run;
   const watch = watches.get(simulation) ?? {
     kept: new Set(initialKeysOf(simulation)),
+    overwritten: new Set(),
     vanished: new Set(),
     read: 0,
   };
   watches.set(simulation, watch);
-  const { kept, vanished } = watch;
+  const { kept, overwritten, vanished } = watch;
   if (mayHaveDeleted(screen)) return vanished.size;
   const written = new Set(
     notes.slice(watch.read).flatMap((note) => (note.type === 'writeAcknowledged' ? note.key : [])),
@@ -45,12 +57,15 @@ export function vanishedOn(screen: Screen): number {
   watch.read = notes.length;
   const servers = serversOf(simulation.state);
   for (const key of kept) {
-    const values = servers.flatMap((seen) =>
-      copiesFor(seen, key).flatMap(({ dataset }) => valueIn(dataset, key) ?? []),
-    );
+    const copies = servers.flatMap((seen) => copiesFor(seen, key));
+    const values = copies.flatMap(({ dataset }) => valueIn(dataset, key) ?? []);
+    const inMemory = copies.flatMap(({ dataset, server }) => (server && valueIn(dataset, key)) ?? []);
+    if (inMemory.length > 0 && !inMemory.includes('initial')) overwritten.add(key);
+    else if (values.length > 0) overwritten.delete(key);
     if (values.includes('initial') || (values.length === 0 && isUnderWay(simulation, key))) continue;
     kept.delete(key);
-    if (values.length === 0 && !written.has(key)) vanished.add(key);
+    const isWritten = written.has(key) || overwritten.has(key) || awaitsReply(simulation, key);
+    if (values.length === 0 && !isWritten) vanished.add(key);
   }
   return vanished.size;
 }

@@ -187,7 +187,9 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
     'it accepts writes': accepts(name, truth),
     'all writes succeed': screen.look.ring.every(({ blocker }) => !blocker),
     'no client is at another master': connections(truth).every((at) => at === null || at === name),
-    'no other server has just taken a write': justWritten(screen, truth).every((at) => at === name),
+    'no other server that still lives has just taken a write': justWritten(screen, truth).every(
+      (at) => at === name || !truth.named('server').includes(at) || truth.process(at).status === 'dead',
+    ),
     'it is known where writes go': steadyWriters(truth).length > 0 || isOnlyMaster(name, truth),
   }),
   noWrites: ({ name, screen }, truth) => ({
