@@ -1,7 +1,9 @@
 // Service is what a client gets: one example of each cause, and random runs with probing clients.
 import { describe, expect, test } from 'vitest';
 import { create } from '../../src/engine';
-import type { OutageCause, Simulation } from '../../src/engine';
+import type { Instant, OutageCause, Simulation } from '../../src/engine';
+import type { ClientState } from '../../src/engine/client/state';
+import type { NodeState } from '../../src/engine/cluster/cluster';
 import { isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
 import { checkService, disagreements, probe } from './probes';
 
@@ -99,6 +101,58 @@ describe('[V4] the time without service', () => {
     expect(outage('standalone; kill n1; run for=2s')).toBe(2);
     expect(outage('cluster; cut n1 | *; run for=2s; heal; run for=1s')).toBe(2);
     expect(outage('sentinel; kill s1; kill s2; kill s3; run for=2s')).toBe(0);
+  });
+});
+
+describe('[V3] an old entry in the slot table, for a slot that the workload does not use', () => {
+  const moved = [
+    'cluster cluster-node-timeout=2000 rate=50 keys=100 seed=7 key-load-delay=1000 loading-process-events-interval-bytes=1024',
+    'add; operator add-node n7 n1; run for=3s',
+    'operator move-slots n1 5798 --cluster-from n2 --cluster-to n7; run for=2s; client c1 SET name Ada',
+    'add; operator add-node n8 n1 --cluster-slave --cluster-master-id n7; run for=8s',
+  ].join('; ');
+  const replaced = `${moved}; kill n7; run for=8s; restart n7; run for=8s`;
+  const stateOf = ({ state }: Simulation, wanted: string) =>
+    state.processes.find(({ name }) => name === wanted)?.state;
+
+  function expectOldEntries(simulation: Simulation): void {
+    for (const name of ['w1', 'c1']) {
+      const { nodes, table } = stateOf(simulation, name) as ClientState;
+      expect(nodes[table[5798] ?? -1]?.name).toBe('n7');
+    }
+  }
+
+  /** c1 writes a key of that slot. Returns whether that was acknowledged. */
+  function write(simulation: Simulation): boolean {
+    const client = stateOf(simulation, 'c1') as ClientState;
+    const before = client.writesAcknowledged;
+    simulation.act({ type: 'command', id: 'c1', argv: ['SET', 'name', 'Bo'] });
+    simulation.runUntil((simulation.now + 1_100_000) as Instant);
+    return client.writesAcknowledged > before;
+  }
+
+  test('a replica that loads its copy redirects', () => {
+    const simulation = run(`${replaced}; operator rebalance n1 --cluster-weight n8=0; run for=4s`);
+    const { missing } = simulation.service();
+    const { persistence } = (stateOf(simulation, 'n7') as NodeState).server;
+    while (persistence.loading === null) simulation.step();
+    expectOldEntries(simulation);
+    const { blocker } = simulation.service();
+    expect(write(simulation)).toBe(true);
+    expect([blocker, simulation.service().missing]).toEqual([null, missing]);
+  });
+
+  test.each([
+    ['a frozen replica', `${replaced}; freeze n7`],
+    ['a replica that is cut off', `${replaced}; cut n7 | *`],
+    ['a removed server that is frozen', `${replaced}; operator del-node n1 n7; run for=2s; freeze n7`],
+    ['a replaced master that is cut off', `${moved}; kill n7; run for=8s; cut n7 | *`],
+  ])('%s costs one timeout, and is no lasting outage', (_, text) => {
+    const simulation = run(`${text}; run for=3s`);
+    expectOldEntries(simulation);
+    const { blocker } = simulation.service();
+    expect(write(simulation) || write(simulation)).toBe(true);
+    expect(blocker).toBeNull();
   });
 });
 

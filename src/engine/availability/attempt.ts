@@ -1,5 +1,6 @@
 // What one request of one client would get from one server right now. Source: SPEC V1 to V3.
 // Boundary: reads only. cluster.ts and group.ts say which servers the client would ask.
+import { TROUBLE_PAUSE } from '../client/slotTable';
 import type { ClientState, Link } from '../client/state';
 import { MOST_UNANSWERED } from '../client/workload';
 import type { NodeState } from '../cluster/cluster';
@@ -135,13 +136,21 @@ const final: ReadonlySet<OutageCause> = new Set([
 /** Answers that come at once and make a client look elsewhere. */
 const prompt: ReadonlySet<OutageCause> = new Set(['clusterDown', 'readOnly', 'oldAddress', 'redirectLoop']);
 
+/** C25. Trouble makes a client refresh its slot table. If it has not done so lately, the trouble is over, or it no longer asks there. */
+const isTroubleOld = ({ table, refreshedAt, timeout }: ClientState, now: number): boolean =>
+  table.length > 0 && refreshedAt !== null && now - refreshedAt > timeout + TROUBLE_PAUSE;
+
 /**
  * V3. The client stays at this server for now: it gets a final error, or its requests wait there for an answer. A
- * workload that has waited there in vain and has learned of no other server will wait there again.
+ * workload that has just waited there in vain and has learned of no other server will wait there again.
  */
 export function staysAt({ run, index, client }: Caller, cause: OutageCause, at: number, link: Link): boolean {
   if (final.has(cause)) return true;
   if (cause === 'dead' && !isCut(run.paths, index, at) && !isCut(run.paths, at, index)) return false;
-  const comesAgain = link.trouble !== '' && (client?.workload?.rate ?? 0) > 0;
+  const comesAgain =
+    link.trouble !== '' &&
+    client !== null &&
+    (client.workload?.rate ?? 0) > 0 &&
+    !isTroubleOld(client, run.now);
   return (link.waiting.length > 0 || comesAgain) && !prompt.has(cause);
 }

@@ -5,11 +5,12 @@ import { endpointOf } from '../cluster/announce';
 import type { NodeState } from '../cluster/cluster';
 import { peerAddress } from '../cluster/links';
 import { NOBODY, SLOTS, UNOWNED, lastOfRun, ownerOf } from '../cluster/slots';
-import { listenerAt } from '../kernel/state';
+import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Blocker, OutageCause } from '../survey/view';
 import { blocker, commandCause, contactCause, peerOf, staysAt } from './attempt';
 import type { Caller } from './attempt';
+import { LONG_WAIT } from './condition';
 
 /** The verdict for the slots from the one that was asked for up to `last`. */
 export interface Stretch {
@@ -85,6 +86,8 @@ function firstTry(caller: Caller, slot: number): Stretch | null {
   const last = lastAlike(node, slot);
   if (!claims(node, slot)) {
     const cause = contactCause(caller, at, link);
+    // C2. MOVED comes before LOADING, and is sent as soon as the present part of the file has been read.
+    if (cause === 'loading' && processAtIndex(run, at).busyUntil - run.now < LONG_WAIT) return null;
     return link && cause && staysAt(caller, cause, at, link)
       ? { last, blocker: blocker(caller, cause, at) }
       : null;
