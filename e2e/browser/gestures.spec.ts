@@ -91,6 +91,22 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await expect(progress(page)).toContainText('Stopped after 0 slots');
 });
 
+test("keyboard: after the move of a key's slot, the next suggestion is one Tab away", async ({ page }) => {
+  await openPage(page, world);
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('SET name Ada');
+  await field.press('Enter');
+  await page.getByRole('button', { name: 'Add a server' }).press('Enter');
+  await page.getByRole('button', { name: 'Add n7 to the cluster' }).press('Enter');
+  await page.getByRole('button', { name: 'Move slot 5798 (name) to n7' }).press('Enter');
+  await expect(page.getByRole('group', { name: 'Next steps' })).toBeFocused();
+  await expect(node(page, 'n7')).toHaveAttribute('data-slots', /5798/);
+  const first = page.locator('.next-acts button').first();
+  await expect(first).toHaveText(/replica/);
+  await page.keyboard.press('Tab');
+  await expect(first).toBeFocused();
+});
+
 test('a menu keeps its entries while the pointer is on it @long', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await page.getByRole('button', { name: 'Add a server' }).click();

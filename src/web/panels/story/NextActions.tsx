@@ -14,7 +14,7 @@ import { FIRST_VALUE, keyMove, maySet, replicaRead, withKeyKill } from '../../..
 import type { KeyMove, ReplicaRead } from '../../../scene/key/offers';
 import { keyText } from '../../../scene/key/text';
 import { controls } from '../../store';
-import { focusPlay } from '../../ui/focus';
+import { focusNextSteps, focusPlay } from '../../ui/focus';
 
 const isAct = ({ summary }: Chapter): boolean =>
   'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);
@@ -35,7 +35,7 @@ function ReadButton({ of, read }: { readonly of: string; readonly read: ReplicaR
 function MoveButton({ of, move }: { readonly of: string; readonly move: KeyMove }) {
   const { key } = useWords();
   return (
-    <button type="button" className="soft" onClick={() => takeStep([move.action], focusPlay)}>
+    <button type="button" className="soft" onClick={() => takeStep([move.action], focusNextSteps)}>
       {key.offerMove(move.slot, keyText(of), move.to)}
     </button>
   );
