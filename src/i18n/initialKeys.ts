@@ -1,11 +1,11 @@
 // The words for keys of time 0 that are gone. Boundary: types only.
-import type { Cost } from './situation';
+import type { Loss } from './situation';
 
 export interface InitialKeysTexts {
   /** In place of a headline that speaks of all keys. */
   readonly incomplete: string;
   /** All that is lost, the initial keys first. */
-  lost(cost: Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss'>): string;
+  lost(cost: Loss): string;
   /** Nothing is lost yet, but only `holder` has it. */
   lacks(master: string, holder: string): string;
   /** The same, and `holder` is about to copy that master. */

@@ -63,10 +63,15 @@ export interface WrongPassword {
 /** With `overlaps`, the time without service has other causes than the failover, too. */
 export type FailoverCost = Cost & { readonly overlaps?: boolean };
 
+/** The part of a cost that is about data. */
+export type Loss = Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage'>;
+
 /** What the last incident has cost. */
 export interface Cost {
   /** µs without service, rounded as the counter rounds. */
   readonly unserved: number;
+  /** How many ended outages `unserved` adds up. */
+  readonly outages: number;
   /** Writes still fail, so `unserved` is not final. */
   readonly ongoing: boolean;
   /** Acknowledged writes that are certainly lost. */

@@ -36,8 +36,8 @@ export interface Monitor {
   /** Of the assumed client: the processes that it cannot reach, and without a cluster the master that it is connected to. */
   readonly isolated: Set<number>;
   master: Endpoint;
-  /** L4. The assumed client has followed a person's write to another master. */
-  followsWrite: boolean;
+  /** L4. After a failover by hand, a client process may be given another address than the assumed client has. */
+  mayDiffer: boolean;
   changedAt: number;
   checkAt: number;
 }
@@ -64,7 +64,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
     histories: [],
     isolated: new Set(),
     master: config.lab ? NOWHERE : endpointAt(run, Math.max(0, master)),
-    followsWrite: false,
+    mayDiffer: false,
     changedAt: 0,
     checkAt: 0,
   };

@@ -20,7 +20,11 @@ interface Blockage {
 
 export interface Incident {
   /** The totals when it began. */
-  before: { readonly unserved: number; readonly lost: number };
+  before: { readonly unserved: number; readonly outages: number; readonly lost: number };
+  /** When a server last failed, returned or changed its role. */
+  changedAt: number;
+  /** The beginning of the last outage that has been assigned to an incident. */
+  outageAt: number | null;
   /** The lost writes when all was last served. */
   lostBeforeOutage: number;
   /** What writes have failed for in it, up to `countedAt`. */
@@ -31,7 +35,9 @@ export interface Incident {
 }
 
 export const createIncident = (): Incident => ({
-  before: { unserved: 0, lost: 0 },
+  before: { unserved: 0, outages: 0, lost: 0 },
+  changedAt: 0,
+  outageAt: null,
   lostBeforeOutage: 0,
   blockages: [],
   countedAt: 0,
@@ -48,6 +54,34 @@ const beginnings: ReadonlySet<string> = new Set([
   'diskStalled',
   'manualFailoverStarted',
 ]);
+
+/** Notes of the later steps of an incident, which may interrupt the service once more. */
+const steps: ReadonlySet<string> = new Set([
+  'promoted',
+  'becameMaster',
+  'demoted',
+  'becameReplica',
+  'restarted',
+  'thawed',
+  'healed',
+]);
+
+/** An outage that begins so soon after a step is part of the same incident, µs. */
+const FOLLOWS_WITHIN = 500_000;
+
+function begin(incident: Incident, { total, ended }: Outages): void {
+  incident.before = { unserved: total, outages: ended.length, lost: incident.lostBeforeOutage };
+  incident.blockages = [];
+  incident.heirs = [];
+}
+
+/** Any other outage begins an incident, whatever its cause. One that ends in the same instant is none. */
+export function followOutage(incident: Incident, writes: Outages, now: number): void {
+  const { since } = writes;
+  if (since === null || since === now || since === incident.outageAt) return;
+  incident.outageAt = since;
+  if (since > incident.changedAt + FOLLOWS_WITHIN) begin(incident, writes);
+}
 
 /** Sentinels replace a master by themselves, so the incident began with its fault. */
 const isFaultAnswered = (run: RunState): boolean =>
@@ -85,11 +119,8 @@ export function followIncident(
   const isServed = writes.since === null;
   const begins =
     type === 'becameMaster' ? !(isServed && isFaultAnswered(run)) : isServed && beginnings.has(type);
-  if (begins) {
-    incident.before = { unserved: writes.total, lost: incident.lostBeforeOutage };
-    incident.blockages = [];
-    incident.heirs = [];
-  }
+  if (begins) begin(incident, writes);
+  if (begins || steps.has(type)) incident.changedAt = run.now;
   if (type !== 'promoted' && type !== 'becameMaster') return;
   if (!incident.heirs.includes(process)) incident.heirs.push(process);
   // Only one blocker is known at a time, so a master that was away meanwhile may have hidden the one that is replaced.

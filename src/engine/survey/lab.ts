@@ -25,43 +25,45 @@ export function followWrite(run: RunState, monitor: Monitor, { spares }: Roles, 
   if (!address || callersIn(monitor, run, true).some((caller) => attemptInGroup(caller, address).blocker))
     return;
   monitor.master = address;
-  monitor.followsWrite = true;
+  monitor.mayDiffer = true;
   markChange(monitor, run.now);
 }
 
-/** A client process knows nothing of a person's writes, so its own first address counts from its start. */
+/** A client process knows nothing of the assumed one, so its own first address counts from its start. */
 function yieldToClients(run: RunState, monitor: Monitor): void {
-  if (!monitor.followsWrite || !run.processes.some(({ kind }) => kind === 'client' || kind === 'workload'))
+  if (!monitor.mayDiffer || !run.processes.some(({ kind }) => kind === 'client' || kind === 'workload'))
     return;
   monitor.master = placesInLab(run)[0] ?? monitor.master;
-  monitor.followsWrite = false;
+  monitor.mayDiffer = false;
 }
 
-/** The first master gets the clients. They go with it when it begins to copy another, unless they are processes of the run. */
-export function followLab(run: RunState, monitor: Monitor, { spares }: Roles): void {
+/**
+ * The first master gets the clients. While the lab is set up, the assumed client goes with it when it begins to copy another.
+ * Once it has had a replica, that is a failover, of which only sentinels tell a client.
+ */
+export function followLab(run: RunState, monitor: Monitor, { spares, copied }: Roles): void {
   yieldToClients(run, monitor);
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
+  const sources = servers.flatMap((seen) => masterOf(seen) ?? []);
+  for (const { name } of sources) copied.add(name);
   const newest = newestOf(watchersIn(run));
   const watched =
     newest && servers.find(({ index }) => index === listenerAt(run, currentAddress(newest.group)));
   const given = servers.find(({ name }) => name === monitor.master.name);
   let chosen = given ?? watched ?? servers.find(({ server }) => server.master === null);
   if (given && !hasClientsIn(run) && run.endpoint === null) {
-    const isApart = given.server.master === null && !servers.some((seen) => masterOf(seen) === given);
-    const copied = servers.map(masterOf).find((seen) => seen !== null);
-    if (isApart) chosen = [watched, copied].find((seen) => seen && spares.has(seen.name)) ?? given;
+    const isApart = given.server.master === null && !sources.includes(given);
+    if (isApart) chosen = [watched, sources[0]].find((seen) => seen && spares.has(seen.name)) ?? given;
     if (chosen !== given) spares.add(given.name);
-    for (let hops = 0; hops < servers.length && chosen?.status === 'up'; hops++)
-      chosen = masterOf(chosen) ?? chosen;
+    const stays = !newest && chosen === given && given.server.master !== null && copied.has(given.name);
+    monitor.mayDiffer ||= stays;
+    if (!stays)
+      for (let hops = 0; hops < servers.length && chosen?.status === 'up'; hops++)
+        chosen = masterOf(chosen) ?? chosen;
   }
   if (chosen) monitor.master = endpointAt(run, chosen.index);
-  for (const seen of [
-    chosen,
-    watched,
-    ...servers.map(masterOf),
-    ...servers.filter(({ server }) => server.master),
-  ])
+  for (const seen of [chosen, watched, ...sources, ...servers.filter(({ server }) => server.master)])
     if (seen) spares.delete(seen.name);
 }
 

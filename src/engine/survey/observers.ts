@@ -27,7 +27,14 @@ import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
 import { followCopies } from './copyLoops';
 import type { CopyLoops } from './copyLoops';
-import { countBlockage, createIncident, followIncident, rememberLosses, unexplainedTime } from './incident';
+import {
+  countBlockage,
+  createIncident,
+  followIncident,
+  followOutage,
+  rememberLosses,
+  unexplainedTime,
+} from './incident';
 import type { Incident } from './incident';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
@@ -174,6 +181,7 @@ export function createObservers(
 function updateIncident(run: RunState): void {
   const { incident, monitor, checkers } = stateOf(run);
   rememberLosses(incident, monitor.writes, checkers.ledger.lost);
+  followOutage(incident, monitor.writes, run.now);
   countBlockage(incident, monitor, run.now);
 }
 
@@ -373,6 +381,7 @@ export function totals(run: RunState): Totals {
     unserved,
     unreadable: totalAt(monitor.reads, run.now),
     unservedInIncident: unserved - before.unserved,
+    outagesInIncident: monitor.writes.ended.length - before.outages,
     lostInIncident: writesLost - before.lost,
     unexplained: unexplainedTime(incident, run, monitor.isCluster),
     outageFrom: firstAfter(monitor.writes, before.unserved),

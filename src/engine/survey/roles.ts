@@ -17,11 +17,14 @@ export interface Roles extends Choices {
   readonly told: Map<string, string | null>;
   /** The server that a sentinel promoted last. */
   promoted: string | null;
+  /** L4. The servers of a lab that have had a replica. */
+  readonly copied: Set<string>;
 }
 
 export const createRoles = (): Roles => ({
   told: new Map(),
   promoted: null,
+  copied: new Set(),
   preferred: [],
   spares: new Set(),
 });

@@ -323,9 +323,11 @@ export interface Totals {
   /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */
   readonly unserved: number;
   readonly unreadable: number;
-  /** The parts of `unserved` and `writesLost` since the last fault or change of master began (`incident.ts`). */
+  /** The parts of `unserved` and `writesLost` since the last fault, outage or change of master began (`incident.ts`). */
   readonly unservedInIncident: number;
   readonly lostInIncident: number;
+  /** How many ended outages `unservedInIncident` adds up. */
+  readonly outagesInIncident: number;
   /** The part of `unservedInIncident` that the promotions in it do not explain, µs. */
   readonly unexplained?: number | undefined;
   /** When the first of the outages in `unservedInIncident` began, once it is over, µs. */

@@ -1,6 +1,6 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
 import { hasLoss } from '../loss';
-import type { AwaitsCopy, Away, Cost, CutLine, RepeatedCopy, WrongPassword, Said } from '../situation';
+import type { AwaitsCopy, Away, Cost, CutLine, Loss, RepeatedCopy, WrongPassword, Said } from '../situation';
 import { count, length, list, number } from './format';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
@@ -42,14 +42,10 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `${count(writes, 'acknowledged write is', 'acknowledged writes are')} at risk.`;
 
-export function lossOf({
-  lost,
-  keysLost,
-  atRisk: open,
-  earlierLoss,
-}: Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss'>): string {
+export function lossOf({ lost, keysLost, atRisk: open, earlierLoss, earlierOutage }: Loss): string {
   const write = `${earlierLoss ? 'further ' : ''}acknowledged write`;
-  const keys = keysLost > 0 ? `${count(keysLost, 'initial key was', 'initial keys were')} lost. ` : '';
+  const when = earlierOutage ? ' in this run' : '';
+  const keys = keysLost > 0 ? `${count(keysLost, 'initial key was', 'initial keys were')} lost${when}. ` : '';
   if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || `No ${write} was lost.`;
   const sure = `${keys}${count(lost, `${write} was`, `${write}s were`)} lost`;
   return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
@@ -57,9 +53,10 @@ export function lossOf({
 
 /** "7.8 s without service. No acknowledged write was lost." `steady` is what to say if the service has never stopped. */
 export function costOf(cost: Cost, steady: string): string {
-  const { unserved, ongoing, earlierOutage } = cost;
+  const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `Service is not back yet. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
-  const without = `${length(unserved)} without service${earlierOutage ? ' this time' : ''}.`;
+  const several = ` in ${earlierOutage ? 'the last ' : ''}${number(outages)} outages`;
+  const without = `${length(unserved)} without service${outages > 1 ? several : earlierOutage ? ' this time' : ''}.`;
   const gap = unserved > 0 ? without : earlierOutage ? 'No outage this time.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }

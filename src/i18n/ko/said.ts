@@ -1,7 +1,7 @@
 // What situations of all worlds say in the same Korean words: who is away, and what it has cost.
 import { hasLoss } from '../loss';
 import { josa } from '../josa';
-import type { AwaitsCopy, Away, Cost, CutLine, RepeatedCopy, WrongPassword, Said } from '../situation';
+import type { AwaitsCopy, Away, Cost, CutLine, Loss, RepeatedCopy, WrongPassword, Said } from '../situation';
 import { length, list, number } from './format';
 
 /** A length that somebody has set: 5초, not 5.0초. */
@@ -29,16 +29,12 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `OK 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
 
-export function lossOf({
-  lost,
-  keysLost,
-  atRisk: open,
-  earlierLoss,
-}: Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss'>): string {
+export function lossOf({ lost, keysLost, atRisk: open, earlierLoss, earlierOutage }: Loss): string {
   const none = earlierLoss
     ? '추가로 유실된 쓰기는 없습니다.'
     : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
-  const keys = keysLost > 0 ? `초기 키 ${number(keysLost)}개가 유실됐습니다. ` : '';
+  const when = earlierOutage ? '지금까지 ' : '';
+  const keys = keysLost > 0 ? `${when}초기 키 ${number(keysLost)}개가 유실됐습니다. ` : '';
   if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;
   const sure = `${keys}OK 응답을 받은 쓰기 ${number(lost)}개가 ${earlierLoss ? '추가로 ' : ''}유실됐`;
   return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
@@ -46,9 +42,12 @@ export function lossOf({
 
 /** 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
 export function costOf(cost: Cost, steady: string): string {
-  const { unserved, ongoing, earlierOutage } = cost;
+  const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `서비스가 아직 복구되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
-  const without = `${earlierOutage ? '이번 ' : ''}서비스 중단 ${length(unserved)}.`;
+  const without =
+    outages > 1
+      ? `${earlierOutage ? '최근 ' : ''}서비스 중단 ${number(outages)}회, 합계 ${length(unserved)}.`
+      : `${earlierOutage ? '이번 ' : ''}서비스 중단 ${length(unserved)}.`;
   const gap = unserved > 0 ? without : earlierOutage ? '이번에는 서비스 중단이 없었습니다.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }

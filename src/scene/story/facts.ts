@@ -22,6 +22,7 @@ export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 /** The numbers in sentences, from the totals that the counters show. */
 export const figuresOf = (totals: Totals): Figures => ({
   unserved: toWholeMs(totals.unservedInIncident),
+  outages: totals.outagesInIncident,
   outageFrom: totals.outageFrom,
   lastOutageFrom: totals.lastOutageFrom,
   unexplained: toWholeMs(totals.unexplained ?? 0),
@@ -95,9 +96,10 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
 }
 
 export function costOf(known: Known): Cost {
-  const { ring, unserved, lost, keysLost, atRisk, earlierOutage, earlierLoss } = known;
+  const { ring, unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss } = known;
   return {
     unserved,
+    outages,
     ongoing: ring.some(({ served }) => !served),
     lost,
     keysLost,

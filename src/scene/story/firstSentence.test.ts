@@ -10,7 +10,15 @@ import { begin, kill, say } from './testdata/played';
 import type { Played } from './testdata/played';
 
 const READING_US = 12_000_000 * CALM_PACE;
-const costless = { unserved: 0, lost: 0, keysLost: 0, atRisk: 0, earlierOutage: false, earlierLoss: false };
+const costless = {
+  unserved: 0,
+  outages: 0,
+  lost: 0,
+  keysLost: 0,
+  atRisk: 0,
+  earlierOutage: false,
+  earlierLoss: false,
+};
 
 function headlineAt({ nodes, run, ...played }: Played, at: number): string {
   const known = {

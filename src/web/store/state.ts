@@ -185,6 +185,7 @@ export const noTotals: Totals = {
   unreadable: 0,
   unservedInIncident: 0,
   lostInIncident: 0,
+  outagesInIncident: 0,
   keysLost: 0,
 };
 

@@ -36,6 +36,7 @@ const totals = {
   unreadable: 0,
   unservedInIncident: 0,
   lostInIncident: 0,
+  outagesInIncident: 0,
   keysLost: 0,
 };
 const quiet: Frame = {

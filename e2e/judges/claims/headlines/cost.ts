@@ -10,14 +10,19 @@ export const riskClauses = (atRisk: number, { run }: Screen): Clauses => ({
 });
 
 export function costClauses(cost: Cost, screen: Screen): Clauses {
-  const { simulation } = screen.run;
+  const { simulation, notes } = screen.run;
   const { missing, since, outages } = simulation.service();
   const { writesLost, lostInIncident, keysLost } = totals(simulation.state);
   const tails = [simulation.now - (since ?? simulation.now)];
   for (const [from, to] of outages.toReversed()) tails.push((tails.at(-1) ?? 0) + to - from);
   const isShownAs = (us: number): boolean => Math.abs(us - cost.unserved) <= 500;
+  const isFinal = !cost.ongoing && since === null && cost.unserved > 0;
+  const earlierEnd = outages.at(-1 - cost.outages)?.[1] ?? 0;
+  const lostEarlier = notes.filter(({ type, at }) => type === 'writeLost' && at < earlierEnd).length;
   return {
     'the time is that of the last outages': tails.some(isShownAs),
+    'the time is that of one outage, or says of how many': !isFinal || isShownAs(tails[cost.outages] ?? 0),
+    'no write of an earlier outage is counted': !isFinal || cost.lost <= writesLost - lostEarlier,
     'the time is that of the counter, or is marked as a part': cost.earlierOutage || isShownAs(missing),
     'there was an earlier outage': !cost.earlierOutage || missing > cost.unserved,
     'the outage is over': cost.ongoing || screen.look.ring.every(({ served }) => served),

@@ -8,6 +8,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { sentinelClaims } from './sentinels';
+import { rememberFirstMaster } from './promotion';
 import { serverClaims } from './servers';
 import { runs, sentinelsIn, serversIn } from './truth';
 import type { Claim, Claims } from './truth';
@@ -50,7 +51,7 @@ const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
 
 /** A forecast holds if no person does anything more. It is checked at the first screen after their command has arrived. */
 function isCommandUnderWay({ run: { timeline, simulation } }: Screen): boolean {
-  const sent = timeline.findLast(({ action }) => action.type === 'command');
+  const sent = timeline.findLast(({ action }) => action.type === 'command' || action.type === 'type');
   return sent !== undefined && simulation.now - sent.at < 10 * simulation.config.latency;
 }
 
@@ -95,6 +96,7 @@ export const slotlessJudge: ClaimJudge = {
   kinds: Object.keys(claims),
   statements(screen) {
     rememberService(screen);
+    rememberFirstMaster(screen);
     return labSituationOf(screen.look) ? [] : [statementOf(slotlessSituationOf(screen.look), screen)];
   },
 };

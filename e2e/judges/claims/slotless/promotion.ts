@@ -1,8 +1,10 @@
-// The claim that the cost under the news of a promotion is that of this promotion.
+// The claims under the news of a promotion: the cost is that of this promotion, and clients have had a way to the new master.
+import type { Simulation } from '../../../../src/engine';
 import type { Cost } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
+import { serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
-import { lastNote } from './truth';
+import { isMaster, lastNote, replicasIn, runs, sourceOf } from './truth';
 
 /** Whether sentinels had begun a failover by themselves, and had not finished it, before that note. */
 function answersFault({ run: { notes } }: Screen, n: number): boolean {
@@ -31,5 +33,43 @@ export function ownCostClauses(node: string, cost: Cost, screen: Screen): Clause
   return {
     'no write was lost before the change began': cost.lost <= simulation.ledger().lost - lostBefore,
     'no outage was over before the change began': cost.unserved <= unserved + 500,
+  };
+}
+
+const firstMasters = new WeakMap<Simulation, string>();
+
+/** Remembers the master that was the first to have a replica. The judge calls it at every screen. */
+export function rememberFirstMaster(screen: Screen): void {
+  const { simulation } = screen.run;
+  if (firstMasters.has(simulation)) return;
+  const sources = replicasIn(screen).map((name) => sourceOf(screen, name));
+  const first = sources.find((name) => name !== null && isMaster(screen, name));
+  if (first) firstMasters.set(simulation, first);
+}
+
+const finders: ReadonlySet<string> = new Set(['sentinel', 'client', 'workload', 'sockets']);
+
+/** Nothing tells the assumed client of a promotion by hand, so it is not served once its own master has become a replica. */
+export function wayClauses(node: string, cost: Cost, screen: Screen): Clauses {
+  const { simulation, notes } = screen.run;
+  const first = firstMasters.get(simulation);
+  if (
+    cost.ongoing ||
+    !first ||
+    first === node ||
+    simulation.state.processes.some(({ kind }) => finders.has(kind))
+  )
+    return {};
+  const promoted = notes.findIndex(({ type }) => type === 'becameMaster');
+  const isRefused = runs(screen, first) && sourceOf(screen, first) === node;
+  return {
+    'clients have been pointed at it, or a person has written to it':
+      !isRefused ||
+      !serverOf(screen, first).parameters['replica-read-only'] ||
+      notes.some(
+        (note, i) =>
+          note.type === 'repointed' ||
+          (note.type === 'writeAcknowledged' && note.by !== first && i > promoted),
+      ),
   };
 }

@@ -12,7 +12,7 @@ import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { wrongPasswordClauses } from '../headlines/wrongPassword';
 import { initialKeysOf, valueIn } from '../initialKeys/truth';
-import { ownCostClauses } from './promotion';
+import { ownCostClauses, wayClauses } from './promotion';
 import {
   SECOND,
   areSame,
@@ -184,6 +184,7 @@ export const serverClaims: Claims<ServerSituation> = {
       'it tells of failing writes': canWrite(screen) || others.length === 0,
       ...failoverClauses(cost, screen),
       ...ownCostClauses(node, cost, screen),
+      ...wayClauses(node, cost, screen),
     }),
   },
   follows: {

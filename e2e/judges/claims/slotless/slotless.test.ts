@@ -155,6 +155,7 @@ describe('a change of master is charged only with its own cost', () => {
   );
   const promote = 'redis-cli -p 6380 replicaof no one';
   const follow = 'redis-cli replicaof 127.0.0.1 6380';
+  const write = typed('redis-cli -p 6380 set moved 1');
   const noLoss = 'No further acknowledged write was lost.';
 
   test.each([
@@ -162,7 +163,7 @@ describe('a change of master is charged only with its own cost', () => {
     ['REPLICAOF, the old master first', typed(follow, promote, 'redis-cli ping')],
     ['FAILOVER', [...typed('redis-cli failover'), 2]],
   ])('in the lab, by %s', (_, steps) => {
-    const words = lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps]));
+    const words = lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps, ...write]));
     expect(words).toContain('6380 is the new master');
     expect(words).toContain(noLoss);
   });
@@ -189,7 +190,7 @@ describe('a change of master is charged only with its own cost', () => {
 
   test('the writes that a switchover loses are its own', () => {
     const steps = typed(promote, 'redis-cli set z 1', follow);
-    expect(lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps]))).toMatch(
+    expect(lastWords(runOf({ config: { lab: true }, seed: 1 }, [...lossInLab, ...steps, ...write]))).toMatch(
       /(1|One) further acknowledged write was lost/,
     );
   });

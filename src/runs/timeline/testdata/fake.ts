@@ -35,6 +35,7 @@ const totals = {
   unreadable: 0,
   unservedInIncident: 0,
   lostInIncident: 0,
+  outagesInIncident: 0,
   keysLost: 0,
 };
 const survey: Survey = {

@@ -134,7 +134,10 @@ export function unlessAstray(situation: Situation, known: Known): Situation {
 export function calm(known: Known): Situation {
   const { nodes, notes, unserved, lost, keysLost, atRisk } = known;
   const hasRecovered =
-    notes.some(isLoss) || lost + keysLost + atRisk > 0 || (unserved > 0 && known.run.config.formed);
+    notes.some(isLoss) ||
+    known.earlierLoss ||
+    lost + keysLost + atRisk > 0 ||
+    (unserved > 0 && known.run.config.formed);
   const slow = latest(notes, 'linkChanged')
     ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
     : [];

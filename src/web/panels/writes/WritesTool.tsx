@@ -34,7 +34,8 @@ function Verdict({ page, texts }: Props) {
   const { keysLost } = page;
   return (
     <p className="writes-verdict" data-verdict={keysLost > 0 ? 'lost' : verdict}>
-      {keysLost > 0 && `${initialKeys.lost({ keysLost, lost: 0, atRisk: 0, earlierLoss: false })} `}
+      {keysLost > 0 &&
+        `${initialKeys.lost({ keysLost, lost: 0, atRisk: 0, earlierLoss: false, earlierOutage: false })} `}
       {verdict === 'none' ? texts.none : texts[verdict](writes)}
     </p>
   );
