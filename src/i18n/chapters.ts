@@ -245,6 +245,8 @@ export type ChapterSummary =
       readonly to: readonly string[];
       readonly step: 'opened' | 'moving' | 'done';
       readonly hasFailed: boolean;
+      /** From the chapter's time to the end of redis-cli, µs. Absent for a move that took no time to speak of. */
+      readonly took?: number;
       /** The master that has given all its slots away, if redis-cli has failed only because that one is a replica now. */
       readonly emptied?: string;
       readonly uneven?: NoteContext['uneven'];
@@ -286,6 +288,8 @@ export type ChapterSummary =
       readonly slot: number;
       readonly isOwner: boolean;
       readonly remembers: boolean;
+      /** No person has asked. */
+      readonly isWorkload: boolean;
     }
   | { readonly type: 'answered'; readonly from: string; readonly text: string; readonly isError: boolean }
   | { readonly type: 'abandoned'; readonly isLoop: boolean }

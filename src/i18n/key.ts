@@ -85,6 +85,13 @@ interface Written {
   readonly node: string;
 }
 
+/** `node` said OK to a SET. Its running replicas are listed by whether it sent them the write at that time. */
+export interface SetChapter extends Written {
+  readonly slot: number | null;
+  readonly sentTo: readonly string[];
+  readonly notSentTo: readonly string[];
+}
+
 export interface KeyTexts {
   readonly field: {
     readonly name: string;
@@ -104,14 +111,15 @@ export interface KeyTexts {
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeySaid };
   readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => Said>>;
   readonly chapters: {
-    readonly set: (of: Written & { readonly slot: number | null }) => Told;
+    readonly set: (of: SetChapter) => Told;
+    readonly moved: (of: Omit<Written, 'value'> & { readonly from: string; readonly slot: number }) => Told;
+    readonly expired: (of: Omit<Written, 'node'>) => Told;
     readonly promoted: (of: Written) => Told;
     readonly loaded: (of: Written) => Told;
     readonly lost: (of: Written & Acknowledged & { readonly ttl: 'set' | 'removed' | null }) => Told;
     readonly lostDeletion: (of: Omit<Written, 'value'>) => Told;
     readonly stale: (of: Written) => Told;
   };
-  readonly spread: (spread: Spread) => string;
   readonly offerSet: (key: string, value: string) => string;
   readonly offerMove: (slot: number, key: string, node: string) => string;
   readonly offerRead: (key: string, node: string, isLocal: boolean) => string;

@@ -5,7 +5,7 @@ import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
-import { abandoned, followed, resumption, unanswered } from './clientChapters';
+import { abandoned, followed, redirected, resumption, unanswered } from './clientChapters';
 import { follows } from './followsChapter';
 import { count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
@@ -373,17 +373,7 @@ export const summaries: ChapterTexts['summaries'] = {
         gaveUp !== null && unanswered[gaveUp],
       ),
   },
-  redirected: {
-    title: ({ by, to, how }) =>
-      how === 'ASK' ? `${by} answers: ask ${to} this once` : `${by} answers: moved to ${to}`,
-    line: ({ by, to, how, slot, isOwner, remembers }) =>
-      how === 'ASK'
-        ? `Slot ${slot} is moving, and ${by} does not have this key.`
-        : sentences(
-            `${isOwner ? '' : `As far as ${by} knows, `}${to} owns slot ${slot}.`,
-            remembers && isOwner && `The client remembers this and asks ${to} directly next time.`,
-          ),
-  },
+  redirected,
   abandoned,
   answered: {
     title: ({ from, isError }) => (isError ? `${from} refuses` : `${from} answers`),

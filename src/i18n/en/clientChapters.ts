@@ -32,3 +32,16 @@ export const abandoned = {
   line: ({ isLoop }: SummaryOf<'abandoned'>) =>
     isLoop ? 'It was redirected too many times.' : 'It was redirected, but got no result.',
 };
+
+export const redirected = {
+  title: ({ by, to, how }: SummaryOf<'redirected'>) =>
+    how === 'ASK' ? `${by} answers: ask ${to} this once` : `${by} answers: moved to ${to}`,
+  line({ by, to, how, slot, isOwner, remembers, isWorkload }: SummaryOf<'redirected'>) {
+    const asked = isWorkload ? `A background client asked for a key in slot ${slot}. ` : '';
+    const which = isWorkload ? 'that slot' : `slot ${slot}`;
+    if (how === 'ASK')
+      return `${asked}${isWorkload ? 'That slot' : `Slot ${slot}`} is moving, and ${by} does not have this key.`;
+    if (!isOwner) return `${asked}As far as ${by} knows, ${to} owns ${which}.`;
+    return `${asked}${to} owns ${which}.${remembers ? ` The client remembers this and asks ${to} directly next time.` : ''}`;
+  },
+};

@@ -8,6 +8,9 @@ const join = (...parts: readonly (string | false | null)[]): string => parts.fil
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
+const replicas = (names: readonly string[]): string =>
+  names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
+
 function spread({ master, others, odd }: Spread): string {
   const who = others.length > MOST_NAMED ? `${others.length} other servers` : list(others);
   const copies = `${who} ${others.length === 1 ? 'has' : 'have'} a copy.`;
@@ -114,9 +117,21 @@ export const key: KeyTexts = {
     }),
   },
   chapters: {
-    set: ({ key: name, value, node, slot }) => ({
+    set: ({ key: name, value, node, slot, sentTo, notSentTo }) => ({
       title: `You set ${name} to ${value}`,
-      line: join(slotOf(slot), `${node} said OK.`),
+      line: join(
+        slotOf(slot),
+        `${node} said OK${sentTo.length > 0 ? ` and sent a copy to ${replicas(sentTo)}` : ''}.`,
+        notSentTo.length > 0 && `${replicas(notSentTo)} got no copy at that time.`,
+      ),
+    }),
+    moved: ({ key: name, from, node, slot }) => ({
+      title: `Your key ${name} moved to ${node}`,
+      line: `${from} handed it over in the move of slot ${slot}.`,
+    }),
+    expired: ({ key: name, value }) => ({
+      title: `Your key ${name} has expired`,
+      line: `The time to live of ${value} ran out.`,
     }),
     promoted: ({ key: name, value, node }) => ({
       title: `Your key ${name} survived`,
@@ -139,7 +154,6 @@ export const key: KeyTexts = {
       line: `You had set ${name} to ${value}, but that write had not reached ${node}.`,
     }),
   },
-  spread,
   offerSet: (name, value) => `Set ${name} to ${value}`,
   offerMove: (slot, name, node) => `Move slot ${slot} (${name}) to ${node}`,
   offerRead: (name, node, isLocal) =>

@@ -1,6 +1,6 @@
 // The words for slots that move, or that two masters claim, in English.
 import type { ChapterTexts, SummaryOf } from '../chapters';
-import { count, number } from './format';
+import { count, length, number } from './format';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -24,7 +24,7 @@ const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
     ? ` But the masters are uneven: ${uneven[0].node} has ${count(uneven[0].slots, 'slot', 'slots')}, ${uneven[1].node} has ${number(uneven[1].slots)}.`
     : '';
 
-export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
+const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
   emptied !== undefined
     ? `All slots of ${emptied} have moved. No slot is left half moved.${unevenLine(uneven)}`
     : hasFailed
@@ -32,3 +32,11 @@ export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'
       : step === 'moving' && from.length > 0
         ? 'If a key has moved already, its client is redirected (ASK).'
         : '';
+
+export const moveLine = (of: SummaryOf<'moved'>): string =>
+  [
+    of.took !== undefined && `The first slot moved at this time. redis-cli ended ${length(of.took)} later.`,
+    stateLine(of),
+  ]
+    .filter(Boolean)
+    .join(' ');

@@ -6,7 +6,7 @@ import { josa } from '../josa';
 import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { length, list, number } from './format';
-import { abandoned, unanswered } from './clientChapters';
+import { abandoned, redirected, unanswered } from './clientChapters';
 import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
@@ -364,19 +364,7 @@ export const summaries: ChapterTexts['summaries'] = {
         gaveUp !== null && unanswered[gaveUp],
       ),
   },
-  redirected: {
-    title: ({ by, to, how }) =>
-      how === 'ASK'
-        ? `${josa(by, '이/가')} 이번 요청만 ${josa(to, '으로/로')} 보냅니다`
-        : `${josa(by, '이/가')} MOVED로 ${josa(to, '을/를')} 알려 줍니다`,
-    line: ({ by, to, how, slot, isOwner, remembers }) =>
-      how === 'ASK'
-        ? `슬롯 ${josa(slot, '을/를')} 옮기는 중이고, 이 키는 ${by}에 없습니다.`
-        : sentences(
-            `${isOwner ? '' : `${by}의 정보로는 `}슬롯 ${josa(slot, '은/는')} ${to} 담당입니다.`,
-            remembers && isOwner && '클라이언트는 이를 기억해 다음부터 바로 요청합니다.',
-          ),
-  },
+  redirected,
   abandoned,
   answered: {
     title: ({ from, isError }) =>

@@ -1,5 +1,6 @@
 // What chapters say of a client that gets no answer, in Korean.
 import type { SummaryOf } from '../chapters';
+import { josa } from '../josa';
 
 export const unanswered = {
   timeout: '클라이언트가 응답을 기다리다 포기했습니다.',
@@ -12,4 +13,19 @@ export const abandoned = {
   title: () => '클라이언트가 포기했습니다',
   line: ({ isLoop }: SummaryOf<'abandoned'>) =>
     isLoop ? '리다이렉트가 너무 많이 반복됐습니다.' : '리다이렉트됐지만 결과를 받지 못했습니다.',
+};
+
+export const redirected = {
+  title: ({ by, to, how }: SummaryOf<'redirected'>) =>
+    how === 'ASK'
+      ? `${josa(by, '이/가')} 이번 요청만 ${josa(to, '으로/로')} 보냅니다`
+      : `${josa(by, '이/가')} MOVED로 ${josa(to, '을/를')} 알려 줍니다`,
+  line({ by, to, how, slot, isOwner, remembers, isWorkload }: SummaryOf<'redirected'>) {
+    const asked = isWorkload ? `백그라운드 클라이언트가 슬롯 ${slot}의 키를 요청했습니다. ` : '';
+    const which = isWorkload ? '이 슬롯' : `슬롯 ${slot}`;
+    if (how === 'ASK') return `${asked}${josa(which, '을/를')} 옮기는 중이고, 이 키는 ${by}에 없습니다.`;
+    const owner = `${josa(which, '은/는')} ${to} 담당입니다.`;
+    if (!isOwner) return `${asked}${by}의 정보로는 ${owner}`;
+    return `${asked}${owner}${remembers ? ' 클라이언트는 이를 기억해 다음부터 바로 요청합니다.' : ''}`;
+  },
 };

@@ -10,6 +10,9 @@ const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
+const replicas = (names: readonly string[]): string =>
+  names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
+
 function spread({ master, others, odd }: Spread): string {
   const who = others.length > MOST_NAMED ? `다른 서버 ${others.length}대` : list(others);
   return join(
@@ -121,9 +124,21 @@ export const key: KeyTexts = {
     }),
   },
   chapters: {
-    set: ({ key: name, value, node, slot }) => ({
+    set: ({ key: name, value, node, slot, sentTo, notSentTo }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,
-      line: join(slotOf(slot), `${josa(node, '이/가')} OK로 응답했습니다.`),
+      line: join(
+        slotOf(slot),
+        `${josa(node, '이/가')} OK로 ${sentTo.length > 0 ? `응답하고 ${replicas(sentTo)}에 값을 보냈습니다` : '응답했습니다'}.`,
+        notSentTo.length > 0 && `당시 ${replicas(notSentTo)}에는 복제되지 않았습니다.`,
+      ),
+    }),
+    moved: ({ key: name, from, node, slot }) => ({
+      title: `${name} 키가 ${josa(node, '으로/로')} 옮겨졌습니다`,
+      line: `${josa(from, '이/가')} 슬롯 ${josa(slot, '을/를')} 옮기면서 이 키를 넘겼습니다.`,
+    }),
+    expired: ({ key: name, value }) => ({
+      title: `${name} 키가 만료됐습니다`,
+      line: `${value} 값의 TTL이 끝났습니다.`,
     }),
     promoted: ({ key: name, value, node }) => ({
       title: `${name} 키가 보존됐습니다`,
@@ -149,7 +164,6 @@ export const key: KeyTexts = {
       line: `${name} 키에 쓴 ${value} 값이 ${node}에 아직 복제되지 않았습니다.`,
     }),
   },
-  spread,
   offerSet: (name, value) => `${name} 키에 ${value} 저장`,
   offerMove: (slot, name, node) => `${name} 키의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮기기`,
   offerRead: (name, node, isLocal) =>

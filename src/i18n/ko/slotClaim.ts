@@ -1,7 +1,7 @@
 // The chapter of a slot that two masters claim, in Korean.
 import type { ChapterTexts, SummaryOf } from '../chapters';
 import { josa } from '../josa';
-import { number } from './format';
+import { length, number } from './format';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -23,7 +23,7 @@ const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
     ? ` 다만 마스터별 슬롯 수가 고르지 않습니다(${uneven.map(({ node, slots }) => `${node} ${number(slots)}개`).join(', ')}).`
     : '';
 
-export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
+const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
   emptied !== undefined
     ? `${emptied}의 슬롯을 모두 옮겼습니다. 옮기다 만 슬롯은 없습니다.${unevenLine(uneven)}`
     : hasFailed
@@ -31,3 +31,11 @@ export const moveLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'
       : step === 'moving' && from.length > 0
         ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
         : '';
+
+export const moveLine = (of: SummaryOf<'moved'>): string =>
+  [
+    of.took !== undefined && `이때 첫 슬롯을 옮겼고, redis-cli는 ${length(of.took)} 뒤에 끝났습니다.`,
+    stateLine(of),
+  ]
+    .filter(Boolean)
+    .join(' ');

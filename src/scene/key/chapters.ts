@@ -1,22 +1,15 @@
-// The followed key in the story: a SET of it is told as such, and what became of its value gets a chapter. Pure.
+// The followed key in the story: a SET of it is told as such, and what became of its value gets a chapter.
+// Pure. A chapter has a time, so it reads only what was recorded then, never the key's present copies.
 import type { Catalogue } from '../../i18n';
-import type { Spread } from '../../i18n/key';
+import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
-import type { Fate } from '../../worker/key/ownWrites';
+import type { KeyEvent } from '../../worker/key/ownWrites';
 import type { Note } from '../run';
 import type { Chapter } from '../story/chapters';
+import { distinct } from '../story/chapters/chapter';
 import type { ChapterText } from '../story/chapters/text';
-import { actingCopy, isAbout, isSet, spreadOf } from './news';
+import { isAbout, isSet } from './news';
 import { keyText, valueText } from './text';
-
-export interface SetChapter {
-  readonly key: string;
-  readonly value: string;
-  readonly node: string;
-  readonly slot: number | null;
-  /** Who has the value now, as long as it is the key's present one. */
-  readonly spread: Spread | null;
-}
 
 export const isKeyChapter = ({ summary, notes: [note] }: Chapter, { key }: KeyView): boolean =>
   summary.type === 'asked' && note !== undefined && isAbout(note, key);
@@ -32,33 +25,36 @@ export function setChapterOf(chapter: Chapter, view: KeyView, notes: readonly No
   if (notes.some((note) => note.n < command.n && selects(note))) return null; // perhaps another database
   const reply = notes.find((note) => note.type === 'reply' && note.causes.includes(command.n));
   if (reply?.type !== 'reply' || reply.reply.type !== 'simple' || reply.reply.text !== 'OK') return null;
-  const { write, master, slot } = view;
-  const isPresent =
-    write?.value && write.causes.includes(command.n) && master === reply.from && actingCopy(view)?.isOwn;
+  const { sentTo = [], notSentTo = [] } =
+    view.receipts.find(({ causes }) => causes.includes(command.n)) ?? {};
   return {
     key: keyText(view.key),
     value: valueText({ type: 'string', elements: [[command.argv[2] ?? '']], count: 1 }),
     node: reply.from,
-    slot,
-    spread: isPresent ? spreadOf(view, master) : null,
+    slot: view.slot,
+    sentTo: distinct(sentTo),
+    notSentTo: distinct(notSentTo),
   };
 }
 
-export function setText(set: SetChapter, { key: texts }: Catalogue): ChapterText {
-  const { title, line } = texts.chapters.set(set);
-  return { title, line: set.spread ? `${line} ${texts.spread(set.spread)}` : line };
-}
+export const setText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
 
-export function fateText({ type, node, value, isOk, ttl }: Fate, key: string, words: Catalogue): ChapterText {
-  const { chapters } = words.key;
-  const of = { key: keyText(key), node, isOk, ttl };
+export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
+  const [{ chapters }, key] = [words.key, keyText(name)];
+  if (event.type === 'moved') return chapters.moved({ ...event, key });
+  if (event.type === 'expired') return chapters.expired({ key, value: valueText(event.value) });
+  const { type, node, value, isOk, ttl } = event;
+  const of = { key, node, isOk, ttl };
   return value ? chapters[type]({ ...of, value: valueText(value) }) : chapters.lostDeletion(of);
 }
 
 /** Chapters and fates in reading order. Within one instant, a fate stands before the chapters that begin with later notes. */
-export function withFates(chapters: readonly Chapter[], view: KeyView | null): readonly (Chapter | Fate)[] {
+export function withFates(
+  chapters: readonly Chapter[],
+  view: KeyView | null,
+): readonly (Chapter | KeyEvent)[] {
   if (!view?.fates.length) return chapters;
-  const entries: (Chapter | Fate)[] = [...chapters];
+  const entries: (Chapter | KeyEvent)[] = [...chapters];
   for (const fate of view.fates) {
     const next = chapters.find(
       ({ at, notes }) => at > fate.at || (at === fate.at && (notes[0]?.n ?? 0) > fate.n),

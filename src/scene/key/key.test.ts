@@ -99,6 +99,7 @@ function viewIn({ nodes }: StageInput): KeyView {
     copies,
     write: null,
     fates: [],
+    receipts: [],
   };
 }
 

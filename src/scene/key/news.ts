@@ -43,7 +43,7 @@ export const actingCopy = ({ copies, master }: KeyView): CopyView | undefined =>
 
 const copyOf = ({ name, value }: CopyView): Copy => ({ node: name, value: value && valueText(value) });
 
-export function spreadOf({ copies }: KeyView, master: string): Spread {
+function spreadOf({ copies }: KeyView, master: string): Spread {
   const odd = copies.find(({ differs }) => differs === 'value');
   const others = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
   return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd) : null };

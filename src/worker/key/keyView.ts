@@ -2,8 +2,9 @@
 // Boundary: follows from the run, the instant and the key alone; scene/key makes words of it.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
-import { hasExpired, hasValue, hasWrite } from './ownWrites';
-import type { Fate, OwnWrite, OwnWrites } from './ownWrites';
+import type { Receipt } from './milestones';
+import { hasExpired, hasValue, hasWrite, withExpiry } from './ownWrites';
+import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './ownWrites';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 
@@ -55,7 +56,9 @@ export interface KeyView {
   readonly copies: readonly CopyView[];
   /** A person's acknowledged write, until the key is written again. */
   readonly write: WriteView | null;
-  readonly fates: readonly Fate[];
+  readonly fates: readonly KeyEvent[];
+  /** Of the person's acknowledged writes. */
+  readonly receipts: readonly Receipt[];
 }
 
 const FRESH_US = 20_000;
@@ -111,7 +114,8 @@ export function keyViewOf(
   const all = simulation.read(({ run }) => keyCopies(run, key));
   const master = masterOf(ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null, all);
   const acting = all.find(({ name }) => name === master);
-  const { write = null, fates = [] } = writes.get(key) ?? {};
+  const record = writes.get(key);
+  const { write = null, fates = [], receipts = [] } = record ? withExpiry(record, now) : {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
     claims && movesTo !== master && !nodes.some((node) => node.name === name && node.spare);
   const exists = all.some(({ stored }) => stored) || write?.stored != null;
@@ -144,5 +148,6 @@ export function keyViewOf(
     copies,
     write: write && writeView(write, acting, all, now),
     fates,
+    receipts,
   };
 }

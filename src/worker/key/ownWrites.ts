@@ -3,6 +3,8 @@
 import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
 import { keyCopies, storedAt } from '../../engine';
 import { hasSeat, isWorkloadName } from '../../engine/names';
+import { moveOf, withSent } from './milestones';
+import type { Delivery, Expiry, Move, Receipt } from './milestones';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 
@@ -25,12 +27,16 @@ export interface OwnWrite {
   /** What the ledger knows it by, the latest first: its place on each target of MIGRATE, and where it was acknowledged. */
   readonly places: readonly Place[];
   /** When the reply arrived, and the notes that caused it; null before. */
-  readonly acknowledged: Pick<Note, 'at' | 'causes'> | null;
+  readonly acknowledged: Pick<Note, 'n' | 'at' | 'causes'> | null;
+  readonly delivery: Delivery;
   readonly fate: Fate | null;
   /** The note of the last command that has asked for the value since. */
   readonly read?: Note['n'];
   /** Its master has ended, and no server has loaded or taken over the key since. */
   readonly isAway?: boolean;
+  /** The last server to take over or load the key as a master did so without it. */
+  readonly isPassedOver?: boolean;
+  readonly isExpiryTold?: boolean;
 }
 
 /**
@@ -51,20 +57,25 @@ export interface Fate {
   readonly at: number;
 }
 
+/** What gets a chapter of its own. */
+export type KeyEvent = Fate | Move | Expiry;
+
 export interface KeyRecord {
   /** Null once any other write has changed the key. */
   readonly write: OwnWrite | null;
-  readonly fates: readonly Fate[];
+  readonly fates: readonly KeyEvent[];
+  readonly receipts: readonly Receipt[];
 }
 
 /** By key, the one written last at the end. Records are replaced, never changed. */
 export type OwnWrites = Map<string, KeyRecord>;
 
 type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;
-type Run = Pick<Simulation, 'read'>;
+type Run = Pick<Simulation, 'read' | 'now'>;
 
 const MOST_KEYS = 64;
-const MOST_FATES = 16;
+const MOST_FATES = 64;
+const MOST_RECEIPTS = 64;
 /** The ledger follows a move only when its source has the reply. */
 const MOST_PLACES = 2;
 
@@ -73,11 +84,48 @@ function supersede(all: OwnWrites, key: string): void {
   if (record?.write) all.set(key, { ...record, write: null });
 }
 
-function remember(all: OwnWrites, key: string, made: Place & Pick<OwnWrite, 'stored' | 'isOk'>): void {
-  const { write: before, fates = [] } = all.get(key) ?? {};
+function update(all: OwnWrites, key: string, change: Partial<KeyRecord>): void {
+  const record = all.get(key);
+  if (record) all.set(key, { ...record, ...change });
+}
+
+/** Null unless the key's master has kept the write until its time to live ended. */
+function expiryOf(write: OwnWrite, now: number): Expiry | null {
+  const { stored, movedUntil, acknowledged } = write;
+  const until = movedUntil ?? stored?.until ?? Infinity;
+  if (!stored || !acknowledged || now <= until) return null;
+  if (write.isAway || write.isPassedOver || write.fate?.type === 'lost') return null;
+  const at = Math.max(until + 1, acknowledged.at);
+  return { type: 'expired', value: shortValue(stored.value), n: acknowledged.n, at };
+}
+
+/** The record as it is at that instant: no note and no message tells of an expiry. */
+export function withExpiry(record: KeyRecord, now: number): KeyRecord {
+  const { write, fates } = record;
+  const expiry = write && !write.isExpiryTold && expiryOf(write, now);
+  return expiry
+    ? { ...record, write: { ...write, isExpiryTold: true }, fates: [...fates, expiry].slice(-MOST_FATES) }
+    : record;
+}
+
+function recordExpiries(all: OwnWrites, run: Run): void {
+  for (const [key, record] of all)
+    if (record.write?.stored?.until != null) all.set(key, withExpiry(record, run.now));
+}
+
+function remember(
+  all: OwnWrites,
+  key: string,
+  made: Place & Pick<OwnWrite, 'stored' | 'isOk'>,
+  run: Run,
+): void {
+  const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
   const hadTtl = before?.stored?.until != null;
+  const notSentTo = copiesOf(run, key).flatMap(({ name, follows }) => (follows === made.by ? name : []));
+  const delivery = { sentTo: [], notSentTo };
+  const write = { ...made, hadTtl, delivery, places: [], acknowledged: null, fate: null };
   all.delete(key);
-  all.set(key, { write: { ...made, hadTtl, places: [], acknowledged: null, fate: null }, fates });
+  all.set(key, { write, fates, receipts });
   const [oldest] = all.keys();
   if (all.size > MOST_KEYS && oldest !== undefined) all.delete(oldest);
 }
@@ -99,11 +147,11 @@ const holders = (run: Run, key: string, write: OwnWrite) =>
 
 /** MIGRATE has brought the key to another node. */
 function follow(all: OwnWrites, key: string, stored: Stored | null, to: Place, run: Run): void {
-  const { write, fates = [] } = all.get(key) ?? {};
+  const write = all.get(key)?.write;
   if (!write || !stored || !isSameValue(stored.value, write.stored?.value)) return;
   if (!holders(run, key, write).some(({ isMaster }) => isMaster)) return;
   const places = [to, ...write.places].slice(0, MOST_PLACES);
-  all.set(key, { fates, write: { ...write, places, movedUntil: stored.until } });
+  update(all, key, { write: { ...write, places, movedUntil: stored.until } });
 }
 
 export const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored?.until ?? Infinity);
@@ -130,12 +178,12 @@ function hearStream(
 
 /** Without replicas, nothing tells of such a write. The note of a server's end comes while it still has its keys. */
 function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
-  for (const [key, { write, fates }] of all) {
+  for (const [key, { write }] of all) {
     if (!write || write.isAway || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
     if (process !== (write.fate?.node ?? write.by)) continue;
     const isOwner = copiesOf(run, key).some(({ name, claims }) => name === process && claims);
     if (isOwner && holders(run, key, write).length === 0) supersede(all, key);
-    else all.set(key, { fates, write: { ...write, isAway: true } });
+    else update(all, key, { write: { ...write, isAway: true } });
   }
 }
 
@@ -145,21 +193,35 @@ function retractLoad(all: OwnWrites, run: Run): void {
     const fate = write?.fate;
     if (!write || fate?.type !== 'loaded' || fate.at !== run.read((seen) => seen.run.now)) continue;
     if (holders(run, key, write).some(({ name }) => name === fate.node)) continue;
-    all.set(key, { write: { ...write, fate: null }, fates: fates.filter((each) => each !== fate) });
+    update(all, key, {
+      write: { ...write, fate: null, isPassedOver: true },
+      fates: fates.filter((each) => each !== fate),
+    });
   }
+}
+
+/** A master feeds its replicas right after its reply. `offset` is the end of what it has sent them. */
+function hearFeed(all: OwnWrites, { by, offset }: Place, to: string): void {
+  for (const [key, { write }] of all)
+    if (write && !write.acknowledged && write.by === by && write.offset <= offset)
+      update(all, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
 }
 
 /** A reply is sent right after its command, so the key is as the command left it. */
 export function hearReply(all: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
   const message = flight.message as ServerMessage;
-  if (message.kind === 'stream' || message.kind === 'reply') retractLoad(all, run);
-  if (message.kind === 'stream')
-    return hearStream(all, message.commands, names[flight.from] ?? '', flight.sentAt, run);
-  if (message.kind !== 'reply' || !message.aside.write) return;
+  if (message.kind !== 'stream' && message.kind !== 'reply') return;
+  const [by = '', client = ''] = [names[flight.from], names[flight.to]];
+  recordExpiries(all, run);
+  retractLoad(all, run);
+  if (message.kind === 'stream') {
+    if (flight.arrivesAt !== null) hearFeed(all, { by, offset: message.offset }, client);
+    return hearStream(all, message.commands, by, flight.sentAt, run);
+  }
+  if (!message.aside.write) return;
   const { write } = message.aside;
   const { offset } = write;
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
-  const [by = '', client = ''] = [names[flight.from], names[flight.to]];
   const isPerson = !isWorkloadName(client);
   if (isPerson && hasSeat(client)) {
     if (write.db === 0 && all.has(write.key))
@@ -173,12 +235,13 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
       const isDropped = own.stored && !hasExpired(own, flight.sentAt) && !storedIn(key);
       const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
       const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
-      if (isPerson && isFlush && isDropped && isOwner) remember(all, key, { stored: null, by, offset, isOk });
+      if (isPerson && isFlush && isDropped && isOwner)
+        remember(all, key, { stored: null, by, offset, isOk }, run);
       else if (!holders(run, key, own).some(({ isMaster }) => isMaster)) supersede(all, key);
     }
   for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    if (isPerson) remember(all, key, { stored: storedIn(key), by, offset, isOk });
+    if (isPerson) remember(all, key, { stored: storedIn(key), by, offset, isOk }, run);
     else supersede(all, key);
   }
 }
@@ -217,14 +280,30 @@ function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'
     : null;
 }
 
+/** The note of a promotion comes before the replica claims the key, and outside a cluster while it still follows its master. */
+function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run: Run): boolean {
+  if (type === 'writeLost') return false;
+  const copy = copiesOf(run, key).find(({ name }) => name === process);
+  if (!copy || hasWrite(copy, write)) return false;
+  if (type === 'loaded') return copy.claims;
+  const { sentTo, notSentTo } = write.delivery;
+  return [...sentTo, ...notSentTo].includes(process) || copy.follows === (write.fate?.node ?? write.by);
+}
+
+function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated'>, run: Run): void {
+  const record = all.get(note.key);
+  const move = record && moveOf(note, copiesOf(run, note.key));
+  if (move) update(all, note.key, { fates: [...record.fates, move].slice(-MOST_FATES) });
+}
+
 const endings: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'exited']);
 const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
 
 const readsValue = /^(?:get|lrange|hgetall|smembers|zrange)$/i;
 
 function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
-  const { write, fates = [] } = all.get(key) ?? {};
-  if (write?.acknowledged && readsValue.test(name)) all.set(key, { fates, write: { ...write, read: n } });
+  const write = all.get(key)?.write;
+  if (write?.acknowledged && readsValue.test(name)) update(all, key, { write: { ...write, read: n } });
 }
 
 /** A replica that lacks the value when its reply arrives has also lacked it when it answered. */
@@ -236,7 +315,7 @@ function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'repl
     const master = copies.find(({ name }) => name === from)?.follows;
     if (!master || !having.includes(master) || having.includes(from)) continue;
     const fate = { type: 'stale', node: from, ...describe(key, write, run), n, at } as const;
-    all.set(key, { write, fates: [...fates, fate].slice(-MOST_FATES) });
+    update(all, key, { fates: [...fates, fate].slice(-MOST_FATES) });
   }
 }
 
@@ -244,6 +323,8 @@ function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'repl
 const isAddress = (by: string): boolean => by.includes(':');
 
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
+  recordExpiries(all, run);
+  if (note.type === 'keyMigrated') return hearMove(all, note, run);
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
   if (note.type === 'keysDeleted') return retractLoad(all, run);
@@ -251,23 +332,29 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   const isReply = note.type === 'writeAcknowledged' && !isWorkloadName(note.process);
   if (!isReply && !deciding.has(note.type)) return;
   const { n, at, causes, process } = note;
-  for (const [key, { write, fates }] of all) {
+  for (const [key, { write, fates, receipts }] of all) {
     if (!write) continue;
     if (isReply) {
       const { by, offset } = note;
       if (!write.acknowledged && (by === write.by || isAddress(by)) && offset === write.offset) {
         const places = [...write.places, { by: write.by, offset }, { by, offset }];
-        all.set(key, { fates, write: { ...write, places, acknowledged: { at, causes } } });
+        update(all, key, {
+          write: { ...write, places, acknowledged: { n, at, causes } },
+          receipts: [...receipts, { ...write.delivery, causes }].slice(-MOST_RECEIPTS),
+        });
       }
       continue;
     }
     const type = write.acknowledged && fateOf(note, key, write, run);
-    if (!type) continue;
+    if (!type) {
+      if (isPassedOver(note, key, write, run)) update(all, key, { write: { ...write, isPassedOver: true } });
+      continue;
+    }
     const node = type === 'lost' ? write.by : process;
     const fate = { type, node, ...describe(key, write, run), n, at };
     const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
-    all.set(key, {
-      write: { ...write, fate, isAway: false },
+    update(all, key, {
+      write: { ...write, fate, isAway: false, isPassedOver: false },
       fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates,
     });
   }

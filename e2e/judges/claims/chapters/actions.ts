@@ -107,7 +107,8 @@ const asked: Claim<'asked'> = ({ who, command, isLocal, slot, reply, gaveUp, by 
   };
 };
 
-const redirected: Claim<'redirected'> = ({ by, to, how, slot, isOwner, remembers }, at, before) => {
+const redirected: Claim<'redirected'> = (said, at, before) => {
+  const { by, to, how, slot, isOwner, remembers, isWorkload } = said;
   const ownerAt = (name: string): string | undefined =>
     nameOfId(at, ownerOf(clusterOf(at, name).ownership, slot));
   const hasLearned = (name: string): boolean => {
@@ -115,9 +116,19 @@ const redirected: Claim<'redirected'> = ({ by, to, how, slot, isOwner, remembers
     return nameAt(at, nodes[table[slot] ?? -1]) === to;
   };
   if (before) return { 'a client remembers': how === 'ASK' || !isOwner || clientsIn(at).some(hasLearned) };
+  const causes = at.chapter.notes[0]?.causes ?? [];
+  const isAsked = notesOf(at, 'command', 'typed').some(({ n }) => causes.includes(n));
+  const whose = {
+    'it says whose request it was': isWorkload !== isAsked,
+    'there is a background client': !isWorkload || namesOfKind(at, 'workload').length > 0,
+  };
   if (how === 'ASK')
-    return { 'the slot moves there': nameOfId(at, clusterOf(at, by).migrating.get(slot)?.peer ?? 0) === to };
+    return {
+      ...whose,
+      'the slot moves there': nameOfId(at, clusterOf(at, by).migrating.get(slot)?.peer ?? 0) === to,
+    };
   return {
+    ...whose,
     'its table says so': ownerAt(by) === to,
     'that node owns the slot': !isOwner || ownerAt(to) === to,
     'a workload has asked': !remembers || namesOfKind(at, 'workload').length > 0,

@@ -98,7 +98,7 @@ export const isRedisCliAtWork = ({ run }: Screen): boolean =>
       type === 'operatorSaid' || type === 'operatorDone' || (type === 'killed' && process === 'op'),
   )?.type === 'operatorSaid';
 
-const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied, uneven }, at, before) => {
+const moved: Claim<'moved'> = ({ from, to, step, hasFailed, took, emptied, uneven }, at, before) => {
   // A contested slot has a chapter of its own, and so have slots that came from nobody.
   const toldApart = chaptersOf(at.look.notes, at.look.run).flatMap(({ summary, notes }) =>
     summary.type === 'claimed' || (summary.type === 'moved' && from.length > 0 && summary.from.length === 0)
@@ -124,6 +124,8 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed, emptied, uneven }, a
   // "n1 gets slots" tells of no move, so it may be silent about redis-cli.
   const failure = {
     ...(emptied !== undefined && { ...harmlessClauses(at, emptied), ...unevenClauses(at, uneven) }),
+    'redis-cli ended so much later':
+      took === undefined || ends.some((end) => end.at === at.chapter.at + took),
     'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')

@@ -3,16 +3,13 @@ import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, Spread } from '../../../../src/i18n/key';
-import { fateText, setChapterOf, setText } from '../../../../src/scene/key/chapters';
 import { keyHeadlineOf, keyNewsOf, newsText } from '../../../../src/scene/key/news';
 import { FIRST_VALUE, keyKill, keyMove, maySet, replicaRead } from '../../../../src/scene/key/offers';
 import { stageKeyOf } from '../../../../src/scene/key/stageKey';
 import { valueText } from '../../../../src/scene/key/text';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import type { OfferContext } from '../../../../src/scene/offers/offer';
-import { chaptersOf } from '../../../../src/scene/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { Fate } from '../../../../src/worker/key/ownWrites';
 import type { KeyRun } from '../../keyRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -21,38 +18,26 @@ import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
 import { answerKinds, answerStatements } from './answer';
+import { chapterStatements } from './dated';
+import {
+  answered,
+  deleted,
+  firstFailed,
+  isOk,
+  isOwnValue,
+  isSlot,
+  quoteChecks,
+  saidOk,
+  sentSet,
+} from './evidence';
+import type { Checks, Truth } from './evidence';
 import { fieldKinds, fieldStatements } from './field';
-import { acknowledged, hasLastWrite, outlives, ttlChecks } from './lastWrite';
+import { hasLastWrite, ttlChecks } from './lastWrite';
 import { keyIn } from './truth';
-import type { Found } from './truth';
-
-interface Truth {
-  readonly run: KeyRun;
-  readonly now: ReadonlyMap<string, Found>;
-}
-
-/** What must hold, by what is said if it does not. */
-type Checks = Readonly<Record<string, boolean>>;
-
-const firstFailed = (checks: Checks): string | null =>
-  Object.keys(checks).find((why) => !checks[why]) ?? null;
 
 const has = ({ now }: Truth, { node, value }: Copy): boolean => now.get(node)?.text === value;
 const holders = ({ now }: Truth, value: string | null): string[] =>
   [...now].flatMap(([name, { text }]) => (text === value ? name : []));
-const isSlot = ({ run }: Truth, slot: number | null): boolean =>
-  slot === (run.simulation.config.deployment === 'cluster' ? keySlot(run.key) : null);
-
-const isOk = (note: Note): boolean =>
-  note.type === 'reply' && note.reply.type === 'simple' && note.reply.text === 'OK';
-
-/** The server had the value, and a person got a reply from it that was no error afterwards. */
-function saidOk({ run }: Truth, by: string, value: string): boolean {
-  const since = run.history.changes.find(({ name, found }) => name === by && found.text === value)?.at;
-  const isReply = (note: Note) => note.type === 'reply' && note.from === by && note.reply.type !== 'error';
-  return run.notes.some((note) => note.at >= (since ?? Infinity) && isReply(note));
-}
-
 function spreadChecks({ master, others, odd }: Spread, truth: Truth): Checks {
   const value = truth.now.get(master)?.text ?? null;
   return {
@@ -83,41 +68,8 @@ function missing(news: KeyNewsFields['lost'], truth: Truth, isLost: boolean): Ch
   };
 }
 
-const deleted = ({ run }: Truth, by: string): boolean => acknowledged(run, by, ({ text }) => text === null);
-
-const isOwnValue = (truth: Truth, value: string): boolean =>
-  truth.run.history.changes.some(({ name, found }) => found.text === value && saidOk(truth, name, value));
-
 const happened = ({ run }: Truth, node: string, ...types: readonly Note['type'][]): boolean =>
   run.notes.some(({ type, process }) => process === node && types.includes(type));
-
-/** The server has answered a person without an error, at that instant if one is given. */
-const answered = ({ run }: Truth, node: string, at?: number): boolean =>
-  run.notes.some(
-    (note) =>
-      note.type === 'reply' &&
-      note.from === node &&
-      note.reply.type !== 'error' &&
-      note.at === (at ?? note.at),
-  );
-
-const sentSet = ({ run }: Truth, value: string): boolean =>
-  run.timeline.some(
-    ({ action }) =>
-      action.type === 'command' &&
-      `${action.argv.slice(0, 2).join(' ')} "${action.argv[2]}"` === `SET ${run.key} ${value}`,
-  );
-
-/** By the notes alone, since a value that is replaced within the same step is never seen in a keyspace. */
-const okToSet = ({ run: { notes, key } }: Truth, by: string, value: string): boolean =>
-  notes.some(
-    (set) =>
-      set.type === 'command' &&
-      `${set.argv.slice(0, 2).join(' ')} "${set.argv[2]}"` === `SET ${key} ${value}` &&
-      notes.some(
-        (note) => note.type === 'reply' && note.from === by && isOk(note) && note.causes.includes(set.n),
-      ),
-  );
 
 const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Truth) => Checks } = {
   holds: held,
@@ -174,39 +126,6 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
   }),
 };
 
-function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): Checks {
-  if (!short) return { 'it never deleted it': type === 'lost' && deleted(truth, node) };
-  const value = valueText(short);
-  const { changes, replaced } = truth.run.history;
-  if (type === 'lost')
-    return {
-      'it never said OK to that': saidOk(truth, node, value),
-      'it left another time to live':
-        !ttl ||
-        acknowledged(
-          truth.run,
-          node,
-          ({ text, msLeft }) => text === value && (msLeft !== null) === (ttl === 'set'),
-        ),
-      // A value that lives on elsewhere shows that its expiry is lost.
-      'it had been replaced':
-        (replaced.get(value) ?? Infinity) >= at || (ttl === 'set' && outlives(truth.run, value, at)),
-    };
-  const then = changes.findLast((change) => change.name === node && change.at <= at)?.found;
-  if (type === 'stale')
-    return {
-      'it had the value': then?.text !== value,
-      'the person did not write it': isOwnValue(truth, value),
-      'it answered no read': answered(truth, node, at),
-    };
-  return {
-    'it had something else': then?.text === value,
-    'the person did not write it': isOwnValue(truth, value),
-    'it lacked the last write': hasLastWrite(truth.run, then, at),
-    'it was no master': type === 'loaded' || then?.isMaster === true,
-  };
-}
-
 /** The value of the person's last SET, if it was the key's last value when the story counted a write to the key as lost. */
 function lostValue({ run, now }: Truth): string | null {
   const { notes, key, history } = run;
@@ -219,17 +138,6 @@ function lostValue({ run, now }: Truth): string | null {
   if (last?.found.text !== value || history.replaced.has(value)) return null;
   const isLoss = (note: Note) => note.type === 'writeLost' && note.key === key && note.n > reply.n;
   return notes.some((note) => isLoss(note) && note.at >= last.at) ? value : null;
-}
-
-/** A text may quote OK only if the server answered so when it took the value. */
-function quoteChecks(said: object, { run }: Truth, by: string, value: string): Checks {
-  const taken = run.history.changes.filter(({ name, found }) => name === by && found.text === value);
-  const replies = run.notes.filter((note) => note.type === 'reply' && note.from === by);
-  return {
-    'the reply was not OK':
-      !/\bOK\b/.test(Object.values(said).join()) ||
-      replies.some((note) => isOk(note) && note.at >= (taken[0]?.at ?? Infinity)),
-  };
 }
 
 function chipChecks(view: KeyView, truth: Truth): Checks {
@@ -318,7 +226,7 @@ function statements(screen: Screen): readonly Statement[] {
       ...chipChecks(view, truth),
       'the person’s lost write is not told':
         lost === null ||
-        view.fates.some(({ type, value }) => type === 'lost' && value && valueText(value) === lost),
+        view.fates.some((fate) => fate.type === 'lost' && fate.value && valueText(fate.value) === lost),
     },
   );
   const news = keyNewsOf(view, look.notes);
@@ -328,20 +236,7 @@ function statements(screen: Screen): readonly Statement[] {
       (words) => Object.values(newsText(news, words)).join(' / '),
       newsChecks(news, view, look, truth),
     );
-  for (const fate of view.fates)
-    say(`chapter ${fate.type}`, (words) => Object.values(fateText(fate, view.key, words)).join(' / '), {
-      ...fateChecks(fate, truth),
-      ...(fate.value && quoteChecks(fateText(fate, view.key, en), truth, fate.node, valueText(fate.value))),
-    });
-  for (const set of chaptersOf(look.notes, look.run).flatMap(
-    (each) => setChapterOf(each, view, look.notes) ?? [],
-  ))
-    say('chapter set', (words) => Object.values(setText(set, words)).join(' / '), {
-      'the person did not set it': sentSet(truth, set.value) && okToSet(truth, set.node, set.value),
-      'that is not its slot': isSlot(truth, set.slot),
-      ...(set.spread && spreadChecks(set.spread, truth)),
-      'another value is meant': !set.spread || has(truth, { node: set.node, value: set.value }),
-    });
+  said.push(...chapterStatements(view, look, truth));
   const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
   const kill = keyKill(view, context);
   const victim = truth.now.get(kill?.who ?? '');
@@ -373,6 +268,8 @@ const others = [
   'chapter promoted',
   'chapter loaded',
   'chapter lost',
+  'chapter moved',
+  'chapter expired',
 ];
 
 /** It speaks only in the runs of keyRun.ts. */

@@ -5,7 +5,7 @@ import { OPERATOR } from '../../../i18n/wire';
 import type { Note } from '../../run';
 import { has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
-import { isLate, toldIn } from './late';
+import { isAnotherMove, isLate, toldIn } from './late';
 import { beginning, isSetUp, keyOf, learn } from './known';
 import type { Known } from './known';
 import { placesOf } from './place';
@@ -140,6 +140,7 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
 function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
   const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
   if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
+  if (chapter.type === 'moved') return !isAnotherMove(chapter, note, byHand);
   return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
 }
 

@@ -1,5 +1,7 @@
 // A chapter has one time. A process that does the same much later, as with a longer timeout, begins a new chapter. Pure.
+import type { NoteOf } from '../../../i18n/catalogue';
 import type { Note } from '../../run';
+import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 
 /** Sentinels tell each other their news every two seconds. A process that is later than this was held up, µs. */
@@ -27,6 +29,20 @@ const isDeed = ({ type }: Gathered, note: Note): boolean =>
 export function isLate(chapter: Gathered, note: Note): boolean {
   const first = isDeed(chapter, note) && chapter.notes.find((each) => isDeed(chapter, each));
   return first ? note.at - first.at > SPREADS_WITHIN : false;
+}
+
+const routeOf = (note: NoteOf<'slotOpened'>): string =>
+  note.how === 'migrating' ? `${note.process} ${note.with}` : `${note.with} ${note.process}`;
+
+/** A person opens a slot between two other nodes, long after the move that they began by hand. */
+export function isAnotherMove(chapter: Gathered, note: Note, byHand: ReadonlySet<number>): boolean {
+  if (note.type !== 'slotOpened' || note.at - chapter.notes[0].at <= SPREADS_WITHIN) return false;
+  const opened = all(chapter, 'slotOpened');
+  return (
+    [note, ...opened, ...all(chapter, 'slotsAssigned')].every(({ causes }) =>
+      causes.some((n) => byHand.has(n)),
+    ) && !opened.some((each) => routeOf(each) === routeOf(note))
+  );
 }
 
 const aboutOf = (note: Note): unknown => ('about' in note ? note.about : null);

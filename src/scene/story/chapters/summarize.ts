@@ -7,6 +7,7 @@ import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
 import { claimed } from './slotClaim';
+import { timeOf } from './time';
 import { hasSeat, isClientName, isWorkloadName } from '../../../engine/names';
 
 const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
@@ -46,6 +47,9 @@ const cut: Summarize<'cut'> = (chapter, scripted) => {
   return { from, to, oneWay: note.oneWay, by: byWhom(note, scripted) };
 };
 
+/** A shorter move seems to happen at one time, µs. */
+const LASTING = 500_000;
+
 /** The moves of redis-cli, and slots that no other master still has. The page gets such a note for each pair of nodes. */
 const moved: Summarize<'moved'> = (chapter) => {
   const taken = all(chapter, 'slotsAssigned').filter(
@@ -55,12 +59,14 @@ const moved: Summarize<'moved'> = (chapter) => {
   const hasFailed = end?.ok === false;
   if (taken.length > 0) {
     const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
-    return {
+    const told = {
       from,
       to: processesOf(taken),
       step: chapter.isOpen && taken.some(({ context }) => context?.isOperating) ? 'moving' : 'done',
       hasFailed,
-    };
+    } as const;
+    const took = end ? end.at - timeOf(chapter, { type: 'moved', ...told }) : 0;
+    return from.length > 0 && took >= LASTING ? { ...told, took } : told;
   }
   const ends = (how: string): string[] =>
     distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
@@ -117,6 +123,7 @@ const redirected: Summarize<'redirected'> = (chapter) => {
     slot: note.slot,
     isOwner: note.context?.isOwner === true,
     remembers,
+    isWorkload: chapter.about === '',
   };
 };
 

@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { fateText } from '../../../scene/key/chapters';
 import { keyText } from '../../../scene/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
-import type { Fate } from '../../../worker/key/ownWrites';
+import type { KeyEvent } from '../../../worker/key/ownWrites';
 import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
 
-export function FateItem(props: { readonly fate: Fate; readonly of: string; readonly isLast: boolean }) {
+export function FateItem(props: { readonly fate: KeyEvent; readonly of: string; readonly isLast: boolean }) {
   const { fate, of, isLast } = props;
   const words = useWords();
   const { title, line } = fateText(fate, of, words);

@@ -132,7 +132,7 @@ export function Story() {
         {entries.map((chapter) =>
           !('summary' in chapter) ? (
             <FateItem
-              key={chapter.n}
+              key={`${chapter.type} ${chapter.n}`}
               fate={chapter}
               of={view?.key ?? ''}
               isLast={chapter === entries.at(-1)}
