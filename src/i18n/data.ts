@@ -15,6 +15,8 @@ export interface DataTexts {
   spike(keys: number, first: number, last: number): string;
   /** The lines of a red pile that adds up several losses. */
   inAll(lines: readonly string[]): readonly string[];
+  /** The lines of a pile with the name of its server. */
+  at(lines: readonly string[], server: string): readonly string[];
   readonly memory: string;
   readonly disk: string;
   readonly empty: string;

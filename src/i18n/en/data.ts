@@ -25,6 +25,7 @@ export const data: DataTexts = {
   hotKey: (key, slot, percent) => `hot key ${key} in slot ${slot}: about ${percent} % of the workload`,
   spike: (keys, first, last) => `${count(keys, 'key', 'keys')} in slots ${first} to ${last}`,
   inAll: ([first = '', ...rest]) => [first, [...rest, 'in all'].join(' ')],
+  at: (lines, server) => [...lines, `on ${server}`],
   memory: 'memory',
   disk: 'disk',
   empty: 'empty',

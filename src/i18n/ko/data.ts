@@ -26,6 +26,7 @@ export const data: DataTexts = {
   hotKey: (key, slot, percent) => `핫 키 ${key}(슬롯 ${slot}): 워크로드 요청의 약 ${percent} %`,
   spike: (keys, first, last) => `슬롯 ${first}부터 ${last}까지 키 ${number(keys)}개`,
   inAll: ([first = '', ...rest]) => [`누적 ${first}`, ...rest],
+  at: (lines, server) => [`${server}의`, ...lines],
   memory: '메모리',
   disk: '디스크',
   empty: '비어 있음',

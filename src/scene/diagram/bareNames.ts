@@ -2,7 +2,7 @@
 // matters more than roles and numbers of keys. Boundary: pure; runs after the labels have their places.
 import { isLabName } from '../../engine/names';
 import { boxesOf } from './gaps';
-import { surroundingsOf } from './layout';
+import { surroundingsOn } from './layout';
 import type { Drawn } from './pill';
 import { roomNear } from './room';
 import type { NodeLabel, NodeShape } from './shapes';
@@ -16,7 +16,7 @@ const isNameless = ({ name, caption, label }: NodeShape): boolean =>
 function named(shapes: readonly NodeShape[], drawn: Drawn): NodeShape[] {
   const { layout, type, measure } = drawn;
   const taken = shapes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
-  const outside = surroundingsOf([...layout.seats.values()], layout.geometry, layout);
+  const outside = surroundingsOn(layout);
   const onTrack = { ...outside, disc: { ...outside.disc, r: layout.geometry.ring } };
   return shapes.map((shape) => {
     if (shape.label || !isNameless(shape)) return shape;

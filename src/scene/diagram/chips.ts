@@ -3,7 +3,7 @@ import { gapTo, grown, slotAngle, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
 import { isFree } from './labels';
 import type { Surroundings } from './labels';
-import { ARROW_DOT, surroundingsOf } from './layout';
+import { ARROW_DOT, surroundingsOn } from './layout';
 import { shownName } from './marks';
 import type { Drawn } from './pill';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
@@ -103,7 +103,7 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
 
 function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room {
   const { layout } = drawn;
-  const outside = surroundingsOf([...layout.seats.values()], layout.geometry, layout);
+  const outside = surroundingsOn(layout);
   const signs = links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle);
   const ballots = nodes.flatMap(({ votes, x, y, r, ballots: side }) =>
     votes ? [boxAt({ x, y: y + side * (r + 14) }, { width: 3 * r, height: 24 })] : [],

@@ -2,7 +2,7 @@
 // Boundary: pure. Room is kept for more digits, and the number stands at the far end, so nothing moves as it grows.
 import { boxesOf } from './gaps';
 import type { Anchor } from './labels';
-import { surroundingsOf } from './layout';
+import { surroundingsOn } from './layout';
 import { keysOf } from './metrics';
 import type { Drawn } from './pill';
 import { roomNear } from './room';
@@ -79,7 +79,7 @@ export function withBareCounts(shapes: NodeShape[], input: StageInput, drawn: Dr
   const { layout, type, measure } = drawn;
   if (!input.data || layout.detail !== 'labels' || shapes.every(({ label }) => label)) return shapes;
   const taken = shapes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
-  const outside = surroundingsOf([...layout.seats.values()], layout.geometry, layout);
+  const outside = surroundingsOn(layout);
   const onTrack = { ...outside, disc: { ...outside.disc, r: layout.geometry.ring } };
   return shapes.map((shape) => {
     const node = input.nodes.find(({ name }) => name === shape.name);

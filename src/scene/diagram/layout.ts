@@ -1,7 +1,7 @@
 // The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
 // changes the size of one node only and moves nothing.
 import { isLabName } from '../../engine/names';
-import { reservedCorner } from './corner';
+import { clearOfCorner, reservedCorner, takenCorner } from './corner';
 import { normal, polar } from './geometry';
 import type { Circle, Geometry } from './geometry';
 import { placeLabels } from './labels';
@@ -157,6 +157,12 @@ export function surroundingsOf(
   };
 }
 
+/** For what is placed after the labels. The field in the corner has taken all that they have left free. */
+export const surroundingsOn = (layout: Layout): Surroundings => ({
+  ...surroundingsOf([...layout.seats.values()], layout.geometry, layout),
+  reserved: takenCorner(layout),
+});
+
 /**
  * Places labels as if all nodes were masters, or as deep as a band, so that no label moves at a promotion. `names`
  * choose in order.
@@ -237,12 +243,18 @@ export function sizing(request: LayoutRequest): Sized {
 
 export function layout(request: LayoutRequest, sized: Sized = sizing(request)): Layout {
   const { nodes, angles, width, height, notable } = request;
-  return {
+  const placed: Layout = {
     width,
     height,
     geometry: sized.geometry,
     seats: new Map(seatsOf(nodes, angles, sized.geometry).map((seat) => [seat.name, seat])),
     labels: labelsOf(request, sized, sized.everybody ? nodes.map(({ name }) => name) : notable),
     detail: nodes.length >= bandsFrom ? 'bands' : nodes.length >= crowdFrom ? 'nodes' : 'labels',
+  };
+  const [field] = takenCorner(placed);
+  if (!field) return placed;
+  return {
+    ...placed,
+    labels: new Map([...placed.labels].map(([name, label]) => [name, clearOfCorner(label, field)])),
   };
 }

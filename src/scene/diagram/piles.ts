@@ -6,7 +6,7 @@ import type { PileShape } from './dataShapes';
 import { distance, gapTo } from './geometry';
 import type { Box, Point } from './geometry';
 import { widestOf } from './keyCounts';
-import { surroundingsOf } from './layout';
+import { surroundingsOn } from './layout';
 import type { Layout } from './layout';
 import { linkPath } from './links';
 import { shownName } from './marks';
@@ -82,19 +82,35 @@ function footOf(name: string, rivals: readonly NodeShape[], { seats, geometry }:
   return pointAt(path, Math.min(0.5, (2 * geometry.masterRadius) / lengthOf(path)));
 }
 
+/** A pile that does not name its server is so many times further from any other node. */
+const CLEARLY = 2;
+
+/** The pile's own wordings, and then those that lack the server's name with that name. */
+function wordingsOf(pile: Pile, writes: number, { data }: StageTexts): Wordings {
+  const [own, { name }] = [pile.wordings(writes), pile];
+  const named = own.filter((lines) => !hasName(lines, name)).map((lines) => data.at(lines, shownName(name)));
+  return [...own, ...named];
+}
+
+const hasName = (lines: readonly string[], name: string): boolean =>
+  lines.some((line) => line.includes(shownName(name)));
+
 function shapeOf(
   pile: Pile,
-  rivals: readonly NodeShape[],
+  nodes: readonly NodeShape[],
   taken: readonly Box[],
-  { layout, type, measure }: Drawn,
+  { layout, type, measure, texts }: Drawn,
 ): PileShape | null {
   const { kind, name, writes, keys } = pile;
   const { geometry, seats } = layout;
+  const others = nodes.filter((node) => node.name !== name);
+  const rivals = others.filter(({ crowned }) => crowned);
   const [seat, foot] = [seats.get(name), footOf(name, rivals, layout)];
   if (!seat || !foot) return null;
-  const outside = surroundingsOf([...layout.seats.values()], geometry, layout);
+  const outside = surroundingsOn(layout);
   const onTrack = { ...outside, disc: { ...outside.disc, r: geometry.ring } };
-  const sizes = pile.wordings(widestOf(writes, 999)).map((lines) => ({
+  const wordings = wordingsOf(pile, writes, texts);
+  const sizes = wordingsOf(pile, widestOf(writes, 999), texts).map((lines) => ({
     width: type.facts * SHEETS_WIDTH + Math.max(...lines.map((line) => measure(line, 'strong', type.facts))),
     height: Math.max(1.3, lines.length) * type.line,
   }));
@@ -104,18 +120,24 @@ function shapeOf(
     name,
     sheets,
     box,
-    lines: pile.wordings(writes)[wording] ?? [],
+    lines: wordings[wording] ?? [],
   });
   const near = geometry.masterRadius + 60;
   const isOwn = (box: Box): boolean => rivals.every((rival) => gapTo(box, rival) > gapTo(box, seat));
+  // The border of a cut may run between a server and its pile.
+  const isWalled = nodes.some((node) => node.name === name && node.cutOff);
+  const isClear = (box: Box): boolean =>
+    !isWalled && others.every((other) => gapTo(box, other) > CLEARLY * gapTo(box, seat));
   for (const search of [
     { reach: near, suits: isOwn },
     { reach: 2 * near, suits: isOwn },
     { reach: 2 * near },
+    { reach: 4 * near },
   ])
     for (const [wording, size] of sizes.entries())
       for (const around of [outside, onTrack]) {
-        const box = roomNear(foot, size, { taken, around, ...search });
+        const rule = hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
+        const box = roomNear(foot, size, { taken, around, ...rule });
         if (box) return shape(wording, box);
       }
   return null;
@@ -130,8 +152,7 @@ export function pileShapes(
 ): PileShape[] {
   const shapes: PileShape[] = [];
   for (const pile of pilesIn(data, drawn.texts).slice(0, MOST_PILES)) {
-    const rivals = nodes.filter(({ name, crowned }) => crowned && name !== pile.name);
-    const shape = shapeOf(pile, rivals, [...labels, ...shapes.map(({ box }) => box)], drawn);
+    const shape = shapeOf(pile, nodes, [...labels, ...shapes.map(({ box }) => box)], drawn);
     if (shape) shapes.push(shape);
   }
   return shapes;

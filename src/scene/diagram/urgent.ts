@@ -6,7 +6,7 @@ import { grown, overlaps, polar, TURN } from './geometry';
 import type { Box, Circle } from './geometry';
 import { gapOf, isFree } from './labels';
 import type { Surroundings } from './labels';
-import { surroundingsOf } from './layout';
+import { surroundingsOn } from './layout';
 import { isLong } from './marks';
 import type { Drawn } from './pill';
 import type { Line, NodeLabel, NodeShape } from './shapes';
@@ -142,7 +142,7 @@ export function urgentLabels(all: readonly Worded[], drawn: Drawn): ReadonlyMap<
   for (const one of all.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     if (!isMissed(one)) continue;
     if (++tries > mostMoved) break;
-    const plain = surroundingsOf([...layout.seats.values()], layout.geometry, layout);
+    const plain = surroundingsOn(layout);
     const ballots = all.flatMap(({ shape: { votes, ballots: side, x, y, r } }) =>
       votes ? { x, y: y + side * r * 1.8, r } : [],
     );
