@@ -11,7 +11,7 @@ import { METRIC_STRIDE } from './protocol';
 import type { BranchList, Frame } from './protocol';
 import { isTurnComing, situationOf } from './situation';
 import { beginsDeployment, isShown, ofPresentDeployment } from './story';
-import { createStrip, markNote, paint, printStrip } from './strip';
+import { createStrip, markConditions, markNote, paint, printStrip } from './strip';
 import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onNote, printTraffic } from './traffic';
 import type { Traffic } from './traffic';
@@ -125,6 +125,7 @@ export const lastSurvey = (framing: Framing, player: Player): Survey =>
 /** Paints the strip up to the present instant. */
 export function paintStrip({ strip }: Framing, { simulation }: Player): void {
   paint(strip, simulation.service(), simulation.now);
+  simulation.read((seen) => markConditions(strip, seen));
 }
 
 function isSurveyDue({ survey, stale, reset, surveyAge }: Framing): boolean {

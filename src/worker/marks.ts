@@ -1,4 +1,4 @@
-// Which notes make a mark on the timeline, what the mark says, and its shape. Pure; e2e/judges/claims/marks checks the words.
+// Which notes and conditions make a mark on the timeline, what the mark says, and its shape. Pure; e2e/judges/claims/marks checks the words.
 import type { Note } from '../engine/record';
 
 export const shapes = {
@@ -18,6 +18,17 @@ export const shapes = {
   forced: 'election',
   promoted: 'promoted',
   lost: 'lost',
+  reset: 'action',
+  released: 'fault',
+  // The conditions of a server, which make no notes.
+  busy: 'fault',
+  loading: 'fault',
+  diskStalled: 'fault',
+  overloaded: 'fault',
+  outOfMemory: 'fault',
+  noReplicas: 'fault',
+  paused: 'fault',
+  writesPaused: 'fault',
 } as const;
 
 export type Saying = keyof typeof shapes;
@@ -53,6 +64,10 @@ export function sayingOf(note: Note): Saying | null {
       return 'promoted';
     case 'writeLost':
       return 'lost';
+    case 'nodeReset':
+      return 'reset';
+    case 'slotsReleased':
+      return 'released';
     default:
       return null;
   }

@@ -246,10 +246,10 @@ export interface Strip {
   readonly marks: readonly {
     readonly at: number;
     readonly kind: 'action' | 'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted' | 'lost';
-    /** The note behind the mark and the process that it is about; 0 and '' for an action that is no fault, or that lies ahead. */
+    /** The note behind the mark and the process that it is about; 0 and '' for an action that is no fault, or that lies ahead. A condition has no note. */
     readonly n: number;
     readonly who: string;
-    /** Absent where there is no note. */
+    /** Absent for such an action. */
     readonly says?: Saying;
   }[];
   readonly unserved: readonly (readonly [from: number, to: number])[];

@@ -102,6 +102,17 @@ describe('a step by events', () => {
   const kinds = ({ kept, page }: ReturnType<typeof connect>) =>
     kept.strip?.marks.filter(({ at }) => at === page.frame?.at).map(({ kind }) => kind);
 
+  test('stops where a pause began, although that made no note', () => {
+    const course = connect();
+    const { send, tick, seek, kept, page } = course;
+    seek(2_000_000);
+    send({ type: 'act', action: { type: 'command', id: 'n1', argv: ['CLIENT', 'PAUSE', '1000'] } });
+    seek(5_000_000);
+    send({ type: 'step', by: 'event', back: true });
+    tick();
+    expect(kept.strip?.marks).toMatchObject([{ at: page.frame?.at, who: 'n1', says: 'paused' }]);
+  });
+
   test('goes through the turning points of a failover, each of them once, and back', () => {
     const course = connect();
     const { send, tick, seek, page } = course;

@@ -1,6 +1,7 @@
 // The data of the timeline strip: marks, and stretches without service. It grows while the run moves into new time;
 // running again over known time adds nothing. Pure.
-import type { Service } from '../engine';
+import { historyOf } from '../engine';
+import type { Seen, Service } from '../engine';
 import type { Action, Note, TimedAction } from '../engine/record';
 import { sayingOf, shapes } from './marks';
 import type { Strip } from './protocol';
@@ -9,6 +10,8 @@ type Mark = Strip['marks'][number];
 
 export interface StripLog {
   marks: Mark[];
+  /** The beginnings of servers' conditions, by instant, server and condition. */
+  readonly conditions: Map<string, { readonly mark: Mark; readonly seenAt: number }>;
   unserved: Strip['unserved'];
   /** Whether the last look found a slot unserved. */
   open: boolean;
@@ -23,6 +26,7 @@ export interface StripLog {
 
 export const createStrip = (): StripLog => ({
   marks: [],
+  conditions: new Map(),
   unserved: [],
   open: false,
   until: -1,
@@ -39,14 +43,19 @@ export function markNote(strip: StripLog, note: Note): boolean {
   if (says === null) return false;
   const [kind, who] = [shapes[says], whoIn(note)];
   if (kind === 'lost' && isLossMarked(strip.marks, note.at)) return false;
+  if (says === 'released' && isRepeated(strip.marks.at(-1), note)) return false;
   if (!isNews(strip.marks, { kind, who, by: note.process })) return false;
   strip.marks.push({ at: note.at, kind, n: note.n, who, says });
   strip.changed = true;
   return true;
 }
 
-/** Losses so soon after a marked one belong to it, µs. */
+/** Losses of writes or slots so soon after a marked one belong to it, µs. */
 const ONE_LOSS_US = 1_000_000;
+
+/** A loop in a shell unassigns slots one by one. */
+const isRepeated = (last: Mark | undefined, { at, process }: Note): boolean =>
+  last?.says === 'released' && last.who === process && at - last.at < ONE_LOSS_US;
 
 /** Each lost write has a note. What is lost at the instant of another mark, such as a kill, is found by that mark. */
 const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
@@ -66,13 +75,14 @@ function whoIn(note: Note): string {
  */
 function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
   if (kind !== 'pfail' && kind !== 'fail') return true;
+  const turns = marks.filter(({ says }) => says !== 'reset' && says !== 'released');
   const isAbout = (mark: Mark, name: string): boolean =>
     mark.who === '' || mark.who.split(', ').includes(name);
-  const own = marks.findLast(
+  const own = turns.findLast(
     (mark) => (mark.kind === 'fault' || mark.kind === 'mended') && isAbout(mark, by),
   );
   if (own?.kind === 'fault') return false;
-  const before = marks.findLast(
+  const before = turns.findLast(
     (mark) => mark.kind !== 'election' && mark.kind !== 'lost' && isAbout(mark, who),
   )?.kind;
   return before !== 'fail' && before !== kind;
@@ -92,6 +102,17 @@ export function paint(
   Object.assign(strip, { unserved, open, until: now });
 }
 
+/** Marks the conditions that servers have had up to the present. */
+export function markConditions(strip: StripLog, { run }: Seen): void {
+  for (const [index, { name: who }] of run.processes.entries())
+    for (const { condition: says, from: at } of historyOf(run, index)) {
+      const key = `${at} ${who} ${says}`;
+      if (strip.conditions.has(key)) continue;
+      strip.conditions.set(key, { mark: { at, kind: shapes[says], n: 0, who, says }, seenAt: run.now });
+      strip.changed = true;
+    }
+}
+
 /** The strip of a branch that leaves here, without anything that was painted after this instant. */
 export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripLog {
   const unserved = strip.unserved
@@ -100,6 +121,8 @@ export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripL
   const isCut = at < strip.until;
   return {
     marks: strip.marks.filter(({ n }) => n <= lastNote),
+    // A condition that was seen later may end too soon to count. If it does count, it is marked again.
+    conditions: new Map([...strip.conditions].filter(([, { seenAt }]) => seenAt <= at)),
     unserved,
     open: isCut ? unserved.at(-1)?.[1] === at : strip.open,
     until: Math.min(at, strip.until),
@@ -121,7 +144,14 @@ const spoken: ReadonlySet<Action['type']> = new Set([
 ]);
 
 /** All turning points that are known, in order, with the recorded actions that are still to come. */
-export function turnsOn({ marks }: StripLog, actions: readonly TimedAction[]): readonly Mark[] {
+export function turnsOn(
+  { marks: noted, conditions }: StripLog,
+  actions: readonly TimedAction[],
+): readonly Mark[] {
+  // A server that ends is busy, and one that starts loads its data. The note has marked that instant.
+  const taken = new Set(noted.map(({ at, who }) => `${at} ${who}`));
+  const begun = [...conditions.values()].map(({ mark }) => mark);
+  const marks = [...noted, ...begun.filter(({ at, who }) => !taken.has(`${at} ${who}`))];
   const told = new Set(marks.map(({ at }) => at));
   const acted = actions
     .filter(({ at, action }) => !spoken.has(action.type) && !told.has(at))

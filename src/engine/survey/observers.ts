@@ -7,7 +7,6 @@ import { watchPreloaded } from '../checkers/lookout';
 import { atRest } from '../checkers/rest';
 import { stalenessOf } from '../checkers/staleness';
 import type { Leaders } from '../checkers/staleness';
-import { isServer } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { Config } from '../config';
@@ -22,6 +21,7 @@ import { indexOf } from '../actions/context';
 import type { Action } from '../record';
 import { checkAfterAction, checkAfterInput, createMonitor, markChange } from '../availability/monitor';
 import type { Monitor } from '../availability/monitor';
+import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { EVERYBODY, namesOf } from '../world/zones';
@@ -42,8 +42,12 @@ import { actingMaster, createRoles, followRoles } from './roles';
 import type { Roles } from './roles';
 import { createPast, followPast, isWrite } from './past';
 import type { Past } from './past';
+import { followPause, pastPauses } from './pauses';
+import type { Pauses } from './pauses';
+import { createShards, followShard } from './shards';
+import type { Shards } from './shards';
 import { cutsIn } from './cuts';
-import type { Blocker, Cut, LedgerTotals, Totals } from './view';
+import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
 import { writesAtRisk, writesAtRiskOn } from '../checkers/risk';
@@ -61,8 +65,8 @@ interface Observed {
   readonly roles: Roles;
   readonly copyLoops: CopyLoops;
   readonly scalings: Scalings;
-  /** The shard of each node by its index. It decides the colour, and changes when the node changes its master. */
-  readonly shards: Map<number, number>;
+  readonly shards: Shards;
+  readonly pauses: Pauses;
 }
 
 /** Notes after which service may have been lost or restored. */
@@ -103,11 +107,6 @@ export interface Observers {
 function createObserved(run: RunState, config: Config, checks: PromiseChecks | null): Observed {
   const checkers = createCheckers(checks);
   if (config.preload > 0) watchPreloaded(checkers.ledger, run);
-  const shards = new Map<number, number>();
-  run.processes.forEach(({ kind }, index) => {
-    if (isServer(kind)) shards.set(index, shards.size);
-  });
-  for (const [index, number] of shards) shards.set(index, firstShard(config, number));
   return {
     monitor: createMonitor(run, config),
     incident: createIncident(),
@@ -117,7 +116,8 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     copyLoops: new Map(),
     scalings: new Map(),
     past: createPast(),
-    shards,
+    shards: createShards(run, config),
+    pauses: new Map(),
   };
 }
 
@@ -140,6 +140,7 @@ export function createObservers(
     watch.world = held.run;
     updateIncident(held.run);
     if (first.lab) lookAtLab(held.run);
+    for (const index of held.run.processes.keys()) followPause(stateOf(held.run).pauses, held.run, index);
     if (hasChanged) checkAfterAction(monitorOf(held.run), held.run);
     afterAction(stateOf(held.run).checkers, watch);
   };
@@ -166,6 +167,7 @@ export function createObservers(
       watch.world = held.run;
       updateIncident(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
+      followPause(stateOf(held.run).pauses, held.run, process);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
@@ -205,7 +207,7 @@ function followNote(
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
-  followShard(run, config, process, body);
+  followShard(state.shards, run, config, { process, body });
   onNote(state.checkers, n, process, body);
 }
 
@@ -222,43 +224,16 @@ export const ledgerOf = (run: RunState): Ledger => stateOf(run).checkers.ledger;
 export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
-
-// ── Shards ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** In a formed cluster a shard has the number of its master. Every other node begins a shard of its own. */
-function firstShard({ masters, replicas, formed, servers, lab }: Config, number: number): number {
-  if (lab) return number;
-  if (servers.length > 0) {
-    const head = servers[number]?.master ?? servers[number]?.name;
-    const shard = servers.filter(({ master }) => master === null).findIndex(({ name }) => name === head);
-    return shard < 0 ? number - servers.length + masters : shard;
-  }
-  const settled = masters * (1 + replicas);
-  if (!formed || number < masters) return number;
-  return number < settled ? Math.floor((number - masters) / replicas) : number - settled + masters;
-}
-
-/** In the lab, every node began with a number of its own, and replicas have given theirs up. */
-function freeShard(shards: ReadonlyMap<number, number>): number {
-  const taken = new Set(shards.values());
-  let shard = 0;
-  while (taken.has(shard)) shard++;
-  return shard;
-}
-
-function followShard(run: RunState, config: Config, name: string, body: NoteBody): void {
-  const { shards } = stateOf(run);
-  if (body.type === 'added' && !shards.has(indexOf(run, name)))
-    shards.set(indexOf(run, name), config.lab ? freeShard(shards) : firstShard(config, shards.size));
-  if (!('master' in body) || !moves.includes(body.type)) return;
-  const shard = shards.get(indexOf(run, body.master as string));
-  if (shard !== undefined) shards.set(indexOf(run, name), shard);
-}
-
-/** Notes of a node that begins to copy another master. */
-const moves: readonly string[] = ['demoted', 'replicates', 'replicaMigrated'];
-
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
+
+/** The conditions that a server has had, in the order of their beginning. */
+export function historyOf(run: RunState, index: number): PastCondition[] {
+  const { monitor, pauses } = stateOf(run);
+  const conditions = pastConditions(monitor.histories[index], run.now);
+  return pauses.has(index)
+    ? [...conditions, ...pastPauses(pauses, index, run.now)].toSorted((a, b) => a.from - b.from)
+    : conditions;
+}
 
 // ── Service ────────────────────────────────────────────────────────────────────────────────────────────────────
 

@@ -14,7 +14,6 @@ import { cutProcesses } from '../kernel/paths';
 import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
-import { pastConditions } from '../availability/history';
 import { isOperating } from '../actions/operator';
 import { clients } from './clients';
 import { newLinkView } from './firstCopy';
@@ -25,7 +24,7 @@ import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
 import { behindOf, lagOf, whyUnmeasured } from './lag';
-import { copyLoopsOf, cutsOf, monitorOf, rolesOf, scalingsOf, shardOf, totals } from './observers';
+import { copyLoopsOf, cutsOf, historyOf, monitorOf, rolesOf, scalingsOf, shardOf, totals } from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
 import { toInstant } from './candidacy';
@@ -247,7 +246,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     busyWith: episode?.command ?? null,
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(processAtIndex(run, index)) : null,
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
-    history: pastConditions(monitorOf(run).histories[index], run.now),
+    history: historyOf(run, index),
     ...keyLossesOf(run, index),
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     ...newLinkView(run, seen, master),

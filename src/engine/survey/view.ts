@@ -191,7 +191,8 @@ export type ServerCondition =
   | 'noReplicas'; // min-replicas-to-write
 
 export interface PastCondition {
-  readonly condition: Exclude<ServerCondition, 'paused'>;
+  /** Of pauses only those by CLIENT PAUSE: of all commands, or of writes. */
+  readonly condition: ServerCondition | 'writesPaused';
   readonly command: string | null;
   readonly from: number;
   /** When the server was well again, or null. */

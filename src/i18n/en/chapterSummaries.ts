@@ -6,6 +6,7 @@ import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
 import { abandoned, followed, redirected, resumption, unanswered } from './clientChapters';
+import { conditions } from './conditions';
 import { follows } from './followsChapter';
 import { count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
@@ -82,15 +83,6 @@ function cutTitle({ from, to, oneWay }: SummaryOf<'cut'>): string {
     return `The link between ${sideText(from, false)} and ${sideText(to, false)} is cut`;
   return `${sideText(from, true)} ${isOne(from) ? 'is' : 'are'} cut off from ${sideText(to, false)}`;
 }
-
-const conditions = {
-  busy: ['is busy with a long task', 'It answers nothing else meanwhile.'],
-  loading: ['loads its data', 'It takes no reads or writes meanwhile.'],
-  diskStalled: ['is held up by its stalled disk', 'It acknowledges no write meanwhile.'],
-  overloaded: ['is overloaded', 'Requests queue up.'],
-  outOfMemory: ['is out of memory', 'It has reached maxmemory, and refuses writes that need more.'],
-  noReplicas: ['refuses writes', 'Fewer replicas keep up than min-replicas-to-write asks for.'],
-} as const;
 
 const electionSteps = {
   waits: 'prepares to ask for votes',

@@ -2,7 +2,7 @@
 // Boundary: the caller lets time pass, and marks and collects the notes.
 import type { Note, Simulation } from '../../engine';
 import { ofPresentDeployment } from '../../worker/story';
-import { paint, printStrip } from '../../worker/strip';
+import { markConditions, paint, printStrip } from '../../worker/strip';
 import type { StripLog } from '../../worker/strip';
 import type { RunView } from '../run';
 import { figuresOf, justFrom, recentFrom } from './facts';
@@ -18,6 +18,7 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
   return () => {
     const { totals, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
     paint(strip, simulation.service(), simulation.now);
+    simulation.read((seen) => markConditions(strip, seen));
     return {
       run: simulation.config === config ? run : { ...run, config: simulation.config },
       nodes,

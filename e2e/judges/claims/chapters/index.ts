@@ -1,6 +1,4 @@
 // The judge of the story's chapters. A chapter tells its own time, so it is checked when it appears and whenever its words change.
-import { create } from '../../../../src/engine';
-import type { Instant } from '../../../../src/engine';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
 import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../../src/scene/story/chapters';
@@ -17,19 +15,9 @@ import { clusterClaims, isCandidate, isRedisCliAtWork } from './cluster';
 import { namesOfKind, notesOf, since } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { asksToLead, promotedBy, sentinelClaims } from './sentinel';
+import { replayed } from './replayed';
 import { hasCondition, serverClaims } from './servers';
 import { growsOnTime, isOnTime } from './times';
-
-/** Conditions make no notes, so there is no screen at their instants. The run is repeated up to there. */
-function replayed(at: Evidence, until: number): Evidence {
-  const simulation = create(at.run.simulation.config, at.run.simulation.seed);
-  for (const { at: time, action } of at.run.timeline.filter((each) => each.at <= until)) {
-    simulation.runUntil(time);
-    simulation.act(action);
-  }
-  simulation.runUntil(until as Instant);
-  return { ...at, run: { ...at.run, simulation } };
-}
 
 const condition: Claim<'condition'> = (said, at, before) => {
   const { node, command, overAt } = said;

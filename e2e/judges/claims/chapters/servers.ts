@@ -5,6 +5,7 @@ import { memoryUse } from '../../../../src/engine/server/reports/memory';
 import type { SummaryOf } from '../../../../src/i18n/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
+import type { Screen } from '../../screens';
 import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
@@ -23,7 +24,10 @@ const clearings = {
 } as const;
 
 /** Whether a server has the condition at this instant. */
-export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condition'>): boolean {
+export function hasCondition(
+  at: Screen,
+  { node, condition }: Pick<SummaryOf<'condition'>, 'node' | 'condition'>,
+): boolean {
   const [{ busyUntil, attending, backlog }, server, { now }] = [
     processOf(at, node),
     serverOf(at, node),
@@ -36,6 +40,8 @@ export function hasCondition(at: Evidence, { node, condition }: SummaryOf<'condi
     clusterOf(at, node).ownership.owners.includes(clusterOf(at, node).id);
   return {
     busy: busyUntil > now || attending >= 0,
+    paused: server.pauses.get('command')?.what === 'all',
+    writesPaused: server.pauses.get('command')?.what === 'write',
     loading: persistence.loading !== null,
     diskStalled: persistence.stalledUntil > now && (busyUntil > now || parameters.appendfsync === 'always'),
     overloaded: backlog.length * server.serviceTime.command >= 10_000 && backlog.length > 1,

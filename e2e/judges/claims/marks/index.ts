@@ -1,7 +1,10 @@
 // The judge of the timeline's marks, whose words are also the slider's spoken value. A mark is checked once, when it appears.
 import type { Note, NoteType } from '../../../../src/engine';
+import type { PastCondition } from '../../../../src/engine/survey/view';
 import type { Saying } from '../../../../src/worker/marks';
 import type { Screen } from '../../screens';
+import { replayed } from '../chapters/replayed';
+import { hasCondition } from '../chapters/servers';
 import type { ClaimJudge } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
@@ -32,7 +35,21 @@ function isShared(who: string, note: Note, { run }: Screen): boolean {
   return new Set(doubts.map(({ process }) => process)).size > 1;
 }
 
-const claims: Readonly<Record<Saying, Claim>> = {
+type Condition = PastCondition['condition'];
+
+const conditions: readonly Condition[] = [
+  'busy',
+  'loading',
+  'diskStalled',
+  'overloaded',
+  'outOfMemory',
+  'noReplicas',
+  'paused',
+  'writesPaused',
+];
+const isCondition = (says: Saying): says is Condition => conditions.some((each) => each === says);
+
+const claims: Readonly<Record<Exclude<Saying, Condition>, Claim>> = {
   died: (who, note, screen) => ({
     ...did('killed', 'unplugged', 'exited')(who, note, screen),
     'it did not shut down': !isShutdown(note),
@@ -68,6 +85,8 @@ const claims: Readonly<Record<Saying, Claim>> = {
   }),
   promoted: did('promoted', 'becameMaster'),
   lost: did('writeLost'),
+  reset: did('nodeReset'),
+  released: did('slotsReleased'),
 };
 
 const checked = new WeakSet<object>();
@@ -75,7 +94,7 @@ const checked = new WeakSet<object>();
 export const marks: ClaimJudge = {
   name: 'marks',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: Object.keys(claims),
+  kinds: [...Object.keys(claims), ...conditions],
   statements: (screen) =>
     screen.look.strip.marks.flatMap((mark) => {
       const { says, who, n, at } = mark;
@@ -86,6 +105,10 @@ export const marks: ClaimJudge = {
         check() {
           if (checked.has(mark)) return null;
           checked.add(mark);
+          if (isCondition(says))
+            return firstFalse({
+              'it was in that condition': hasCondition(replayed(screen, at), { node: who, condition: says }),
+            });
           const note = screen.run.notes.findLast((each) => each.n === n);
           return note?.at === at ? firstFalse(claims[says](who, note, screen)) : 'nothing happened then';
         },

@@ -1,0 +1,64 @@
+// The shard of each server, which decides its colour and its seat. Source: the run's notes.
+// Boundary: an observer's memory. A shard outlasts a failover, so it cannot be read from the present state.
+import { indexOf } from '../actions/context';
+import { isServer } from '../checkers/world';
+import { iAmMaster } from '../cluster/cluster';
+import type { NodeState } from '../cluster/cluster';
+import type { Config } from '../config';
+import type { NoteBody } from '../kernel/process';
+import { processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+
+/** By the index of the server. */
+export type Shards = Map<number, number>;
+
+export function createShards(run: RunState, config: Config): Shards {
+  const shards: Shards = new Map();
+  run.processes.forEach(({ kind }, index) => {
+    if (isServer(kind)) shards.set(index, firstShard(config, shards.size));
+  });
+  return shards;
+}
+
+/** In a formed cluster a shard has the number of its master. Every other node begins a shard of its own. */
+function firstShard({ masters, replicas, formed, servers, lab }: Config, number: number): number {
+  if (lab) return number;
+  if (servers.length > 0) {
+    const head = servers[number]?.master ?? servers[number]?.name;
+    const shard = servers.filter(({ master }) => master === null).findIndex(({ name }) => name === head);
+    return shard < 0 ? number - servers.length + masters : shard;
+  }
+  const settled = masters * (1 + replicas);
+  if (!formed || number < masters) return number;
+  return number < settled ? Math.floor((number - masters) / replicas) : number - settled + masters;
+}
+
+/** Replicas have given up the numbers that they began with, and a reset node may have taken the next one. */
+function freeShard(shards: Shards, least: number): number {
+  const taken = new Set(shards.values());
+  let shard = least;
+  while (taken.has(shard)) shard++;
+  return shard;
+}
+
+/** Notes of a node that begins to copy another master. */
+const moves: readonly string[] = ['demoted', 'replicates', 'replicaMigrated'];
+
+export function followShard(
+  shards: Shards,
+  run: RunState,
+  config: Config,
+  { process, body }: { readonly process: string; readonly body: NoteBody },
+): void {
+  const { type } = body;
+  if (type !== 'added' && type !== 'nodeReset' && !moves.includes(type)) return;
+  const index = indexOf(run, process);
+  if (type === 'added' && !shards.has(index))
+    shards.set(index, freeShard(shards, config.lab ? 0 : firstShard(config, shards.size)));
+  // S21. A replica becomes an empty master of its own. The note comes before the change.
+  if (type === 'nodeReset' && !iAmMaster((processAtIndex(run, index).state as NodeState).cluster))
+    shards.set(index, freeShard(shards, 0));
+  const shard =
+    'master' in body && moves.includes(type) ? shards.get(indexOf(run, body.master as string)) : undefined;
+  if (shard !== undefined) shards.set(index, shard);
+}
