@@ -67,8 +67,6 @@ function drawPiles(layer: Layer, piles: readonly PileShape[], { type }: Brush): 
     .join((enter) => {
       const group = enter.append('g').attr('class', ({ kind }) => `hs-pile hs-pile-${kind}`);
       group.append('path');
-      group.append('text').attr('class', 'hs-pile-first hs-strong');
-      group.append('text').attr('class', 'hs-pile-second hs-strong');
       return group;
     });
   mend(
@@ -79,13 +77,14 @@ function drawPiles(layer: Layer, piles: readonly PileShape[], { type }: Brush): 
         .attr('transform', `translate(${rounded(box.left)},${rounded((box.top + box.bottom) / 2)})`)
         .attr('font-size', type.facts);
       group.select('path').attr('d', sheetsPath(sheets, type.facts));
-      ['.hs-pile-first', '.hs-pile-second'].forEach((name, line) => {
-        const text = group.select<SVGTextElement>(name).attr('x', rounded(type.facts * SHEETS_WIDTH));
-        write(
-          text.attr('y', rounded((line - (lines.length - 1) / 2) * type.line * 0.9)).node(),
-          lines[line] ?? '',
-        );
-      });
+      group
+        .selectAll<SVGTextElement, string>('text')
+        .data(lines)
+        .join('text')
+        .attr('class', 'hs-strong')
+        .attr('x', rounded(type.facts * SHEETS_WIDTH))
+        .attr('y', (_, line) => rounded((line - (lines.length - 1) / 2) * type.line * 0.9))
+        .each((line, index, texts) => write(texts[index] ?? null, line));
     },
   );
 }

@@ -1,7 +1,10 @@
 // A picture that stands alone: the page's own shapes and colours, in a small file that asks for nothing else.
 import { expect, test } from 'vitest';
+import { stage as en } from '../../i18n/en/stage';
+import { stage as ko } from '../../i18n/ko/stage';
 import { createStill } from './still';
 import { election, moments, partition } from '../diagram/testdata/moments';
+import { inputAfter } from '../diagram/testdata/played';
 
 const draw = createStill({ width: 640, height: 430 });
 
@@ -14,6 +17,30 @@ test('shows what the scene shows', () => {
   expect(svg.match(/data-look="candidate"/g)).toHaveLength(1);
   expect(svg.match(/class="hs-crown"/g)).toHaveLength(2); // n1 is dead, n4 is not master yet
 });
+
+test.for([
+  [en, 'at risk'],
+  [ko, '위험'],
+] as const)(
+  'draws every line of a pile, which says at each width that its writes are at risk (%#)',
+  ([texts, risk]) => {
+    const input = inputAfter(
+      'sentinel replicas=2 rate=50 seed=7',
+      'run for=2s',
+      'cut n1 | n2 n3 s1 s2 s3',
+      'run for=9s',
+    );
+    const piles = [320, 350, 390, 430, 640].flatMap((width) => {
+      const { svg, scene } = createStill({ width, height: 340 })({ ...input, texts }, '');
+      return (scene.data?.piles ?? []).map(({ lines }) => ({ svg, lines }));
+    });
+    expect(piles.some(({ lines }) => lines.length > 2)).toBe(true);
+    for (const { svg, lines } of piles) {
+      expect(lines.join(' ')).toContain(risk);
+      expect(lines.filter((line) => !svg.includes(`>${line}</text>`))).toEqual([]);
+    }
+  },
+);
 
 test('has a colour for everything that it names, light and dark', () => {
   const { svg } = draw(election, '');
