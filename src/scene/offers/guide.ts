@@ -28,7 +28,7 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   'alone-rdb': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
   'alone-aof': { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
   replicas: { steps: [kill('n1'), promote('n2'), repoint('n2'), follow('n3')], shows: 'master' },
-  'stale-reads': { steps: [kill('n1'), promote('n3'), repoint('n3'), follow('n2')], shows: 'stale' },
+  'stale-reads': { steps: [kill('n1'), promote('n2'), repoint('n2'), follow('n3')], shows: 'stale' },
   chain: { steps: [kill('n2'), follow('n3')], shows: 'follows' },
   'min-replicas': { steps: [kill('n2'), restart('n2')], shows: 'refused' },
   sentinel: { steps: [kill('n1'), restart('n1')], shows: 'told' },

@@ -97,7 +97,15 @@ describe('the next acts', () => {
 
   test('keep to the guide, whatever else was done', () => {
     const context = after(`${replicas}; freeze n2; thaw n2; freeze n2; thaw n2; kill n1`);
-    expect(nextOffers(context, 'stale-reads').map(textOf)).toEqual(['Make n3 the master', 'Bring n1 back']);
+    expect(nextOffers(context, 'stale-reads').map(textOf)).toEqual(['Make n2 the master', 'Bring n1 back']);
+  });
+
+  test('keep to the replica that was ahead when the late one has caught up', () => {
+    const killed = `${replicas}; link n1 n3 latency=2s; run for=5s; kill n1`;
+    const [early, late] = ['0.1s', '2.8s'].map((time) => after(`${killed}; run for=${time}`));
+    expect(late?.servers[2]?.offset).toBe(late?.servers[1]?.offset);
+    for (const context of [early, late])
+      expect(context && nextOffers(context, 'stale-reads').map(textOf)[0]).toBe('Make n2 the master');
   });
 });
 
