@@ -40,7 +40,7 @@ function ended(period: Period, { process, now, episode }: Change): Period[] {
     : [{ ...period, to: now, recovered: process.status !== 'dead' && episode === null }];
 }
 
-/** The history after a server's episode has changed. A pause is told by the command that began it. */
+/** The history after a server's episode has changed. Pauses are recorded in survey/pauses.ts. */
 export function nextHistory(history: History | null, change: Change): History {
   const { now, episode, input } = change;
   const periods = (history?.periods ?? []).flatMap((period) => ended(period, change));
