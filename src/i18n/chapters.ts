@@ -245,6 +245,8 @@ export type ChapterSummary =
       readonly to: readonly string[];
       readonly step: 'opened' | 'moving' | 'done';
       readonly hasFailed: boolean;
+      /** redis-cli was killed during this move. */
+      readonly isStopped?: true;
       /** From the chapter's time to the end of redis-cli, µs. Absent for a move that took no time to speak of. */
       readonly took?: number;
       /** The master that has given all its slots away, if redis-cli has failed only because that one is a replica now. */

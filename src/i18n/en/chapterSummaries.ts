@@ -336,10 +336,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: (lost) => lossLine(lost, at),
   },
   moved: {
-    title: ({ from, to, step }) =>
+    title: ({ from, to, step, isStopped }) =>
       from.length === 0
         ? `${some(to)} get${s(to)} slots`
-        : `${moves[step]} from ${some(from)} to ${some(to)}`,
+        : `${isStopped && step === 'done' ? 'Some slots have moved' : moves[step]} from ${some(from)} to ${some(to)}`,
     line: moveLine,
   },
   claimed,

@@ -36,7 +36,7 @@ const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'
 export const moveLine = (of: SummaryOf<'moved'>): string =>
   [
     of.took !== undefined && `The first slot moved at this time. redis-cli ended ${length(of.took)} later.`,
-    stateLine(of),
+    of.isStopped ? 'The move was stopped before it had finished.' : stateLine(of),
   ]
     .filter(Boolean)
     .join(' ');

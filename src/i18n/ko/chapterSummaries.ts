@@ -322,9 +322,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: (lost) => lossLine(lost, at),
   },
   moved: {
-    title({ from, to, step }) {
+    title({ from, to, step, isStopped }) {
       if (from.length === 0) return `${subject(to)} 슬롯을 받았습니다`;
-      return `${some(from)}의 슬롯을 ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
+      const slots = isStopped && step === 'done' ? '슬롯 일부를' : '슬롯을';
+      return `${some(from)}의 ${slots} ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
     },
     line: moveLine,
   },

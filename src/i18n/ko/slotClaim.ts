@@ -35,7 +35,7 @@ const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'
 export const moveLine = (of: SummaryOf<'moved'>): string =>
   [
     of.took !== undefined && `이때 첫 슬롯을 옮겼고, redis-cli는 ${length(of.took)} 뒤에 끝났습니다.`,
-    stateLine(of),
+    of.isStopped ? '이동이 끝나기 전에 중지됐습니다.' : stateLine(of),
   ]
     .filter(Boolean)
     .join(' ');

@@ -98,7 +98,8 @@ export const isRedisCliAtWork = ({ run }: Screen): boolean =>
       type === 'operatorSaid' || type === 'operatorDone' || (type === 'killed' && process === 'op'),
   )?.type === 'operatorSaid';
 
-const moved: Claim<'moved'> = ({ from, to, step, hasFailed, took, emptied, uneven }, at, before) => {
+const moved: Claim<'moved'> = (said, at, before) => {
+  const { from, to, step, hasFailed, isStopped, took, emptied, uneven } = said;
   // A contested slot has a chapter of its own, and so have slots that came from nobody.
   const toldApart = chaptersOf(at.look.notes, at.look.run).flatMap(({ summary, notes }) =>
     summary.type === 'claimed' || (summary.type === 'moved' && from.length > 0 && summary.from.length === 0)
@@ -126,6 +127,8 @@ const moved: Claim<'moved'> = ({ from, to, step, hasFailed, took, emptied, uneve
     ...(emptied !== undefined && { ...harmlessClauses(at, emptied), ...unevenClauses(at, uneven) }),
     'redis-cli ended so much later':
       took === undefined || ends.some((end) => end.at === at.chapter.at + took),
+    'redis-cli was stopped at this move, or not':
+      !!isStopped === (isItsWork && since(at, 'killed').some(({ process }) => process === 'op')),
     'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')

@@ -23,7 +23,9 @@ test('the wait for gossip is a step to come, and passes quickly', () => {
 test('a stopped redis-cli ends its chapter, and the next run has its own', () => {
   const stopped = [quiet, 'at 2030ms kill op', reshard('n1', 'n3', 500), 'run for=10ms'];
   const { story } = judged(...stopped, 'operator fix n1', reshard('n2', 'n1', 2), 'run for=1s');
-  expect(story).toMatch(/Slots have moved from n1 to n3\nYou stopped redis-cli\n[^]*moved from n2 to n1$/);
+  expect(story).toMatch(
+    /Some slots have moved from n1 to n3 \/ The move was stopped before it had finished\.\nYou stopped redis-cli\n[^]*moved from n2 to n1$/,
+  );
 });
 
 test('a sentinel that takes a replica back is named, and the progress tells what was asked', () => {

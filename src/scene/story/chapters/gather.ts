@@ -3,7 +3,7 @@ import type { NoteOf } from '../../../i18n/catalogue';
 import { secondsAndTenths } from '../../../i18n/format';
 import { OPERATOR } from '../../../i18n/wire';
 import type { Note } from '../../run';
-import { has } from './chapter';
+import { all, has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isAnotherMove, isLate, toldIn } from './late';
 import { beginning, isSetUp, keyOf, learn } from './known';
@@ -68,10 +68,15 @@ const mayFollowFault = ({ type, about }: Gathered, hit: readonly string[]): bool
   type === 'uncovered' ||
   ((type === 'suspected' || type === 'missed') && hit.includes(about));
 
+const stopsOperator = ({ type, process }: Note): boolean => type === 'killed' && process === OPERATOR;
+const isOperatorsWork = (chapter: Gathered, { byHand }: Known): boolean =>
+  all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
+    ({ causes }) => !causes.some((n) => byHand.has(n)),
+  );
+
 /** Each run of redis-cli has its own move. What a stopped one had sent still arrives, and is no part of the next. */
 function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
-  if (note.type === 'operatorDone' || (note.type === 'killed' && note.process === OPERATOR))
-    return ({ type }) => type === 'moved';
+  if (note.type === 'operatorDone' || stopsOperator(note)) return ({ type }) => type === 'moved';
   return note.type === 'command' && note.process === OPERATOR
     ? ({ type, notes }) => type === 'moved' && !notes.some(({ context }) => context?.isOperating)
     : null;
@@ -207,6 +212,7 @@ export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): r
     if (!ends) continue;
     for (const [key, chapter] of known.open) {
       if (!ends(chapter)) continue;
+      if (stopsOperator(note) && isOperatorsWork(chapter, known)) chapter.isStopped = true;
       chapter.isOpen = false;
       known.open.delete(key);
     }

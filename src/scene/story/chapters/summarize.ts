@@ -56,21 +56,24 @@ const moved: Summarize<'moved'> = (chapter) => {
     ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
   );
   const [end] = all(chapter, 'operatorDone');
-  const hasFailed = end?.ok === false;
+  const outcome = {
+    hasFailed: end?.ok === false,
+    ...(chapter.isStopped && { isStopped: chapter.isStopped }),
+  };
   if (taken.length > 0) {
     const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
     const told = {
       from,
       to: processesOf(taken),
       step: chapter.isOpen && taken.some(({ context }) => context?.isOperating) ? 'moving' : 'done',
-      hasFailed,
+      ...outcome,
     } as const;
     const took = end ? end.at - timeOf(chapter, { type: 'moved', ...told }) : 0;
     return from.length > 0 && took >= LASTING ? { ...told, took } : told;
   }
   const ends = (how: string): string[] =>
     distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
-  return { from: ends('migrating'), to: ends('importing'), step: 'opened', hasFailed };
+  return { from: ends('migrating'), to: ends('importing'), step: 'opened', ...outcome };
 };
 
 const copied: Summarize<'copied'> = (chapter) => {
