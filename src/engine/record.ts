@@ -121,7 +121,7 @@ export interface NoteContext {
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */
   readonly slot?: number;
-  /** The target of a redirect claims the slot itself, and is at that address. */
+  /** The target of a redirect has the highest claim to the slot, is not handing it over, and is at that address. */
   readonly isOwner?: boolean;
   /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
   readonly isRetry?: boolean;

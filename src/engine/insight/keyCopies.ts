@@ -2,6 +2,7 @@
 // Boundary: reads without touching: no key expires by it, and none counts as accessed.
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
 import type { Observed, SeenServer } from '../checkers/world';
+import { myMaster } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { Instant } from '../kernel/time';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
@@ -26,6 +27,8 @@ export interface KeyCopy {
   readonly follows: string | null;
   /** It is a master that takes the key for its own, rightly or not. */
   readonly claims: boolean;
+  /** S11. It is a replica whose table does not give the slot to its master, so it answers MOVED even after READONLY. */
+  readonly redirectsReads: boolean;
   /** The replication ID. Null for a writable replica, which may have values that are in no master's history. */
   readonly history: string | null;
   /** The node to which it is moving the key's slot. */
@@ -61,6 +64,7 @@ export function keyCopies(run: Observed, key: string): KeyCopy[] {
         isMaster,
         follows,
         claims: isMaster && (!cluster || ownerOf(cluster.ownership, slot) === cluster.id),
+        redirectsReads: !isMaster && !!cluster && ownerOf(cluster.ownership, slot) !== myMaster(cluster),
         history: isMaster || server.parameters['replica-read-only'] ? server.replid : null,
         movesTo: (target && servers.find((other) => other.cluster?.id === target)?.name) || null,
       };

@@ -7,7 +7,6 @@ import { iAmMaster, myMaster } from '../cluster/cluster';
 import type { ClusterState, NodeState } from '../cluster/cluster';
 import { failUndoTime } from '../cluster/failure';
 import { peerAddress } from '../cluster/links';
-import { ownerOf } from '../cluster/slots';
 import { FAIL, hasFlag, isVoter, knows } from '../cluster/table';
 import { hasCut, isCut, isWhole } from '../kernel/paths';
 import { addressText, listenerAt } from '../kernel/state';
@@ -27,7 +26,7 @@ import { isOperating } from '../actions/operator';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
-import { outranked, rivalOf, sourceOf } from './slotRivals';
+import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
 import { isIdleBesideWorkload } from './writers';
 
@@ -350,7 +349,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
         run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),
       isOwner:
         cluster !== undefined &&
-        ownerOf(cluster.ownership, slot) === cluster.id &&
+        isSettledOwner(run, cluster, slot) &&
         !hasMoved(run, clusterOf(run, note), cluster.id),
     };
   },

@@ -14,6 +14,19 @@ export function rivalOf({ processes }: RunState, claimant: string, known: string
   return rival ? { rival: rival.name } : {};
 }
 
+/** The node claims the slot and is not handing it over, and no other claims it under a config epoch as high. */
+export function isSettledOwner({ processes }: RunState, owner: ClusterState, slot: number): boolean {
+  const claims = ({ ownership, id }: ClusterState): boolean => ownerOf(ownership, slot) === id;
+  const epochOf = ({ table, id }: ClusterState): number => table.configEpoch[id] as number;
+  const isRival = (other: ClusterState | undefined): boolean =>
+    other !== undefined && other !== owner && claims(other) && epochOf(other) >= epochOf(owner);
+  return (
+    claims(owner) &&
+    !owner.migrating.has(slot) &&
+    !processes.some(({ state }) => isRival((state as Partial<NodeState> | null)?.cluster))
+  );
+}
+
 /** The owner in the taker's table, unless that is outdated: its id is lost, or it neither has the slot nor has handed it over. */
 export function sourceOf(run: RunState, taker: ClusterState, slot: number): string {
   const listed = ownerOf(taker.ownership, slot);

@@ -60,7 +60,7 @@ export const why: WhyTexts = {
         : `the election must still be valid · its time is up, and the next may begin in ${ms(retryIn)}`,
     slotIsHere: ({ slot, owner, how }) =>
       how === 'MOVED'
-        ? `it must own slot ${slot} · ${owner} does`
+        ? `it must own slot ${slot} · its table names ${owner}`
         : `the key must be here · slot ${slot} is moving to ${owner}`,
     covered: ({ missing, required }) => {
       if (missing === 0) return 'every slot has an owner that is not FAIL';

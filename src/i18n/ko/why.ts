@@ -59,7 +59,7 @@ export const why: WhyTexts = {
         : `투표 시한이 남아 있어야 함 · 시한 초과, ${ms(retryIn)} 뒤 재시도 가능`,
     slotIsHere: ({ slot, owner, how }) =>
       how === 'MOVED'
-        ? `슬롯 ${josa(slot, '을/를')} 맡고 있어야 함 · ${owner} 담당`
+        ? `슬롯 ${josa(slot, '을/를')} 맡고 있어야 함 · 이 노드의 정보로는 ${owner} 담당`
         : `키가 이 노드에 있어야 함 · 슬롯 ${josa(slot, '이/가')} ${josa(owner, '으로/로')} 이동 중`,
     covered: ({ missing, required }) => {
       if (missing === 0) return '모든 슬롯에 정상 마스터가 있음';

@@ -85,6 +85,7 @@ function viewIn({ nodes }: StageInput): KeyView {
       value,
       ttl: 59,
       isMaster: at === 0,
+      redirectsReads: false,
       differs: at === 0 ? null : 'value',
       isEarlier: false,
       isOwn: false,

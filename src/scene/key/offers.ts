@@ -32,7 +32,7 @@ export interface ReplicaRead {
 
 /**
  * A read from a running replica of the key's master that has another value. A cluster's replica redirects it without READONLY,
- * and is not asked while it takes the cluster for down, as it does right after its start.
+ * and is not asked while it takes the cluster for down, as it does right after its start, or gives the slot to another master.
  */
 export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
@@ -45,7 +45,8 @@ export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead |
         server.clusterState === 'ok',
     );
   const late = view.copies.find(
-    ({ name, isMaster, differs }) => !isMaster && differs === 'value' && answers(name),
+    ({ name, isMaster, redirectsReads, differs }) =>
+      !isMaster && !redirectsReads && differs === 'value' && answers(name),
   );
   if (!late || !isAllServed(context)) return null;
   const read = readCommand(view.key, (late.value ?? actingCopy(view)?.value)?.type);

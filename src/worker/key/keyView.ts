@@ -15,6 +15,8 @@ export interface CopyView {
   /** Seconds, rounded as TTL does. */
   readonly ttl: number | null;
   readonly isMaster: boolean;
+  /** It is a replica that answers MOVED even after READONLY. */
+  readonly redirectsReads: boolean;
   /** What is not as on the key's master. Null also while that does not run. */
   readonly differs: 'value' | 'ttl' | null;
   /** It is in the history of the key's master, so a value that differs is an older one. Otherwise it may be newer. */
@@ -125,12 +127,13 @@ export function keyViewOf(
       (copy.stored || (exists && master !== null && (copy.follows === master || isRival(copy)))),
   );
   const copies = [...(acting ? [acting] : []), ...others].map((copy): CopyView => {
-    const { name, stored, isMaster } = copy;
+    const { name, stored, isMaster, redirectsReads } = copy;
     return {
       name,
       value: stored && shortValue(stored.value),
       ttl: stored?.until == null ? null : ttlOf(stored.until, now),
       isMaster,
+      redirectsReads,
       differs: differenceOf(copy, acting),
       isEarlier: !isMaster && copy.history !== null && copy.history === acting?.history,
       isOwn: write !== null && hasWrite(copy, write),

@@ -7,6 +7,7 @@ import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { keyCount } from '../../../../src/engine/server';
 import type { By, Side } from '../../../../src/i18n/chapters';
 import { commandText, replyText } from '../../../../src/i18n/wire';
+import { ownsSlot } from '../cluster/nodes';
 import { isCutFromAClient } from '../cutClients';
 import { isBlocked, processOf, serverOf } from '../headlines/truth';
 import { harmlessClauses } from './emptied';
@@ -130,7 +131,8 @@ const redirected: Claim<'redirected'> = (said, at, before) => {
   return {
     ...whose,
     'its table says so': ownerAt(by) === to,
-    'that node owns the slot': !isOwner || ownerAt(to) === to,
+    'that node owns the slot': !isOwner || ownsSlot(at, to, slot),
+    'it is not handing the slot over': !isOwner || !clusterOf(at, to).migrating.has(slot),
     'a workload has asked': !remembers || namesOfKind(at, 'workload').length > 0,
   };
 };

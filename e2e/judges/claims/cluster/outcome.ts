@@ -20,6 +20,7 @@ import {
   isApart,
   isOwner,
   nodeOf,
+  ownsSlot,
   running,
   successorsOf,
 } from './nodes';
@@ -281,7 +282,7 @@ export const outcomeClaims = {
           note.slot === slot,
       ),
       'the target owns or imports the slot':
-        how === 'ASK' ? nodeOf(screen, to).cluster.importing.has(slot) : claims(nodeOf(screen, to), slot),
+        how === 'ASK' ? nodeOf(screen, to).cluster.importing.has(slot) : ownsSlot(screen, to, slot),
     }),
   },
 } satisfies Partial<Claims>;

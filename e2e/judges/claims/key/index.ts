@@ -171,6 +171,7 @@ function readStatements(view: KeyView, context: OfferContext, truth: Truth): Sta
   const checks = {
     'it is no running replica': replica?.isMaster === false,
     'it takes the cluster for down': !replica?.isDown,
+    'it would answer MOVED': !replica?.redirects,
     'it has the master’s value': replica?.text !== master?.text,
     'no client is cut off from it': !read.isLocal || isCutFromAClient(truth.run.simulation, read.node),
   };

@@ -16,6 +16,8 @@ export interface Found {
   readonly owns: boolean;
   /** Its cluster state is `fail`. */
   readonly isDown: boolean;
+  /** It is a replica, and its own table gives the slot to another node than its master. */
+  readonly redirects: boolean;
   readonly life: number;
 }
 
@@ -48,6 +50,8 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
       isMaster,
       owns: isMaster && hasSlot,
       isDown: cluster?.state === 'fail',
+      redirects:
+        !!cluster && !isMaster && ownerOf(cluster.ownership, slot) !== cluster.table.master[cluster.id],
       life,
     });
   }

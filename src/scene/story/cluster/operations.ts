@@ -51,7 +51,7 @@ export function redirected(
   const holds =
     how === 'ASK'
       ? target?.relations.importing.includes(slot)
-      : (target?.claims ?? target?.slots)?.some(([first, last]) => first <= slot && slot <= last);
+      : target?.slots.some(([first, last]) => first <= slot && slot <= last);
   const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
   return holds ? { type: 'redirected', by, to, how, slot, client } : null;
 }
