@@ -1,5 +1,6 @@
 // What a chapter of the story can tell, and the shape of its words.
 // Boundary: scene/story/chapters finds the notes that make a chapter.
+import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
 import type { LossReason, PastCondition } from '../engine/survey/view';
@@ -271,7 +272,7 @@ export type ChapterSummary =
       readonly isPlanned?: true;
     }
   // Clients
-  | {
+  | (Course & {
       readonly type: 'asked';
       readonly who: string;
       readonly command: string;
@@ -281,7 +282,7 @@ export type ChapterSummary =
       readonly reply: string | null;
       readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | null;
       readonly by: By;
-    }
+    })
   | {
       readonly type: 'redirected';
       readonly by: string;

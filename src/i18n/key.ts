@@ -1,4 +1,5 @@
 // Texts about the followed key. Keys and values are given as they are shown: shortened, and values with their quotes.
+import type { Course } from './course';
 import type { Said } from './situation';
 
 /** The value of a key on a server; null if it has none. */
@@ -86,7 +87,7 @@ interface Written {
 }
 
 /** `node` said OK to a SET. Its running replicas are listed by whether it sent them the write at that time. */
-export interface SetChapter extends Written {
+export interface SetChapter extends Written, Course {
   readonly slot: number | null;
   readonly sentTo: readonly string[];
   readonly notSentTo: readonly string[];
@@ -101,6 +102,7 @@ export interface KeyTexts {
     readonly following: (key: string) => string;
     readonly stop: (key: string) => string;
     readonly waiting: string;
+    readonly waitingPaused: string;
     readonly noReply: string;
     /** The client gave up after a redirect to this node. */
     readonly noResult: (to: string) => string;

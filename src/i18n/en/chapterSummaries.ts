@@ -2,13 +2,20 @@
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
-import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
-import { abandoned, followed, redirected, resumption, unanswered } from './clientChapters';
+import {
+  abandoned,
+  followed,
+  lateLine,
+  otherClientLine,
+  redirected,
+  resumption,
+  unanswered,
+} from './clientChapters';
 import { conditions } from './conditions';
 import { follows } from './followsChapter';
-import { count, length, list, number } from './format';
+import { at, count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
@@ -52,9 +59,6 @@ function actionTitle(did: Did, who: readonly string[], by: By): string {
   if (by === 'world') return `${list(who)} ${are(who)} ${undergone[did]}`;
   return `${by === 'you' ? 'You' : 'Chaos'} ${done[did]} ${list(who)}`;
 }
-
-export const at = (us: number): string =>
-  us < 60_000_000 ? `${secondsAndTenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');
 
 const some = (names: readonly string[]): string =>
   list(names.length > MOST_NAMES ? [...names.slice(0, 3), 'others'] : names);
@@ -354,13 +358,13 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      isClientName(who)
-        ? `A client sent ${command}`
-        : `${by === 'chaos' ? 'Chaos' : 'You'} sent ${command} to ${who}`,
-    line: ({ who, isLocal, slot, reply, gaveUp }) =>
+      `${by === 'chaos' ? 'Chaos' : 'You'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, late }) =>
       sentences(
+        otherClient !== undefined && otherClientLine(otherClient),
         isLocal && `It came from redis-cli on ${who}’s machine, so it crossed no cut.`,
         slot !== null && `The key belongs to slot ${slot}.`,
+        reply !== null && late !== undefined && lateLine(late),
         reply !== null && `Answer: ${reply}`,
         gaveUp !== null && unanswered[gaveUp],
       ),

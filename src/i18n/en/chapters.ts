@@ -1,7 +1,7 @@
 // The story in English: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
-import { count, number } from './format';
-import { at, summaries } from './chapterSummaries';
+import { at, count, number } from './format';
+import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
   summaries,

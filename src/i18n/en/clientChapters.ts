@@ -1,5 +1,16 @@
 // What chapters say of a client that finds the new master, is served again, or gets no answer.
+import { BESIDE_WORKLOAD } from '../../engine/names';
 import type { SummaryOf } from '../chapters';
+import type { LateAnswer } from '../course';
+import { at, length } from './format';
+
+export const otherClientLine = (name: string): string =>
+  `It went through another client (${name})${name === BESIDE_WORKLOAD ? ', which is on the same side of each cut as the background clients' : ''}.`;
+
+export const lateLine = ({ at: when, took, retriedAfter, overtakenBy }: LateAnswer): string =>
+  (retriedAfter === null ? '' : `The client retried after ${retriedAfter}. `) +
+  `The answer came ${length(took)} later, at ${at(when)}.` +
+  (overtakenBy === null ? '' : ` ${overtakenBy} was sent later, but answered first.`);
 
 export const followed = {
   title: ({ to, isBarred, isWaiting, isRefused }: SummaryOf<'followed'>) =>

@@ -1,5 +1,5 @@
 // English numbers, counts, lists, slots and lengths of time.
-import { slotsText } from '../format';
+import { clock, secondsAndTenths, slotsText } from '../format';
 
 const numbers = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
 const lists = new Intl.ListFormat('en-GB');
@@ -22,3 +22,7 @@ export function length(us: number): string {
   const seconds = Math.round(us / 1_000_000);
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
+
+/** An instant, as the story gives it. */
+export const at = (us: number): string =>
+  us < 60_000_000 ? `${secondsAndTenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');

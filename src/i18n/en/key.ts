@@ -1,5 +1,6 @@
 // The followed key, in English.
 import type { Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import { lateLine, otherClientLine } from './clientChapters';
 import { count, list } from './format';
 
 const MOST_NAMED = 3;
@@ -38,6 +39,7 @@ export const key: KeyTexts = {
     following: (name) => `Following ${name}`,
     stop: (name) => `Stop following ${name}`,
     waiting: 'No reply yet',
+    waitingPaused: 'No reply yet. Press Play to let the client keep trying.',
     noReply: 'No reply. The client gave up.',
     noResult: (to) => `Redirected to ${to}. The client gave up.`,
     quotes: 'A quote is not closed.',
@@ -117,12 +119,14 @@ export const key: KeyTexts = {
     }),
   },
   chapters: {
-    set: ({ key: name, value, node, slot, sentTo, notSentTo }) => ({
+    set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `You set ${name} to ${value}`,
       line: join(
+        otherClient !== undefined && otherClientLine(otherClient),
         slotOf(slot),
         `${node} said OK${sentTo.length > 0 ? ` and sent a copy to ${replicas(sentTo)}` : ''}.`,
         notSentTo.length > 0 && `${replicas(notSentTo)} got no copy at that time.`,
+        late !== undefined && lateLine(late),
       ),
     }),
     moved: ({ key: name, from, node, slot }) => ({

@@ -3,10 +3,9 @@ import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { josa } from '../josa';
-import { clock, secondsAndTenths } from '../format';
 import { readable } from '../wire';
-import { length, list, number } from './format';
-import { abandoned, redirected, unanswered } from './clientChapters';
+import { at, length, list, number } from './format';
+import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
 import { conditions } from './conditions';
 import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
@@ -43,9 +42,6 @@ function actionTitle(did: Did, who: readonly string[], by: By): string {
   if (by === 'world') return `${josa(list(who), '이/가')} ${undergone[did]}`;
   return `${by === 'chaos' ? '카오스가 ' : ''}${josa(list(who), '을/를')} ${done[did]}`;
 }
-
-export const at = (us: number): string =>
-  us < 60_000_000 ? `${secondsAndTenths(us)}초` : clock(us).replace(/^0|\.\d+$/g, '');
 
 const some = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
@@ -346,13 +342,13 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      isClientName(who)
-        ? `클라이언트 요청: ${command}`
-        : `${by === 'chaos' ? '카오스가 ' : ''}${who}에 보낸 명령: ${command}`,
-    line: ({ who, isLocal, slot, reply, gaveUp }) =>
+      `${by === 'chaos' ? '카오스가 ' : ''}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, late }) =>
       sentences(
+        otherClient !== undefined && otherClientLine(otherClient),
         isLocal && `${who} 머신의 redis-cli에서 보냈으므로 단절된 구간을 지나지 않습니다.`,
         slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
+        reply !== null && late !== undefined && lateLine(late),
         reply !== null && `응답: ${reply}`,
         gaveUp !== null && unanswered[gaveUp],
       ),

@@ -1,7 +1,7 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
-import { number } from './format';
-import { at, summaries } from './chapterSummaries';
+import { at, number } from './format';
+import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
   summaries,

@@ -1,4 +1,5 @@
 // Korean numbers, lists and lengths of time. Korean counts without plurals.
+import { clock, secondsAndTenths } from '../format';
 
 const numbers = new Intl.NumberFormat('ko', { maximumFractionDigits: 1 });
 
@@ -13,3 +14,7 @@ export function length(us: number): string {
   const seconds = Math.round(us / 1_000_000);
   return `${Math.floor(seconds / 60)}분 ${seconds % 60}초`;
 }
+
+/** An instant, as the story gives it. */
+export const at = (us: number): string =>
+  us < 60_000_000 ? `${secondsAndTenths(us)}초` : clock(us).replace(/^0|\.\d+$/g, '');

@@ -1,6 +1,7 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
 import type { Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import { lateLine, otherClientLine } from './clientChapters';
 import { list } from './format';
 
 const MOST_NAMED = 3;
@@ -46,6 +47,7 @@ export const key: KeyTexts = {
     following: (name) => `${name} 키 추적 중`,
     stop: (name) => `${name} 키 추적 중지`,
     waiting: '응답 대기 중',
+    waitingPaused: '아직 응답이 없습니다. 재생하면 클라이언트가 계속 시도합니다.',
     noReply: '응답이 없어 클라이언트가 포기했습니다.',
     noResult: (to) => `${josa(to, '으로/로')} 리다이렉트된 뒤 포기했습니다.`,
     quotes: '따옴표가 닫히지 않았습니다.',
@@ -124,12 +126,14 @@ export const key: KeyTexts = {
     }),
   },
   chapters: {
-    set: ({ key: name, value, node, slot, sentTo, notSentTo }) => ({
+    set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,
       line: join(
+        otherClient !== undefined && otherClientLine(otherClient),
         slotOf(slot),
         `${josa(node, '이/가')} OK로 ${sentTo.length > 0 ? `응답하고 ${replicas(sentTo)}에 값을 보냈습니다` : '응답했습니다'}.`,
         notSentTo.length > 0 && `당시 ${replicas(notSentTo)}에는 복제되지 않았습니다.`,
+        late !== undefined && lateLine(late),
       ),
     }),
     moved: ({ key: name, from, node, slot }) => ({

@@ -39,7 +39,7 @@ export function textOf(value: unknown): string | null {
 }
 
 const one =
-  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client|command|undeleted)$/;
+  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client|otherClient|command|undeleted)$/;
 const oneOrMany = /^(?:who|from|to|by)$/;
 /** Where only words of ours will do. */
 const ours: Readonly<Record<string, string | readonly string[]>> = {
@@ -73,6 +73,7 @@ const anything = (
         if (key === 'also') return { node: name, cause: 'paused', fails: 'reads' };
         if (key === 'awaited') return { node: name, away: 'killed' };
         if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));
+        if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN', overtakenBy: name };
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
         if (lists && (oneOrMany.test(key) || manyOrCount.test(key))) return [name];

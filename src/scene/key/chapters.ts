@@ -34,6 +34,8 @@ export function setChapterOf(chapter: Chapter, view: KeyView, notes: readonly No
     slot: view.slot,
     sentTo: distinct(sentTo),
     notSentTo: distinct(notSentTo),
+    ...(summary.otherClient !== undefined && { otherClient: summary.otherClient }),
+    ...(summary.late && { late: summary.late }),
   };
 }
 

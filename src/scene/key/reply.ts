@@ -16,21 +16,27 @@ export function commandReply(
   argv: readonly string[],
   notes: readonly Note[],
   { key: { field } }: Catalogue,
+  isPaused: boolean,
 ): FieldReply | null {
   const command = notes.findLast(isAction);
   if (command?.type !== 'command' || command.argv.join(' ') !== argv.join(' ')) return null;
   const end = endOf(command, notes);
   if (end?.type === 'reply')
     return { text: `${end.from}: ${replyText(end.reply)}`, isError: end.reply.type === 'error' };
-  if (!end) return { text: field.waiting, isError: false };
+  if (!end) return { text: isPaused ? field.waitingPaused : field.waiting, isError: false };
   const to = redirectOf(command, notes);
   return { text: to === null ? field.noReply : field.noResult(to), isError: true };
 }
 
-export function replyTo(typed: Typed, notes: readonly Note[], words: Catalogue): FieldReply | null {
+export function replyTo(
+  typed: Typed,
+  notes: readonly Note[],
+  words: Catalogue,
+  isPaused: boolean,
+): FieldReply | null {
   const { field } = words.key;
   if (typed.type === 'quotes' || typed.type === 'curlyQuotes')
     return { text: field[typed.type], isError: true };
   if (typed.type === 'needsTerminal') return { text: field.needsTerminal(typed.command), isError: true };
-  return typed.type === 'command' ? commandReply(typed.argv, notes, words) : null;
+  return typed.type === 'command' ? commandReply(typed.argv, notes, words, isPaused) : null;
 }

@@ -10,6 +10,7 @@ import { commandText, replyText } from '../../../../src/i18n/wire';
 import { ownsSlot } from '../cluster/nodes';
 import { isCutFromAClient } from '../cutClients';
 import { isBlocked, processOf, serverOf } from '../headlines/truth';
+import { courseClauses } from './course';
 import { harmlessClauses } from './emptied';
 import {
   actionsAt,
@@ -73,13 +74,15 @@ const cut: Claim<'cut'> = ({ from, to, oneWay, by }, at) => {
   };
 };
 
-const asked: Claim<'asked'> = ({ who, command, isLocal, slot, reply, gaveUp, by }, at, before) => {
+const asked: Claim<'asked'> = (said, at, before) => {
+  const { who, command, isLocal, slot, reply, gaveUp, by } = said;
   const sent = since(at, 'command').find(
     ({ argv, process }) => commandText(argv) === command && process === who,
   );
   const [verb = '', key = ''] = sent?.argv ?? [];
   const ends = since(at, 'reply', 'gaveUp').filter(({ process }) => process === who);
   return {
+    ...courseClauses(said, at.chapter.notes[0]?.n ?? 0, at.run.notes, reply !== null),
     'it was sent': sent !== undefined && isBy(at, by),
     'a client is cut off from it':
       !isLocal ||

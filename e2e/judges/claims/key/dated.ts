@@ -11,6 +11,7 @@ import type { Expiry, Move } from '../../../../src/worker/key/milestones';
 import type { Fate, KeyEvent } from '../../../../src/worker/key/ownWrites';
 import type { KeyRun } from '../../keyRun';
 import type { Screen } from '../../screens';
+import { courseClauses } from '../chapters/course';
 import type { Statement } from '../claim';
 import {
   answered,
@@ -156,6 +157,7 @@ export function chapterStatements(view: KeyView, look: Screen['look'], truth: Tr
     return told('set', chapter.key, (words) => setText(set, words), {
       'the person did not set it': sentSet(truth, set.value) && okToSet(truth, set.node, set.value),
       'that is not its slot': isSlot(truth, set.slot),
+      ...courseClauses(set, chapter.notes[0]?.n ?? 0, truth.run.notes, true),
       ...deliveryChecks(set, chapter.notes[0]?.n ?? 0, truth.run),
     });
   });

@@ -10,7 +10,7 @@ export const fieldKinds = ['field waiting', 'field reply', 'field noReply', 'fie
 
 export function fieldStatements({ look, run: { notes } }: Screen): Statement[] {
   const command = notes.findLast((note) => note.type === 'command');
-  const said = command && command.process !== 'op' && commandReply(command.argv, look.notes, en);
+  const said = command && command.process !== 'op' && commandReply(command.argv, look.notes, en, true);
   if (!said) return [];
   const effects = notes.filter(({ causes }) => causes.includes(command.n));
   const reply = effects.find((note) => note.type === 'reply');
@@ -19,12 +19,12 @@ export function fieldStatements({ look, run: { notes } }: Screen): Statement[] {
   const say = (kind: string, clauses: Clauses): Statement[] => [
     {
       kind: `field ${kind}`,
-      text: (words) => commandReply(command.argv, look.notes, words)?.text ?? '',
+      text: (words) => commandReply(command.argv, look.notes, words, true)?.text ?? '',
       check: () => firstFalse(clauses),
     },
   ];
-  const { waiting, noReply, noResult } = en.key.field;
-  if (said.text === waiting) return say('waiting', { 'the client still waits': !reply && !gaveUp });
+  const { waitingPaused, noReply, noResult } = en.key.field;
+  if (said.text === waitingPaused) return say('waiting', { 'the client still waits': !reply && !gaveUp });
   if (said.text === noReply)
     return say('noReply', { 'the client gave up': gaveUp, 'no server sent it on': !redirect });
   if (reply)

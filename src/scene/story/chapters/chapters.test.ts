@@ -274,7 +274,7 @@ test('a client gives up after the redirect that sent it to a dead master', () =>
     5,
   );
   const told = chaptersIn(played).map((chapter) => chapterText(chapter, english));
-  const [sent, ...rest] = told.slice(told.findIndex(({ title }) => title === 'A client sent GET name'));
+  const [sent, ...rest] = told.slice(told.findIndex(({ title }) => title === 'You sent GET name'));
   expect(sent?.line).toBe('The key belongs to slot 5798.');
   expect(rest.map(({ title }) => title)).toEqual([
     expect.stringMatching(/answers: moved to n2$/),

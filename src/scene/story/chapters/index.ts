@@ -2,6 +2,7 @@
 import type { NodeView, Note, RunInfo } from '../../run';
 import { scriptOf } from '../../offers/guide';
 import type { Chapter } from './chapter';
+import { withCourses } from './course';
 import { gather } from './gather';
 import { withRemoval } from './removal';
 import { summarize } from './summarize';
@@ -23,7 +24,9 @@ export function chaptersOf(
       ? [{ key: `${type} ${own[0].n}`, at: timeOf(gathered, summary), notes: own, summary }]
       : [];
   });
-  return chapters.map((chapter) => withRemoval(withDemotion(chapter, notes), notes)).toSorted(byTime);
+  return withCourses(chapters, notes)
+    .map((chapter) => withRemoval(withDemotion(chapter, notes), notes))
+    .toSorted(byTime);
 }
 
 /** A former master loses its own writes some time after it has become a replica. */

@@ -37,7 +37,8 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
   const [last, setLast] = useState<{ readonly line: string; readonly typed: Typed } | null>(null);
   const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
-  const reply = last && replyTo(last.typed, notes, words);
+  const playing = useStore((state) => state.playing);
+  const reply = last && replyTo(last.typed, notes, words, !playing);
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();

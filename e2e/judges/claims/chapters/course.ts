@@ -1,0 +1,40 @@
+// The claims about the course of a person's command, checked against all notes of the run.
+import type { Note } from '../../../../src/engine';
+import type { Course } from '../../../../src/i18n/course';
+import { commandText } from '../../../../src/i18n/wire';
+import type { Clauses } from '../headlines/truth';
+
+/** `n` is the number of the command's note. `isAnswered`: the chapter tells the answer. */
+export function courseClauses(
+  { otherClient, late }: Course,
+  n: number,
+  notes: readonly Note[],
+  isAnswered: boolean,
+): Clauses {
+  const commands = notes.filter((note) => note.type === 'command');
+  const effectsOf = (of: number) => notes.filter(({ causes }) => causes.some((cause) => cause === of));
+  const replyTo = (of: number) => effectsOf(of).find(({ type }) => type === 'reply');
+  const [sent, reply] = [commands.find((note) => note.n === n), replyTo(n)];
+  if (!sent) return { 'it was sent': false };
+  const before = commands.findLast((note) => note.n < n && /^c\d+$/.test(note.process));
+  const took = reply ? reply.at - sent.at : 0;
+  return {
+    'another client sent it':
+      !otherClient || (sent.process === otherClient && !!before && before.process !== otherClient),
+    'a late answer is told as late': !isAnswered || took < 100_000 || !!late,
+    'the answer came then': !late || (late.at === reply?.at && late.took === took),
+    'that error came first':
+      !late?.retriedAfter ||
+      effectsOf(n).some(
+        (note) => note.type === 'clientError' && note.error.split(' ')[0] === late.retriedAfter,
+      ),
+    'a later command was answered first':
+      !late?.overtakenBy ||
+      commands.some(
+        (note) =>
+          note.n > n &&
+          commandText(note.argv) === late.overtakenBy &&
+          (replyTo(note.n)?.n ?? Infinity) < (reply?.n ?? 0),
+      ),
+  };
+}

@@ -1,0 +1,107 @@
+// Commands typed into the field on the stage: which client sends them, and what the story says of their way.
+import { expect, test } from 'vitest';
+import { parseConfig } from '../../../../src/engine';
+import type { Config } from '../../../../src/engine';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { presetNamed } from '../../../../src/runs/share/presets';
+import { setChapterOf, setText } from '../../../../src/scene/key/chapters';
+import { commandReply } from '../../../../src/scene/key/reply';
+import { senderOf } from '../../../../src/scene/key/sender';
+import { chaptersOf } from '../../../../src/scene/story/chapters';
+import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { checkClaims } from '../../checkClaims';
+import { following } from '../../keyRun';
+import { openPage } from '../../picture/page';
+import { cluster, judged, runOf } from '../judged';
+import { keyJudge } from '.';
+
+function open(name: string, key: string) {
+  const { config, timeline = [] } = presetNamed(name) ?? {};
+  const world = { config: parseConfig({ ...config, rate: 5 }) as Config, seed: 7, timeline };
+  const page = openPage(world, 1_000_000);
+  page.press({ type: 'follow', key });
+  const sender = (): string => senderOf(page.picture(), page.picture().clients);
+  const wait = (ms: number) => page.press({ type: 'seek', at: page.picture().at + ms * 1000 });
+  return {
+    ...page,
+    sender,
+    wait,
+    type(line: string, ms = 50): void {
+      page.press({ type: 'act', action: { type: 'command', id: sender(), argv: line.split(' ') } });
+      wait(ms);
+    },
+    story(): string {
+      const { notes, keyView } = page.picture();
+      const texts = chaptersOf(notes, { preset: null }).map((chapter) => {
+        const set = keyView && setChapterOf(chapter, keyView, notes);
+        return set ? setText(set, en) : chapterText(chapter, en);
+      });
+      return texts.map(({ title, line }) => `${title} / ${line}`).join('\n');
+    },
+  };
+}
+
+test('a cut that treats all clients alike leaves the person their client, and its slot table', () => {
+  const page = open('three-masters', 'grade');
+  page.type('SET grade A');
+  page.press({ type: 'act', action: { type: 'cut', from: ['n4'], to: ['*'], oneWay: false } });
+  page.wait(2000);
+  expect(page.sender()).toBe('c1');
+  page.type('SET grade B');
+  expect(page.story().split('You set grade to "B"')[1]).not.toMatch(/moved to|another client/);
+});
+
+test('the story tells of another client once, and that client stays after the cut', () => {
+  const page = open('three-masters', 'grade');
+  page.type('SET grade A');
+  page.press({ type: 'act', action: { type: 'cut', from: ['n4'], to: ['w1'], oneWay: false } });
+  page.wait(100);
+  page.type('SET grade B');
+  page.press({ type: 'act', action: { type: 'heal' } });
+  page.wait(100);
+  expect(page.sender()).toBe('c0');
+  page.type('GET grade');
+  expect(page.story().match(/^.*another client.*$/gm)).toEqual([
+    expect.stringMatching(/^You set grade to "B" \/ It went through another client \(c0\)/),
+  ]);
+  expect(page.story()).toContain('You sent GET grade / ');
+});
+
+test.each([
+  ['GET hello', 'You sent GET hello'],
+  ['SET hello D', 'You set hello to "D"'],
+])('%s is retried, and overtaken by a later write', (line, title) => {
+  const page = open('partition', 'hello');
+  page.type('SET hello A', 4200);
+  page.type('SET hello B', 9200);
+  page.type(line);
+  page.type('SET hello C', 1000);
+  const told = page.story().split('\n');
+  expect(told.find((each) => each.startsWith(title))).toMatch(
+    /retried after CLUSTERDOWN\. The answer came \d+ ms later, at 14\.\d s\. SET hello C was sent later, but answered first\./,
+  );
+  expect(told.find((each) => each.startsWith('You set hello to "A"'))).not.toContain('later');
+});
+
+test('the judges accept a wait, another client and an overtaken write', () => {
+  const lines = [
+    cluster,
+    'client c1 SET name Ada\nrun for=1s\nfreeze n2\nclient c1 GET name wait=no\nrun for=300ms\nthaw n2\nrun for=1s',
+    'cut n2 | n1 n3 n4 n5 n6\nrun for=6s\nclient c1 SET name Eve wait=no\nrun for=10ms\nclient c0 SET name Mina\nrun for=1s',
+  ];
+  const { story } = judged(...lines);
+  expect(story).toMatch(/You sent GET name.*The answer came 30\d ms later, at 3\.3 s\./);
+  expect(story).toContain('another client (c0)');
+  expect(story).toContain('SET name Mina was sent later, but answered first.');
+  expect(checkClaims(following(runOf(lines.join('\n')), 'name'), [keyJudge])).toEqual([]);
+});
+
+test('a paused run says that Play lets the client go on', () => {
+  const page = open('three-masters', 'grade');
+  page.press({ type: 'act', action: { type: 'kill', id: 'n1' } });
+  page.type('GET grade');
+  const said = (isPaused: boolean) =>
+    commandReply(['GET', 'grade'], page.picture().notes, en, isPaused)?.text;
+  expect(said(true)).toBe('No reply yet. Press Play to let the client keep trying.');
+  expect(said(false)).toBe('No reply yet');
+});

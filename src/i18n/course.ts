@@ -1,0 +1,17 @@
+// What a chapter about a person's command adds if the command took an unusual course.
+
+export interface LateAnswer {
+  /** When it came, and how long after the command, µs. */
+  readonly at: number;
+  readonly took: number;
+  /** The first word of the error that made the client try again. */
+  readonly retriedAfter: string | null;
+  /** The last of the later commands for the same key that had their results first. */
+  readonly overtakenBy: string | null;
+}
+
+export interface Course {
+  /** The client that sent it, if the command before it went through a different one. */
+  readonly otherClient?: string;
+  readonly late?: LateAnswer;
+}

@@ -1,0 +1,66 @@
+// What else became of a person's command: another client sent it, or its answer came late. Pure.
+// A chapter stands at the time of its command, so without this a late answer seems to precede what came before it.
+import { isClientName } from '../../../engine/names';
+import type { NoteOf } from '../../../i18n/catalogue';
+import type { Course, LateAnswer } from '../../../i18n/course';
+import { commandText } from '../../../i18n/wire';
+import type { Note } from '../../run';
+import type { Chapter } from './chapter';
+
+/** A client's pause before a retry, and the step of the story's clock, µs. */
+const LATE = 100_000;
+
+interface Pending {
+  readonly command: NoteOf<'command'>;
+  retriedAfter: string | null;
+  overtakenBy: string | null;
+}
+
+const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
+  a.context?.isKeyless !== true && b.context?.isKeyless !== true && a.argv[1] === b.argv[1];
+
+/** An error may be the first refusal itself, so only a result shows that there was a retry. */
+function lateAnswer(
+  { command, retriedAfter, overtakenBy }: Pending,
+  end: NoteOf<'reply'>,
+): LateAnswer | null {
+  const took = end.at - command.at;
+  if (took < LATE && overtakenBy === null) return null;
+  return { at: end.at, took, retriedAfter: end.reply.type === 'error' ? null : retriedAfter, overtakenBy };
+}
+
+/** By the number of the command's note. */
+function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
+  const [pending, late] = [new Map<number, Pending>(), new Map<number, LateAnswer>()];
+  for (const note of notes) {
+    if (note.type === 'command')
+      pending.set(note.n, { command: note, retriedAfter: null, overtakenBy: null });
+    if (note.type !== 'clientError' && note.type !== 'reply' && note.type !== 'gaveUp') continue;
+    const own = pending.get(note.causes.find((cause) => pending.has(cause)) ?? -1);
+    if (!own) continue;
+    if (note.type === 'clientError') own.retriedAfter ??= note.error.split(' ', 1)[0] ?? null;
+    else pending.delete(own.command.n);
+    if (note.type !== 'reply') continue;
+    const answer = lateAnswer(own, note);
+    if (answer) late.set(own.command.n, answer);
+    if (note.reply.type === 'error') continue;
+    for (const other of pending.values())
+      if (other.command.n < own.command.n && isSameKey(other.command, own.command))
+        other.overtakenBy = commandText(own.command.argv);
+  }
+  return late;
+}
+
+export function withCourses(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
+  const answers = lateAnswers(notes);
+  let client: string | null = null;
+  return chapters.map((chapter) => {
+    const { summary } = chapter;
+    if (summary.type !== 'asked') return chapter;
+    const isOther = isClientName(summary.who) && client !== null && client !== summary.who;
+    if (isClientName(summary.who)) client = summary.who;
+    const late = answers.get(chapter.notes[0]?.n ?? -1);
+    const course: Course = { ...(isOther && { otherClient: summary.who }), ...(late && { late }) };
+    return isOther || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
+  });
+}
