@@ -3,7 +3,7 @@
 import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
-import type { LossReason, PastCondition } from '../engine/survey/view';
+import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
 import type { PresetName } from './labels';
 
 /** `cluster` replaces any master by itself, `anyCluster` may not. `lowQuorum` is less than a majority of the sentinels. */
@@ -67,6 +67,8 @@ export type ChapterSummary =
       readonly type: 'ended';
       readonly node: string;
       readonly how: 'shutdown' | 'crash';
+      /** The process is not gone yet. */
+      readonly ending?: Ending;
       readonly isPlanned?: true;
     }
   | {

@@ -1,6 +1,6 @@
 // The situation that all deployments share: requests fail for a cause, or a server is under strain.
 // Boundary: scene/story/outage.ts finds it, and outages.ts of each language has the words.
-import type { OutageCause, ServerView } from '../engine/survey/view';
+import type { Ending, OutageCause, ServerView } from '../engine/survey/view';
 
 /** Why a process is away. */
 export type Away = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
@@ -25,6 +25,8 @@ export interface Outage {
   /** The long command of a busy server, and the hot key of an overloaded one. */
   readonly command: string | null;
   readonly key: string | null;
+  /** It is busy or loading only until its process ends. */
+  readonly ending?: Ending;
   readonly pausedBy: ServerView['pausedBy'];
   /** The pause is for writes: a read waits only behind a write of its connection. */
   readonly onlyWrites?: boolean;

@@ -34,6 +34,7 @@ export type StateKind =
   | 'takesOver'
   | 'shutsDown'
   | 'shutDown'
+  | 'ending'
   // Of a master.
   | 'deposed'
   | 'stillWrites'

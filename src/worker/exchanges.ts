@@ -2,7 +2,7 @@
 // sample every two seconds of wall time. Pure; wall time is handed in. Boundary: pausedRequest.ts picks for a paused run.
 import { firstKey, keySlot } from '../engine';
 import type { Followed, FollowedHop } from './protocol';
-import { isNotable, isRedirect, withoutEarlyAnswer } from './requests';
+import { OWN_US, endOf, isNotable, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request } from './requests';
 
 export interface Exchanges {
@@ -56,7 +56,9 @@ export function isOutdated(hops: Hops, next: Hops): boolean {
 function replaces(request: Request, shown: Request, age: number): boolean {
   const [rank, before, how] = [rankOf(request), rankOf(shown), request.hops.at(-1)?.how];
   if (rank === 3) return request.cause >= shown.cause;
-  if (before === 3 && withoutEarlyAnswer(shown, request.at).hops.at(-1)?.how === 'waiting') return false;
+  // An answer may never come, as after Ctrl-C. One that comes late brings its command back.
+  const waits = withoutEarlyAnswer(shown, request.at).hops.at(-1)?.how === 'waiting';
+  if (before === 3 && waits && request.at - endOf(shown) <= OWN_US) return false;
   if (rank === 1 && how === 'waiting') return false; // a retry after an error is no news
   if (before < 3 && isOutdated(shown.hops, request.hops)) return true;
   return how === 'stale' || rank > before || age >= stays[before];

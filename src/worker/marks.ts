@@ -29,6 +29,7 @@ export const shapes = {
   noReplicas: 'fault',
   paused: 'fault',
   writesPaused: 'fault',
+  awaitsReplicas: 'fault',
 } as const;
 
 export type Saying = keyof typeof shapes;

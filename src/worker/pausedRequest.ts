@@ -4,13 +4,12 @@ import { firstKey, isWrite, keySlot, stuckRequest } from '../engine';
 import type { Simulation, Survey } from '../engine';
 import { hasChangedSince, isCutOff, isRepaired } from './overtaken';
 import type { FollowedHop } from './protocol';
-import { ARRIVING_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
+import { ARRIVING_US, OWN_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request, Requests } from './requests';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
 
-/** How long after its last hop each is shown, µs. */
-const OWN_US = 5_000_000;
+/** How long a workload's request is shown after its last hop, µs. */
 const OTHER_US = 1_000_000;
 
 function stuckIn(simulation: Run, { ring }: Survey): Request | null {

@@ -88,6 +88,9 @@ const withLast = ({ hops }: Request, hop: FollowedHop): FollowedHop[] => [...hop
 /** An answer that arrives later than this may not have left its server yet, µs. */
 export const ARRIVING_US = 10_000;
 
+/** How long a person's command is shown after its last hop, µs. */
+export const OWN_US = 5_000_000;
+
 export const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
 
 /** The engine knows the answer to a long command when the command begins. The picture waits for it. */
@@ -202,7 +205,8 @@ export function followNote(all: Requests, note: Note): Request | null {
     case 'exited':
     case 'frozen':
       all.stoppedAt.set(note.process, note.at);
-      return onChange(all, note.process, note.at);
+      onChange(all, note.process, note.at);
+      return note.type === 'exited' || note.type === 'killed' ? onEnd(all, note) : null;
     case 'added':
     case 'restarted':
       all.lastStartAt = note.at;
@@ -255,6 +259,14 @@ function failed(request: Request, { to, how, at }: { to: string; how: How; at: n
       ? withLast(request, { ...last, how, answeredAt: at })
       : [...request.hops.slice(1 - MOST_HOPS), { to, how, askedAt: at, answeredAt: at, reply: null }];
   return { ...request, hops, at };
+}
+
+/** redis-cli prints nothing when the connection closes after SHUTDOWN. */
+function onEnd(all: Requests, { process: to, at }: Note): Request | null {
+  const { own } = all;
+  const last = own?.hops.at(-1);
+  if (own?.argv[0]?.toUpperCase() !== 'SHUTDOWN' || last?.how !== 'waiting' || last.to !== to) return null;
+  return keep(all, { ...failed(own, { to, how: 'disconnected', at }), done: true });
 }
 
 /** redis-cli tells of a lost connection only on its screen, and without the server's name. */

@@ -110,6 +110,19 @@ describe('the middle of the stage', () => {
     expect(shown(all, 2_500_000)?.hops).toMatchObject([{ how: 'ok' }]);
   });
 
+  test.each([
+    ['SHUTDOWN', { type: 'exited', process: 'n1', how: 'shutdown' }, 3000],
+    ['SHUTDOWN', { type: 'killed', process: 'n1' }, 3000],
+    ['BLPOP', { type: 'hungUp', process: 'c1' }, 9_000_000],
+  ])('gives up a %s that will get no answer: %o', (command, note, at) => {
+    const all = playing();
+    follow(all, flight('c1', 'n1', request(1, [command], 9), 1000));
+    onNote(all, { n: 10, at: 2000, causes: [], ...note } as unknown as Note);
+    ageTraffic(all, 4000);
+    follow(all, flight('w1', 'n2', request(1, ['GET', 'a']), at));
+    expect(shown(all)?.text).toBe('GET a');
+  });
+
   test('follows a redirect to the right node', () => {
     const all = playing();
     follow(

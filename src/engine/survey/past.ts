@@ -14,6 +14,8 @@ export interface Past {
   readonly replaced: Set<string>;
   /** Servers that were promoted and have not ended since. */
   readonly promoted: Set<string>;
+  /** Processes whose last exit was a crash. */
+  readonly crashed: Set<string>;
   /** Replicas whose master has ended since they were told to copy it. */
   readonly outlived: Set<string>;
   /** Only of processes that have ended once, since no other one can have moved. */
@@ -25,6 +27,7 @@ export interface Past {
 export const createPast = (): Past => ({
   replaced: new Set(),
   promoted: new Set(),
+  crashed: new Set(),
   outlived: new Set(),
   firstAddresses: new Map(),
   writtenAt: new Map(),
@@ -40,7 +43,7 @@ const newRoles: ReadonlySet<string> = new Set([
 ]);
 
 export function followPast(
-  { replaced, promoted, outlived, firstAddresses, writtenAt }: Past,
+  { replaced, promoted, crashed, outlived, firstAddresses, writtenAt }: Past,
   run: RunState,
   name: string,
   note: NoteBody,
@@ -53,6 +56,7 @@ export function followPast(
     const process = run.processes.find((each) => each.name === name);
     if (process) firstAddresses.set(name, { ...process.addresses.client });
   }
+  if (type === 'exited') crashed['how' in note && note.how === 'crash' ? 'add' : 'delete'](name);
   if (ends.has(type)) {
     promoted.delete(name);
     for (const replica of replicasOf(run, name)) outlived.add(replica);

@@ -24,6 +24,7 @@ import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
 import { behindOf, lagOf, whyUnmeasured } from './lag';
+import { endingOf } from './ending';
 import { copyLoopsOf, cutsOf, historyOf, monitorOf, rolesOf, scalingsOf, shardOf, totals } from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
@@ -248,6 +249,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
     history: historyOf(run, index),
     ...keyLossesOf(run, index),
+    ...endingOf(run, seen),
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     ...newLinkView(run, seen, master),
     copying: copyProgress(server),

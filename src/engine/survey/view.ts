@@ -75,6 +75,8 @@ export interface ServerView extends ProcessView {
   /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
   readonly hotKey: string | null;
   readonly pausedBy: 'command' | 'failover' | 'shutdown' | null;
+  /** Set from its `exited` note until the process is gone. */
+  readonly ending?: Ending;
   /** Its latest conditions, the present one included. */
   readonly history?: readonly PastCondition[];
   /** W12. When (µs) it lost the last copy of initial keys, and of how many. */
@@ -190,9 +192,12 @@ export type ServerCondition =
   | 'outOfMemory'
   | 'noReplicas'; // min-replicas-to-write
 
+/** N8. A server's last work: SHUTDOWN with or without a save, or a crash. */
+export type Ending = 'saves' | 'exits' | 'crashes';
+
 export interface PastCondition {
-  /** Of pauses only those by CLIENT PAUSE: of all commands, or of writes. */
-  readonly condition: ServerCondition | 'writesPaused';
+  /** Of pauses only those by CLIENT PAUSE, of all commands or of writes, and the wait of SHUTDOWN. */
+  readonly condition: ServerCondition | 'writesPaused' | 'awaitsReplicas';
   readonly command: string | null;
   readonly from: number;
   /** When the server was well again, or null. */

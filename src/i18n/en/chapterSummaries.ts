@@ -13,7 +13,7 @@ import {
   resumption,
   unanswered,
 } from './clientChapters';
-import { conditions } from './conditions';
+import { conditions, endings } from './conditions';
 import { follows } from './followsChapter';
 import { at, count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
@@ -141,7 +141,9 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from }) => (from === 'rdb' ? 'It has read its RDB file.' : 'It has read its append-only file.'),
   },
   ended: {
-    title: ({ node, how }) => (how === 'crash' ? `${node} crashed` : `${node} shut down`),
+    title: ({ node, how, ending }) =>
+      `${node} ${ending ? endings[ending][0] : how === 'crash' ? 'crashed' : 'shut down'}`,
+    line: ({ ending }) => (ending ? endings[ending][1] : ''),
   },
   cut: {
     title: cutTitle,

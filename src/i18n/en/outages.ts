@@ -2,6 +2,7 @@
 import { isWait } from '../outage';
 import type { Outage, OutageTexts } from '../outage';
 import type { Said } from '../situation';
+import { endings } from './conditions';
 import { few, isAway } from './said';
 
 const pauses = {
@@ -78,6 +79,8 @@ function secondCause(also: Outage): string {
 }
 
 export function outage(found: Outage): Said {
+  if (found.ending)
+    return { headline: `${found.node} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
   const [headline, why] = causes[found.cause](found);
   return { headline, line: `${why} ${found.also ? secondCause(found.also) : effect(found)}`.trim() };
 }

@@ -130,6 +130,10 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   handsOver: () => ['pauses for a planned failover', 'planned failover'],
   takesOver: () => ['told to take over'],
   shutDown: () => ['shut down'],
+  ending: ({ ending }) =>
+    ending === 'crashes'
+      ? ['crashing']
+      : [...(ending === 'saves' ? ['saving before shutting down'] : []), 'shutting down'],
   shutsDown: () => ['shutting down'],
   deposed: () => ['does not know it yet', 'unaware'],
   stillWrites: () => ['still takes writes'],

@@ -70,6 +70,8 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   handsOver: ({ name }) => `${name} holds writes back for a planned failover`,
   takesOver: ({ name }) => `${name} was told to take over`,
   shutDown: ({ name }) => `${name} has left, and was shut down`,
+  ending: ({ name, ending }) =>
+    `${name} is ${ending === 'crashes' ? 'crashing' : 'shutting down'}${ending === 'saves' ? ', and saves its data first' : ''}`,
   shutsDown: ({ name }) => `${name} is shutting down, and waits for its replicas`,
   deposed: ({ name }) => `${name} was replaced, and does not know it yet`,
   stillWrites: ({ name }) => `${name} was replaced, but still takes writes`,

@@ -34,6 +34,7 @@ export const time: TimeTexts = {
     noReplicas: (who) => `${who} has too few replicas to take writes`,
     paused: (who) => `${who} pauses its clients`,
     writesPaused: (who) => `${who} pauses writes`,
+    awaitsReplicas: (who) => `${who} waits for its replicas before it shuts down`,
   },
   you: (act) => `you: ${act}`,
   unserved: 'without service',

@@ -6,7 +6,7 @@ import { josa } from '../josa';
 import { readable } from '../wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
-import { conditions } from './conditions';
+import { conditions, endings } from './conditions';
 import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
@@ -113,8 +113,9 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from }) => (from === 'rdb' ? 'RDB 파일에서 읽었습니다.' : 'AOF에서 읽었습니다.'),
   },
   ended: {
-    title: ({ node, how }) =>
-      how === 'crash' ? `${josa(node, '이/가')} 비정상 종료됐습니다` : `${josa(node, '이/가')} 종료됐습니다`,
+    title: ({ node, how, ending }) =>
+      `${josa(node, '이/가')} ${ending ? endings[ending][0] : how === 'crash' ? '비정상 종료됐습니다' : '종료됐습니다'}`,
+    line: ({ ending }) => (ending ? endings[ending][1] : ''),
   },
   cut: {
     title: ({ from, to, oneWay }) =>

@@ -11,4 +11,15 @@ export const conditions = {
     '쓰기를 보류합니다',
     'CLIENT PAUSE가 적용되는 동안 쓰기가 대기합니다. 다른 연결의 읽기는 보류하지 않습니다.',
   ],
+  awaitsReplicas: [
+    '종료하기 전에 레플리카를 기다립니다',
+    '레플리카가 복제 완료를 알릴 때까지, 최대 shutdown-timeout 동안 쓰기를 보류합니다.',
+  ],
+} as const;
+
+/** The same for a server whose process is about to end. */
+export const endings = {
+  saves: ['종료 중입니다', '먼저 데이터를 저장하며, 요청에는 더 이상 응답하지 않습니다.'],
+  exits: ['종료 중입니다', '요청에 더 이상 응답하지 않습니다.'],
+  crashes: ['비정상 종료 중입니다', '요청에 더 이상 응답하지 않습니다.'],
 } as const;

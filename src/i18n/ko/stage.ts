@@ -139,6 +139,10 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   handsOver: () => ['수동 페일오버로 쓰기 보류', '수동 페일오버'],
   takesOver: () => ['수동 페일오버 시도 중', '수동 페일오버'],
   shutDown: () => ['정상 종료됨'],
+  ending: ({ ending }) =>
+    ending === 'crashes'
+      ? ['비정상 종료 중']
+      : [...(ending === 'saves' ? ['종료 전 저장 중'] : []), '종료 중'],
   shutsDown: () => ['종료 중'],
   deposed: () => ['새 마스터를 아직 감지 못함', '페일오버 미감지'],
   stillWrites: () => ['아직 쓰기를 받음'],

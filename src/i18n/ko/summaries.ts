@@ -63,6 +63,8 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   handsOver: ({ name }) => `${name} 쓰기 보류 중 · 수동 페일오버`,
   takesOver: ({ name }) => `${name} · 수동 페일오버 시도 중`,
   shutDown: ({ name }) => `${name} · 제거 후 정상 종료됨`,
+  ending: ({ name, ending }) =>
+    `${name} ${ending === 'crashes' ? '비정상 ' : ''}종료 중${ending === 'saves' ? ' · 데이터 저장' : ''}`,
   shutsDown: ({ name }) => `${name} 종료 중 · 레플리카 복제 대기`,
   deposed: ({ name }) => `${name} · 새 마스터를 아직 감지 못함`,
   stillWrites: ({ name }) => `${name} · 이전 마스터지만 아직 쓰기를 받음`,

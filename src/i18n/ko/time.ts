@@ -34,6 +34,7 @@ export const time: TimeTexts = {
     noReplicas: (who) => `${who} 레플리카 부족으로 쓰기 거부`,
     paused: (who) => `${who} 요청 보류`,
     writesPaused: (who) => `${who} 쓰기 보류`,
+    awaitsReplicas: (who) => `${who} 종료 전 레플리카 대기`,
   },
   you: (act) => act,
   unserved: '서비스 중단',

@@ -52,6 +52,7 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   why: 'unreplicated',
   reasons: ['unreplicated', 'minority'],
   condition: 'busy',
+  ending: 'saves',
   symptom: 'silence',
 };
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;

@@ -114,7 +114,8 @@ export function standingOf(node: ServerView, world: StatusContext): Standing {
 }
 
 /** What is wrong with the running server itself. It comes before what the others conclude from it. */
-function conditionOf({ condition, pausedBy, diskStalled, relations }: ServerView): StateKind | null {
+function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: ServerView): StateKind | null {
+  if (ending) return 'ending';
   if (condition === 'paused' && pausedBy !== 'command')
     return pausedBy === 'shutdown' ? 'shutsDown' : 'handsOver';
   if (relations.addressUnknown && (condition === null || condition === 'noReplicas')) return 'newAddress';

@@ -27,6 +27,7 @@ const pressing: readonly (StateKind | WatchKind)[] = [
   'deposed',
   'outOfMemory',
   'noReplicas',
+  'ending',
   'busy',
   'overloaded',
   'paused',

@@ -76,6 +76,7 @@ function detailsOf(
     away: cause === 'dead' && process ? awayOf(process, notes) : null,
     command: server?.busyWith ?? null,
     key: server?.hotKey ?? null,
+    ...(server?.ending && (cause === 'busy' || cause === 'loading') && { ending: server.ending }),
     pausedBy: server?.pausedBy ?? null,
     onlyWrites: cause === 'paused' && server?.relations.pausesOnlyWrites === true,
   };

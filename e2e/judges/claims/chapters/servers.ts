@@ -6,6 +6,7 @@ import type { SummaryOf } from '../../../../src/i18n/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
 import type { Screen } from '../../screens';
+import { endingOf } from '../headlines/ending';
 import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
@@ -42,6 +43,7 @@ export function hasCondition(
     busy: busyUntil > now || attending >= 0,
     paused: server.pauses.get('command')?.what === 'all',
     writesPaused: server.pauses.get('command')?.what === 'write',
+    awaitsReplicas: server.pauses.has('shutdown') && busyUntil !== Infinity,
     loading: persistence.loading !== null,
     diskStalled: persistence.stalledUntil > now && (busyUntil > now || parameters.appendfsync === 'always'),
     overloaded: backlog.length * server.serviceTime.command >= 10_000 && backlog.length > 1,
@@ -121,10 +123,14 @@ export const serverClaims = {
     'it has so many keys': keyCount(serverOf(at, node)) === keys,
     'that file is on its disk': serverOf(at, node).persistence.disk[from] !== null,
   }),
-  ended: ({ node, how }, at) => ({
-    'it has ended in that way': justNow(at, 'exited').some(
-      (note) => note.process === node && note.how === how && processOf(at, node).fault === note.n,
-    ),
+  ended: ({ node, how, ending }, at, before) => ({
+    'it has ended in that way':
+      before !== undefined ||
+      justNow(at, 'exited').some(
+        (note) => note.process === node && note.how === how && processOf(at, node).fault === note.n,
+      ),
+    'it is gone, or still ending':
+      ending === (processOf(at, node).fault === at.chapter.notes[0]?.n ? endingOf(at, node) : undefined),
   }),
   replaced({ node, master, how }, at) {
     const pause = notesOf(at, 'writesPaused').findLast(({ process }) => process === node);

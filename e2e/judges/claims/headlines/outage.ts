@@ -9,18 +9,21 @@ import type { Request } from '../../../../src/engine/server/messages';
 import type { Blocker, OutageCause, Segment } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
+import { endingOf } from './ending';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf } from './truth';
 import type { Clauses } from './truth';
 
 const stateOf = ({ run }: Screen) => run.simulation.state;
 
 export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen) => boolean>> = {
-  loading: ({ node }, screen) => serverOf(screen, node).persistence.loading !== null,
+  loading: ({ node, ending }, screen) =>
+    serverOf(screen, node).persistence.loading !== null && ending === endingOf(screen, node),
   diskStalled: ({ node }, screen) =>
     Math.max(serverOf(screen, node).persistence.stalledUntil, processOf(screen, node).busyUntil) >=
     stateOf(screen).now,
-  busy({ node, command }, screen) {
+  busy({ node, command, ending }, screen) {
     const { busyUntil, attending } = processOf(screen, node);
+    if (ending || busyUntil === Infinity) return ending === endingOf(screen, node);
     const asked = JSON.stringify(screen.run.timeline).toUpperCase();
     const isByTool = /^(?:MIGRATE|RESTORE|GET$|SET$)/.test(command ?? '');
     const isBusy = busyUntil >= stateOf(screen).now || attending !== EVERYBODY;

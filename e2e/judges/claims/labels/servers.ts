@@ -14,6 +14,7 @@ import { hasLeft, segmentsOf, shared, unserved, wasReplaced } from './shared';
 import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
 import { isOnlyMaster, justWritten, steadyWriters } from './writes';
+import { endingOf } from '../headlines/ending';
 
 /** The running nodes or sentinels that suspect it, or with `agreed` hold it failed. */
 export function accusers(name: string, truth: Truth, agreed: boolean): string[] {
@@ -136,6 +137,7 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   busy: ({ name, node: { busyWith } }, truth) => ({
     'it is busy':
       truth.process(name).busyUntil >= truth.state.now || truth.process(name).attending !== EVERYBODY,
+    'it is not ending': truth.process(name).busyUntil !== Infinity,
     'a client has sent that command':
       busyWith === null ||
       [...truth.server(name).clients.values()].some(({ lastCommand }) =>
@@ -144,6 +146,9 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
   }),
   paused: pause('command'),
   handsOver: pause('failover'),
+  ending: ({ name, node, screen }) => ({
+    'it is ending in that way': node.ending !== undefined && node.ending === endingOf(screen, name),
+  }),
   shutsDown: pause('shutdown'),
   overloaded({ name, node: { hotKey } }, truth) {
     const keys = truth

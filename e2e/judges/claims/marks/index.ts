@@ -46,6 +46,7 @@ const conditions: readonly Condition[] = [
   'noReplicas',
   'paused',
   'writesPaused',
+  'awaitsReplicas',
 ];
 const isCondition = (says: Saying): says is Condition => conditions.some((each) => each === says);
 

@@ -70,7 +70,18 @@ export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly Node
   return losses.length === 0 ? chapters : [...chapters, ...losses].toSorted(byTime);
 }
 
-export function withConditions(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
+/** The `exited` note comes before a server's last work, which may be a long save. */
+function withEnding(chapters: readonly Chapter[], node: NodeView): readonly Chapter[] {
+  if (node.role === 'sentinel' || !node.ending) return chapters;
+  const at = chapters.findLastIndex(({ summary }) => summary.type === 'ended' && summary.node === node.name);
+  const last = chapters[at];
+  return last?.summary.type === 'ended'
+    ? chapters.with(at, { ...last, summary: { ...last.summary, ending: node.ending } })
+    : chapters;
+}
+
+export function withConditions(noted: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
+  const chapters = nodes.reduce(withEnding, noted);
   // A process that is ending is busy, too, but its end has been told.
   const isEnding = (name: string, from: number): boolean =>
     chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);

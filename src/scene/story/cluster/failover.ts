@@ -114,7 +114,7 @@ function underWay(
         type: 'failed',
         nodes: mastersIn(alike),
         candidate,
-        busy: alike.length === 1 && silence === 'busy',
+        busy: alike.length === 1 && silence === 'busy' && !master.ending,
       };
     }
     case 'waitingVotes': {

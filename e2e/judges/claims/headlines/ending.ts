@@ -1,0 +1,14 @@
+// What a server does between its `exited` note and the end of its process.
+import type { Ending } from '../../../../src/engine/survey/view';
+import type { Screen } from '../../screens';
+import { processOf, serverOf } from './truth';
+
+export function endingOf(screen: Screen, node: string): Ending | undefined {
+  const { status, busyUntil, fault } = processOf(screen, node);
+  const note = screen.run.notes.findLast(({ n }) => n === fault);
+  if (status === 'dead' || busyUntil !== Infinity || note?.type !== 'exited') return undefined;
+  if (note.how === 'crash') return 'crashes';
+  const { shutdown, parameters, dirty } = serverOf(screen, node);
+  const isToSave = shutdown?.save === true || (shutdown?.save === null && parameters.save !== '');
+  return isToSave && dirty === 0 ? 'saves' : 'exits';
+}

@@ -1,0 +1,13 @@
+// What a server does between its `exited` note and the end of its process. Source: SPEC N8, C59. Boundary: reads only.
+import type { SeenServer } from '../checkers/world';
+import { processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { pastOf } from './observers';
+import type { ServerView } from './view';
+
+export function endingOf(run: RunState, seen: SeenServer): Pick<ServerView, 'ending'> {
+  const { index, name, status, server } = seen;
+  if (status === 'dead' || processAtIndex(run, index).busyUntil !== Infinity) return {};
+  if (pastOf(run).crashed.has(name)) return { ending: 'crashes' };
+  return { ending: (server.shutdown?.save ?? server.parameters.save !== '') ? 'saves' : 'exits' };
+}
