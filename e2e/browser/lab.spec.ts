@@ -14,6 +14,8 @@ test('the lab begins empty, and follows its servers from one deployment to the n
   await type('redis-server --save "" &');
   await expect(headline).toHaveText('6379 has all keys');
   await expect(page.locator('.key-field')).toBeVisible();
+  await expect(page.locator('.counters')).toContainText('without service');
+  await expect(page.locator('.counters')).not.toContainText('errors');
   await type('pkill redis-server; redis-server --port 7000 --cluster-enabled yes &');
   await expect(headline).toHaveText('7000 runs in cluster mode, without slots');
   await expect(page.locator('.hs-stage')).toHaveAttribute('data-deployment', 'cluster');

@@ -6,7 +6,7 @@ import { toWholeMs } from '../../../scene/story/facts';
 import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
-import { useRunLive } from '../../ui/runStores';
+import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { markCut } from './markCut';
 
@@ -85,12 +85,24 @@ const NOTABLE_US = 500_000;
 const isLong = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
   Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
 
+/** Without a workload no client is there to see an outage, and "0 errors" would read as if it had cost nothing. */
+function useShowsErrors(): boolean {
+  const workloadFrom = useRunState(({ run, strip }) =>
+    run?.config.rate === 0
+      ? (strip.actions.find(({ action }) => action.type === 'workload' && (action.rate ?? 0) > 0)?.at ??
+        Infinity)
+      : 0,
+  );
+  return useRunLive(({ at, totals }) => totals.errors > 0 || at >= workloadFrom);
+}
+
 export function Counters() {
   const { labels } = useWords();
   const { counters } = labels;
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   const hasLong = useRunLive(({ totals }) => isLong(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
+  const showsErrors = useShowsErrors();
   return (
     <dl
       className="counters"
@@ -100,7 +112,7 @@ export function Counters() {
     >
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
       {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
-      <Counter of="errors">{counters.errors}</Counter>
+      {showsErrors && <Counter of="errors">{counters.errors}</Counter>}
       <Writes />
       {hasLostKeys && (
         <Counter of="keysLost" isBad>
