@@ -158,7 +158,8 @@ export type ChapterSummary =
       /** `converted`: by the order of a sentinel. */
       readonly how: 'failed' | 'planned' | 'drained' | 'converted';
     }
-  | ({ readonly type: 'minority' } & Refusing)
+  /** `overAt`: when the last of them stopped refusing, µs. */
+  | ({ readonly type: 'minority'; readonly overAt?: number } & Refusing)
   | ({ readonly type: 'uncovered' } & Refusing)
   /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
   | { readonly type: 'resumed'; readonly nodes: readonly string[]; readonly why: 'minority' | 'uncovered' }
@@ -206,7 +207,7 @@ export type ChapterSummary =
   | { readonly type: 'told'; readonly to: string; readonly by: readonly string[]; readonly isAll: boolean }
   /** A sentinel has turned a master that it had not chosen into a replica. */
   | { readonly type: 'converted'; readonly node: string; readonly master: string }
-  | { readonly type: 'tilt'; readonly node: string }
+  | { readonly type: 'tilt'; readonly node: string; readonly overAt?: number }
   // Data
   | { readonly type: 'master'; readonly node: string; readonly undeleted: string | null }
   | {

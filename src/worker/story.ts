@@ -21,9 +21,9 @@ const changes: ReadonlySet<NoteType> = new Set([
 /** The key under which `before` has the number of the latest command. */
 const COMMAND = 'latest command';
 
-/** A person's command may end after a change, so it stays known. */
+/** A person's command and a node's refusal may end after a change, so they stay known. */
 function forgetTopics(before: Map<string, number>): void {
-  for (const key of before.keys()) if (!/^asked \d+$/.test(key)) before.delete(key);
+  for (const key of before.keys()) if (!/^(?:asked \d+|refusing .+)$/.test(key)) before.delete(key);
 }
 
 /** `before` counts the notes shown since the world last changed; it is updated here. */
@@ -43,7 +43,9 @@ export function isShown(note: Note, before: Map<string, number>): boolean {
   const news = topicOf(note, before.get(COMMAND) ?? 0);
   const times = before.get(news) ?? 0;
   before.set(news, times + 1);
-  return times < most;
+  if (note.type === 'clusterDown' && times < most) before.set(`refusing ${note.process}`, 1);
+  // The story tells when a refusal that it has told is over.
+  return (note.type === 'clusterUp' && before.delete(`refusing ${note.process}`)) || times < most;
 }
 
 /** L4. The servers of before have left the lab, and their story with them. */

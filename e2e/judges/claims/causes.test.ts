@@ -30,7 +30,7 @@ describe('when the target of a reshard is killed', () => {
   test('the slots of which its replica had not heard explain the outage', () => {
     const { screen, story } = judged(...broken);
     expect(headlineOn(screen)).toContain('n5 took over only some slots of n2');
-    expect(story).toMatch(/slots stay with the failed n2.*n1 and n3 still answer CLUSTERDOWN/);
+    expect(story).toMatch(/slots stayed with the failed n2.*n1 and n3 went on answering CLUSTERDOWN/);
   });
 
   test('the slot that is left open does not move', () => {

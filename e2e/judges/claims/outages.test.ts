@@ -29,7 +29,7 @@ test('sentinels that cannot reach each other do not protect their master', () =>
 test('clients are not said to follow to a master that answers CLUSTERDOWN', () => {
   const { story } = judged(...`${takeovers}; run for=6s`.split('; '));
   expect(story).not.toContain('Clients follow');
-  expect(story).toMatch(/A client is sent to (n\d) .* \1 still answers CLUSTERDOWN[^]*no longer answer/);
+  expect(story).toMatch(/A client is sent to (n\d) .* \1 still answered CLUSTERDOWN[^]*no longer answer/);
 });
 
 test('a node that is said to refuse requests is also said to have stopped', () => {

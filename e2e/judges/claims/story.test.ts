@@ -129,7 +129,7 @@ describe('in a cluster', () => {
       ...six.map((n) => `restart n${n} port=710${n}`),
       'run for=6s',
     );
-    expect(story).toContain('still use an old address');
+    expect(story).toContain('tried an old address');
     expect(coming).toMatch(/^n1 will not be replaced.*new addresses/);
   });
 
@@ -185,7 +185,7 @@ describe('in a cluster', () => {
     ['has not been in sync', 'kill n4\nkill n1\nrestart n4'],
   ])('a replica may not stand: %s', (reason, actions) => {
     const { story, coming } = judged(cluster, actions, 'run for=6s');
-    expect(story).toContain('n4 may not take over');
+    expect(story).toContain('n4 was not allowed to take over');
     expect(coming).toContain(reason);
   });
 
@@ -276,9 +276,9 @@ describe('with sentinels', () => {
   });
 
   test.each([
-    ['It knows no replica', 'kill n1\nnode s1 SENTINEL RESET mymaster'],
-    ['replica-priority is 0 on n2', 'node n2 CONFIG SET replica-priority 0\nkill n1'],
-    ['It has no working contact with n2', 'kill n2\nkill n1'],
+    ['It knew no replica', 'kill n1\nnode s1 SENTINEL RESET mymaster'],
+    ['replica-priority was 0 on n2', 'node n2 CONFIG SET replica-priority 0\nkill n1'],
+    ['It had no working contact with n2', 'kill n2\nkill n1'],
   ])('why no replica is promoted: %s', (reason, actions) => {
     const world = 'sentinel replicas=1 sentinels=1 quorum=1 down-after-milliseconds=2000 seed=7';
     expect(judged(world, 'run for=1s', actions, 'run for=5s').story).toContain(reason);
@@ -288,7 +288,7 @@ describe('with sentinels', () => {
     const world = 'sentinel replicas=1 down-after-milliseconds=1500 seed=7';
     const parted = 'run for=1s\ncut n1 | n2\nnode n2 CLIENT KILL TYPE master\nrun for=20s';
     const { story, coming } = judged(world, parted, 'kill n1', 'run for=4s');
-    expect(story).toContain('n2 lost the master too long ago');
+    expect(story).toContain('n2 had lost the master too long ago');
     expect(coming).toContain('too long ago');
   });
 

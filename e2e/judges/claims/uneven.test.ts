@@ -49,7 +49,7 @@ test('without any sentinel, the promoted server stays the master when the old on
 
 test('a replica that has just started is not said to have old data', () => {
   const { story } = judged(cluster, 'kill n4', 'restart n4', 'kill n1', 'run for=8s');
-  expect(story).toContain('It has not synced since it started');
+  expect(story).toContain('It had not synced since it started');
 });
 
 test('keys of two slots are not said to belong to one', () => {

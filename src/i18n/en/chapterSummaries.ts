@@ -66,6 +66,8 @@ const inTurn = (names: readonly string[], first: string | null): string =>
   first === null ? some(names) : `First ${first}, then ${some(names.filter((name) => name !== first))}`;
 const sentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
+const ending = (overAt?: number | null): string =>
+  typeof overAt === 'number' ? `This ended at ${at(overAt)}.` : '';
 const requests = (withReads: boolean): string => (withReads ? 'all reads and writes' : 'all writes');
 
 function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
@@ -114,14 +116,14 @@ const keyIsBack = ({
     : `The deleted key ${readable(undeleted)} is back: ${node} has not carried out the DEL.`;
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
-  if (unfit.length === 0) return 'It knows no replica. Only the master can tell it of them.';
+  if (unfit.length === 0) return 'It knew no replica. Only the master can tell it of them.';
   const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
     some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
   );
   return sentences(
-    silent && `It has no working contact with ${silent}.`,
-    priority && `replica-priority is 0 on ${priority}.`,
-    linkDown && `${linkDown} lost the master too long ago.`,
+    silent && `It had no working contact with ${silent}.`,
+    priority && `replica-priority was 0 on ${priority}.`,
+    linkDown && `${linkDown} had lost the master too long ago.`,
   );
 }
 
@@ -162,8 +164,7 @@ export const summaries: ChapterTexts['summaries'] = {
   condition: {
     title: ({ node, condition, command }) =>
       `${node} ${command === null ? conditions[condition][0] : `is busy with ${readable(command)}`}`,
-    line: ({ condition, overAt }) =>
-      sentences(conditions[condition][1], overAt !== null && `This ended at ${at(overAt)}.`),
+    line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   suspected: {
     title: ({ node, by }) =>
@@ -175,9 +176,9 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   cleared,
   oldAddress: {
-    title: ({ by }) => `${some(by)} still use${s(by)} an old address`,
+    title: ({ by }) => `${some(by)} tried an old address`,
     line: ({ by }) =>
-      `The node that ${by.length === 1 ? 'it looks' : 'each looks'} for has come back at another one.`,
+      `The node that ${by.length === 1 ? 'it' : 'each'} looked for had come back at another one.`,
   },
   failed: {
     title: ({ node, have }) =>
@@ -200,22 +201,22 @@ export const summaries: ChapterTexts['summaries'] = {
     },
   },
   standsNot: {
-    title: ({ node }) => `${node} may not take over`,
+    title: ({ node }) => `${node} was not allowed to take over`,
     line: ({ why }) =>
       ({
-        dataTooOld: 'Its data is too old.',
-        neverSynced: 'It has not synced since it started or changed masters.',
+        dataTooOld: 'Its data was too old.',
+        neverSynced: 'It had not synced since it started or changed masters.',
         noSlots: 'Its master had no slots.',
-        forbidden: 'cluster-replica-no-failover forbids it.',
+        forbidden: 'cluster-replica-no-failover forbade it.',
       })[why],
   },
   promoted: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   stranded: {
-    title: ({ node, count: slots }) => `${count(slots, 'slot stays', 'slots stay')} with the failed ${node}`,
+    title: ({ node, count: slots }) => `${count(slots, 'slot', 'slots')} stayed with the failed ${node}`,
     line: ({ node, heir, count: slots, down }) =>
       sentences(
         `${heir} had not heard that ${node} owns ${slots === 1 ? 'it' : 'them'}, and took over only the rest.`,
-        down.length > 0 && `So ${some(down)} still answer${s(down)} CLUSTERDOWN.`,
+        down.length > 0 && `So ${some(down)} went on answering CLUSTERDOWN.`,
       ),
   },
   followed,
@@ -230,9 +231,13 @@ export const summaries: ChapterTexts['summaries'] = {
         : `It becomes a replica of ${master}.`,
   },
   minority: {
-    title: ({ nodes, first }) => `${inTurn(nodes, first)} see${s(nodes)} no majority of working masters`,
-    line: ({ nodes, refusesReads }) =>
-      `${nodes.length === 1 ? 'It refuses' : 'They refuse'} ${requests(refusesReads)}.`,
+    title: ({ nodes, first, overAt }) =>
+      `${inTurn(nodes, first)} ${overAt === undefined ? `see${s(nodes)}` : 'saw'} no majority of working masters`,
+    line: ({ nodes, refusesReads, overAt }) =>
+      sentences(
+        `${nodes.length === 1 ? 'It' : 'They'} refuse${overAt === undefined ? s(nodes) : 'd'} ${requests(refusesReads)}.`,
+        ending(overAt),
+      ),
   },
   uncovered: {
     title: ({ nodes, first, refusesReads }) =>
@@ -246,7 +251,8 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   ordered: {
     title: ({ node, master }) => `${node} is told to take over from ${master}`,
-    line: ({ how, timedOut }) => (timedOut ? 'It did not manage in time, and stays a replica.' : orders[how]),
+    line: ({ how, timedOut }) =>
+      timedOut ? 'It did not manage in time, and stayed a replica.' : orders[how],
   },
   missed: {
     title: ({ node, by, symptom }) =>
@@ -304,7 +310,7 @@ export const summaries: ChapterTexts['summaries'] = {
         done: keyIsBack(chosen),
       })[chosen.step],
   },
-  noneChosen: { title: ({ by }) => `${by} finds no replica to promote`, line: whyUnfit },
+  noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit },
   told: {
     title: ({ to, by, isAll }) => `${isAll ? 'The sentinels' : some(by)} name${s(by)} ${to} as the master`,
     line: ({ to, by }) => `Clients that ask ${by.length === 1 ? 'it' : 'them'} are sent to ${to}.`,
@@ -315,7 +321,12 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   tilt: {
     title: ({ node }) => `${node} enters TILT mode`,
-    line: () => 'It paused too long between two checks. For a while it only watches.',
+    line: ({ overAt }) =>
+      sentences(
+        'It paused too long between two checks. For a while it only',
+        overAt === undefined ? 'watches.' : 'watched.',
+        ending(overAt),
+      ),
   },
   master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   follows,

@@ -23,7 +23,7 @@ export const followed = {
     (isRedirect
       ? `${by} redirected a client to ${to}.`
       : `A client learned from ${by} that ${by === to ? 'it' : to} is the master now.`) +
-    (isRefused ? ` ${to} still answers CLUSTERDOWN.` : ''),
+    (isRefused ? ` ${to} still answered CLUSTERDOWN at that time.` : ''),
 };
 
 export const resumption = (why: SummaryOf<'resumed'>['why']): string =>

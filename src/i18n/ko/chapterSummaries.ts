@@ -46,11 +46,16 @@ function actionTitle(did: Did, who: readonly string[], by: By): string {
 const some = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
 const subject = (names: readonly string[]): string => josa(some(names), '이/가');
-const inTurn = (names: readonly string[], first: string | null): string =>
-  first === null ? subject(names) : `${first}에 이어 ${some(names.filter((name) => name !== first))}도`;
+const inTurn = (names: readonly string[], first: string | null, particle: '이/가' | '은/는'): string =>
+  first === null
+    ? josa(some(names), particle)
+    : `${first}에 이어 ${some(names.filter((name) => name !== first))}도`;
 const sentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
-const refuses = (withReads: boolean): string => `모든 ${withReads ? '읽기와 ' : ''}쓰기를 거부합니다`;
+const refuses = (withReads: boolean, isOver = false): string =>
+  `모든 ${withReads ? '읽기와 ' : ''}쓰기를 ${isOver ? '거부했습니다' : '거부합니다'}`;
+const ending = (overAt?: number | null): string =>
+  typeof overAt === 'number' ? `이 상태는 ${at(overAt)}에 끝났습니다.` : '';
 
 function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
   const counted = `${isRest && !isFirst ? '나머지' : '노드'} ${number(nodes.length)}대`;
@@ -86,13 +91,14 @@ const keyIsBack = ({
     : `DEL이 ${node}에 반영되지 않아, 삭제한 ${readable(undeleted)} 키가 되살아났습니다.`;
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
-  if (unfit.length === 0) return '레플리카 목록이 비어 있습니다. 이 목록은 마스터에서만 받아 올 수 있습니다.';
+  if (unfit.length === 0)
+    return '레플리카 목록이 비어 있었습니다. 이 목록은 마스터에서만 받아 올 수 있습니다.';
   const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
     some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
   );
   return sentences(
-    silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못합니다.`,
-    priority && `${priority}의 replica-priority가 0입니다.`,
+    silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못했습니다.`,
+    priority && `${priority}의 replica-priority가 0이었습니다.`,
     linkDown && `${josa(linkDown, '은/는')} 마스터와 너무 오래 끊겨 있었습니다.`,
   );
 }
@@ -135,8 +141,7 @@ export const summaries: ChapterTexts['summaries'] = {
   condition: {
     title: ({ node, condition, command }) =>
       `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${readable(command)} 명령을 실행합니다`}`,
-    line: ({ condition, overAt }) =>
-      sentences(conditions[condition][1], overAt !== null && `이 상태는 ${at(overAt)}에 끝났습니다.`),
+    line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   suspected: {
     title: ({ node, by }) => `${by.length === 0 ? '레플리카가' : subject(by)} ${node} 장애를 의심합니다`,
@@ -154,7 +159,7 @@ export const summaries: ChapterTexts['summaries'] = {
         : '',
   },
   oldAddress: {
-    title: ({ by }) => `${subject(by)} 이전 주소로 접속을 시도합니다`,
+    title: ({ by }) => `${subject(by)} 이전 주소로 접속을 시도했습니다`,
     line: () => '찾는 노드는 다른 주소로 재시작했습니다.',
   },
   failed: {
@@ -173,13 +178,13 @@ export const summaries: ChapterTexts['summaries'] = {
     },
   },
   standsNot: {
-    title: ({ node }) => `${josa(node, '은/는')} 승격할 수 없습니다`,
+    title: ({ node }) => `${josa(node, '은/는')} 승격할 수 없었습니다`,
     line: ({ why }) =>
       ({
-        dataTooOld: '데이터가 너무 오래됐습니다.',
-        neverSynced: '시작하거나 마스터를 바꾼 뒤 아직 동기화하지 못했습니다.',
+        dataTooOld: '데이터가 너무 오래된 상태였습니다.',
+        neverSynced: '시작하거나 마스터를 바꾼 뒤 동기화하지 못한 상태였습니다.',
         noSlots: '마스터가 맡은 슬롯이 없었습니다.',
-        forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있습니다.',
+        forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있었습니다.',
       })[why],
   },
   promoted: { title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`, line: keyIsBack },
@@ -187,8 +192,8 @@ export const summaries: ChapterTexts['summaries'] = {
     title: ({ node, count }) => `슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다`,
     line: ({ node, heir, down }) =>
       sentences(
-        `${josa(heir, '이/가')} 이 슬롯이 ${node} 담당이라는 정보를 받지 못해 나머지만 넘겨받았습니다.`,
-        down.length > 0 && `그래서 ${subject(down)} 계속 CLUSTERDOWN으로 응답합니다.`,
+        `${josa(heir, '은/는')} 이 슬롯이 ${node} 담당이라는 정보를 받지 못해 나머지만 넘겨받았습니다.`,
+        down.length > 0 && `그래서 ${subject(down)} 계속 CLUSTERDOWN으로 응답했습니다.`,
       ),
   },
   followed: {
@@ -199,7 +204,7 @@ export const summaries: ChapterTexts['summaries'] = {
           ? `클라이언트 하나가 ${to} 주소를 안내받습니다`
           : '클라이언트가 새 마스터로 이동합니다',
     line: ({ by, to, isRedirect, isRefused }) =>
-      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.${isRefused ? ` ${josa(to, '은/는')} 아직 CLUSTERDOWN 상태입니다.` : ''}`,
+      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.${isRefused ? ` ${josa(to, '은/는')} 이때 아직 CLUSTERDOWN 상태였습니다.` : ''}`,
   },
   replaced: {
     title: ({ node, master, how }) =>
@@ -212,11 +217,13 @@ export const summaries: ChapterTexts['summaries'] = {
         : `${master}의 레플리카가 됩니다.`,
   },
   minority: {
-    title: ({ nodes, first }) => `${inTurn(nodes, first)} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
-    line: ({ refusesReads }) => `그래서 ${refuses(refusesReads)}.`,
+    title: ({ nodes, first }) =>
+      `${inTurn(nodes, first, '은/는')} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
+    line: ({ refusesReads, overAt }) =>
+      sentences(`그래서 ${refuses(refusesReads, overAt !== undefined)}.`, ending(overAt)),
   },
   uncovered: {
-    title: ({ nodes, first, refusesReads }) => `${inTurn(nodes, first)} ${refuses(refusesReads)}`,
+    title: ({ nodes, first, refusesReads }) => `${inTurn(nodes, first, '이/가')} ${refuses(refusesReads)}`,
     line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
   },
   resumed: {
@@ -228,7 +235,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   ordered: {
     title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
-    line: ({ how, timedOut }) => (timedOut ? '시한 안에 끝내지 못해 레플리카로 남습니다.' : orders[how]),
+    line: ({ how, timedOut }) => (timedOut ? '시한 안에 끝내지 못해 레플리카로 남았습니다.' : orders[how]),
   },
   missed: {
     title: ({ node, by, symptom }) =>
@@ -297,7 +304,12 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   tilt: {
     title: ({ node }) => `${josa(node, '이/가')} TILT 모드로 들어갔습니다`,
-    line: () => '점검 사이에 너무 오래 멈춰 있어 한동안 감시만 합니다.',
+    line: ({ overAt }) =>
+      sentences(
+        '점검 사이에 너무 오래 멈춰 있어 한동안 감시만',
+        overAt === undefined ? '합니다.' : '했습니다.',
+        ending(overAt),
+      ),
   },
   master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
   follows,

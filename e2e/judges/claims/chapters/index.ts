@@ -12,6 +12,7 @@ import type { Clauses } from '../headlines/truth';
 import { hasData } from '../initialKeys/truth';
 import { actionClaims } from './actions';
 import { clusterClaims, isCandidate, isRedisCliAtWork } from './cluster';
+import { endsOnTime, hasOnlyEnded, omitsEnd } from './ends';
 import { namesOfKind, notesOf, since } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { asksToLead, promotedBy, sentinelClaims } from './sentinel';
@@ -142,7 +143,9 @@ export function whyFalse(screen: Screen, chapter: Chapter, before?: ChapterSumma
     'the agreement is news': !agreesAgain(at),
     'it names the leader, too': !omitsLeader(at),
     'so many writes were lost': isCounted(at),
-    'it stands after its cause': before === undefined || !precedesFault(at),
+    'it stands after its cause':
+      before === undefined || hasOnlyEnded(chapter.summary, before) || !precedesFault(at),
+    'it ended then': endsOnTime(at),
   });
 }
 
@@ -186,6 +189,7 @@ export const chapterJudge: ClaimJudge = {
           return 'it no longer asks';
         if (summary.type === 'moved' && summary.step === 'moving' && !isRedisCliAtWork(screen))
           return 'redis-cli has stopped';
+        if (omitsEnd({ ...screen, chapter })) return 'it is over, and does not say so';
         const before = said.get(chapter.key);
         said.set(chapter.key, chapter.summary);
         return before === chapter.summary || JSON.stringify(before) === JSON.stringify(chapter.summary)

@@ -195,5 +195,7 @@ export const sentinelClaims = {
     'a sentinel has ordered it': since(at, '+convert-to-slave').some(({ about }) => about === node),
     'it is its replica': nameAt(at, serverOf(at, node).master?.address) === master,
   }),
-  tilt: ({ node }, at) => ({ 'it is in TILT': sentinelOf(at, node).tilt }),
+  tilt: ({ node, overAt }, at) => ({
+    'it is in TILT, or no longer': sentinelOf(at, node).tilt === (overAt === undefined),
+  }),
 } satisfies Partial<Claims>;

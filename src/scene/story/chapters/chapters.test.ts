@@ -93,7 +93,7 @@ test('a partition: one side stops, the other goes on, and the healing costs the 
   expect(titles(play('partition', [[20, heal]], 28))).toEqual([
     'n1 is cut off from the other 5',
     'n2 and n3 suspect n1',
-    'n1 sees no majority of working masters',
+    'n1 saw no majority of working masters',
     'The masters agree: n1 has failed',
     'n4 asks for votes',
     'n4 becomes master',

@@ -3,6 +3,7 @@ import type { NodeView, Note, RunInfo } from '../../run';
 import { scriptOf } from '../../offers/guide';
 import type { Chapter } from './chapter';
 import { withCourses } from './course';
+import { withEnd } from './ends';
 import { gather } from './gather';
 import { withRemoval } from './removal';
 import { summarize } from './summarize';
@@ -25,7 +26,7 @@ export function chaptersOf(
       : [];
   });
   return withCourses(chapters, notes)
-    .map((chapter) => withRemoval(withDemotion(chapter, notes), notes))
+    .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
 }
 

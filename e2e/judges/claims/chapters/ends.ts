@@ -1,0 +1,40 @@
+// The claims about the end of a state that a chapter tells: a refusal for want of a majority, and TILT.
+import type { ChapterSummary } from '../../../../src/i18n/chapters';
+import { processOf } from '../headlines/truth';
+import { clusterOf, sentinelOf, since } from './evidence';
+import type { Evidence } from './evidence';
+
+const deaths = ['killed', 'unplugged', 'exited'] as const;
+
+/** The state is over by the engine's own account, and the chapter does not say so. */
+export function omitsEnd(at: Evidence): boolean {
+  const { summary } = at.chapter;
+  if ((summary.type !== 'minority' && summary.type !== 'tilt') || summary.overAt !== undefined) return false;
+  const names = summary.type === 'tilt' ? [summary.node] : summary.nodes;
+  const isWell = (name: string): boolean =>
+    processOf(at, name).status !== 'dead' &&
+    (summary.type === 'tilt' ? !sentinelOf(at, name).tilt : clusterOf(at, name).state === 'ok');
+  return names.every(isWell) && !since(at, ...deaths).some(({ process }) => names.includes(process));
+}
+
+/** At that time the last of its processes left the state, and not all of them by dying. */
+export function endsOnTime(at: Evidence): boolean {
+  const { summary, notes } = at.chapter;
+  if ((summary.type !== 'minority' && summary.type !== 'tilt') || summary.overAt === undefined) return true;
+  const ends = (summary.type === 'tilt' ? [summary.node] : summary.nodes).map((name) => {
+    const start = notes.find(
+      ({ process, type }) => process === name && /^(?:clusterDown|\+tilt)$/.test(type),
+    );
+    return since(at, 'clusterUp', '-tilt', ...deaths).find(
+      ({ process, n }) => process === name && n > (start?.n ?? Infinity),
+    );
+  });
+  return (
+    ends.some((end) => end?.type === 'clusterUp' || end?.type === '-tilt') &&
+    Math.max(...ends.map((end) => end?.at ?? Infinity)) === summary.overAt
+  );
+}
+
+/** The chapter has got its end, and nothing else has changed. */
+export const hasOnlyEnded = (now: ChapterSummary, before: ChapterSummary): boolean =>
+  JSON.stringify({ ...now, overAt: undefined }) === JSON.stringify(before);
