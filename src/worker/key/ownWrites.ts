@@ -34,7 +34,7 @@ export interface OwnWrite {
   readonly read?: Note['n'];
   /** Its master has ended, and no server has loaded or taken over the key since. */
   readonly isAway?: boolean;
-  /** The last server to take over or load the key as a master did so without it. */
+  /** Its master has become a replica, or the last server to take over or load the key as a master did so without it. */
   readonly isPassedOver?: boolean;
   readonly isExpiryTold?: boolean;
 }
@@ -187,6 +187,12 @@ function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
   }
 }
 
+function hearDemotion(all: OwnWrites, { process }: Note): void {
+  for (const [key, { write }] of all)
+    if (write && process === (write.fate?.node ?? write.by))
+      update(all, key, { write: { ...write, isPassedOver: true } });
+}
+
 /** Input that has waited for a server's start may replace or drop a key in the instant it is loaded. Then it has not survived. */
 function retractLoad(all: OwnWrites, run: Run): void {
   for (const [key, { write, fates }] of all) {
@@ -328,6 +334,7 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
   if (note.type === 'keysDeleted') return retractLoad(all, run);
+  if (note.type === 'becameReplica') return hearDemotion(all, note);
   if (endings.has(note.type)) return hearEnd(all, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isWorkloadName(note.process);
   if (!isReply && !deciding.has(note.type)) return;

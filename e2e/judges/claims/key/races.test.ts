@@ -68,3 +68,8 @@ test.each([
   expect(story).toContain('moved to n2');
   expect(story.split('\n').find((line) => line.includes('GET name'))).toContain(end);
 });
+
+test('no expiry is told of a write whose master has become a replica', () => {
+  const lines = [sent('SET owner Ada PX 1000'), 'node n1 REPLICAOF 127.0.0.1 7002', 'run for=2s'];
+  expect(followed('replication replicas=2 seed=7\nrun until=1s', ...lines).fates).toEqual([]);
+});
