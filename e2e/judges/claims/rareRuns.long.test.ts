@@ -68,6 +68,7 @@ test.each([
   ['initial keys that no file has', 300_016],
   ['overwritten initial keys in an old file', 300_020],
   ['initial keys in an append-only file that awaits its rewrite', 300_035],
+  ['an outage that ends between two checks of service', 441],
 ])('no claim refuses what is true of %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

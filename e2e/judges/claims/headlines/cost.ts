@@ -50,9 +50,10 @@ function otherTime({ unserved }: Cost, screen: Screen): number {
 export function failoverClauses(cost: Cost & { readonly overlaps?: boolean }, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
   const fault = notes.find(({ type }) => ['killed', 'unplugged', 'exited', 'frozen', 'cut'].includes(type));
-  const since = simulation
-    .service()
-    .outages.map(([from, to]) => Math.max(0, to - Math.max(from, fault?.at ?? 0)));
+  const { outages, since: open } = simulation.service();
+  // Service is checked every 10 ms, so an outage that has just ended may still be open.
+  const all = open === null ? outages : [...outages, [open, simulation.now] as const];
+  const since = all.map(([from, to]) => Math.max(0, to - Math.max(from, fault?.at ?? 0)));
   return {
     ...costClauses(cost, screen),
     'the time belongs to the failover':
