@@ -128,3 +128,13 @@ test.each([
   },
   30_000,
 );
+
+test(
+  'a frozen server is not called overloaded for the requests that wait for it',
+  { timeout: 30_000 },
+  () => {
+    const repair = 'at 25s node n2 REPLICAOF NO ONE\nat 40s repoint n2\nrun until=41s';
+    const { story } = judged('replication replicas=2 rate=100 seed=7', 'at 1500ms freeze n1', repair);
+    expect(story).not.toContain('overloaded');
+  },
+);

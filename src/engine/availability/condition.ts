@@ -47,6 +47,8 @@ function isOverloaded(
 ): boolean {
   const { length } = process.backlog;
   if (length === 0) return false;
+  // Requests wait for a frozen server because it is frozen.
+  if (process.status === 'frozen' && before !== 'overloaded') return false;
   const long = Math.max(LONG_WAIT / 2, SHORTEST_QUEUE * serviceTime.command);
   const limit = before === 'overloaded' ? long / 4 : long;
   return length * serviceTime.command >= limit && queueTime(process, limit) >= limit;

@@ -46,7 +46,10 @@ export function hasCondition(
     awaitsReplicas: server.pauses.has('shutdown') && busyUntil !== Infinity,
     loading: persistence.loading !== null,
     diskStalled: persistence.stalledUntil > now && (busyUntil > now || parameters.appendfsync === 'always'),
-    overloaded: backlog.length * server.serviceTime.command >= 10_000 && backlog.length > 1,
+    overloaded:
+      processOf(at, node).status === 'up' &&
+      backlog.length * server.serviceTime.command >= 10_000 &&
+      backlog.length > 1,
     outOfMemory:
       master === null && parameters.maxmemory > 0 && memoryUse(server).total > parameters.maxmemory,
     noReplicas: master === null && getsWrites && server.goodReplicas < parameters['min-replicas-to-write'],
