@@ -66,7 +66,7 @@ const steps: ReadonlySet<string> = new Set([
   'healed',
 ]);
 
-/** An outage that begins so soon after a step is part of the same incident, µs. */
+/** An outage that begins so soon after a step or another outage is part of the same incident, µs. */
 const FOLLOWS_WITHIN = 500_000;
 
 function begin(incident: Incident, { total, ended }: Outages): void {
@@ -75,12 +75,15 @@ function begin(incident: Incident, { total, ended }: Outages): void {
   incident.heirs = [];
 }
 
+const isResumed = ({ since, ended }: Outages): boolean =>
+  since !== null && since <= (ended.at(-1)?.[1] ?? -Infinity) + FOLLOWS_WITHIN;
+
 /** Any other outage begins an incident, whatever its cause. One that ends in the same instant is none. */
 export function followOutage(incident: Incident, writes: Outages, now: number): void {
   const { since } = writes;
   if (since === null || since === now || since === incident.outageAt) return;
   incident.outageAt = since;
-  if (since > incident.changedAt + FOLLOWS_WITHIN) begin(incident, writes);
+  if (since > incident.changedAt + FOLLOWS_WITHIN && !isResumed(writes)) begin(incident, writes);
 }
 
 /** Sentinels replace a master by themselves, so the incident began with its fault. */
@@ -118,7 +121,9 @@ export function followIncident(
 ): void {
   const isServed = writes.since === null;
   const begins =
-    type === 'becameMaster' ? !(isServed && isFaultAnswered(run)) : isServed && beginnings.has(type);
+    type === 'becameMaster'
+      ? !(isServed ? isFaultAnswered(run) : isResumed(writes))
+      : isServed && beginnings.has(type);
   if (begins) begin(incident, writes);
   if (begins || steps.has(type)) incident.changedAt = run.now;
   if (type !== 'promoted' && type !== 'becameMaster') return;

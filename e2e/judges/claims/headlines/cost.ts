@@ -9,6 +9,17 @@ export const riskClauses = (atRisk: number, { run }: Screen): Clauses => ({
   'so many writes are at risk': atRisk === totals(run.simulation.state).writesAtRisk,
 });
 
+const faults: ReadonlySet<string> = new Set([
+  'killed',
+  'unplugged',
+  'exited',
+  'frozen',
+  'cut',
+  'diskStalled',
+  'manualFailoverStarted',
+  'becameMaster',
+]);
+
 export function costClauses(cost: Cost, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
   const { missing, since, outages } = simulation.service();
@@ -19,7 +30,13 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
   const isFinal = !cost.ongoing && since === null && cost.unserved > 0;
   const earlierEnd = outages.at(-1 - cost.outages)?.[1] ?? 0;
   const lostEarlier = notes.filter(({ type, at }) => type === 'writeLost' && at < earlierEnd).length;
+  const begunAt = outages.at(-cost.outages)?.[0] ?? 0;
+  const isSplit =
+    earlierEnd > 0 &&
+    begunAt - earlierEnd < 100_000 &&
+    !notes.some(({ type, at }) => faults.has(type) && earlierEnd <= at && at <= begunAt);
   return {
+    'a moment of service does not hide the time before it': !isFinal || !isSplit,
     'the time is that of the last outages': tails.some(isShownAs),
     'the time is that of one outage, or says of how many': !isFinal || isShownAs(tails[cost.outages] ?? 0),
     'no write of an earlier outage is counted': !isFinal || cost.lost <= writesLost - lostEarlier,

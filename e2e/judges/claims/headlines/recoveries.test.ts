@@ -62,6 +62,12 @@ test('outages around one recovery are called a total', () => {
   );
 });
 
+test('a moment of service in a failover does not hide the time before it', { timeout: 30_000 }, () => {
+  const world =
+    'sentinel replicas=2 down-after-milliseconds=5000 failover-timeout=180000 rate=100 preload=1000';
+  expect(lastOf(world, 1.51, 'freeze n1', 9)).toMatch(/new master \/ 7\.\d s without service/);
+});
+
 test('a later outage is not charged with the writes and keys that a crash has lost', () => {
   const crash = [1, 'node n1 SET a 1', 'kill n1', 1, 'restart n1', 2];
   expect(lastOf('standalone', ...crash)).toContain('1 acknowledged write was lost.');
