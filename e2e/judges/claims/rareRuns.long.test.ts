@@ -43,6 +43,7 @@ test.each([
   ['a master that has forgotten the only master that it can reach', 100_499],
   ['a second master that is out of memory', 41_002],
   ['a healing while a SHUTDOWN waits', 100_554],
+  ['the slots of a master that is shutting down', 941],
 ])('the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(randomRun(seed), claimJudges)).toEqual([]);
 });

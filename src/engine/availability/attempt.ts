@@ -35,6 +35,8 @@ export const blocker = ({ run, index }: Caller, cause: OutageCause, at: number):
   cause,
   node: run.processes[at]?.name ?? null,
   client: run.processes[index]?.name ?? null,
+  ...((cause === 'busy' || cause === 'loading') &&
+    run.processes[at]?.busyUntil === Infinity && { isEnding: true }),
 });
 
 /** The process at the other end of the link, or -1. */

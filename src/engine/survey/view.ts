@@ -228,6 +228,8 @@ export interface Blocker {
   readonly node: string | null;
   /** The first client that is affected; null for the assumed client of a world without clients. */
   readonly client: string | null;
+  /** That process does its last work before it exits. */
+  readonly isEnding?: true;
 }
 
 /** No process in `from` can send to one in `to`. Unless it is one way, `from` is the smaller side. Cuts do not overlap. */

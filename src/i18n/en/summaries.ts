@@ -29,11 +29,14 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   maxClients: (node) => `${node} has too many clients`,
 };
 
+const causeOf = ({ cause, node, isEnding }: Blocker): string =>
+  isEnding ? `${node} is exiting` : causes[cause](node ?? '');
+
 /** If only the way back is cut, a write without an answer is carried out all the same. */
 const failing = (blocker: Blocker | null, readsFail = false): string =>
   blocker?.cause === 'unreachable'
     ? causes.unreachable(blocker.node ?? '')
-    : `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causes[blocker.cause](blocker.node ?? '')}` : ''}`;
+    : `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causeOf(blocker)}` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>

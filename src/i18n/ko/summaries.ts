@@ -28,10 +28,13 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   maxClients: (node) => `${node} 연결 수 초과`,
 };
 
+const causeOf = ({ cause, node, isEnding }: Blocker): string =>
+  isEnding ? `${node} 종료 중` : causes[cause](node ?? '');
+
 const failing = (blocker: Blocker | null, readsFail = false): string =>
   blocker?.cause === 'unreachable'
     ? `클라이언트가 ${blocker.node}의 응답을 받지 못함`
-    : `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causes[blocker.cause](blocker.node ?? '')})` : ''}`;
+    : `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causeOf(blocker)})` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>

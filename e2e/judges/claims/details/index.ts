@@ -11,6 +11,7 @@ import { rangesText, slotTableOf, stretchOf, subjectOf } from '../../../../src/s
 import type { Stretch } from '../../../../src/scene/story/details';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
+import { endingOf } from '../headlines/ending';
 import { causes } from '../headlines/outage';
 import { firstFalse } from '../headlines/truth';
 import { truthOf } from '../labels/truth';
@@ -59,8 +60,9 @@ function ofClient({ name, requests, errors, master }: ClientView, truth: Truth, 
   ];
 }
 
-function isCause({ cause, node }: Blocker, truth: Truth, screen: Screen): boolean {
+function isCause({ cause, node, isEnding }: Blocker, truth: Truth, screen: Screen): boolean {
   const name = node ?? '';
+  if (isEnding) return endingOf(screen, name) !== undefined;
   if (cause === 'dead') return truth.process(name).status === 'dead';
   if (cause === 'paused') return truth.server(name).pauses.size > 0;
   return causes[cause]({ cause, node: name, command: null, key: null } as Outage, screen);
