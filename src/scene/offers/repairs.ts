@@ -66,12 +66,18 @@ function attachments(context: OfferContext): readonly Offer[] {
   const heir = context.servers.find((node) => isRival(node) && isUp(node) && outranks(node, master));
   // Clients may be unable to reach it until the network is repaired.
   if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointings(heir);
-  function isStray(node: ServerView): boolean {
+  const isStray = (node: ServerView): boolean => {
     const own = serverNamed(context, node.master);
-    return isReplica(node) ? !own || own.process === 'dead' : isRival(node);
-  }
+    if (!isReplica(node)) return isRival(node);
+    if (!own || own.process === 'dead') return true;
+    // The master that it follows has been replaced, and sends it nothing.
+    const isSilent = !isUp(own) || context.isApart(node.name, own.name);
+    return own !== master && isMaster(own) && isSilent && canTalk(node, master, context);
+  };
+  const isApart = ({ name }: ServerView): number => Number(context.isApart(name, master.name));
   return context.servers
     .filter(isStray)
+    .toSorted((a, b) => isApart(a) - isApart(b))
     .slice(0, few)
     .flatMap((node) => attachment(node, master, context));
 }
@@ -166,6 +172,15 @@ const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
   other.relations.lacksWritesOf.includes(one.name) &&
   (one.offset >= other.offset || !one.relations.lacksWritesOf.includes(other.name));
 
+/** In plain replication, a master that is cut off from its clients and from all its replicas is as good as gone. */
+function isMarooned(master: ServerView, context: OfferContext): boolean {
+  return (
+    context.deployment === 'replication' &&
+    context.blockers.some(({ cause, node }) => cause === 'unreachable' && node === master.name) &&
+    replicasOf(master, context).every((replica) => !canTalk(master, replica, context))
+  );
+}
+
 /** A master for the clients, and a way to tell them of it. */
 function newMasters(context: OfferContext): readonly Offer[] {
   const { servers, sentinels, deployment } = context;
@@ -179,7 +194,8 @@ function newMasters(context: OfferContext): readonly Offer[] {
   const heirs = able
     .filter((node) => node.lag !== null || able.every(({ offset }) => offset <= node.offset))
     .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff) || b.offset - a.offset);
-  const isThere = isUp(master) && isMaster(master) && deployment !== 'sentinel';
+  const isThere =
+    isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
   return [
     ...repointings(master),
     ...(isThere ? [] : heirs.flatMap((node) => promotions(node, context))),
@@ -306,7 +322,10 @@ const endsByItself: Cure = () => [];
 const cures: Readonly<Record<OutageCause, Cure>> = {
   dead: gone,
   frozen: gone,
-  unreachable: (_, context) => healings(context),
+  unreachable: (node, context) => [
+    ...healings(context),
+    ...atServer((server) => (isMarooned(server, context) ? newMasters(context) : []))(node, context),
+  ],
   slowLink: (node, context) => (node ? restorings(node, context) : []),
   oldAddress: lost,
   noSentinel: (node, context) => [...context.sentinels.flatMap(revivals), ...lost(node, context)],
