@@ -393,6 +393,6 @@ test('a sentinel that learns of the new master late gets a chapter of its own', 
 
 test('the loss after a forced failover names the master that went on taking writes', () => {
   expect(storyAfter(`${three}; node s1 SENTINEL FAILOVER mymaster; run for=25s`)).toMatch(
-    /n1 stayed a master until [\d.]+\ss and took them from connected clients/,
+    /n1 took them from connected clients while it was a master\. At [\d.]+\ss it became a replica/,
   );
 });

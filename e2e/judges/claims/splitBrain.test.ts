@@ -14,5 +14,7 @@ test('the writes that a cut-off master drops in one resync are told as one group
   const reasons = new Set(screen.run.simulation.wholeLedger().flatMap(({ lost }) => lost ?? []));
   expect(reasons).toEqual(new Set(['copiedOver', 'minority']));
   expect(story).not.toContain('Some were');
-  expect(story).toMatch(/n1 stayed a master until [\d.]+\ss and took them from connected clients/);
+  expect(story).toMatch(
+    /n1 took them from connected clients while it was a master\. At [\d.]+\ss it became a replica/,
+  );
 });

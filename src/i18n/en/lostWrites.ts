@@ -58,7 +58,7 @@ function whoCopied(node: string, until: string | null, writes: number): string {
   const copied = `replaced its data with that of a server without ${them}.`;
   return until === null
     ? `Only ${node} still had ${them}. Then ${node} ${copied}`
-    : `${node} stayed a master until ${until} and took ${them} from connected clients. As a replica, ${node} then ${copied}`;
+    : `${node} took ${them} from connected clients while it was a master. At ${until} it became a replica, and then ${copied}`;
 }
 
 function whoDropped(node: string, master: string, writes: number): string {

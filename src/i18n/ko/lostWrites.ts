@@ -39,7 +39,7 @@ const whyLost = (reasons: readonly LossReason[]): string =>
 const whoCopied = (node: string, until: string | null): string =>
   until === null
     ? `${node}에만 남아 있던 쓰기입니다. ${josa(node, '이/가')} 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`
-    : `${josa(node, '이/가')} ${until}까지 마스터로 남아, 접속해 있던 클라이언트에게서 받은 쓰기입니다. 레플리카가 된 뒤 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`;
+    : `${josa(node, '이/가')} 마스터일 때 접속해 있던 클라이언트에게서 받은 쓰기입니다. ${until}에 레플리카가 된 뒤 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`;
 
 const whoDropped = (node: string, master: string): string =>
   `${node}에는 있던 쓰기인데, ${josa(node, '이/가')} ${josa(master, '을/를')} 복제하면서 지워졌습니다. ${josa(master, '이/가')} 재시작할 때 디스크에 없던 쓰기입니다.`;
