@@ -137,6 +137,8 @@ interface OfServers {
   readonly twoMasters: {
     readonly nodes: readonly string[];
     readonly refusing: readonly string[];
+    /** The one that takes the writes of all clients, unless the sentinels have replaced it. */
+    readonly used: string | null;
     readonly atRisk: number;
   };
   readonly starting: About & Keepers;

@@ -16,7 +16,7 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
   const config = simulation.config;
   const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };
   return () => {
-    const { totals, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
+    const { totals, clients, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
     paint(strip, simulation.service(), simulation.now);
     simulation.read((seen) => markConditions(strip, seen));
     return {
@@ -29,7 +29,7 @@ export function eyes(simulation: Simulation, strip: StripLog, notes: readonly No
       notes: ofPresentDeployment(notes),
       strip: printStrip(strip, []),
       at: simulation.now,
-      ...figuresOf(totals),
+      ...figuresOf(totals, clients),
       justFrom: justFrom(notes, simulation.now),
       recentFrom: recentFrom(notes, simulation.now),
     };

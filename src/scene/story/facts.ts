@@ -1,4 +1,5 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
+import type { ClientView } from '../../engine';
 import type { Away, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from '../run';
@@ -14,13 +15,23 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly recentFrom: number;
 } & Figures;
 
-type Figures = Omit<Cost, 'ongoing'> & Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>;
+type Figures = Omit<Cost, 'ongoing'> &
+  Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'> & {
+    /** Without a cluster: the master to which all clients write. Null if they differ, or if there are none. */
+    readonly writesTo: string | null;
+  };
+
+function commonMaster(clients: readonly ClientView[]): string | null {
+  const first = clients[0]?.master ?? null;
+  return clients.every(({ master }) => master === first) ? first : null;
+}
 
 /** No figure of a run is read in µs. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 
-/** The numbers in sentences, from the totals that the counters show. */
-export const figuresOf = (totals: Totals): Figures => ({
+/** What sentences take from the counters and the clients, which change all the time. */
+export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figures => ({
+  writesTo: commonMaster(clients),
   unserved: toWholeMs(totals.unservedInIncident),
   outages: totals.outagesInIncident,
   outageFrom: totals.outageFrom,

@@ -18,6 +18,7 @@ const costless = {
   atRisk: 0,
   earlierOutage: false,
   earlierLoss: false,
+  writesTo: null,
 };
 
 function headlineAt({ nodes, run, ...played }: Played, at: number): string {

@@ -111,6 +111,13 @@ function oldAddress({ ring, master, readable }: Group): SlotlessSituation | null
     : null;
 }
 
+/** The master that takes the writes of all clients. If the sentinels have replaced it, the split brain is the news. */
+function soleTarget({ served, writesTo, nodes, sentinels }: Group): string | null {
+  const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
+  const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
+  return isTaking && (!newest || newest.follows === writesTo) ? writesTo : null;
+}
+
 function rivals(group: Group): SlotlessSituation | null {
   const { master, nodes, notes, atRisk } = group;
   const masters = nodes.filter(isActiveMaster);
@@ -119,7 +126,7 @@ function rivals(group: Group): SlotlessSituation | null {
   if (!rival || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
   if (outage || masters.length > 2 || !rival.prospects?.willFollow) {
     const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
-    return { type: 'twoMasters', nodes: namesOf(masters), refusing, atRisk };
+    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleTarget(group), atRisk };
   }
   const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
   const [returned, replaced] = [returnedAt(group, rival), when(group, master, 'becameMaster')];

@@ -31,6 +31,7 @@ import {
   serversIn,
   sourceOf,
   stateOf,
+  takesAllWrites,
   wasReplica,
 } from './truth';
 import type { Claims } from './truth';
@@ -147,12 +148,14 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   twoMasters: {
-    now: ({ nodes, refusing, atRisk }, screen) => ({
+    now: ({ nodes, refusing, used, atRisk }, screen) => ({
       'these are masters': nodes.length > 1 && nodes.every((name) => isMaster(screen, name)),
       'these lack replicas': refusing.every((name) => {
         const { goodReplicas, parameters } = serverOf(screen, name);
         return goodReplicas < parameters['min-replicas-to-write'];
       }),
+      'all clients write to that one':
+        used === null || (nodes.includes(used) && takesAllWrites(screen, used)),
       'it tells of failing writes': canWrite(screen) || refusing.length > 0,
       ...riskClauses(atRisk, screen),
     }),

@@ -81,6 +81,8 @@ test.each<[words: string, world: string, steps: Steps]>([
     watched,
     ['kill n1', 6, 'restart n1 port=7200', 'kill n2', 'restart n2 port=7201', 4],
   ],
+  ['All clients write to n2 only', watched, ['cut n1 | *', 20]],
+  ['Writes to one do not reach the other', watched, ['cut n1 w1 | *', 8]],
   ['n1 and n2 are masters at once', `${watched} quorum=1`, ['cut n1 s1 w1 | n2 s2 s3', 8]],
   ['n1 and n2 are masters at once', `${watched} sentinels=5`, ['cut n1 s1 s2 w1 | n2 s3 s4 s5', 8]],
   [

@@ -1,6 +1,7 @@
 // What claims about worlds without a cluster read from the engine's state, and try out in forks.
 import { create } from '../../../../src/engine';
 import type { Action, Note, Simulation } from '../../../../src/engine';
+import type { ClientState } from '../../../../src/engine/client/state';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Address } from '../../../../src/engine/kernel/process';
 import { listenerAt } from '../../../../src/engine/kernel/state';
@@ -30,6 +31,14 @@ export const pathOf = (screen: Screen, from: string, to: string) =>
   pathBetween(stateOf(screen).paths, indexOf(screen, from), indexOf(screen, to));
 export const nameAt = (screen: Screen, address: Address): string | null =>
   stateOf(screen).processes[listenerAt(stateOf(screen), address)]?.name ?? null;
+/** There are clients, each one sends its writes to this server, and they succeed. */
+export function takesAllWrites(screen: Screen, name: string): boolean {
+  const links = stateOf(screen)
+    .processes.filter(({ kind }) => ['client', 'plain', 'workload'].includes(kind))
+    .map(({ state }) => state as ClientState)
+    .map(({ nodes, group }) => nodes[group?.master ?? -1]);
+  return canWrite(screen) && links.length > 0 && links.every((link) => link && nameAt(screen, link) === name);
+}
 export const lastNote = ({ run }: Screen, name: string, ...types: Note['type'][]): Note | undefined =>
   run.notes.findLast(({ type, process }) => process === name && types.includes(type));
 

@@ -78,9 +78,9 @@ export const situations: SlotlessSituationTexts = {
     headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,
     line: `${served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
   }),
-  twoMasters: ({ nodes, refusing, atRisk: open }) => ({
+  twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
     headline: `${names(nodes, 'servers')} are masters at once`,
-    line: `${refusing.length > 0 ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.` : `Writes to one do not reach the other${nodes.length > 2 ? 's' : ''}.`} ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line: `${refusing.length > 0 ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.` : used !== null ? `All clients write to ${used} only.` : `Writes to one do not reach the other${nodes.length > 2 ? 's' : ''}.`} ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
   starting: ({ node, keepers }) => ({
     headline: `${node} is back`,

@@ -77,9 +77,9 @@ export const situations: SlotlessSituationTexts = {
       : `${josa(node, '이/가')} 레플리카가 됐습니다`,
     line: `${served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. '}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
   }),
-  twoMasters: ({ nodes, refusing, atRisk: open }) => ({
+  twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
     headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 마스터로 동작합니다`,
-    line: `${refusing.length > 0 ? `${josa(names(refusing), '은/는')} 연결된 레플리카가 적어 쓰기를 거부합니다.` : '쓰기가 서로 복제되지 않습니다.'} ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line: `${refusing.length > 0 ? `${josa(names(refusing), '은/는')} 연결된 레플리카가 적어 쓰기를 거부합니다.` : used !== null ? `모든 클라이언트가 ${used}에만 쓰기를 보냅니다.` : '쓰기가 서로 복제되지 않습니다.'} ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
   starting: ({ node, keepers }) => ({
     headline: `${josa(node, '이/가')} 재시작됐습니다`,

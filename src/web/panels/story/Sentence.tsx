@@ -20,7 +20,7 @@ function useHeadline(): Said | null {
   const outlook = useRunState((state) => state.outlook);
   const cuts = useRunState((state) => state.cuts);
   const notes = useRunState((state) => state.notes);
-  const figures = useRunLive(useShallow(({ totals }) => figuresOf(totals)));
+  const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
   const now = useRunLive(({ at }) => justFrom(notes, at));
   const recent = useRunLive(({ at }) => recentFrom(notes, at));
   const ofStep = useValue(stepHeadline);
