@@ -4,7 +4,7 @@ import type { RefObject } from 'react';
 
 /** Px between the end of the story and the edge below it. */
 const AIR = 12;
-const LATEST = '.chapter[data-chapter][data-last="true"]';
+const LATEST = '.chapter:is([data-chapter], [data-fate])[data-last="true"]';
 const WHY_SLOT = `${LATEST} .key-why > button`;
 
 /** The scrolling element around the story: a small panel scrolls as a whole. */
@@ -80,6 +80,9 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     };
     const read = ({ target }: Event) => {
       if (target instanceof Element && target.closest('.chapter')) follows = false; // an opened chapter stays in its place
+      // Who has scrolled down to a suggestion and taken it wants to see what comes of it.
+      if (target instanceof Element && target.closest('.next-acts > button'))
+        ownPlace = scrollerOf(current)?.scrollTop ?? ownPlace;
     };
     const grown = new ResizeObserver(() => {
       const scroller = scrollerOf(current);
