@@ -13,5 +13,7 @@ export interface LateAnswer {
 export interface Course {
   /** The client that sent it, if the command before it went through a different one. */
   readonly otherClient?: string;
+  /** The node that answered a client's command without a key. It speaks for itself alone. */
+  readonly answeredBy?: string;
   readonly late?: LateAnswer;
 }

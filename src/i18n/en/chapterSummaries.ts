@@ -372,13 +372,13 @@ export const summaries: ChapterTexts['summaries'] = {
   asked: {
     title: ({ who, command, by }) =>
       `${by === 'chaos' ? 'Chaos' : 'You'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
-    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, late }) =>
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),
         isLocal && `It came from redis-cli on ${who}’s machine, so it crossed no cut.`,
         slot !== null && `The key belongs to slot ${slot}.`,
         reply !== null && late !== undefined && lateLine(late),
-        reply !== null && `Answer: ${reply}`,
+        reply !== null && `Answer${answeredBy === undefined ? '' : ` from ${answeredBy}`}: ${reply}`,
         gaveUp !== null && unanswered[gaveUp],
       ),
   },

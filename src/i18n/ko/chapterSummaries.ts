@@ -356,13 +356,13 @@ export const summaries: ChapterTexts['summaries'] = {
   asked: {
     title: ({ who, command, by }) =>
       `${by === 'chaos' ? '카오스가 ' : ''}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
-    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, late }) =>
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),
         isLocal && `${who} 머신의 redis-cli에서 보냈으므로 단절된 구간을 지나지 않습니다.`,
         slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
         reply !== null && late !== undefined && lateLine(late),
-        reply !== null && `응답: ${reply}`,
+        reply !== null && `${answeredBy === undefined ? '' : `${answeredBy}의 `}응답: ${reply}`,
         gaveUp !== null && unanswered[gaveUp],
       ),
   },

@@ -6,7 +6,7 @@ import type { Clauses } from '../headlines/truth';
 
 /** `n` is the number of the command's note. `isAnswered`: the chapter tells the answer. */
 export function courseClauses(
-  { otherClient, late }: Course,
+  { otherClient, answeredBy, late }: Course,
   n: number,
   notes: readonly Note[],
   isAnswered: boolean,
@@ -21,6 +21,7 @@ export function courseClauses(
   return {
     'another client sent it':
       !otherClient || (sent.process === otherClient && !!before && before.process !== otherClient),
+    'that node answered': !answeredBy || (reply?.type === 'reply' && reply.from === answeredBy),
     'a late answer is told as late': !isAnswered || took < 100_000 || !!late,
     'the answer came then': !late || (late.at === reply?.at && late.took === took),
     'that error came first':

@@ -96,6 +96,11 @@ test('the judges accept a wait, another client and an overtaken write', () => {
   expect(checkClaims(following(runOf(lines.join('\n')), 'name'), [keyJudge])).toEqual([]);
 });
 
+test('the story names the node that answers a command without a key', () => {
+  const { story } = judged(cluster, 'client c1 DBSIZE', 'run for=1s');
+  expect(story).toMatch(/You sent DBSIZE \/ Answer from n\d: \(integer\) \d+/);
+});
+
 test('a paused run says that Play lets the client go on', () => {
   const page = open('three-masters', 'grade');
   page.press({ type: 'act', action: { type: 'kill', id: 'n1' } });

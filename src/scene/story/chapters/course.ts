@@ -1,4 +1,4 @@
-// What else became of a person's command: another client sent it, or its answer came late. Pure.
+// What else became of a person's command: another client sent it, which node answered, or its answer came late. Pure.
 // A chapter stands at the time of its command, so without this a late answer seems to precede what came before it.
 import { isClientName } from '../../../engine/names';
 import type { NoteOf } from '../../../i18n/catalogue';
@@ -51,6 +51,13 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
   return late;
 }
 
+/** A key says which node answers. Without one, the client has picked it. */
+function keylessAnswerer({ notes }: Chapter): string | undefined {
+  const [command] = notes;
+  if (command?.type !== 'command' || !isClientName(command.process)) return undefined;
+  return command.context?.isKeyless ? notes.findLast((note) => note.type === 'reply')?.from : undefined;
+}
+
 export function withCourses(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
   const answers = lateAnswers(notes);
   let client: string | null = null;
@@ -60,7 +67,12 @@ export function withCourses(chapters: readonly Chapter[], notes: readonly Note[]
     const isOther = isClientName(summary.who) && client !== null && client !== summary.who;
     if (isClientName(summary.who)) client = summary.who;
     const late = answers.get(chapter.notes[0]?.n ?? -1);
-    const course: Course = { ...(isOther && { otherClient: summary.who }), ...(late && { late }) };
-    return isOther || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
+    const answeredBy = keylessAnswerer(chapter);
+    const course: Course = {
+      ...(isOther && { otherClient: summary.who }),
+      ...(answeredBy && { answeredBy }),
+      ...(late && { late }),
+    };
+    return isOther || answeredBy || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
   });
 }
