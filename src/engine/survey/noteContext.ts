@@ -159,8 +159,10 @@ function promotion(run: RunState, { process, at }: Note): NoteContext {
 const demotion: Reader<'demoted'> = (run, note, previous) => {
   const { attempt, migrating } = clusterOf(run, note);
   const isTarget = [...migrating.values()].some(({ peer }) => nameOf(run, peer) === note.master);
+  // A master that thaws also pauses for an old request, after the replica has been elected without it.
+  const isAwaited = attempt !== null && nameOf(run, attempt.replica) === note.master;
   return {
-    isManual: attempt !== null && nameOf(run, attempt.replica) === note.master,
+    isManual: isAwaited && pastOf(run).caughtUp.has(note.master),
     isDrained: isTarget || (previous?.type === 'slotsAssigned' && note.causes.includes(previous.n)),
   };
 };

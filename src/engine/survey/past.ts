@@ -3,6 +3,7 @@
 import type { ClientNote } from '../client/notes';
 import { headOf } from '../checkers/staleness';
 import { mastersIn, serversOf } from '../checkers/world';
+import type { NodeState } from '../cluster/cluster';
 import type { Address, NoteBody } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -14,6 +15,8 @@ export interface Past {
   readonly replaced: Set<string>;
   /** Servers that were promoted and have not ended since. */
   readonly promoted: Set<string>;
+  /** Cluster replicas that caught up with their paused master, unless a later order or election has nothing to do with that. */
+  readonly caughtUp: Set<string>;
   /** Processes whose last exit was a crash. */
   readonly crashed: Set<string>;
   /** Replicas whose master has ended since they were told to copy it. */
@@ -27,6 +30,7 @@ export interface Past {
 export const createPast = (): Past => ({
   replaced: new Set(),
   promoted: new Set(),
+  caughtUp: new Set(),
   crashed: new Set(),
   outlived: new Set(),
   firstAddresses: new Map(),
@@ -43,7 +47,7 @@ const newRoles: ReadonlySet<string> = new Set([
 ]);
 
 export function followPast(
-  { replaced, promoted, crashed, outlived, firstAddresses, writtenAt }: Past,
+  { replaced, promoted, caughtUp, crashed, outlived, firstAddresses, writtenAt }: Past,
   run: RunState,
   name: string,
   note: NoteBody,
@@ -56,6 +60,9 @@ export function followPast(
     const process = run.processes.find((each) => each.name === name);
     if (process) firstAddresses.set(name, { ...process.addresses.client });
   }
+  if (type === 'manualFailoverReady') caughtUp.add(name);
+  if (type === 'manualFailoverStarted' || (type === 'electionStarted' && !hasAttempt(run, name)))
+    caughtUp.delete(name);
   if (type === 'exited') crashed['how' in note && note.how === 'crash' ? 'add' : 'delete'](name);
   if (ends.has(type)) {
     promoted.delete(name);
@@ -76,6 +83,9 @@ export const isWrite = (
 
 const isSwitch = (note: NoteBody): note is Extract<SentinelNote, { readonly type: '+switch-master' }> =>
   note.type === '+switch-master';
+
+const hasAttempt = (run: RunState, name: string): boolean =>
+  run.processes.some((each) => each.name === name && (each.state as NodeState).cluster.attempt !== null);
 
 const isDeadMaster = (run: RunState, name: string): boolean =>
   run.processes.some((each) => each.name === name && each.status === 'dead') &&

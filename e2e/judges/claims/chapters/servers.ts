@@ -95,6 +95,24 @@ function usesOldAddress(at: Evidence, name: string): boolean {
   });
 }
 
+/** It had caught up with its paused master, and began its last election before that attempt ended. */
+function wasElectedAsPlanned(at: Evidence, heir: string): boolean {
+  const steps = notesOf(
+    at,
+    'manualFailoverStarted',
+    'manualFailoverReady',
+    'manualFailoverTimedOut',
+    'electionStarted',
+    'replicates',
+    'restarted',
+  ).flatMap(({ process, type }) => (process === heir ? type : []));
+  const elected = steps.lastIndexOf('electionStarted');
+  return (
+    elected > steps.lastIndexOf('manualFailoverStarted') &&
+    steps.slice(0, elected).findLast((type) => type !== 'electionStarted') === 'manualFailoverReady'
+  );
+}
+
 export const serverClaims = {
   copied,
   promoted,
@@ -138,7 +156,9 @@ export const serverClaims = {
   replaced({ node, master, how }, at) {
     const pause = notesOf(at, 'writesPaused').findLast(({ process }) => process === node);
     const isPlanned =
-      pause?.for === master && justNow(at, 'writesResumed').some(({ process }) => process === node);
+      pause?.for === master &&
+      justNow(at, 'writesResumed').some(({ process }) => process === node) &&
+      wasElectedAsPlanned(at, master);
     const gain = notesOf(at, 'promoted', 'becameMaster', 'slotsAssigned').findLast(
       (note) => ('owner' in note ? note.owner : note.process) === master,
     );
