@@ -17,5 +17,8 @@ const isOther = (name: string): boolean =>
 /** It stands on the stage: a server or a sentinel. */
 export const hasSeat = (name: string): boolean => !isOther(name);
 
+/** n1#2 is a second connection to n1. */
+export const withoutConnection = (name: string): string => name.replace(/#\d+$/, '');
+
 /** n2 before n10. */
 export const inOrder = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });

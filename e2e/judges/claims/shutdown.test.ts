@@ -42,6 +42,6 @@ test('the wait for replicas is a step, at the beginning of the outage', () => {
 
 test('a wait that is aborted has an end', () => {
   expect(judged(...waiting, 'node n1#2 SHUTDOWN ABORT', 'run for=1s').story).toMatch(
-    /waits for.*This ended at/,
+    /waits for.*This ended at[^]*You sent SHUTDOWN ABORT to n1 /,
   );
 });

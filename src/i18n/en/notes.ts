@@ -1,5 +1,6 @@
 // Every note in plain English: what is said of the process in which it happened.
 
+import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
 import { OPERATOR, commandText, readable, replyText, slotMove, toolText } from '../wire';
@@ -91,7 +92,7 @@ export const notes: NoteTexts = {
     if (move)
       return say`asked to move ${move.isOne ? 'slot' : 'slots'} ${move.slots} from ${move.from} to ${move.to}`;
     const tool = toolText(process, argv);
-    return tool === null ? say`sent ${commandText(argv)} to ${process}` : say`ran ${tool}`;
+    return tool === null ? say`sent ${commandText(argv)} to ${withoutConnection(process)}` : say`ran ${tool}`;
   },
 
   replicaLinkUp: ({ master, offset }) =>

@@ -1,4 +1,5 @@
 // Every note in plain Korean: what is said of the process in which it happened.
+import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
 import { OPERATOR, commandText, readable, replyText, slotMove, toolText } from '../wire';
@@ -92,7 +93,7 @@ export const notes: NoteTexts = {
     if (move) return say`슬롯 ${move.slots} 이동을 요청했습니다(${move.from} → ${move.to})`;
     const tool = toolText(process, argv);
     return tool === null
-      ? say`${process}에 명령을 보냈습니다: ${commandText(argv)}`
+      ? say`${withoutConnection(process)}에 명령을 보냈습니다: ${commandText(argv)}`
       : say`${tool} 명령을 실행했습니다`;
   },
 

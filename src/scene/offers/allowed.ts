@@ -6,7 +6,7 @@ import { isMistake } from '../../runs/transcript/script';
 import { parseTimed } from '../../runs/transcript/timed';
 import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
-import { hasSeat } from '../../engine/names';
+import { hasSeat, withoutConnection } from '../../engine/names';
 
 export interface Allowed {
   readonly action: Action;
@@ -34,7 +34,7 @@ export function readAllowed(
 }
 
 function placeOf(action: Action): string | null {
-  if ('id' in action && hasSeat(action.id)) return action.id.replace(/#.*/, '');
+  if ('id' in action && hasSeat(action.id)) return withoutConnection(action.id);
   return action.type === 'cut' && action.from.length === 1 ? (action.from[0] ?? null) : null;
 }
 

@@ -77,10 +77,10 @@ const cut: Claim<'cut'> = ({ from, to, oneWay, by }, at) => {
 const asked: Claim<'asked'> = (said, at, before) => {
   const { who, command, isLocal, slot, reply, gaveUp, by } = said;
   const sent = since(at, 'command').find(
-    ({ argv, process }) => commandText(argv) === command && process === who,
+    ({ argv, process }) => commandText(argv) === command && process.split('#')[0] === who,
   );
   const [verb = '', key = ''] = sent?.argv ?? [];
-  const ends = since(at, 'reply', 'gaveUp').filter(({ process }) => process === who);
+  const ends = since(at, 'reply', 'gaveUp').filter(({ process }) => process === sent?.process);
   return {
     ...courseClauses(said, at.chapter.notes[0]?.n ?? 0, at.run.notes, reply !== null),
     'it was sent': sent !== undefined && isBy(at, by),

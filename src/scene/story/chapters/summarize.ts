@@ -8,7 +8,7 @@ import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
 import { claimed } from './slotClaim';
 import { timeOf } from './time';
-import { hasSeat, isClientName, isWorkloadName } from '../../../engine/names';
+import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
 
 const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
@@ -99,7 +99,7 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
   const answer = reply ? replyText(reply.reply) : null;
   const hasOneSlot = isClientName(note.process) && !answer?.includes('CROSSSLOT');
   return {
-    who: note.process,
+    who: withoutConnection(note.process),
     command: commandText(note.argv),
     isLocal: note.context?.isCutOff === true,
     slot: hasOneSlot ? (note.context?.slot ?? null) : null,
