@@ -48,6 +48,7 @@ export type OfferKind =
   | 'unlock'
   | 'masterauth'
   | 'unpause'
+  | 'abortFailover'
   | 'priority'
   | 'prefer'
   | 'monitor'

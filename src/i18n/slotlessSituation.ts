@@ -133,6 +133,14 @@ interface OfServers {
     readonly readable: boolean;
     readonly isLast: boolean;
   };
+  /** FAILOVER has made it a replica of `heir`, which has not confirmed that it took over. `isPromoted`: it is a master already. */
+  readonly awaitsHeir: About & {
+    readonly heir: string;
+    readonly away: Away | null;
+    readonly isPromoted: boolean;
+    readonly served: boolean;
+    readonly readable: boolean;
+  };
   /** `refusing` are those among them that refuse writes. */
   readonly twoMasters: {
     readonly nodes: readonly string[];

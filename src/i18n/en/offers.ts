@@ -59,6 +59,7 @@ export const offers: OfferTexts = {
     prefer: ({ who }) => `Give ${who} replica-priority 1, so that the sentinels prefer it`,
     priority: ({ who }) => `Raise the replica-priority of ${who} from 0`,
     unpause: ({ who }) => `End the pause of ${who}`,
+    abortFailover: ({ who }) => `Abort the failover of ${who}`,
     monitor: ({ who, whom }) => `Make ${who} watch ${whom}`,
     create: () => 'Create the cluster',
     meetAll: () => 'Introduce the nodes to each other',

@@ -57,6 +57,7 @@ export const offers: OfferTexts = {
     prefer: ({ who }) => `${who} 우선 승격(replica-priority 1)`,
     priority: ({ who }) => `${who} 승격 허용(replica-priority)`,
     unpause: ({ who }) => `${who} 쓰기 보류 해제`,
+    abortFailover: ({ who }) => `${who} 페일오버 중단`,
     monitor: ({ who, whom }) => `${who}의 감시 대상을 ${josa(whom, '으로/로')} 지정`,
     create: () => '클러스터 만들기',
     meetAll: () => '노드끼리 연결(MEET)',

@@ -39,7 +39,7 @@ export function textOf(value: unknown): string | null {
 }
 
 const one =
-  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|for|with|whom|name|client|otherClient|answeredBy|command|undeleted)$/;
+  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|heir|for|with|whom|name|client|otherClient|answeredBy|command|undeleted)$/;
 const oneOrMany = /^(?:who|from|to|by)$/;
 /** Where only words of ours will do. */
 const ours: Readonly<Record<string, string | readonly string[]>> = {

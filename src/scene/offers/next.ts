@@ -6,13 +6,16 @@ import { hasSlots } from '../diagram/servers';
 import { missesOnlyReplicas } from './disputes';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
-import { actingMaster, isMaster, isReached, isReplica, isUp, replicasOf, serverNamed } from './offer';
+import { healings } from './networkRepairs';
+import { actingMaster, isMaster, isReached, isReplica, isUp, obeys, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
 import { curesIn, mendings, revivals, staleImports } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 import { isScaling, isUndoing, nextSteps } from './scaling';
+import { abortings, awaitsHeir } from './serverRepairs';
+import { repointings } from './slotlessOffers';
 
 const most = 2;
 /** With a thousand nodes, only so many repairs are examined. */
@@ -80,7 +83,23 @@ const isBesideOutage = ({ kind, who, whom }: Offer, context: OfferContext): bool
     return master !== undefined && missesOnlyReplicas(master, context);
   });
 
+/** The master's FAILOVER waits for its target. Only an abort or the target's return ends that. Null if there is no such wait. */
+function handoverEnds(context: OfferContext): readonly Offer[] | null {
+  const master = actingMaster(context);
+  if (!master || !awaitsHeir(master) || !obeys(master) || context.deployment === 'sentinel') return null;
+  const heir = serverNamed(context, master.master);
+  if (!heir) return abortings(master, context);
+  const healing = context.isApart(master.name, heir.name) ? healings(context) : [];
+  const repair = [...revivals(heir), ...healing].slice(0, 1);
+  // After an abort, a target that has taken over would be a second master.
+  return isUp(heir) && isMaster(heir)
+    ? [...repair, ...repointings(heir)]
+    : [...abortings(master, context), ...repair];
+}
+
 export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
+  const ends = handoverEnds(context);
+  if (ends) return ends;
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
   if (urgent.length > 0) return urgent;

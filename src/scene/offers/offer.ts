@@ -46,6 +46,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
     'healLink',
     'restoreLink',
     'unpause',
+    'abortFailover',
     'unlock',
     'masterauth',
     'priority',

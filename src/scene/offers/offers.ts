@@ -8,7 +8,7 @@ import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, isUp, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { cuttings, healings, restorings } from './networkOffers';
-import { logins, movingsBack, unlockings, unpausings } from './serverRepairs';
+import { abortings, logins, movingsBack, unlockings, unpausings } from './serverRepairs';
 import { scalingOffers, stepsOf } from './scaling';
 import { promises } from './promiseOffers';
 
@@ -20,6 +20,7 @@ const order: readonly OfferKind[] = [
   'healLink',
   'healAll',
   'unpause',
+  'abortFailover',
   'masterauth',
   'priority',
   'prefer',
@@ -93,6 +94,7 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
   ...(context.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, context),
   ...scalingOffers(server, context),
   ...unpausings(server, context),
+  ...abortings(server, context),
   ...unlockings(server, context),
   ...logins(server),
   ...promises(server, context),

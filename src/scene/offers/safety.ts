@@ -322,6 +322,10 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   guard: opens,
   memory: opens,
   unpause: opens,
+  abortFailover: about(
+    (node, context) =>
+      leads(node, context) && !shardOf(node, context).some((one) => isUp(one) && isMaster(one)),
+  ),
   unlock: opens,
   processor: opens,
   reboot: reboots,

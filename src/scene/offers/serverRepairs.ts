@@ -1,6 +1,6 @@
-// Offers that undo what keeps clients or replicas from a running process: a pause, a password, maxclients, a new address. Pure.
+// Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients, a new address. Pure.
 import type { NodeView, ServerView } from '../run';
-import { isUp, obeys, offer, say } from './offer';
+import { canTalk, isReplica, isUp, obeys, offer, say, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 const usualClients = '10000'; // Redis's default of maxclients
@@ -9,7 +9,20 @@ export function unpausings(node: ServerView, { deployment }: OfferContext): read
   if (node.condition !== 'paused' || !obeys(node)) return [];
   if (node.pausedBy === 'command') return [offer('unpause', { who: node }, say(node, 'CLIENT', 'UNPAUSE'))];
   // A cluster gives a manual failover up by itself.
-  return deployment === 'cluster' ? [] : [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+  if (deployment === 'cluster' || awaitsHeir(node)) return [];
+  return [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+}
+
+/** FAILOVER has made it a replica, and its target has not confirmed that it took over. */
+export const awaitsHeir = (node: ServerView): boolean =>
+  isUp(node) && isReplica(node) && node.relations.handsOver;
+
+/** It makes the server a master again. A target that is well takes over before the command arrives. */
+export function abortings(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!awaitsHeir(node) || !obeys(node)) return [];
+  const heir = serverNamed(context, node.master);
+  const isWell = heir && canTalk(node, heir, context) && heir.condition === null && !heir.relations.locked;
+  return isWell ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
 }
 
 /** A server that has locked its operator out too can only be restarted. */

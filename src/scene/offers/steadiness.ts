@@ -66,7 +66,7 @@ export function leavesSteady(offer: Offer, context: OfferContext): boolean {
       kind === 'restoreLink' && [name, other].includes(who) && [name, other].includes(whom);
     return (
       relations.manualFailover ||
-      ((relations.handsOver || isPausedIntoFailover(node, context)) && !cures('unpause')) ||
+      ((relations.handsOver || isPausedIntoFailover(node, context)) && !cures('unpause', 'abortFailover')) ||
       relations.slowTo.some((other) => running.has(other) && !isRestored(other)) ||
       (isUp(node) && !isPrompt(node) && !cures('processor')) ||
       (relations.locked && node.process !== 'dead' && !cures('unlock', 'reboot'))

@@ -3,7 +3,7 @@
 import type { SlotlessSituation } from '../../i18n';
 import type { Note, ServerView } from '../run';
 import { repeatedCopyOf } from './copyLoop';
-import { awayOf, costOf, cutLine, failoverCostOf, isLoss, latest, wasShutOff } from './facts';
+import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, isLoss, latest, wasShutOff } from './facts';
 import type { Known } from './facts';
 import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
@@ -15,6 +15,7 @@ import { wrongPasswordOf } from './wrongPassword';
 
 const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   failover,
+  awaitsHeir,
   masterless,
   oldAddress,
   rivals,
@@ -25,7 +26,7 @@ const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
   wrongPasswordOf,
   aftermath,
   awayWithRisk,
-  sentinelTrouble,
+  sentinelOrCut,
   serverAway,
   sentinelsApart,
   cutLine,
@@ -79,6 +80,17 @@ function returnedAt(group: Group, node: ServerView): number {
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
 
 const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
+
+/** Until its FAILOVER is over, the server refuses REPLICAOF. */
+function awaitsHeir({ master, nodes, notes, cuts, served, readable }: Group): SlotlessSituation | null {
+  const { name: node, master: heir } = master;
+  if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
+  const target = nodes.find(({ name }) => name === heir);
+  const isApart = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
+  const away = target && (!isUp(target) || isApart) ? awayOf(target, notes) : null;
+  const isPromoted = target !== undefined && isActiveMaster(target);
+  return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };
+}
 
 function masterless({
   master,
@@ -203,6 +215,14 @@ function awayWithRisk(group: Group): SlotlessSituation | null {
   return group.atRisk > 0 ? serverAway(group) : null;
 }
 
+/** Writes that reach no replica matter more than a sentinel that the others can do without. */
+function sentinelOrCut(group: Group): SlotlessSituation | null {
+  const trouble = sentinelTrouble(group);
+  if (!trouble || (trouble.type === 'sentinelAway' && trouble.enough === false)) return trouble;
+  const cut = cutLine(group);
+  return cut?.unreplicated ? cut : trouble;
+}
+
 function replication(group: Group): SlotlessSituation | null {
   const { replicas, master, notes } = group;
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
@@ -264,6 +284,7 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   silent: 'failed',
   oldAddress: 'failed',
   noMaster: 'failed',
+  awaitsHeir: 'asking',
   twoMasters: 'failed',
   starting: 'ink',
   back: 'agreed',

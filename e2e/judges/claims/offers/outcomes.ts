@@ -114,6 +114,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   prefer: ({ who }, { server }) => server(who).parameters['replica-priority'] === 1,
   priority: ({ who }, { server }) => server(who).parameters['replica-priority'] > 0,
   unpause: ({ who }, { server, before }) => server(who).pauses.size < before.server(who).pauses.size,
+  abortFailover: all(isDetached, noted('failoverAborted')),
   promote: isTheMaster,
   promoteUnasked: isTheMaster,
   promoteUnvoted: isTheMaster,

@@ -20,6 +20,7 @@ const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'silent',
   'oldAddress',
   'noMaster',
+  'awaitsHeir',
   'twoMasters',
   'outage',
   'unnoticed',

@@ -16,6 +16,7 @@ import { ownCostClauses, wayClauses } from './promotion';
 import {
   SECOND,
   areSame,
+  canTalk,
   canWrite,
   chainOf,
   forkWith,
@@ -143,7 +144,23 @@ export const serverClaims: Claims<ServerSituation> = {
   noMaster: {
     now: ({ node, served, isLast }, screen) => ({
       'it is a replica': replicasIn(screen).includes(node),
+      'it would obey REPLICAOF NO ONE': serverOf(screen, node).failover === null,
       'no master runs': !isLast || mastersIn(screen).length === 0,
+      'it says whether writes fail': served === canWrite(screen),
+    }),
+  },
+  awaitsHeir: {
+    now: ({ node, heir, away, isPromoted, served }, screen) => ({
+      'its FAILOVER waits for that one':
+        runs(screen, node) &&
+        serverOf(screen, node).failover?.state === 'in-progress' &&
+        (sourceOf(screen, node) ?? heir) === heir,
+      'that one went away like that':
+        away === null ||
+        (away === 'cutOff'
+          ? runs(screen, heir) && !canTalk(screen, node, heir)
+          : endedAs(screen, heir, away)),
+      'it says whether that one is a master': isPromoted === mastersIn(screen).includes(heir),
       'it says whether writes fail': served === canWrite(screen),
     }),
   },

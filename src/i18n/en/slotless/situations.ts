@@ -37,6 +37,9 @@ const keeping: Readonly<Record<Keeps, string>> = {
 
 const withLoss = (line: string, cost: Cost): string => (hasLoss(cost) ? `${line} ${lossOf(cost)}` : line);
 
+const failing = (served: boolean, readable: boolean): string =>
+  served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. ';
+
 const STEADY = 'Clients could write all the time.';
 
 const came = { rdb: 'its RDB file', aof: 'its append-only file' } as const;
@@ -76,7 +79,11 @@ export const situations: SlotlessSituationTexts = {
   }),
   noMaster: ({ node, served, readable, isLast }) => ({
     headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,
-    line: `${served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. '}REPLICAOF NO ONE makes a replica the master.`,
+    line: `${failing(served, readable)}REPLICAOF NO ONE makes a replica the master.`,
+  }),
+  awaitsHeir: ({ node, heir, away, isPromoted, served, readable }) => ({
+    headline: `${node} waits for ${heir} to ${isPromoted ? 'confirm the failover' : 'take over'}`,
+    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${heir} is a master already.` : 'FAILOVER ABORT ends the wait.'}`,
   }),
   twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
     headline: `${names(nodes, 'servers')} are masters at once`,

@@ -26,6 +26,9 @@ const wiping = (keepers: readonly string[]): string | null =>
     ? `${names(keepers, '레플리카')}에만 남은 데이터는 이 마스터를 복제하면 지워집니다.`
     : null;
 
+const failing = (served: boolean, readable: boolean): string =>
+  served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. ';
+
 const keeping: Readonly<Record<Keeps, string>> = {
   nothing: '디스크에 저장하지 않아, 비정상 종료되면 모든 데이터가 유실됩니다.',
   rdb: '비정상 종료되면 마지막 RDB 저장 이후의 쓰기가 유실됩니다.',
@@ -75,7 +78,11 @@ export const situations: SlotlessSituationTexts = {
     headline: isLast
       ? `${node}도 레플리카여서 마스터가 없습니다`
       : `${josa(node, '이/가')} 레플리카가 됐습니다`,
-    line: `${served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. '}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
+    line: `${failing(served, readable)}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
+  }),
+  awaitsHeir: ({ node, heir, away, isPromoted, served, readable }) => ({
+    headline: `${josa(node, '이/가')} ${heir}의 ${isPromoted ? '페일오버 완료 응답' : '승격'}을 기다립니다`,
+    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${josa(heir, '은/는')} 이미 마스터입니다.` : 'FAILOVER ABORT 명령으로 중단할 수 있습니다.'}`,
   }),
   twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
     headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 마스터로 동작합니다`,
