@@ -1,5 +1,6 @@
 // A stand-in for the engine in tests: an event every 50 ms, each mixed into a hash with all actions, so that playing in
 // another order, or from a wrong place, shows. `kill boom` breaks it, `kill n9` is refused.
+import type { Seen } from '../../../engine';
 import type { ActionRefusal } from '../../../engine/actions/refusals';
 import type { Config } from '../../../engine/config';
 import type { Flight, Instant, Listener, Note } from '../../../engine/record';
@@ -128,9 +129,7 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       outages: [],
     }),
     flights: () => (state.events > 0 && ping().sentAt + 200 > state.now ? [ping()] : []),
-    read() {
-      throw new Error('a fake cannot be looked into');
-    },
+    read: (reader) => reader({ run: { now: state.now, processes: [] } } as unknown as Seen),
     hash: () => state.mix.toString(16),
     listen(next) {
       listener = next;
