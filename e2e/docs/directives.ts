@@ -65,7 +65,7 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   'proto-max-bulk-len': 'longest argument of a command',
   'tracking-table-max-keys': 'most keys that CLIENT TRACKING remembers; 0: no limit',
   hz: 'how many times a second a server runs its periodic tasks',
-  'enable-debug-command': 'allows DEBUG; the page turns it on',
+  'enable-debug-command': 'allows DEBUG; the scenarios turn it on, a transcript does not',
   'slowlog-log-slower-than': 'microseconds from which SLOWLOG records a command; -1: never',
   'slowlog-max-len': 'entries that SLOWLOG keeps',
   'latency-monitor-threshold': 'milliseconds from which LATENCY records an event; 0: never',
