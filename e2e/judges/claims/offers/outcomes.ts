@@ -1,4 +1,5 @@
 // What each offer promises: a test of the engine's state that must come true after it is pressed.
+import { ownerOf, SLOTS } from '../../../../src/engine/cluster/slots';
 import type { Note, Simulation } from '../../../../src/engine';
 import { addressOf, knows } from '../../../../src/engine/cluster/table';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
@@ -41,6 +42,14 @@ const slotCount = (name: string, truth: Truth): number =>
   truth.slots(name).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 const isKnownTo = (by: string, name: string, truth: Truth): boolean =>
   knows(truth.cluster(by).table, truth.cluster(name).id);
+/** It may have lost others meanwhile. */
+function hasGainedSlot(name: string, after: Truth, before: Truth): boolean {
+  const [now, then] = [after.cluster(name), before.cluster(name)];
+  const slots = Array.from({ length: SLOTS }, (_, slot) => slot);
+  return slots.some(
+    (slot) => ownerOf(now.ownership, slot) === now.id && ownerOf(then.ownership, slot) !== then.id,
+  );
+}
 const running = (truth: Truth): string[] => truth.named('node').filter(truth.isUp);
 
 const isDetached: Outcome = ({ who }, { server }) => server(who).master === null;
@@ -138,7 +147,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   create: (_, after) => acquaintances(after) > acquaintances(after.before),
   meetAll: (_, after) => acquaintances(after) > acquaintances(after.before),
   assign: ({ who }, after) =>
-    slotCount(who, after) > slotCount(who, after.before) &&
+    hasGainedSlot(who, after, after.before) &&
     after.simulation.survey().ring.every(({ blocker }) => blocker?.cause !== 'noOwner'),
   closeSlots: ({ who }, { cluster }) => cluster(who).migrating.size + cluster(who).importing.size === 0,
   addReplica: (offer, after) => outcomes.add(offer, after),
