@@ -204,6 +204,7 @@ const moments = [
   `${replicas}; kill n1; node n2 REPLICAOF NO ONE; run for=1s`,
   `${replicas}; node n2 CONFIG SET masterauth x; node n1 CLIENT KILL TYPE replica; run for=2s`,
   `${replicas}; kill n1; run for=1s; restart n1; run for=1s`,
+  `${replicas}; freeze n2; run for=1s; node n1 FAILOVER TO 127.0.0.1 7001 TIMEOUT 500 FORCE; run for=1s`,
   named,
   `${watched}; node s3 SENTINEL REMOVE mymaster`,
   `${watched}; node n2 CONFIG SET replica-priority 0; run for=1s`,
