@@ -1,6 +1,6 @@
 // One run as the clock holds it: its player and what is drawn of it. It runs alone or is one of two that are compared.
 // Boundary: virtual time only; the clock says how fast it flows.
-import { answer } from '../engine';
+import { answer, overLiveConnection } from '../engine';
 import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
@@ -100,10 +100,12 @@ function saveFraming(framing: Framing): () => void {
 }
 
 export function actOn({ player, framing, branching, outlasts, strips }: Side, action: Action): Refusal {
+  const sent =
+    action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
   const { strip } = framing;
   const { current } = branching.branches;
   if (isInPast(player)) framing.strip = stripUpTo(strip, player.simulation.now, player.log.now);
-  const refusal = actOnPlayer(player, branching, action, outlasts);
+  const refusal = actOnPlayer(player, branching, sent, outlasts);
   if (refusal) {
     framing.strip = strip;
     return refusal;

@@ -58,6 +58,7 @@ test.each([
   ['a failed master whose replica lacks only the votes', 20_429],
   ['a command that reaches a node after its restart', 20_055],
   ['a slot that a master drops and adds again', 100_101],
+  ['an offer for a server that has restarted after a power cut', 300_047],
 ])('after a broken reshard, the page says nothing false about %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

@@ -123,10 +123,10 @@ export const actionTable = {
   repoint: { takes: server, note: 'repointed', harmless: true },
   /**
    * `id` is a client (c1: follows redirects), a node (n1: follows none) or another connection to it (n1#2).
-   * With wait=no there is no timeout, however late the reply comes.
+   * With wait=no there is no timeout, however late the reply comes. With reuse=no, `node` opens a new connection.
    */
   command: {
-    takes: { id: { kind: 'process', of: 'nsc' }, argv, wait: may(no) },
+    takes: { id: { kind: 'process', of: 'nsc' }, argv, wait: may(no), reuse: may(no) },
     note: 'command',
     harmless: true,
   },

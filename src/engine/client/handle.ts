@@ -65,7 +65,12 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
 
 type Asked =
   | { readonly type: 'repoint'; readonly to: KnownNode }
-  | { readonly type: 'command'; readonly argv: readonly string[]; readonly wait?: false }
+  | {
+      readonly type: 'command';
+      readonly argv: readonly string[];
+      readonly wait?: false;
+      readonly reuse?: false;
+    }
   | { readonly type: 'workload'; readonly rate?: number; readonly keys?: number; readonly reads?: number };
 
 function onAction(
@@ -76,6 +81,8 @@ function onAction(
 ): void {
   const asked = action as Asked;
   if (asked.type === 'command') {
+    if (asked.reuse === false && client.kind === 'plain')
+      sendAway(client, 0, closeLink(linkAt(client, 0), out), cause, out);
     const exchange = beginExchange(client, asked, cause, out);
     if (client.kind === 'plain') ask(client, exchange, 0, out);
     else askByTable(client, exchange, out);

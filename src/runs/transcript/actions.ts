@@ -123,15 +123,16 @@ interface Reading {
   readonly action: Record<string, unknown>;
 }
 
-/** wait=no or answers=… may stand behind a command, without quotes. Returns where the command ends. */
+/** wait=no, reuse=no or answers=… may stand behind a command, without quotes. Returns where the command ends. */
 function readLast(tokens: Token[], reading: Reading): number | null {
   const last = tokens.length > 1 ? tokens.at(-1) : undefined;
   const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(last?.text ?? '') ?? [];
   const field = reading.row.takes[reading.named.get(name) ?? ''];
-  if (!last || !field || (writingOf(field)?.read(value) ?? null) === null) return null;
+  if (!last || !field || Object.hasOwn(reading.action, reading.named.get(name) ?? '')) return null;
+  if ((writingOf(field)?.read(value) ?? null) === null) return null;
   readNamed(last, reading);
   tokens.pop();
-  return last.column;
+  return readLast(tokens, reading) ?? last.column;
 }
 
 function readNamed(token: Token, { row, named, action }: Reading): void {

@@ -1,5 +1,5 @@
 // Presses offers in a fork of the run: one, to see that it does what it says; or each next act, until service is back.
-import { refusalText } from '../../../../src/engine';
+import { overLiveConnection, refusalText } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { offerContextOf } from '../../../../src/scene/offers/context';
@@ -41,7 +41,10 @@ export function press(screen: Screen, offer: Offer, toTheEnd = false): string | 
     }
     return false;
   }
-  const [refusal] = offer.actions.flatMap((action) => simulation.act(action) ?? []);
+  const [refusal] = offer.actions.flatMap(
+    (action) =>
+      simulation.act(action.type === 'command' ? overLiveConnection(simulation.state, action) : action) ?? [],
+  );
   if (refusal) return `the engine refuses it: ${refusalText(refusal)}`;
   if (simulation.config.deployment === 'sentinel' && offer.actions[0]?.type === 'command') {
     // A sentinel that gives a server a new role closes its connections. A command that is lost with one is sent again.

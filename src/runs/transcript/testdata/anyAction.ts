@@ -11,6 +11,7 @@ export const anyBytes = fc.oneof(
     'show=all',
     'show=',
     'wait=no',
+    'reuse=no',
     'answers=yes',
     '#',
     '----',
