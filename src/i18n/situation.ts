@@ -153,6 +153,8 @@ export type Situation =
       readonly nodes: readonly string[];
       readonly candidate: string | null;
       readonly busy: boolean;
+      /** Replicas that have missed the FAIL message. */
+      readonly unaware?: readonly string[];
     }
   /** It is marked FAIL, and timing decides whether a replica takes over. */
   | { readonly type: 'undecided'; readonly node: string; readonly refused: Refused }

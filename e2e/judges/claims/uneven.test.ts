@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { checkClaims } from '../checkClaims';
 import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
+import { screenAfter } from './labels/screenAfter';
+import { english } from '../../../src/i18n';
+import { headlineOf } from '../../../src/scene/story/headline';
 
 const sentinel =
   'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7\nrun until=2s';
@@ -75,4 +78,16 @@ test('a sentinel that returns is not alone, and a replaced master is not missed 
 
 test('a command of redis-cli --cluster that fails says so', () => {
   expect(judged(cluster, 'operator del-node n1 n2', 'run for=2s').story).toContain('ended with an error');
+});
+
+test('a replica that has missed the FAIL message is not about to ask for votes', () => {
+  const lines = [
+    'cluster masters=3 replicas=1 cluster-node-timeout=5000 rate=100 preload=1000 reads=50% seed=7',
+    'at 2s freeze n4',
+    'at 4s kill n1',
+    'at 16s thaw n4',
+    'run until=18s',
+  ];
+  expect(headlineOf(screenAfter(lines.join('; ')).look, english).line).toMatch(/^n4 has not heard of it yet/);
+  expect(checkClaims(runOf(lines.join('\n')), claimJudges)).toEqual([]);
 });

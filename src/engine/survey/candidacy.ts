@@ -20,7 +20,8 @@ export interface Failure extends Cluster, Detection {
   readonly view: ServerView;
 }
 
-export type Verdict = Pick<Outlook, 'state'> & Partial<Pick<Outlook, 'replica' | 'due' | 'have' | 'need'>>;
+export type Verdict = Pick<Outlook, 'state'> &
+  Partial<Pick<Outlook, 'replica' | 'due' | 'have' | 'need' | 'isUnaware'>>;
 
 export function candidacyOf(failure: Failure, replica: SeenNode): Verdict {
   const verdict = lackOfVotes(failure, replica) ?? refusal(failure, replica) ?? progress(failure, replica);
@@ -143,8 +144,15 @@ function progress(failure: Failure, replica: SeenNode): Verdict {
   if (!view.failed) return { state: view.state === 'suspected' ? 'suspected' : 'unnoticed' };
   return isRecent && due === null
     ? { state: 'retry', have, due: retryAt }
-    : { state: 'waitingElection', due };
+    : { state: 'waitingElection', due, ...(!isFailed && isOldNews(failure) && { isUnaware: true }) };
 }
+
+/** F4. A FAIL message over a sound link has arrived by now. */
+const isOldNews = ({ run, running, owner }: Failure): boolean =>
+  running.some(({ cluster: { table } }) => {
+    const since = hasFlag(table, owner.cluster.id, FAIL) ? table.failedAt.get(owner.cluster.id) : undefined;
+    return since !== undefined && run.now - toInstant(since) >= 100_000;
+  });
 
 /** E2, E6. A rival can take the votes, and so can an earlier election. */
 export function mayRunOut(failure: Failure, { replica: name }: Verdict): boolean {

@@ -273,6 +273,8 @@ export interface Outlook {
   /** The election may be lost, and the replica's data will be too old for another. */
   readonly mayRunOut: boolean;
   readonly replica: string | null;
+  /** That replica has missed the FAIL message, or gets it late. */
+  readonly isUnaware?: true;
   /** The earliest time (µs) of the next step, if the rules fix one. */
   readonly due: number | null;
   /** The numbers of the missing condition: `have` of `need` (reachable masters, votes …). */

@@ -140,7 +140,8 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   loaded: {
     title: ({ node, keys }) => `${node} has ${count(keys, 'key', 'keys')} again`,
-    line: ({ from }) => (from === 'rdb' ? 'It has read its RDB file.' : 'It has read its append-only file.'),
+    line: ({ from }) =>
+      `It has read its ${from === 'rdb' ? 'RDB file, which has no later writes' : 'append-only file'}.`,
   },
   ended: {
     title: ({ node, how, ending }) =>

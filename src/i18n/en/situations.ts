@@ -165,11 +165,13 @@ export const situations: SituationTexts = {
     line: missing(gone),
   }),
   suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
-  failed: ({ nodes, candidate, busy }) => ({
+  failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `The masters agree: ${does(nodes, 'has', 'have')} failed`,
     line: sentences(
       busy ? 'It is only busy, but they cannot tell.' : '',
-      `${candidate ? `Its replica ${candidate}` : `A replica${nodes.length > 1 ? ' of each' : ''}`} is about to ask for votes.`,
+      unaware
+        ? `${does(unaware, 'has', 'have')} not heard of it yet, and cannot ask for votes until then.`
+        : `${candidate ? `Its replica ${candidate}` : `A replica${nodes.length > 1 ? ' of each' : ''}`} is about to ask for votes.`,
     ),
   }),
   undecided: ({ node, refused }) => ({

@@ -152,11 +152,13 @@ export const situations: SituationTexts = {
     line: missing(gone),
   }),
   suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
-  failed: ({ nodes, candidate, busy }) => ({
+  failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `${names(nodes)} 장애가 FAIL로 확정됐습니다`,
     line: sentences(
       busy ? '작업 중일 뿐이지만 장애와 구별되지 않습니다.' : '',
-      `${josa(candidate ? `레플리카 ${candidate}` : '레플리카', '이/가')} 곧 투표를 요청합니다.`,
+      unaware
+        ? `${josa(names(unaware), '은/는')} 아직 FAIL을 전달받지 못해 투표를 요청할 수 없습니다.`
+        : `${josa(candidate ? `레플리카 ${candidate}` : '레플리카', '이/가')} 곧 투표를 요청합니다.`,
     ),
   }),
   undecided: ({ node, refused }) => ({

@@ -55,7 +55,7 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   ending: 'saves',
   symptom: 'silence',
 };
-const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|slots)$/;
+const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|unaware|slots)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
 const anything = (

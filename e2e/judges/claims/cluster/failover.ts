@@ -30,6 +30,9 @@ import {
   willBeReplaced,
 } from './nodes';
 
+const holdsFail = (screen: Screen, node: string, master: string): boolean =>
+  flaggedBy(screen, master, FAIL).some(({ name }) => name === node);
+
 const stay = (masters: readonly string[], screen: Screen): Clauses => ({
   'no replica takes over': masters.every((master) => !willBeReplaced(screen, master)),
 });
@@ -110,7 +113,22 @@ export const failoverClaims = {
   },
   failed: {
     alarms: true,
-    now: ({ nodes, candidate, busy }, screen) => ({
+    now: ({ nodes, candidate, busy, unaware = [] }, screen) => ({
+      'they have not heard of it': unaware.every((name) =>
+        nodes.some((master) => follows(screen, name, master) && !holdsFail(screen, name, master)),
+      ),
+      'a replica knows, or the news is fresh':
+        unaware.length > 0 ||
+        nodes.every(
+          (master) =>
+            replicasOf(screen, master).some(({ name }) => holdsFail(screen, name, master)) ||
+            screen.run.notes.some(
+              (note) =>
+                note.type === 'fail' &&
+                note.about === master &&
+                screen.run.simulation.now - note.at < 200_000,
+            ),
+        ),
       'they are marked FAIL': nodes.every((name) => isFailed(screen, name)),
       'that is its replica': candidate === null || nodes.every((name) => follows(screen, candidate, name)),
       'it is only busy':

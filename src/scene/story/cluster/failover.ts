@@ -110,8 +110,10 @@ function underWay(
     case 'waitingElection': {
       const rivals = known.nodes.filter((one) => one.master === node && isUp(one));
       const candidate = alike.length === 1 && rivals.length === 1 ? replica : null;
+      const unaware = alike.flatMap((one) => (one.isUnaware ? (one.replica ?? []) : []));
       return {
         type: 'failed',
+        ...(unaware.length > 0 && { unaware }),
         nodes: mastersIn(alike),
         candidate,
         busy: alike.length === 1 && silence === 'busy' && !master.ending,
