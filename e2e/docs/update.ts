@@ -1,5 +1,6 @@
-// `npm run docs`: rewrites the generated regions of the manual. The pictures come from e2e/browser/guide.spec.ts.
+// `npm run docs`: rewrites the generated regions of the manual, and the README's figure. The other pictures come from e2e/browser/guide.spec.ts.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { FIGURE, readmeFigure } from './readmeFigure';
 import { fillRegions } from './markdown';
 import { pages } from './pages';
 
@@ -9,3 +10,5 @@ for (const [path, regions] of Object.entries(pages)) {
   if (after !== before) writeFileSync(path, after);
   process.stdout.write(`${path}: ${after === before ? 'up to date' : 'updated'}\n`);
 }
+
+await readmeFigure(FIGURE);

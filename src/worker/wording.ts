@@ -35,6 +35,20 @@ export const inWords = ({ client, number, argv, key, slot, hops, done, changedAt
   ...(changedAt !== undefined && { changedAt }),
 });
 
+/** A command that brings about a pasted state is nobody's request. Each waits for its answer, so all are sent by the last instant. */
+const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[] = []): boolean =>
+  setUp.length > 0 &&
+  key === null &&
+  /^(?:SENTINEL (?:SET|REMOVE)|CLUSTER (?:SETSLOT|RESET)) /.test(argv.join(' ')) &&
+  (first?.askedAt ?? 0) <= (setUp.at(-1) ?? 0) + CONNECT_US;
+
+/** Time enough to open a connection in such a world. */
+const CONNECT_US = 1000;
+
+/** `setUp` has the instants of the actions that only bring about a pasted state. */
+export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly number[]): Exchange[] =>
+  exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
+
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
 function placeIn([command]: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {
   if (command?.toUpperCase() !== 'SENTINEL' || reply.type !== 'array' || reply.items?.length !== 2)

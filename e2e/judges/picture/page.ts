@@ -12,8 +12,8 @@ import { stageInputOf } from '../../../src/web/store/stageInput';
 import { defaultSettings } from '../../../src/web/store/state';
 import { createRunStores } from '../../../src/web/store/stores';
 import type { RunStores } from '../../../src/web/store/stores';
-import { captionsOf } from '../../../src/web/view/captions';
-import type { Caption } from '../../../src/web/view/captions';
+import { captionsOf } from '../../../src/scene/draw/captions';
+import type { Caption } from '../../../src/scene/draw/captions';
 import { createHost } from '../../../src/worker/host';
 import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
 
@@ -93,6 +93,7 @@ export function openPage(triple: Triple, from: number) {
       press({ type: 'pause' });
     },
     timeline: () => stores.state.getState().strip.actions,
+    stores,
     hash: () => stores.frames.current()?.hash,
     picture() {
       const { nodes, ring, outlook, cuts, notes, coming, strip, keyView } = stores.state.getState();

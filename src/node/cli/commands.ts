@@ -39,6 +39,26 @@ export const commands = {
       encoding,
     },
   },
+  figure: {
+    usage: ['FILE --out NAME.svg [options]'],
+    help: 'Draws a transcript, a saved run or a link as an SVG, still or moving. FILE may be - for standard input, or the link itself.',
+    files: 1,
+    options: {
+      out: { value: 'NAME.svg', help: 'the file to write' },
+      at: {
+        value: 'TIME',
+        help: 'the moment to show, such as 7.5s; a moving figure ends there (the end of the run)',
+      },
+      animate: { help: 'writes an SVG that moves without scripts, and loops' },
+      from: { value: 'TIME', help: 'where a moving figure starts (a second before the first action)' },
+      view: { value: 'NAME', help: 'ring (ring)' },
+      follow: { value: 'KEY', help: 'shows the value of this key at each server' },
+      lang: { value: 'CODE', help: 'en or ko (en)' },
+      theme: { value: 'NAME', help: "light, dark, or auto for the reader's choice (light)" },
+      site: { value: 'URL', help: 'prints the link, Markdown and the element for the site at this address' },
+      encoding,
+    },
+  },
   lesson: {
     usage: ['FILE [options]'],
     help: 'Runs a lesson, and prints each wrong answer and goal with its line.',

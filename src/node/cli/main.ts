@@ -7,6 +7,7 @@ import { version } from '../../../package.json';
 import { check } from './check';
 import { argumentsOf, helpOf } from './command';
 import { commands } from './commands';
+import { figure } from './figure';
 import { lesson } from './lesson';
 import { open } from './open';
 import { UsageError, withoutSecret } from './options';
@@ -22,6 +23,7 @@ type Name = keyof typeof commands;
 
 const handlers: Readonly<Record<Name, (args: Arguments) => number | Promise<number>>> = {
   run,
+  figure,
   lesson,
   check,
   study,

@@ -132,7 +132,7 @@ export function printKey(key: string): string {
   return text !== null && /^[^"]/.test(text) ? text : `"${quoteArgument(` ${key}`).slice(2)}`;
 }
 
-function parseKey(value: string | null): string | null {
+export function parseKey(value: string | null): string | null {
   if (!value) return null;
   const words = value.startsWith('"') ? splitText(value) : null;
   return words?.length === 1 ? (words[0] ?? null) : toBytes(value);

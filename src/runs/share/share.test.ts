@@ -230,8 +230,8 @@ describe('the code for another page', () => {
     expect(playerCode({ ...options, link: 'd1:abc', picture })).toBe(
       [
         '<script async src="https://example.org/hashslot/hashslot.js"></script>',
-        '<hashslot-player scenario="partition" seed="7" speed="1/50" autoplay="no" t="8s" run="d1:abc" title="A &quot;partition&quot; &lt;b&gt;">',
-        '  <img src="./a.svg" alt="n4 takes over" />',
+        '<hashslot-player scenario="partition" seed="7" speed="1/50" autoplay="no" t="8s" title="A &quot;partition&quot; &lt;b&gt;" run="d1:abc">',
+        '  <img src="./a.svg" alt="n4 takes over" width="100%" />',
         '</hashslot-player>',
       ].join('\n'),
     );

@@ -1,4 +1,4 @@
-// The HTML that puts the scene into another page: as a frame, which works everywhere, or as the element that speaks with its page.
+// The HTML that puts the scene into another page: as a frame, or as the element that speaks with its page. And Markdown, for pages that allow neither.
 // Boundary: makes text; the panel copies it. HTML, Markdown and MDX all take its attributes, so there is no style among them.
 import { escapeHtml } from './escapeHtml';
 import { printQuery } from './query';
@@ -10,17 +10,27 @@ export interface SnippetOptions {
   readonly query: Partial<Omit<Query, 'problems'>>;
   /** A run as codec.ts writes it, in place of a scenario. */
   readonly link?: string | null;
+  /** The lines of a transcript, in place of both. Only the element takes them. */
+  readonly transcript?: readonly string[];
+  /** It starts again after its end. */
+  readonly loop?: boolean;
   /** For screen readers. */
   readonly title: string;
-  /** The file with the picture of the scene, and its description. */
-  readonly picture?: { readonly file: string; readonly alt: string };
+  readonly picture?: Picture;
+}
+
+/** The name of the file with the picture of the scene, and its description. */
+interface Picture {
+  readonly file: string;
+  readonly alt: string;
 }
 
 const HEIGHT = 640;
 
-export function frameAddress({ page, query, link = null }: SnippetOptions): string {
+export function frameAddress({ page, query, link = null, loop }: SnippetOptions): string {
   const address = new URL('embed.html', page);
   address.search = printQuery(query);
+  if (loop) address.search += `${address.search && '&'}loop=yes`;
   return link === null ? address.href : `${address.href}#${link}`;
 }
 
@@ -35,11 +45,14 @@ export const frameCode = (options: SnippetOptions): string =>
     allow: 'fullscreen',
   })}></iframe>`;
 
-export function playerCode({ page, query, link = null, title, picture }: SnippetOptions): string {
+export function playerCode(options: SnippetOptions): string {
+  const { page, query, link = null, transcript, loop, title, picture } = options;
   const values = Object.fromEntries(new URLSearchParams(printQuery(query)));
-  const attributes = written({ ...values, ...(link !== null && { run: link }), title });
-  // MDX wants the slash at the end. VitePress takes a bare file name for a package.
-  const inside = picture ? `\n  <img ${written({ src: `./${picture.file}`, alt: picture.alt })} />\n` : '';
+  const run = transcript ? { transcript: transcript.join('\n') } : { run: link };
+  const attributes = written({ ...values, loop: loop ? 'yes' : null, title, ...run });
+  // MDX wants the slash at the end. VitePress takes a bare file name for a package. The width fits a page without styles.
+  const image = picture && written({ src: pathOf(picture.file), alt: picture.alt, width: '100%' });
+  const inside = image ? `\n  <img ${image} />\n` : '';
   // When a reader follows a link within a React site, React runs only the async scripts of the new page.
   return [
     `<script async ${written({ src: new URL('hashslot.js', page).href })}></script>`,
@@ -47,7 +60,37 @@ export function playerCode({ page, query, link = null, title, picture }: Snippet
   ].join('\n');
 }
 
-const written = (attributes: Readonly<Record<string, string>>): string =>
+/** The whole page, with the run. */
+export function pageAddress({
+  page,
+  query,
+  link = null,
+}: Pick<SnippetOptions, 'page' | 'query' | 'link'>): string {
+  const address = new URL(page);
+  address.search = printQuery(query);
+  address.hash = link ?? '';
+  return address.href;
+}
+
+const inMarkdown = (address: string): string => address.replaceAll('(', '%28').replaceAll(')', '%29');
+
+/** A picture that links to the run, for places where no frame runs. */
+export function markdownCode({ file, alt }: Picture, address: string | null): string {
+  const image = `![${alt.replaceAll(/[\\[\]<>*_`&{}]/g, '\\$&')}](${inMarkdown(pathOf(file))})`;
+  return address === null ? image : `[${image}](${inMarkdown(address)})`;
+}
+
+/** Whether an address leads to the computer on which it is opened, and so to nothing on a reader's. */
+export function isLocal(address: string): boolean {
+  const { protocol, hostname } = new URL(address);
+  return (
+    protocol === 'file:' || /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname)
+  );
+}
+
+const pathOf = (file: string): string => `./${encodeURIComponent(file)}`;
+
+const written = (attributes: Readonly<Record<string, string | null | undefined>>): string =>
   Object.entries(attributes)
-    .map(([name, value]) => `${name}="${escapeHtml(value)}"`)
+    .flatMap(([name, value]) => (value == null ? [] : `${name}="${escapeHtml(value)}"`))
     .join(' ');

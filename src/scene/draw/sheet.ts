@@ -1,17 +1,7 @@
-// Elements for the drawing functions where there is no page, printed as SVG. Source: the part of the DOM that d3 and they use.
+// Elements for the drawing functions where there is no page; print.ts writes them as SVG. Source: the part of the DOM that d3 and they use.
 // Boundary: what is drawn once, from nothing, so nothing is ever removed or put in another order.
-import { escapeHtml } from '../../runs/share/escapeHtml';
 
-/** Browsers draw nothing for them, or only when somebody presses a key. */
-const unseen = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
-/** What the stylesheets ask for. Names for screen readers are in the text beside the picture. */
-const printed =
-  /^(?:class|d|x|y|x1|y1|x2|y2|cx|cy|r|rx|width|height|transform|opacity|font-size|stroke-width|text-anchor)$|^data-(?:look|worn|filled|dot|service|state|past|idle|one-way|deployment|disputed|lost|framed|highlighted)$/;
 const FOLLOWING = 4;
-
-/** A hundredth of a pixel is enough. */
-const short = (value: string): string =>
-  value.replace(/-?\d+\.\d{3,}/g, (number) => String(Math.round(Number(number) * 100) / 100));
 
 export class SheetElement {
   readonly namespaceURI = 'http://www.w3.org/2000/svg';
@@ -19,7 +9,7 @@ export class SheetElement {
   readonly dataset: Record<string, string> = {};
   readonly children: SheetElement[] = [];
   readonly name: string;
-  readonly #attributes = new Map<string, string>();
+  readonly attributes = new Map<string, string>();
   textContent = '';
 
   constructor(name: string) {
@@ -31,13 +21,13 @@ export class SheetElement {
   }
 
   getAttribute(name: string): string | null {
-    return this.#attributes.get(name) ?? null;
+    return this.attributes.get(name) ?? null;
   }
   setAttribute(name: string, value: unknown): void {
-    this.#attributes.set(name, String(value));
+    this.attributes.set(name, String(value));
   }
   removeAttribute(name: string): void {
-    this.#attributes.delete(name);
+    this.attributes.delete(name);
   }
 
   appendChild(child: SheetElement): SheetElement {
@@ -72,22 +62,5 @@ export class SheetElement {
     if (name === undefined) throw new Error(`a sheet cannot look for ${selector}`);
     const classes = this.getAttribute('class')?.split(' ') ?? [];
     return (name === '' || name === this.name) && (wanted === undefined || classes.includes(wanted));
-  }
-
-  /** Nothing for an element without content or shape. */
-  print(): string {
-    if (unseen.test(this.getAttribute('class') ?? '') || this.getAttribute('data-worn') === 'false')
-      return '';
-    const content = escapeHtml(this.textContent) + this.children.map((child) => child.print()).join('');
-    const isEmpty =
-      this.name === 'path' ? !this.getAttribute('d') : /^(?:g|text)$/.test(this.name) && content === '';
-    if (isEmpty) return '';
-    const attributes = [...this.#attributes]
-      .filter(([name]) => printed.test(name))
-      .map(([name, value]) => ` ${name}="${escapeHtml(short(value))}"`)
-      .join('');
-    return content === ''
-      ? `<${this.name}${attributes}/>`
-      : `<${this.name}${attributes}>${content}</${this.name}>`;
   }
 }

@@ -14,8 +14,16 @@ test('shows what the scene shows', () => {
   const texts = [...svg.matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
   for (const { name, label } of scene.nodes)
     expect(texts).toEqual(expect.arrayContaining([name, ...(label?.lines ?? []).map(({ text }) => text)]));
-  expect(svg.match(/data-look="candidate"/g)).toHaveLength(1);
-  expect(svg.match(/class="hs-crown"/g)).toHaveLength(2); // n1 is dead, n4 is not master yet
+  expect(svg.match(/<circle[^>]* fill="#6d43cf" fill-opacity="0.16"/g)).toHaveLength(1); // the candidate's halo
+  expect(svg.match(/<\w+[^>]* stroke="#c62633"[^>]* stroke-dasharray="1.6 4.7"/g)).toHaveLength(1); // n1 is dead
+});
+
+test('the ring and the client stand in the middle', () => {
+  const { svg, scene } = draw(election, '');
+  const places = [...svg.matchAll(/<g transform="translate\(([\d.]+), ?([\d.]+)\)"/g)];
+  const { x, y } = scene.layout.geometry;
+  const middle = places.filter(([, left, top]) => Math.hypot(Number(left) - x, Number(top) - y) < 0.1);
+  expect(middle.length).toBeGreaterThanOrEqual(2);
 });
 
 test.for([
@@ -44,12 +52,12 @@ test.for([
 
 test('has a colour for everything that it names, light and dark', () => {
   const { svg } = draw(election, '');
-  const [, style = ''] = /<style>(.*?)<\/style>/.exec(svg) ?? [];
-  const asked = [...style.matchAll(/var\((--[\w-]+)/g)].map(([, name]) => name);
-  const given = new Set([...style.matchAll(/(--[\w-]+):/g)].map(([, name]) => name));
-  expect(asked.filter((name) => !given.has(name))).toEqual([]);
-  expect(style).toMatch(/:root\{[^}]*--hs-paper:#fbfaf7/);
-  expect(style).toMatch(/:root:target\{[^}]*--hs-paper:#0f1318/);
+  expect(svg).not.toMatch(/var\(|calc\(|light-dark|dominant-baseline/);
+  expect(svg).toMatch(/<rect [^>]*fill="#fbfaf7" class="f-0f1318"/);
+  expect(svg).toContain(':root:target .f-0f1318{fill:#0f1318}');
+  expect(createStill({ width: 640, height: 430 }, 'dark')(election, '').svg).not.toMatch(
+    /#fbfaf7|class=|<style/,
+  );
 });
 
 test('keeps text as text', () => {
@@ -58,6 +66,10 @@ test('keeps text as text', () => {
   const { svg } = draw({ ...election, exchanges }, '"<script>"');
   expect(svg).toContain('<title>&quot;&lt;script&gt;&quot;</title>');
   expect(svg).toContain('>GET &lt;b&gt;&amp;</text>');
+});
+
+test('writes no character that XML forbids', () => {
+  expect(draw(election, 'a\u0001\ud83d\uffff').svg).toContain('<title>a\ufffd\ufffd\ufffd</title>');
 });
 
 test('says the words of a cut once, clear of the edge', () => {

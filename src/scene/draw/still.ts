@@ -1,20 +1,26 @@
-// One instant as an SVG that stands alone, drawn without a browser by the same functions as on the page.
-// Boundary: no messages on their way and no bands, which the page paints on canvases. figure.ts saves what a browser shows.
+// One paused instant as SVG, drawn without a browser by the same functions as on the page.
+// Boundary: the stage alone; export/figure puts the headline and the time around it.
 import { select } from 'd3';
-import colors from './colors.css?raw';
+import { isCrowd } from '../diagram/flights';
+import type { Scene } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import { createStaging, headOn, updateStaging } from '../diagram/staging';
+import type { Staging } from '../diagram/staging';
+import { roughly, typeScale } from '../diagram/type';
+import { captionsOf, drawCaptions } from './captions';
 import data from './data.css?raw';
 import { drawGround } from './drawRing';
 import { drawScene } from './drawScene';
-import nodes from './nodes.css?raw';
-import { createStaging, headOn, updateStaging } from '../diagram/staging';
-import type { Scene } from '../diagram/shapes';
-import { SheetElement } from './sheet';
-import type { StageInput } from '../diagram/stage';
-import stage from './stage.css?raw';
 import { addLayers } from './layers';
-import { roughly, typeScale } from '../diagram/type';
-import type { TypeScale } from '../diagram/type';
-import { escapeHtml } from '../../runs/share/escapeHtml';
+import nodes from './nodes.css?raw';
+import { paintBands } from './paintBands';
+import { paintDots } from './paintDots';
+import { paletteOf } from './palette';
+import { createPrinter } from './print';
+import type { Printer, Scheme } from './print';
+import { SheetElement } from './sheet';
+import { penOn } from './sheetPen';
+import stage from './stage.css?raw';
 
 interface StillSize {
   readonly width: number;
@@ -28,74 +34,60 @@ export interface Still {
 
 export type Draw = (input: StageInput, title: string) => Still;
 
-/** Draws paused moments. A picture is light; with `#dark` behind its address it is dark. */
-export function createStill({ width, height }: StillSize): Draw {
-  const staging = createStaging({ width, height }, roughly);
-  const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
+export interface Drawing {
+  /** The printed elements of each layer, from back to front. Every drawing has the same layers. */
+  readonly layers: readonly (readonly string[])[];
+  readonly scene: Scene;
+}
+
+/** With the page's own style sheets, in the page's order. */
+export const stagePrinter = (scheme: Scheme): Printer => createPrinter(nodes + data + stage, scheme);
+
+/** Draws whole files. */
+export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
+  const printer = stagePrinter(scheme);
+  const draw = createDrawer(size, printer);
   return (input, title) => {
-    const type = typeScale(width, input.settings.theme);
-    const picture = updateStaging(staging, input, 0).scene;
-    const drawn = drawnOf(picture, input, type);
-    return {
-      scene: picture,
-      svg: `<svg xmlns="http://www.w3.org/2000/svg" id="dark" ${size}><title>${escapeHtml(title)}</title><style>${stylesFor(drawn)}</style>${drawn}</svg>`,
-    };
+    const { layers, scene } = draw(input);
+    return { scene, svg: printer.file({ ...size, title, body: layers.flat().join('') }) };
   };
 }
 
-function drawnOf(picture: Scene, { deployment }: StageInput, type: TypeScale): string {
-  const sheet = new SheetElement('g');
-  sheet.setAttribute('class', 'hs-stage');
-  sheet.setAttribute('data-deployment', deployment);
-  const svg = select(sheet as unknown as SVGSVGElement);
-  const layers = addLayers(svg, svg);
-  drawGround(layers.ground, picture.layout.geometry, type);
-  drawScene(layers, picture, { type, head: headOn(picture.layout), still: true });
-  return sheet.print();
+export function createDrawer(size: StillSize, printer: Printer): (input: StageInput) => Drawing {
+  const staging = createStaging(size, roughly);
+  return (input) => {
+    const root = new SheetElement('g');
+    root.setAttribute('class', 'hs-stage');
+    root.setAttribute('data-deployment', input.deployment);
+    const scene = drawOn(root, staging, input);
+    return { scene, layers: root.children.map((layer) => printer.children(layer, [root])) };
+  };
 }
 
-const own = ':root{color-scheme:light;background:var(--hs-paper)}';
+const palette = paletteOf((name) => `var(--hs-${name})`, 1);
 
-/** What nobody can do in a picture: point, press, choose a theme. */
-const besides = /:focus|aria-pressed|data-looks|data-theme|> svg|> canvas/;
-const idle = /^(?:transition|cursor|pointer-events|user-select):/;
-
-interface Rule {
-  readonly text: string;
-  /** One of each has to be in the picture: classes, and attributes with their value. */
-  readonly classes: readonly string[];
-  readonly states: readonly string[];
-}
-
-/** The page's own rules, as far as a picture can use them. */
-const rules: readonly Rule[] = [colors, data, stage, nodes]
-  .join('')
-  .replaceAll(/\/\*.*?\*\/|@import[^;]*;|@media[^{]*\{(?:[^{}]*\{[^}]*\})*\s*\}/gs, '')
-  .replaceAll(/\s+/g, ' ')
-  .replaceAll(/ ?([{};,]) ?/g, '$1')
-  .replaceAll(': ', ':')
-  .trim()
-  .split('}')
-  .flatMap((rule) => {
-    const [selector = '', body = ''] = rule.split('{');
-    const lines = body.split(';').filter((line) => line !== '' && !idle.test(line));
-    if (lines.length === 0 || besides.test(selector)) return [];
-    const classes = [...selector.matchAll(/\.(hs-[\w-]+)/g)].map(([, name = '']) => name);
-    const wanted = selector.includes(':not(') ? [] : [...selector.matchAll(/\[([\w-]+)='([\w-]+)'\]/g)];
-    const states = wanted.map(([, name, value]) => `${name}="${value}"`);
-    return { text: `${selector}{${lines.join(';')}}`, classes, states };
+function drawOn(root: SheetElement, staging: Staging, input: StageInput): Scene {
+  const { scene } = updateStaging(staging, input, 0);
+  const { layout } = scene;
+  const { motion, measure, size } = staging;
+  const type = typeScale(size.width, input.settings.theme);
+  const [bands, picture, dots, words] = [group(), group(), group(), group()];
+  const layers = addLayers(selected(picture), selected(words));
+  paintBands(penOn(bands), scene, palette);
+  drawGround(layers.ground, layout.geometry, type);
+  drawScene(layers, scene, { type, head: headOn(layout), still: true });
+  paintDots(penOn(dots), motion, palette, {
+    geometry: layout.geometry,
+    crowded: isCrowd(input),
+    picked: null,
   });
-
-function stylesFor(drawn: string): string {
-  const isIn = (names: readonly string[]): boolean =>
-    names.length === 0 || names.some((name) => drawn.includes(name));
-  const used = rules.filter(({ classes, states }) => isIn(classes) && isIn(states));
-  const text = used.map((rule) => rule.text).join('') + own;
-  const needed = text.replaceAll(/(--hs-[\w-]+):[^;}]*;?/g, (line, name) =>
-    text.includes(`var(${name})`) ? line : '',
+  drawCaptions(
+    layers.sayings,
+    captionsOf(motion, { input, layout, type, measure, nodes: scene.nodes, before: [] }),
   );
-  // Some supported browsers have no light-dark(), and no bundler translates this text.
-  const pair = /(--[\w-]+):light-dark\((#\w+),(#\w+)\)/g;
-  const dark = [...needed.matchAll(pair)].map(([, name, , color]) => `;${name}:${color}`);
-  return `${needed.replaceAll(pair, '$1:$2')}:root:target{color-scheme:dark${dark.join('')}}`;
+  root.children.push(bands, ...picture.children, dots, ...words.children);
+  return scene;
 }
+
+const group = (): SheetElement => new SheetElement('g');
+const selected = (element: SheetElement) => select(element as unknown as SVGSVGElement);

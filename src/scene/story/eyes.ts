@@ -1,4 +1,4 @@
-// What the store would hold of a run at this instant, where there is no page: for lessons as articles, and for tests.
+// What the store would hold of a run at this instant, where there is no page: for judges and tests.
 // Boundary: the caller lets time pass, and marks and collects the notes.
 import type { Note, Simulation } from '../../engine';
 import { ofPresentDeployment } from '../../worker/story';

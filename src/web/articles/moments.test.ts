@@ -38,22 +38,22 @@ test('each step has the instants at which it begins and ends, and what people di
     [2_000_000, 3_000_000, 2],
     [3_000_000, expect.any(Number), 3],
   ]);
-  expect(moments.at(-1)?.look.nodes.find(({ name }) => name === 'n4')?.role).toBe('master');
+  expect(moments.at(-1)?.known.nodes.find(({ name }) => name === 'n4')?.role).toBe('master');
 });
 
 test('the same run, played again, comes to the same moment', () => {
-  for (const { look, triple } of moments) {
+  for (const { known, triple } of moments) {
     const simulation = create(triple.config, triple.seed);
     for (const { at, action } of triple.timeline) {
       simulation.runUntil(at);
       simulation.act(action);
     }
     simulation.runUntil(triple.end);
-    expect(simulation.survey().nodes).toEqual(look.nodes);
+    expect(simulation.survey().nodes).toEqual(known.nodes);
   }
 });
 
 test('the latest request is in the middle of the picture', () => {
   const [first] = moments;
-  expect(first?.exchange?.hops.at(-1)?.askedAt).toBeGreaterThan(1_900_000);
+  expect(first?.exchanges[0]?.hops.at(-1)?.askedAt).toBeGreaterThan(1_900_000);
 });

@@ -1,8 +1,7 @@
 // A moment of a lesson as pictures and in words: what the page would show and say. Pure.
+import { inputFrom, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
 import { headlineOf } from '../../scene/story/headline';
-import type { StageInput, StageTexts } from '../../scene/diagram/stage';
-import { dataBeside } from '../../scene/diagram/data';
 import { createStill } from '../../scene/draw/still';
 import type { Draw } from '../../scene/draw/still';
 import type { Moment } from './moments';
@@ -33,46 +32,8 @@ interface Drawing {
 }
 
 function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
-  const { config } = moment.triple;
-  const texts = config.deployment === 'cluster' ? words.stage : words.slotless.stage;
-  const sentence = headlineOf(moment.look, words);
-  const input = inputFrom(moment, texts);
-  const { svg, scene } = draw.wide(input, sentence.headline);
-  const seen = scene.nodes.flatMap(({ name, label }) =>
-    label
-      ? [`${name}: ${[...label.lines.map(({ text }) => text), ...dataBeside(name, input)].join(', ')}.`]
-      : [],
-  );
-  return {
-    headline: sentence.headline,
-    line: sentence.line,
-    seen: seen.join(' '),
-    wide: svg,
-    narrow: draw.narrow(input, sentence.headline).svg,
-  };
-}
-
-function inputFrom({ look, processes, data, exchange, triple }: Moment, texts: StageTexts): StageInput {
-  const { at, cuts, nodes, sentinels, ring } = look;
-  return {
-    at,
-    cuts,
-    ring,
-    processes,
-    data,
-    texts,
-    deployment: triple.config.deployment,
-    nodes: [...nodes, ...sentinels].toSorted((a, b) => a.index - b.index),
-    exchanges: exchange ? [exchange] : [],
-    playing: false,
-    speed: 1,
-    holding: 0,
-    generation: 1,
-    metrics: new Float64Array(),
-    flights: new Float64Array(),
-    selection: null,
-    highlight: [],
-    disputed: [],
-    settings: { heartbeats: false, reducedMotion: true, theme: 'auto' },
-  };
+  const { headline, line } = headlineOf(moment.known, words);
+  const input = inputFrom(moment, words);
+  const { svg, scene } = draw.wide(input, headline);
+  return { headline, line, seen: seenIn(scene, input), wide: svg, narrow: draw.narrow(input, headline).svg };
 }

@@ -1,8 +1,8 @@
 // Messages from the run become state: what happened goes to the store, what moves goes to the stage and the clock.
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
-import type { Followed, Frame, FromWorker } from '../../worker/protocol';
-import { inWords } from '../../worker/wording';
+import type { Frame, FromWorker } from '../../worker/protocol';
+import { shownExchanges } from '../../worker/wording';
 import { reportOf } from './report';
 import { MAX_NOTES } from './state';
 import type { Live, State } from './state';
@@ -49,16 +49,6 @@ export function receive(
   }
 }
 
-/** A command that brings about a pasted state is nobody's request. Each waits for its answer, so all are sent by the last instant. */
-const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[] = []): boolean =>
-  setUp.length > 0 &&
-  key === null &&
-  /^(?:SENTINEL (?:SET|REMOVE)|CLUSTER (?:SETSLOT|RESET)) /.test(argv.join(' ')) &&
-  (first?.askedAt ?? 0) <= (setUp.at(-1) ?? 0) + CONNECT_US;
-
-/** Time enough to open a connection in such a world. */
-const CONNECT_US = 1000;
-
 function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   const { state: store, frames } = stores;
   const changed = changes(frame, store.getState());
@@ -77,7 +67,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     hash: frame.hash,
     reset: frame.reset,
     fresh: frame.notes,
-    exchanges: frame.exchanges.filter((one) => !isSetUp(one, state.run?.setUp)).map(inWords),
+    exchanges: shownExchanges(frame.exchanges, state.run?.setUp),
     metrics: frame.metrics,
     data: frame.data ?? frames.current()?.data ?? null,
     flights: frame.flights,

@@ -1,13 +1,13 @@
 // The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
 // Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
 import { pointer, select } from 'd3';
-import { createBands, nodeAt, paintBands } from './bands';
-import type { Bands } from './bands';
+import { createBands, createDots } from './canvases';
+import type { Bands, Dots } from './canvases';
+import { nodeAt, paintBands } from '../../scene/draw/paintBands';
 import type { Brush } from '../../scene/draw/brush';
-import { captionsOf, drawCaptions } from './captions';
-import type { Caption } from './captions';
-import { createDots, moverAt, paintDots } from './dots';
-import type { Dots } from './dots';
+import { captionsOf, drawCaptions } from '../../scene/draw/captions';
+import type { Caption } from '../../scene/draw/captions';
+import { moverAt, paintDots } from '../../scene/draw/paintDots';
 import { drawGround, drawMark } from '../../scene/draw/drawRing';
 import { drawExchange, drawScene } from '../../scene/draw/drawScene';
 import { isCrowd } from '../../scene/diagram/flights';
@@ -17,7 +17,7 @@ import { advance } from '../../scene/diagram/motion';
 import { rememberPainted } from './painted';
 import { readPalette } from './palette';
 import type { PickedMessage } from '../../scene/diagram/picked';
-import type { Palette } from './palette';
+import type { Palette } from '../../scene/draw/palette';
 import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
 import type { Scene } from '../../scene/diagram/shapes';
 import { shownIn } from '../../scene/diagram/spot';

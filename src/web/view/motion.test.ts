@@ -1,7 +1,7 @@
 // A message is drawn once, long enough to be seen, in the order of cause and effect; and it stands still when time does.
 import { describe, expect, test } from 'vitest';
 import { METRIC_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol';
-import { captionsOf } from './captions';
+import { captionsOf } from '../../scene/draw/captions';
 import { metricStride } from '../../scene/diagram/metrics';
 import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
 import { distance } from '../../scene/diagram/geometry';

@@ -1,6 +1,6 @@
 // What a stage has painted on its canvases. figure.ts paints the same shapes with another pen and in other colours, and
 // picking.ts asks which node is where. Boundary: finds a stage by its element; draws nothing.
-import type { Palette } from './palette';
+import type { Palette } from '../../scene/draw/palette';
 import type { Seat } from '../../scene/diagram/seating';
 
 type Paint = (pen: CanvasRenderingContext2D, palette: Palette) => void;

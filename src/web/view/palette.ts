@@ -1,33 +1,7 @@
 // The colours of colors.css as a canvas needs them: computed for the present theme.
 // Boundary: reads computed styles; leaves no style behind.
-
-export interface Palette {
-  readonly paper: string;
-  readonly ink: string;
-  readonly quiet: string;
-  readonly heartbeat: string;
-  readonly failed: string;
-  readonly suspected: string;
-  readonly asking: string;
-  readonly agreed: string;
-  readonly redirected: string;
-  readonly shards: readonly string[];
-  /** How much heavier than usual strokes and dots are. */
-  readonly weight: number;
-}
-
-const named = [
-  'paper',
-  'ink',
-  'quiet',
-  'heartbeat',
-  'failed',
-  'suspected',
-  'asking',
-  'agreed',
-  'redirected',
-] as const;
-const shards = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`);
+import { colorNames, paletteOf } from '../../scene/draw/palette';
+import type { Palette } from '../../scene/draw/palette';
 
 /**
  * A custom property keeps `light-dark(…)` as it is written; the browser computes it only where it is used as a colour. All
@@ -42,18 +16,12 @@ export function readPalette(host: HTMLElement): Palette {
     probes.append(probe);
     return probe;
   };
-  const ofNames = named.map((name) => [name, probeOf(name)] as const);
-  const ofShards = shards.map(probeOf);
+  const all = new Map(colorNames.map((name) => [name, probeOf(name)]));
   host.append(probes);
-  const colorOf = (probe: HTMLElement): string => getComputedStyle(probe).color;
-  const palette = {
-    ...(Object.fromEntries(ofNames.map(([name, probe]) => [name, colorOf(probe)])) as Record<
-      (typeof named)[number],
-      string
-    >),
-    shards: ofShards.map(colorOf),
-    weight: Number.parseFloat(getComputedStyle(host).getPropertyValue('--hs-weight')) || 1,
-  };
+  const palette = paletteOf(
+    (name) => getComputedStyle(all.get(name) ?? host).color,
+    Number.parseFloat(getComputedStyle(host).getPropertyValue('--hs-weight')) || 1,
+  );
   probes.remove();
   return palette;
 }

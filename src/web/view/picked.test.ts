@@ -1,6 +1,6 @@
 // What can be selected besides a process, and which of several messages a click selects.
 import { expect, test } from 'vitest';
-import { moverAt } from './dots';
+import { moverAt } from '../../scene/draw/paintDots';
 import { createMotion } from '../../scene/diagram/motion';
 import type { Mover } from '../../scene/diagram/motion';
 import { straight } from '../../scene/diagram/paths';

@@ -6,10 +6,8 @@ import { stepHeadline } from '../../store/stepHeadline';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
-import { headlineOf, isCalm } from '../../../scene/story/headline';
+import { sentenceOf } from '../../../scene/story/sentence';
 import type { Said } from '../../../i18n';
-import { answerOf, answerText } from '../../../scene/key/answer';
-import { keyHeadlineOf, withKey } from '../../../scene/key/news';
 
 /** Null while there is nothing to say. */
 function useHeadline(): Said | null {
@@ -39,10 +37,7 @@ function useHeadline(): Said | null {
     justFrom: now,
     recentFrom: recent,
   };
-  const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
-  if (answer) return answerText(answer, words);
-  const usual = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
-  return withKey(usual, keyView && keyHeadlineOf(keyView, known), words);
+  return sentenceOf(known, words, { keyView, ofStep });
 }
 
 export function Sentence() {

@@ -1,14 +1,13 @@
 // Messages as dots on the canvas above the picture. Each kind has a colour and a shape, so that colour is not the only sign.
 // Boundary: paints the messages that motion.ts holds, all of them with each frame.
-import { groupOf, isRoutine } from '../../scene/diagram/flights';
-import type { MoverKind } from '../../scene/diagram/flights';
-import type { Geometry, Point } from '../../scene/diagram/geometry';
-import { isCarried, isLost } from '../../scene/diagram/motion';
-import type { Motion, Mover } from '../../scene/diagram/motion';
-import { lengthOf, pointAt, stretch } from '../../scene/diagram/paths';
+import { groupOf, isRoutine } from '../diagram/flights';
+import type { MoverKind } from '../diagram/flights';
+import type { Geometry, Point } from '../diagram/geometry';
+import { isCarried, isLost } from '../diagram/motion';
+import type { Motion, Mover } from '../diagram/motion';
+import { lengthOf, pointAt, stretch } from '../diagram/paths';
 import type { Palette } from './palette';
-import { messageName } from '../../scene/diagram/picked';
-import { fitCanvas } from './surface';
+import { messageName } from '../diagram/picked';
 
 type Pen = CanvasRenderingContext2D;
 type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check' | 'cross';
@@ -172,27 +171,4 @@ export function paintDots(
     pen.globalAlpha = 1;
     if (messageName(mover) === picked) ring(mover, brush);
   }
-}
-
-export interface Dots {
-  readonly resize: (width: number, height: number) => void;
-  readonly paint: (motion: Motion, palette: Palette, stage: Stage) => void;
-}
-
-export function createDots(canvas: HTMLCanvasElement): Dots {
-  const pen = canvas.getContext('2d');
-  let painted = false;
-  let size = { width: 0, height: 0 };
-  return {
-    resize(width, height) {
-      size = { width, height };
-      fitCanvas(canvas, width, height);
-    },
-    paint(motion, palette, stage) {
-      if (!pen || (!painted && motion.movers.length === 0)) return;
-      pen.clearRect(0, 0, size.width, size.height);
-      paintDots(pen, motion, palette, stage);
-      painted = motion.movers.length > 0;
-    },
-  };
 }

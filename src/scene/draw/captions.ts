@@ -1,18 +1,18 @@
 // The words beside messages, one or two for each. At most two messages have words at a time, so that they can be read.
 // Boundary: text only; the messages themselves are dots on a canvas.
-import { setAttribute, write } from '../../scene/draw/brush';
-import type { Layer } from '../../scene/draw/brush';
-import { isCrowd } from '../../scene/diagram/flights';
-import { boxesOf } from '../../scene/diagram/gaps';
-import { overlaps, polar, touchesCircle } from '../../scene/diagram/geometry';
-import type { Box, Point } from '../../scene/diagram/geometry';
-import type { Layout } from '../../scene/diagram/layout';
-import type { Motion, Mover } from '../../scene/diagram/motion';
-import { lengthOf, pointAt } from '../../scene/diagram/paths';
-import { saidIn } from '../../scene/diagram/said';
-import type { NodeShape, Tone } from '../../scene/diagram/shapes';
-import type { SaidKind, StageInput } from '../../scene/diagram/stage';
-import type { Measure, TypeScale } from '../../scene/diagram/type';
+import { setAttribute, write } from './brush';
+import type { Layer } from './brush';
+import { isCrowd } from '../diagram/flights';
+import { boxesOf } from '../diagram/gaps';
+import { overlaps, polar, touchesCircle } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import type { Layout } from '../diagram/layout';
+import type { Motion, Mover } from '../diagram/motion';
+import { lengthOf, pointAt } from '../diagram/paths';
+import { saidIn } from '../diagram/said';
+import type { NodeShape, Tone } from '../diagram/shapes';
+import type { SaidKind, StageInput } from '../diagram/stage';
+import type { Measure, TypeScale } from '../diagram/type';
 
 export interface Caption {
   readonly key: string;

@@ -1,19 +1,13 @@
 // Hundreds of nodes as bands on a canvas behind the picture: a cell for each shard's master inside, its replicas behind it.
 // Source: the same seats as everywhere. Boundary: paints; a node that stands out is an element of the picture.
-import { distance, normal, turnTo } from '../../scene/diagram/geometry';
-import type { Geometry, Point } from '../../scene/diagram/geometry';
-import { bandHue } from '../../scene/diagram/hues';
-import type { Layout } from '../../scene/diagram/layout';
+import { distance, normal, turnTo } from '../diagram/geometry';
+import type { Geometry, Point } from '../diagram/geometry';
+import { bandHue } from '../diagram/hues';
+import type { Layout } from '../diagram/layout';
 import type { Palette } from './palette';
-import type { Seat } from '../../scene/diagram/seating';
-import type { Scene, SegmentShape } from '../../scene/diagram/shapes';
-import { fitCanvas } from './surface';
-import { bandsOf, mostSegments } from '../../scene/draw/drawRing';
-
-export interface Bands {
-  readonly resize: (width: number, height: number) => void;
-  readonly paint: (scene: Scene, palette: Palette) => void;
-}
+import type { Seat } from '../diagram/seating';
+import type { Scene, SegmentShape } from '../diagram/shapes';
+import { bandsOf, mostSegments } from './drawRing';
 
 function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: Scene, palette: Palette): void {
   const { x, y } = layout.geometry;
@@ -120,31 +114,13 @@ export function nodeAt(point: Point, layout: Layout): string | null {
   return best?.name ?? null;
 }
 
-// ── The canvas ─────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Both ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 const isPaintedRing = ({ segments }: Scene): boolean => segments.length > mostSegments;
+
+export const hasBands = (scene: Scene): boolean => isPaintedRing(scene) || scene.layout.detail === 'bands';
 
 export function paintBands(pen: CanvasRenderingContext2D, scene: Scene, palette: Palette): void {
   if (isPaintedRing(scene)) paintRing(pen, scene, palette);
   if (scene.layout.detail === 'bands') paintNodes(pen, scene, palette);
-}
-
-export function createBands(canvas: HTMLCanvasElement): Bands {
-  const pen = canvas.getContext('2d');
-  let size = { width: 0, height: 0 };
-  let painted = false;
-  return {
-    resize(width, height) {
-      size = { width, height };
-      fitCanvas(canvas, width, height);
-      painted = false;
-    },
-    paint(scene, palette) {
-      const isPainted = isPaintedRing(scene) || scene.layout.detail === 'bands';
-      if (!pen || (!painted && !isPainted)) return;
-      pen.clearRect(0, 0, size.width, size.height);
-      paintBands(pen, scene, palette);
-      painted = isPainted;
-    },
-  };
 }

@@ -1,0 +1,112 @@
+// A figure says and shows what the page does when it is paused at that instant.
+import { expect, test } from 'vitest';
+import { figureOf, isTooMuch, movingFigureOf } from '../../../src/export/figure';
+import type { FigureRun } from '../../../src/export/figure';
+import { clock } from '../../../src/i18n';
+import type { Catalogue } from '../../../src/i18n';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { chanceFrom } from '../../../src/node/cli/swarm/faults';
+import { escapeHtml } from '../../../src/runs/share/escapeHtml';
+import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
+import { isSentinel, isServer } from '../../../src/scene/diagram/servers';
+import { figuresOf, justFrom, recentFrom } from '../../../src/scene/story/facts';
+import { sentenceOf } from '../../../src/scene/story/sentence';
+import { randomRun } from '../randomRun';
+import { oneOf } from '../randomWorld';
+import { openPage } from './page';
+import type { Page } from './page';
+
+function saidOn({ stores }: Page, words: Catalogue) {
+  const { run, nodes, ring, outlook, cuts, notes, keyView } = stores.state.getState();
+  const { at, totals, clients } = stores.live.getState();
+  if (!run) throw new Error('no run is open');
+  const ages = { justFrom: justFrom(notes, at), recentFrom: recentFrom(notes, at) };
+  const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
+  const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...figuresOf(totals, clients) };
+  return sentenceOf(known, words, { keyView, ofStep: null });
+}
+
+const textsIn = (svg: string): string[] =>
+  [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = '']) => text.replaceAll(/<.*?>/g, ''));
+
+function expectAsOn(page: Page, svg: string, words: Catalogue): void {
+  const { headline, line } = saidOn(page, words);
+  const { at, hash } = { ...page.picture(), hash: page.hash() };
+  const said = escapeHtml(`${headline} ${line}`.trim());
+  expect(textsIn(svg).join(' '), `${hash}`).toContain(`${said} ${clock(at)}`);
+  expect(svg).toContain(`<title>${escapeHtml(headline)}</title>`);
+  expect(/<desc>(.*)<\/desc>/.exec(svg)?.[1]).toContain(escapeHtml(line));
+  expect(svg).not.toMatch(/NaN|undefined|var\(/);
+}
+
+test.each([1, 2, 3, 4, 5, 6, 100_001, 200_001, 300_001])(
+  'a still has the words of the page, seed %i',
+  (seed) => {
+    const random = randomRun(seed);
+    while (random.step(Infinity));
+    const triple = { config: random.simulation.config, seed, timeline: random.timeline };
+    const chance = chanceFrom(seed);
+    const events = random.notes.filter(({ type, at }) => type !== 'writeAcknowledged' && at < 30_000_000);
+    const page = openPage(triple, 0);
+    page.play(20, { until: oneOf(chance, events).at });
+    const words = seed % 2 === 0 ? ko : en;
+    const figure = figureOf({ ...triple, at: page.picture().at }, { words });
+    expectAsOn(page, figure.svg, words);
+    expect(figure.hash).toBe(page.hash());
+  },
+);
+
+function runOf(...lines: string[]): FigureRun {
+  const script = parseTranscript(lines.join('\n'));
+  const done = isMistake(script) ? script : runTranscript(script);
+  if (isMistake(done)) throw new Error(done.message);
+  return { ...done.triple, at: done.triple.end };
+}
+
+const lossy = [
+  'cluster rate=100 reads=50% cluster-node-timeout=2000 seed=7',
+  'run until=2s',
+  'cut n1 -> n4',
+  'run until=3s',
+  'kill n1',
+  'run until=10s',
+];
+
+test('each frame of a failover is the paused page, and the vote is slow', () => {
+  const run = runOf(...lossy);
+  const made = movingFigureOf(run, { words: en });
+  if (isTooMuch(made)) throw new Error(made.exceeds);
+  const page = openPage(run, 0);
+  let voting = 0;
+  for (const { at, ms, svg } of made.frames) {
+    page.press({ type: 'seek', at });
+    const drawn = svg();
+    expectAsOn(page, drawn, en);
+    if (page.picture().dots.some(({ kind }) => kind === 'voteRequest' || kind === 'vote')) voting += ms;
+  }
+  expect(voting).toBeGreaterThan(1500);
+  expect(made.frames.at(-1)).toMatchObject({ at: run.at, ms: expect.toSatisfy((ms: number) => ms >= 4000) });
+  expect(made.alt).toMatch(
+    /n1 is dead\..* n4 is the new master\. [\d.]+ s without service\. \d+ acknowledged writes were lost\.$/,
+  );
+  const vote = made.frames.find(({ svg }) => svg().includes('<title>n4 asks for votes'));
+  const drawnIn = (svg = '') => /<g transform="translate\(0,\d+\)">(.*)<\/g>/.exec(svg)?.[1];
+  expect(drawnIn(vote?.svg())).toBe(drawnIn(figureOf(run, { words: en, at: vote?.at }).svg));
+});
+
+test('a followed key has its chips, and a large world its bands', () => {
+  const run = runOf('cluster seed=7', 'client c1 SET name Ada', 'run for=1s');
+  const { svg } = figureOf(run, { words: en, follow: 'name' });
+  expect(textsIn(svg).filter((text) => /^(?:name )?&quot;Ada&quot;$/.test(text))).toHaveLength(2);
+  const large = runOf('cluster masters=150 replicas=1');
+  expect(figureOf(large, { words: en }).svg.match(/<path/g)?.length).toBeGreaterThan(300);
+  expect(movingFigureOf(large, { words: en })).toEqual({ exceeds: 'nodes' });
+});
+
+test('a run with too much to tell is refused', () => {
+  const faults = Array.from({ length: 60 }, () => ['freeze n1', 'run for=1s', 'thaw n1', 'run for=1s']);
+  expect(movingFigureOf(runOf('standalone', ...faults.flat()), { words: en })).toEqual({
+    exceeds: 'seconds',
+  });
+});

@@ -1,0 +1,57 @@
+// What every view of a run takes and gives. Boundary: types and limits only.
+import type { Catalogue } from '../../i18n';
+import type { WatchedRun } from './watch';
+
+export const figureThemes = ['light', 'dark', 'auto'] as const;
+export type FigureTheme = (typeof figureThemes)[number];
+
+export interface FigureRun extends WatchedRun {
+  /** Its end, µs. */
+  readonly at: number;
+}
+
+export interface FigureOptions {
+  readonly words: Catalogue;
+  /** Light by default. */
+  readonly theme?: FigureTheme;
+  /** The instant to show, or to end at (µs); by default the end of the run. */
+  readonly at?: number;
+  /** Where a moving figure starts (µs); by default shortly before the first action. */
+  readonly from?: number;
+  /** The followed key, as bytes. */
+  readonly follow?: string | null;
+}
+
+export interface Figure {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+  /** The headline; of a moving figure, the last one. */
+  readonly title: string;
+  /** For the alt attribute of an image: what happens, and the result. */
+  readonly alt: string;
+  /** The hash of the run at its last instant. */
+  readonly hash: string | null;
+}
+
+export interface MovingFigure extends Figure {
+  readonly frames: readonly FigureFrame[];
+}
+
+export interface FigureFrame {
+  /** µs of virtual time. */
+  readonly at: number;
+  /** How long it is shown. */
+  readonly ms: number;
+  /** As a file of its own. */
+  readonly svg: () => string;
+}
+
+export const movingLimits = { nodes: 100, seconds: 90, kilobytes: 2000 } as const;
+
+/** Why there is no moving figure. */
+export interface TooMuch {
+  readonly exceeds: keyof typeof movingLimits;
+}
+
+export const isTooMuch = (result: Figure | TooMuch): result is TooMuch => 'exceeds' in result;

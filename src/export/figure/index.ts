@@ -1,0 +1,33 @@
+// A run as a picture that stands alone, made without a browser: for the command line, Share and Markdown plugins.
+// Boundary: the same run and options give the same bytes; nothing is read or saved here.
+import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
+import { movingRing, stillRing } from './ring';
+import { carryOut } from './work';
+import type { Work } from './work';
+
+export { figureThemes, isTooMuch, movingLimits } from './figure';
+export type { Figure, FigureOptions, FigureRun, FigureTheme, MovingFigure, TooMuch } from './figure';
+export { startOf } from './pace';
+export { carryOutOn } from './work';
+
+interface View {
+  readonly still: (run: FigureRun, options: FigureOptions) => Work<Figure>;
+  /** Absent if the view does not move. */
+  readonly moving?: (run: FigureRun, options: FigureOptions) => Work<MovingFigure | TooMuch>;
+}
+
+/** The ways to draw a run. A page carries out their work with `carryOutOn`. */
+export const views = {
+  ring: { still: stillRing, moving: movingRing },
+} as const satisfies Readonly<Record<string, View>>;
+
+export type ViewName = keyof typeof views;
+export const viewNames = Object.keys(views) as ViewName[];
+
+/** The run, paused at an instant. */
+export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
+  carryOut(views[options.view ?? 'ring'].still(run, options));
+
+/** The ring from `from` to `at`, as an SVG that moves without scripts. */
+export const movingFigureOf = (run: FigureRun, options: FigureOptions): MovingFigure | TooMuch =>
+  carryOut(views.ring.moving(run, options));

@@ -1,0 +1,45 @@
+// A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
+import type { Catalogue } from '../../i18n';
+import { dataBeside } from '../../scene/diagram/data';
+import type { Scene } from '../../scene/diagram/shapes';
+import type { StageInput } from '../../scene/diagram/stage';
+import { stageKeyOf } from '../../scene/key/stageKey';
+import type { Moment } from './watch';
+
+export function inputFrom(moment: Moment, words: Catalogue): StageInput {
+  const { at, nodes, metrics, data, flights, exchanges, keyView } = moment;
+  const { cuts, ring, run } = moment.known;
+  const { deployment } = run.config;
+  return {
+    at,
+    nodes,
+    metrics,
+    data,
+    flights,
+    exchanges,
+    cuts,
+    ring,
+    deployment,
+    processes: run.processes,
+    key: stageKeyOf(keyView, null, words),
+    texts: deployment === 'cluster' ? words.stage : words.slotless.stage,
+    playing: false,
+    speed: 1,
+    holding: 0,
+    generation: 1,
+    selection: null,
+    highlight: [],
+    disputed: [],
+    settings: { heartbeats: false, reducedMotion: true, theme: 'auto' },
+  };
+}
+
+/** What the nodes are, as their labels and chips say. */
+export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
+  nodes
+    .flatMap(({ name, label }) => {
+      const chips = input.key?.chips.flatMap(({ node, spoken }) => (node === name ? spoken : [])) ?? [];
+      const said = [...(label?.lines.map(({ text }) => text) ?? []), ...dataBeside(name, input), ...chips];
+      return said.length > 0 ? `${name}: ${said.join(', ')}.` : [];
+    })
+    .join(' ');

@@ -1,0 +1,71 @@
+// Chooses the instants of a moving figure, and how long each is shown. The page's director plays the run; this keeps the frames in
+// which something has happened or a message travels, and a few of each wait. Boundary: instants only; ring.ts draws them.
+import { isWorkloadName } from '../../engine/names';
+import { flightStride, groupOf, kindsByNumber } from '../../scene/diagram/flights';
+import type { Frame } from '../../worker/protocol';
+import { movingLimits } from './figure';
+import type { FigureRun } from './figure';
+import type { Watcher } from './watch';
+import type { Work } from './work';
+
+export interface Beat {
+  readonly at: number;
+  ms: number;
+}
+
+/** Twenty frames a second while a message travels. A GIF counts in hundredths. */
+const TICK_MS = 50;
+/** In a wait, the clock and the client's request change this often. */
+const WAIT_MS = 800;
+/** The first picture can be read, and the outcome stays. */
+const FIRST_MS = 1200;
+const LAST_MS = 4000;
+/** A figure starts so long before the first action, µs. */
+const LEAD_US = 1_000_000;
+
+/** Where a figure that ends at `end` starts by default. */
+export function startOf({ timeline, view }: FigureRun, end: number): number {
+  const first = timeline.find(({ at }) => at <= end && !view?.setUp?.includes(at));
+  return Math.max(0, (first?.at ?? 0) - LEAD_US);
+}
+
+/** A message that decides something is under way, or another one that is drawn, while time is slow enough to follow it. */
+function isTravelling({ flights, at, speed }: Frame): boolean {
+  for (let i = 0; i < flights.length; i += flightStride) {
+    const [, , number = 0, sentAt = 0, arrivesAt = 0, suspicion] = flights.subarray(i, i + flightStride);
+    const group = groupOf(kindsByNumber[number] ?? 'ping');
+    if (arrivesAt <= at || (group === 'heartbeat' && !suspicion)) continue;
+    if (group === 'weight' || 2 * speed * TICK_MS * 1000 < arrivesAt - sentAt) return true;
+  }
+  return false;
+}
+
+/** What a person has asked, and what has come of it. */
+const askedIn = ({ exchanges, keyView }: Frame): string =>
+  JSON.stringify([exchanges.filter(({ client }) => !isWorkloadName(client)), keyView]);
+
+const hasNews = ({ notes, nodes, ring, cuts }: Frame): boolean =>
+  notes.length > 0 || nodes.length > 0 || ring !== null || cuts !== null;
+
+/** Null if it would last longer than the limit. */
+export function* beatsOf(
+  watcher: Watcher,
+  { from, until }: { from: number; until: number },
+): Work<readonly Beat[] | null> {
+  let before = yield* watcher.play(from, until);
+  let beat: Beat = { at: from, ms: FIRST_MS };
+  const beats = [beat];
+  for (let wall = FIRST_MS + LAST_MS; before.playing; wall += TICK_MS) {
+    if (wall >= movingLimits.seconds * 1000) return null;
+    // Turning the director on again skips the slow opening of a page.
+    const messages = wall === FIRST_MS + LAST_MS ? [{ type: 'director', on: true } as const] : [];
+    const frame = yield { messages, elapsed: TICK_MS };
+    const isMoving = isTravelling(frame) || isTravelling(before) || askedIn(frame) !== askedIn(before);
+    const isDue = isMoving || hasNews(frame) || !frame.playing || (frame.holding === 0 && beat.ms >= WAIT_MS);
+    if (isDue && frame.at > beat.at) beats.push((beat = { at: frame.at, ms: 0 }));
+    beat.ms += TICK_MS;
+    before = frame;
+  }
+  beat.ms += LAST_MS;
+  return beats;
+}

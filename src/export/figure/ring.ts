@@ -1,0 +1,103 @@
+// The ring as a figure, still or moving. Each frame of a moving one is the still of its instant.
+import { clock } from '../../i18n';
+import type { Said } from '../../i18n';
+import { createDrawer, stagePrinter } from '../../scene/draw/still';
+import type { Drawing } from '../../scene/draw/still';
+import { sentenceOf } from '../../scene/story/sentence';
+import { movingLimits } from './figure';
+import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
+import { createFlipbook } from './flipbook';
+import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
+import { inputFrom, seenIn } from './moment';
+import { beatsOf, startOf } from './pace';
+import { watch } from './watch';
+import type { Moment } from './watch';
+import type { Work } from './work';
+
+const stageSize = { width: WIDTH, height: 440 } as const;
+/** The description of a moving figure names the first headlines and the last one. */
+const MOST_HEADLINES = 10;
+
+interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
+  readonly said: Said;
+  readonly seen: string;
+}
+
+function createStudio({ words, theme = 'light' }: FigureOptions) {
+  const printer = stagePrinter(theme);
+  const draw = createDrawer(stageSize, printer);
+  function shoot(moment: Moment): Shot {
+    const { at, hash, known, keyView } = moment;
+    const said = sentenceOf(known, words, { keyView, ofStep: null });
+    if (moment.nodes.length === 0) return { at, hash, said, layers: [], seen: '' }; // an empty lab
+    const input = inputFrom(moment, words);
+    const { layers, scene } = draw(input);
+    return { at, hash, said, layers, seen: seenIn(scene, input) };
+  }
+  /** `head` is the room above the stage. */
+  function sheet(head: number) {
+    const size = { width: WIDTH, height: head + stageSize.height + FOOT };
+    const texts = ({ said, at }: Shot): string[] => frameOf(said, { at, height: size.height }, printer);
+    const file = (shot: Shot, parts: { stage: string; texts: string; told: string; css?: string }): string =>
+      printer.file({
+        ...size,
+        language: words.language,
+        title: shot.said.headline,
+        description: paragraphOf(parts.told, shot.said.line, shot.seen),
+        body: `<g transform="translate(0,${head})">${parts.stage}</g>${parts.texts}`,
+        css: parts.css,
+      });
+    const still = (shot: Shot): string =>
+      file(shot, { stage: shot.layers.flat().join(''), texts: texts(shot).join(''), told: stamped(shot) });
+    return { size, texts, file, still };
+  }
+  return { shoot, sheet };
+}
+
+const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
+
+export function* stillRing(run: FigureRun, options: FigureOptions): Work<Figure> {
+  const { shoot, sheet } = createStudio(options);
+  const shot = shoot(yield* watch(run, options.follow ?? null).momentAt(options.at ?? run.at));
+  const { size, still } = sheet(headHeight(shot.said));
+  const { headline, line } = shot.said;
+  return { ...size, svg: still(shot), title: headline, alt: paragraphOf(headline, line), hash: shot.hash };
+}
+
+/** The shots at which the headline changes. */
+function turnsIn(shots: readonly Shot[]): readonly Shot[] {
+  const turns = shots.filter(({ said }, i) => said.headline !== shots[i - 1]?.said.headline);
+  return turns.filter((_, i) => i < MOST_HEADLINES - 1 || i === turns.length - 1);
+}
+
+export function* movingRing(run: FigureRun, options: FigureOptions): Work<MovingFigure | TooMuch> {
+  const until = options.at ?? run.at;
+  const from = Math.min(until, options.from ?? startOf(run, until));
+  const { shoot, sheet } = createStudio(options);
+  const watcher = watch(run, options.follow ?? null);
+  const end = yield* watcher.momentAt(until);
+  if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
+  const beats = yield* beatsOf(watcher, { from, until });
+  if (!beats) return { exceeds: 'seconds' };
+  const shots: (Shot & { readonly ms: number })[] = [];
+  for (const { at, ms } of beats) shots.push({ ...shoot(yield* watcher.momentAt(at)), ms });
+  const last = shoot(end);
+  const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said))));
+  const book = createFlipbook(beats.map(({ ms }) => ms));
+  const turns = turnsIn(shots);
+  const svg = file(last, {
+    stage: book.body(shots.map(({ layers }) => layers)),
+    texts: book.body(shots.map((shot) => [texts(shot)])),
+    told: paragraphOf(...turns.map(stamped)),
+    css: book.css(),
+  });
+  if (new TextEncoder().encode(svg).length > movingLimits.kilobytes * 1000) return { exceeds: 'kilobytes' };
+  return {
+    ...size,
+    svg,
+    title: last.said.headline,
+    alt: paragraphOf(...turns.map(({ said }) => said.headline), last.said.line),
+    hash: last.hash,
+    frames: shots.map((shot) => ({ at: shot.at, ms: shot.ms, svg: () => still(shot) })),
+  };
+}

@@ -1,0 +1,85 @@
+// Looks at a run as a paused page does, without a page: the same host sends the same frames. Boundary: no language and no drawing.
+import type { Config, TimedAction } from '../../engine';
+import { isSentinel, isServer } from '../../scene/diagram/servers';
+import type { StageInput } from '../../scene/diagram/stage';
+import { figuresOf, justFrom, recentFrom } from '../../scene/story/facts';
+import type { Known } from '../../scene/story/facts';
+import type { KeyView } from '../../worker/key/keyView';
+import type { Frame } from '../../worker/protocol';
+import { shownExchanges } from '../../worker/wording';
+import type { Message, Work } from './work';
+
+/** A shared run is one, and so is the triple of a transcript. */
+export interface WatchedRun {
+  readonly config: Config;
+  readonly seed: number;
+  readonly timeline: readonly TimedAction[];
+  readonly view?: { readonly setUp?: readonly number[] };
+}
+
+/** What a page holds of a run that is paused at an instant. */
+export interface Moment extends Pick<
+  StageInput,
+  'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'exchanges'
+> {
+  readonly known: Known;
+  readonly keyView: KeyView | null;
+  readonly hash: string | null;
+}
+
+export interface Watcher {
+  /** `timeline` replaces the run's own from now on. */
+  momentAt(at: number, timeline?: readonly TimedAction[]): Work<Moment>;
+  /** Goes to an instant, from which the director plays until another. Each step after it is a frame of that. */
+  play(from: number, until: number): Work<Frame>;
+}
+
+const JUMP_TICK_MS = 100;
+
+/** `follow` is a key, as bytes. One watcher belongs to one piece of work. */
+export function watch(run: WatchedRun, follow: string | null): Watcher {
+  const { seed, timeline } = run;
+  let { config } = run;
+  const opening: Message[] = [
+    { type: 'open', config, seed, timeline, from: 0 },
+    { type: 'follow', key: follow },
+  ];
+  /** The frame at the end of a jump is complete. Only the configuration, which changes in the lab, is not sent again. */
+  function* jump(...messages: Message[]): Work<Frame> {
+    let waiting = [...opening.splice(0), ...messages];
+    for (;;) {
+      const frame = yield { messages: waiting, elapsed: JUMP_TICK_MS };
+      config = frame.config ?? config;
+      if (!frame.behind) return frame;
+      waiting = [];
+    }
+  }
+  return {
+    *momentAt(at, other) {
+      const goal: Message = other
+        ? { type: 'replaceTimeline', timeline: other, at, until: null }
+        : { type: 'seek', at };
+      return momentOf(yield* jump(goal, { type: 'pause' }), { ...run, config });
+    },
+    play: (at, until) => jump({ type: 'replaceTimeline', timeline, at, until }),
+  };
+}
+
+function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
+  const { at, notes, metrics, data, flights, hash } = frame;
+  const nodes = frame.nodes.toSorted((a, b) => a.index - b.index);
+  const known: Known = {
+    run: { number: 1, preset: null, config, seed, processes: frame.processes ?? [], setUp: view?.setUp },
+    nodes: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    ring: frame.ring ?? [],
+    outlook: frame.outlook ?? [],
+    cuts: frame.cuts ?? [],
+    notes,
+    ...figuresOf(frame.totals, frame.clients),
+    justFrom: justFrom(notes, at),
+    recentFrom: recentFrom(notes, at),
+  };
+  const exchanges = shownExchanges(frame.exchanges, view?.setUp);
+  return { at, known, nodes, metrics, data, flights, exchanges, hash, keyView: frame.keyView ?? null };
+}

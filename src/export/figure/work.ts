@@ -1,0 +1,59 @@
+// Work that needs a run: a generator that asks the page's own host for one frame at a time. A program carries it out at once. A page
+// gives it an engine in a worker, so that it stays usable and can stop the work.
+import { create } from '../../engine';
+import { createHost } from '../../worker/host';
+import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
+import type { Remote } from '../../worker/remote';
+
+type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+export type Message = Unnumbered<ToWorker>;
+
+/** Messages for the host, and the wall ms of the tick that follows them. */
+interface Step {
+  readonly messages: readonly Message[];
+  readonly elapsed: number;
+}
+
+export type Work<T> = Generator<Step, T, Frame>;
+
+function send(receive: (message: ToWorker) => void, { messages, elapsed }: Step): void {
+  for (const message of [...messages, { type: 'tick', elapsed } as const]) receive({ ...message, run: 1 });
+}
+
+/** The host's clock stands still, so the result does not depend on the speed of the computer. */
+export function carryOut<T>(work: Work<T>): T {
+  const answers: FromWorker[] = [];
+  const wall = { now: () => 0, sliceMs: Infinity, share: 0 };
+  const host = createHost({ create, wall, post: (answer) => void answers.push(answer) });
+  let step = work.next();
+  while (!step.done) {
+    send((message) => host.receive(message), step.value);
+    const answer = answers.splice(0).find(({ type }) => type === 'frame' || type === 'panic');
+    if (answer?.type !== 'frame')
+      throw new Error(answer?.type === 'panic' ? answer.error : 'the run has sent no frame');
+    step = work.next(answer.frame);
+  }
+  return step.value;
+}
+
+/** Takes the engine over. Rejects with the signal's reason when that is aborted. */
+export async function carryOutOn<T>(engine: Remote, work: Work<T>, signal: AbortSignal): Promise<T> {
+  let hear = (_: FromWorker): void => undefined;
+  engine.listen((answer) => hear(answer));
+  const frameAfter = (asked: Step): Promise<Frame> =>
+    new Promise((resolve, reject) => {
+      hear = (answer) => {
+        if (answer.type === 'frame') resolve(answer.frame);
+        if (answer.type === 'panic') reject(new Error(answer.error));
+      };
+      send((message) => engine.send(message), asked);
+    });
+  let step = work.next();
+  while (!step.done) {
+    const frame = await frameAfter(step.value);
+    if (engine.place === 'page') await new Promise((resume) => setTimeout(resume)); // the page draws meanwhile
+    signal.throwIfAborted();
+    step = work.next(frame);
+  }
+  return step.value;
+}

@@ -1,0 +1,40 @@
+// Breaks a text into lines, since SVG does not. Korean is broken at spaces, too. Boundary: no font is known, so widths are estimates.
+
+const lastFitting = (letters: readonly string[], fits: (text: string) => boolean): number =>
+  Math.max(1, letters.findLastIndex((_, i) => fits(letters.slice(0, i + 1).join(''))) + 1);
+
+/** A word that is longer than a line is broken anywhere. */
+function piecesOf(word: string, fits: (text: string) => boolean): string[] {
+  if (fits(word)) return [word];
+  const letters = Array.from(word);
+  const end = lastFitting(letters, fits);
+  return [
+    letters.slice(0, end).join(''),
+    ...(end < letters.length ? piecesOf(letters.slice(end).join(''), fits) : []),
+  ];
+}
+
+function fill(words: readonly string[], fits: (text: string) => boolean): string[] {
+  const lines: string[] = [];
+  for (const word of words) {
+    const last = lines.at(-1);
+    if (last !== undefined && fits(`${last} ${word}`)) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+const STEP = 8;
+
+/** As few lines as possible, of about the same width. */
+export function wrap(text: string, width: number, widthOf: (text: string) => number): string[] {
+  const within = (most: number) => (line: string) => widthOf(line) <= most;
+  const words = text.split(' ').flatMap((word) => (word === '' ? [] : piecesOf(word, within(width))));
+  let lines = fill(words, within(width));
+  for (let most = width - STEP; lines.length > 1 && most > 0; most -= STEP) {
+    const narrower = fill(words, within(most));
+    if (narrower.length > lines.length) break;
+    lines = narrower;
+  }
+  return lines;
+}

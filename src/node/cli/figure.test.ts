@@ -1,0 +1,79 @@
+// `hashslot figure`: what it reads, writes and prints.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { readLink } from '../../runs/share/codec';
+import { printFile } from '../../runs/share/file';
+import type { SharedRun } from '../../runs/share/run';
+import { spellings } from '../../runs/transcript/testdata/spellings';
+import { argumentsOf } from './command';
+import { commands } from './commands';
+import { figure } from './figure';
+import { tempFolder } from './testdata/program';
+
+const folder = tempFolder();
+const TRANSCRIPT =
+  '# A kill\ncluster cluster-node-timeout=500 seed=7\n\nrun until=1s\nkill n1\nrun until=4s\n';
+const SITE = ['--site', 'https://your.site/hashslot'];
+
+function fileWith(content: string | Uint8Array): string {
+  const file = join(folder, 'input.txt');
+  writeFileSync(file, content);
+  return file;
+}
+
+afterEach(() => void vi.restoreAllMocks());
+
+async function draw(file: string, ...options: string[]) {
+  const printed = { stdout: '', stderr: '' };
+  for (const stream of ['stdout', 'stderr'] as const)
+    vi.spyOn(process[stream], 'write').mockImplementation((text) =>
+      Boolean((printed[stream] += String(text))),
+    );
+  const out = join(folder, 'a (1).svg');
+  await figure(argumentsOf(commands.figure, [file, '--out', out, ...options]));
+  return { ...printed, svg: readFileSync(out, 'utf8') };
+}
+
+test('a transcript, its link and its saved run give the same bytes', async () => {
+  const { svg, stdout, stderr } = await draw(fileWith(TRANSCRIPT), ...SITE);
+  expect(svg).toMatch(/<title>n4 is the new master<\/title><desc>00:04.000 .* without service/);
+  expect(stderr).toBe('');
+  const [link = '', markdown, element] = stdout.split('\n\n');
+  expect(link).toMatch(/^https:\/\/your.site\/hashslot\/\?lang=en#d1:/);
+  expect(markdown).toMatch(/^\[!\[n4 is the new master\. .*\]\(\.\/a%20%281%29\.svg\)\]\(https:/);
+  expect(element).toContain(
+    'transcript="cluster cluster-node-timeout=500 seed=7\nrun until=1s\nkill n1\nrun until=4s"',
+  );
+  const run = (await readLink(link.slice(link.indexOf('#') + 1))) as SharedRun;
+  const same = { svg, stdout: '', stderr: '' };
+  expect(await draw(link)).toEqual(same);
+  expect(await draw(fileWith(`${link.replace('d1:', 'd1%3A')}\n`))).toEqual(same);
+  expect(await draw(fileWith(printFile(run)))).toEqual(same);
+  expect(await draw(fileWith(spellings['UTF-16, as Windows PowerShell writes it'](TRANSCRIPT)))).toEqual(
+    same,
+  );
+  expect((await draw(link, ...SITE)).stdout).toMatch(/<hashslot-player [^>]*run="d1:/);
+  const changed = await draw(fileWith(printFile({ ...run, seed: 8 })));
+  expect(changed.stderr).toContain('does not match its saved hash');
+  await expect(draw(link.slice(0, -9))).rejects.toThrow('the link: Its end is missing');
+});
+
+test('moment, language and theme are chosen, and a local site is pointed out', async () => {
+  const options = ['--at', '1.2s', '--lang', 'ko', '--theme', 'dark', '--site', 'http://localhost:4173/'];
+  const { svg, stderr } = await draw(fileWith(TRANSCRIPT), ...options);
+  expect(svg).toMatch(/<title>n1이 .*00:01.200.*<rect [^>]*fill="#0f1318"/);
+  expect(stderr).toContain('only works on this computer');
+});
+
+test.each([
+  ['cluster\nkil n1', [], 'line 2, column 1'],
+  ['cluster\nkill n9', [], 'line 2, column'],
+  ['cluster', ['--at', 'soon'], '--at takes a time'],
+  ['cluster', ['--from', '1s'], '--from needs --animate'],
+  ['cluster', ['--animate', '--at', '1s', '--from', '2s'], '--from takes a time from 0s to 1s'],
+  ['cluster', ['--theme', 'blue'], '--theme takes light or dark or auto'],
+  ['cluster', ['--site', 'your.site'], '--site takes an address'],
+])('%j with %j is refused', async (text, options, message) => {
+  await expect(draw(fileWith(text), ...options)).rejects.toThrow(message);
+});

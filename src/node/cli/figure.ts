@@ -1,0 +1,119 @@
+// `hashslot figure`: a run in, an SVG out, and the code that puts it into a page.
+// Boundary: arguments, files and streams; src/export/figure draws.
+import { basename } from 'node:path';
+import {
+  figureOf,
+  figureThemes,
+  isTooMuch,
+  movingFigureOf,
+  movingLimits,
+  startOf,
+  viewNames,
+} from '../../export/figure';
+import type { Figure, FigureOptions, TooMuch } from '../../export/figure';
+import { loadCatalogue } from '../../i18n';
+import { printLink } from '../../runs/share/codec';
+import { languageCodes } from '../../runs/share/languages';
+import { MAX_START_US, parseKey } from '../../runs/share/query';
+import { RULES } from '../../runs/share/rules';
+import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
+import { parseTime, printTime } from '../../runs/transcript';
+import { figureInputOf } from './figureInput';
+import type { FigureInput } from './figureInput';
+import { UsageError } from './options';
+import type { Arguments } from './options';
+import { mustBeWritable, save, warn } from './output';
+
+const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
+  nodes: `a moving figure has at most ${movingLimits.nodes} servers and sentinels; leave out --animate`,
+  seconds: `a moving figure lasts at most ${movingLimits.seconds} seconds; choose a part of the run with --from and --at`,
+  kilobytes: `a moving figure has at most ${movingLimits.kilobytes} kB; choose a part of the run with --from and --at`,
+};
+
+export async function figure({ files: [file = '-'], flags, values }: Arguments): Promise<number> {
+  const out = values.get('out');
+  if (out === undefined) throw new UsageError('--out NAME.svg is missing; see hashslot figure --help');
+  if (!/\.svg$/i.test(out))
+    throw new UsageError(
+      `--out takes a name that ends in .svg, not ${out}; Share on the page saves PNG and GIF`,
+    );
+  const moves = flags.has('animate');
+  if (values.has('from') && !moves) throw new UsageError('--from needs --animate');
+  const view = choice(values, 'view', viewNames) ?? 'ring';
+  const theme = choice(values, 'theme', figureThemes);
+  const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
+  const site = siteIn(values.get('site'));
+  mustBeWritable(out);
+  const input = await figureInputOf(file, values.get('encoding'));
+  const { run } = input;
+  const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US)) ?? run.at;
+  const from = moves ? (timeIn(values, 'from', at) ?? startOf(run, at)) : undefined;
+  const options = { words, theme, at, from, follow: parseKey(values.get('follow') ?? null) ?? input.follow };
+  const made = moves ? movingFigureOf(run, options) : figureOf(run, { ...options, view });
+  if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
+  save(out, made.svg);
+  if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
+  return 0;
+}
+
+function choice<T extends string>(
+  values: Arguments['values'],
+  name: string,
+  allowed: readonly T[],
+): T | undefined {
+  const value = values.get(name);
+  const found = allowed.find((each) => each === value);
+  if (value !== undefined && !found)
+    throw new UsageError(`--${name} takes ${allowed.join(' or ')}, not ${value}`);
+  return found;
+}
+
+function timeIn(values: Arguments['values'], name: string, latest: number): number | undefined {
+  const value = values.get(name);
+  if (value === undefined) return undefined;
+  const time = parseTime(value);
+  if (time !== null && time <= latest) return time;
+  throw new UsageError(`--${name} takes a time from 0s to ${printTime(latest)}, not ${value}`);
+}
+
+/** The address of the site's first page. */
+function siteIn(value: string | undefined): string | null {
+  if (value === undefined) return null;
+  if (!/^https?:\/\//i.test(value) || !URL.canParse(value))
+    throw new UsageError('--site takes an address such as https://your.site/hashslot/');
+  const { origin, pathname } = new URL(value);
+  if (isLocal(origin)) warn([`--site: ${origin} only works on this computer`]);
+  return origin + (/(?:\/|\.html)$/.test(pathname) ? pathname : `${pathname}/`);
+}
+
+/** The link, the Markdown and the element, with an empty line between them. */
+async function codeFor(
+  { run, transcript }: FigureInput,
+  { words, theme, at, from, follow }: FigureOptions & { readonly at: number },
+  { site: page, made, file }: { site: string; made: Figure; file: string },
+): Promise<string> {
+  const link = await printLink({
+    ...run,
+    at,
+    hash: made.hash,
+    rules: RULES,
+    view: { ...run.view, playing: false },
+  });
+  if (link === null) warn(['this run is too large for a link']);
+  const picture = { file, alt: made.alt };
+  const shared = { lang: words.language, follow };
+  const plays = from !== undefined;
+  const address =
+    link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });
+  const query = {
+    ...shared,
+    theme: theme === 'auto' ? null : theme,
+    t: from ?? startOf(run, at),
+    until: at,
+    autoplay: true,
+  };
+  const element =
+    (transcript ?? link) &&
+    playerCode({ page, query, link, transcript, loop: plays, title: made.title, picture });
+  return `${[address, markdownCode(picture, address), element].filter((part) => part !== null).join('\n\n')}\n`;
+}

@@ -1,0 +1,157 @@
+// Writes a sheet as SVG with presentation attributes, which every program draws alike.
+// Boundary: cascade.ts says which rules apply; this knows nothing of what is drawn.
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { declaredFor, parseRules, resolve } from './cascade';
+import type { Placed, Style } from './cascade';
+import colors from './colors.css?raw';
+import { SheetElement } from './sheet';
+
+/** `auto` follows the reader's system. `target` is light, and dark with `#dark` behind the picture's address. */
+export type Scheme = 'light' | 'dark' | 'auto' | 'target';
+
+export interface Printer {
+  /** A group within `ancestors` (the outermost first), child by child; in one piece if it has a place or a style of its own. */
+  children(element: SheetElement, ancestors?: readonly SheetElement[]): string[];
+  /** A whole file around printed elements, on paper. */
+  file(parts: FileParts): string;
+}
+
+interface FileParts {
+  readonly width: number;
+  readonly height: number;
+  readonly title: string;
+  readonly description?: string;
+  readonly language?: string;
+  readonly body: string;
+  readonly css?: string;
+}
+
+/** Browsers draw nothing for them, or only when somebody presses a key. */
+const unseen = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
+const geometry = /^(?:d|d?[xy]|[xy][12]|c[xy]|rx?|width|height|points|transform)$/;
+const inherited = /^(?:(?:fill|stroke)(?:-\w+)?|paint-order|font-(?:family|size|weight)|text-anchor)$/;
+const INITIAL: Style = { fill: '#000', stroke: 'none' };
+/** Instead of dominant-baseline, which librsvg ignores. */
+const CENTRAL = ' dy=".35em"';
+
+/** A hundredth of a pixel is enough. */
+const short = (value: string): string =>
+  value.replace(/-?\d+\.\d{3,}/g, (number) => String(Math.round(Number(number) * 100) / 100));
+
+/** XML has no way to write control characters, or half of a surrogate pair. */
+const xmlText = (text: string): string =>
+  escapeHtml(text.replaceAll(/[\t\n\r]/g, ' ').replaceAll(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd'));
+
+/** A colour that follows the reader is light, and has a class that names its dark value. */
+function attributesOf(style: Style, scheme: Scheme): string {
+  const classes: string[] = [];
+  const attributes = Object.entries(style).map(([name, value]) => {
+    const [, light, dark] = /^light-dark\(#(\w+),#(\w+)\)$/.exec(value) ?? [];
+    if (dark && (scheme === 'auto' || scheme === 'target')) classes.push(`${name[0]}-${dark}`);
+    const plain = dark ? `#${scheme === 'dark' ? dark : light}` : value.replace(/(?<=\d)px$/, '');
+    return ` ${name}="${short(plain).replaceAll('"', "'")}"`;
+  });
+  return attributes.join('') + (classes.length > 0 ? ` class="${classes.join(' ')}"` : '');
+}
+
+function darkRules(body: string, scheme: Scheme): string {
+  const lists = [...body.matchAll(/ class="([^"]*)"/g)].flatMap(([, list = '']) => list.split(' '));
+  const rules = [...new Set(lists)]
+    .filter((name) => /^[fs]-/.test(name))
+    .map((name) => `.${name}{${name.startsWith('f') ? 'fill' : 'stroke'}:#${name.slice(2)}}`);
+  if (scheme === 'target') return rules.map((rule) => `:root:target ${rule}`).join('');
+  return scheme === 'auto' ? `@media (prefers-color-scheme:dark){${rules.join('')}}` : '';
+}
+
+interface Styled extends Placed {
+  /** Inherited properties, the custom ones among them. */
+  readonly computed: Style;
+  /** What has to be printed. */
+  readonly own: Style;
+  readonly declared: Style;
+  /** Equal for elements to which the same rules apply. */
+  readonly key: string;
+}
+
+const keyOf = ({ name, attributes }: SheetElement): string =>
+  name +
+  [...attributes]
+    .flatMap(([key, value]) => (/^(?:class|data-)/.test(key) ? `[${key}=${value}]` : []))
+    .join('');
+
+function createStyler(css: string): (element: SheetElement, parent: Styled | null) => Styled {
+  const rules = parseRules(colors + css);
+  const known = new Map<string, Style>();
+  return (element, parent) => {
+    const first = parent?.element.firstChild?.getAttribute('class'); // for the ~ combinator
+    const key = `${parent?.key} ${first} ${keyOf(element)}`;
+    const declared = known.get(key) ?? declaredFor({ element, parent }, rules);
+    known.set(key, declared);
+    const above = parent?.computed ?? INITIAL;
+    const given = Object.entries({ ...Object.fromEntries(element.attributes), ...declared });
+    const computed = { ...above, ...Object.fromEntries(given.filter(([name]) => name.startsWith('--'))) };
+    const own: Record<string, string> = {};
+    for (const [name, value] of given.filter(([each]) => inherited.test(each) || each === 'opacity')) {
+      const resolved = resolve(value, computed).replace('transparent', 'none');
+      if (resolved !== (name === 'opacity' ? '1' : above[name])) own[name] = resolved;
+      if (name !== 'opacity') computed[name] = resolved;
+    }
+    return { element, parent, computed, own, declared, key };
+  };
+}
+
+const placeOf = ({ attributes }: SheetElement) => [...attributes].filter(([key]) => geometry.test(key));
+
+function isSeen({ element, computed, declared, own }: Styled): boolean {
+  if (unseen.test(element.getAttribute('class') ?? '')) return false;
+  if (declared['visibility'] === 'hidden' || own['opacity'] === '0') return false;
+  if (element.name === 'path' && !element.getAttribute('d')) return false;
+  return element.name === 'g' || computed['fill'] !== 'none' || computed['stroke'] !== 'none';
+}
+
+/** `css` may use the properties of colors.css. */
+export function createPrinter(css: string, scheme: Scheme): Printer {
+  const style = createStyler(css);
+  const svg = new SheetElement('svg');
+  svg.setAttribute('font-family', 'var(--hs-font)');
+  const root = style(svg, null);
+  function print(element: SheetElement, parent: Styled): string {
+    const styled = style(element, parent);
+    if (!isSeen(styled)) return '';
+    const { name, textContent, children } = element;
+    const content = xmlText(textContent) + children.map((child) => print(child, styled)).join('');
+    if (content === '' && /^(?:g|text|tspan)$/.test(name)) return '';
+    const attributes =
+      attributesOf({ ...Object.fromEntries(placeOf(element)), ...styled.own }, scheme) +
+      (styled.declared['dominant-baseline'] === 'central' ? CENTRAL : '');
+    if (name === 'g' && attributes === '') return content;
+    return content === '' ? `<${name}${attributes}/>` : `<${name}${attributes}>${content}</${name}>`;
+  }
+  return {
+    children(element, ancestors = []) {
+      const parent = ancestors.reduce((above, each) => style(each, above), root);
+      const styled = style(element, parent);
+      const isPlain = placeOf(element).length + Object.keys(styled.own).length === 0;
+      const printed = isPlain
+        ? element.children.map((child) => print(child, styled))
+        : [print(element, parent)];
+      return printed.filter((text) => text !== '');
+    },
+    file({ width, height, title, description, language, body, css: more = '' }) {
+      const size = `width="${width}" height="${height}"`;
+      const paper = attributesOf({ fill: resolve('var(--hs-paper)', root.computed) }, scheme);
+      const drawn = `<rect ${size}${paper}/>${body}`;
+      const rules = darkRules(drawn, scheme) + more;
+      return [
+        `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" role="img"`,
+        scheme === 'target' ? ' id="dark"' : '',
+        language ? ` xml:lang="${language}"` : '',
+        `${attributesOf(root.own, scheme)} style="font-variant-numeric:tabular-nums" xml:space="preserve">`,
+        `<title>${xmlText(title)}</title>`,
+        description ? `<desc>${xmlText(description)}</desc>` : '',
+        rules && `<style>${rules}</style>`,
+        `${drawn}</svg>\n`,
+      ].join('');
+    },
+  };
+}

@@ -1,0 +1,20 @@
+// The sentence above the scene, on the page and in a figure: the answer to a command, news of the followed key, or the headline.
+import type { Catalogue, Said } from '../../i18n';
+import type { KeyView } from '../../worker/key/keyView';
+import { answerOf, answerText } from '../key/answer';
+import { keyHeadlineOf, withKey } from '../key/news';
+import type { Known } from './facts';
+import { headlineOf, isCalm } from './headline';
+
+interface Besides {
+  readonly keyView: KeyView | null;
+  /** The headline of a lesson's step. It is shown while there is no news. */
+  readonly ofStep: string | null;
+}
+
+export function sentenceOf(known: Known, words: Catalogue, { keyView, ofStep }: Besides): Said {
+  const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
+  if (answer) return answerText(answer, words);
+  const usual = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
+  return withKey(usual, keyView && keyHeadlineOf(keyView, known), words);
+}

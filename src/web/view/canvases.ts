@@ -1,0 +1,56 @@
+// The two canvases of a stage: bands behind the picture, and dots above it. Boundary: sizes and clears them; scene/draw paints.
+import type { Motion } from '../../scene/diagram/motion';
+import type { Scene } from '../../scene/diagram/shapes';
+import { hasBands, paintBands } from '../../scene/draw/paintBands';
+import { paintDots } from '../../scene/draw/paintDots';
+import type { Stage } from '../../scene/draw/paintDots';
+import type { Palette } from '../../scene/draw/palette';
+import { fitCanvas } from './surface';
+
+export interface Bands {
+  readonly resize: (width: number, height: number) => void;
+  readonly paint: (scene: Scene, palette: Palette) => void;
+}
+
+export function createBands(canvas: HTMLCanvasElement): Bands {
+  const pen = canvas.getContext('2d');
+  let size = { width: 0, height: 0 };
+  let painted = false;
+  return {
+    resize(width, height) {
+      size = { width, height };
+      fitCanvas(canvas, width, height);
+      painted = false;
+    },
+    paint(scene, palette) {
+      const isPainted = hasBands(scene);
+      if (!pen || (!painted && !isPainted)) return;
+      pen.clearRect(0, 0, size.width, size.height);
+      paintBands(pen, scene, palette);
+      painted = isPainted;
+    },
+  };
+}
+
+export interface Dots {
+  readonly resize: (width: number, height: number) => void;
+  readonly paint: (motion: Motion, palette: Palette, stage: Stage) => void;
+}
+
+export function createDots(canvas: HTMLCanvasElement): Dots {
+  const pen = canvas.getContext('2d');
+  let painted = false;
+  let size = { width: 0, height: 0 };
+  return {
+    resize(width, height) {
+      size = { width, height };
+      fitCanvas(canvas, width, height);
+    },
+    paint(motion, palette, stage) {
+      if (!pen || (!painted && motion.movers.length === 0)) return;
+      pen.clearRect(0, 0, size.width, size.height);
+      paintDots(pen, motion, palette, stage);
+      painted = motion.movers.length > 0;
+    },
+  };
+}
