@@ -118,7 +118,7 @@ test('a figure can be for watching only', async ({ page, site }) => {
 
 test('a mistake in the allowed actions is shown on the stage @long', async ({ page, site }) => {
   await page.goto(`${site}embed.html?autoplay=0&actions=kil+n1`);
-  const notice = page.locator('.notice', { hasText: 'kil n1' });
+  const notice = page.locator('.notice', { hasText: /line 1, column 1: .* not kil/ });
   await expect(notice).toBeInViewport({ ratio: 1 });
   await notice.click({ trial: true }); // nothing covers it
 });

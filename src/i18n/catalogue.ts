@@ -32,6 +32,7 @@ import type { WhyTexts } from './why';
 import type { WritesTexts } from './writes';
 import type { YoursTexts } from './yours';
 import type { ArticleTexts } from './articles';
+import type { EmbedTexts } from './embed';
 import type { StartTexts } from './start';
 
 /** The note of one type, also if several types share a shape. */
@@ -116,6 +117,7 @@ export interface Catalogue {
   readonly yours: YoursTexts;
   readonly articles: ArticleTexts;
   readonly start: StartTexts;
+  readonly embed: EmbedTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */
   readonly you: string;
   /** The client that is connected to one server. */

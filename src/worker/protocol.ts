@@ -30,6 +30,8 @@ export type ToWorker =
       readonly beside?: RunNumber;
       /** All branches of a run that goes on, the current one among them. They replace `timeline`. */
       readonly branches?: PrintedBranches;
+      /** A person's commands do not drop the actions that lie ahead, as in a preset. */
+      readonly isScheduled?: true;
     }
   /** Closes a run that was opened beside another. */
   | { readonly type: 'close'; readonly run: RunNumber }
@@ -52,6 +54,8 @@ export type ToWorker =
    */
   | { readonly type: 'tick'; readonly run: RunNumber; readonly elapsed: number }
   | { readonly type: 'play' | 'pause'; readonly run: RunNumber }
+  /** Play pauses once, exactly at that instant; Infinity for nowhere. */
+  | { readonly type: 'pauseAt'; readonly run: RunNumber; readonly at: number }
   /** Virtual seconds per wall second: 0.001 … 100. It counts only while the director is off. */
   | { readonly type: 'speed'; readonly run: RunNumber; readonly speed: number }
   | { readonly type: 'director'; readonly run: RunNumber; readonly on: boolean }

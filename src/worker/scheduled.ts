@@ -1,5 +1,6 @@
 // The actions that a preset has scheduled, such as its cut. They are part of the world, so a person's commands do not drop them.
-// Boundary: a run counts as a preset if it was opened with exactly the actions of one. A stored run with others has none scheduled.
+// Boundary: a run counts as a preset if it was opened with exactly the actions of one. A stored run with others has none scheduled,
+// unless it is opened as scheduled, like the transcript of a figure.
 import type { Action, TimedAction } from '../engine/record';
 import { presets } from '../runs/share/presets';
 import type { Branches, Outlasts } from '../runs/timeline';
@@ -20,10 +21,14 @@ const keeping: ReadonlySet<Action['type']> = new Set([
   'add',
 ]);
 
+export const keepsScheduled = ({ type }: Action): boolean => keeping.has(type);
+
 /** `branches` are those of the run in front: one that is compared with it also begins with the person's actions so far. */
-export function outlastsIn({ all: [root], given }: Branches): Outlasts {
-  const opened = printed(root?.actions.slice(0, given) ?? []);
+export function outlastsIn({ all: [root], given }: Branches, isScheduled = false): Outlasts {
+  const actions = root?.actions.slice(0, given) ?? [];
+  const opened = printed(actions);
   const isPreset = presets.some(({ timeline }) => printed(timeline) === opened);
-  const scheduled = new Set(presets.flatMap(({ timeline }) => timeline.map((timed) => printed([timed]))));
-  return (later, { type }) => isPreset && keeping.has(type) && scheduled.has(printed([later]));
+  const all = isScheduled ? actions : isPreset ? presets.flatMap(({ timeline }) => timeline) : [];
+  const scheduled = new Set(all.map((timed) => printed([timed])));
+  return (later, action) => keepsScheduled(action) && scheduled.has(printed([later]));
 }

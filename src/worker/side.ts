@@ -55,7 +55,7 @@ export interface Ear {
 }
 
 export function createSide(
-  { config, seed, timeline, branches: kept }: Opening,
+  { config, seed, timeline, branches: kept, isScheduled }: Opening,
   create: CreateSimulation,
   ear: Ear,
   front?: Side,
@@ -84,7 +84,7 @@ export function createSide(
       save: () => saveFraming(framing),
     },
   );
-  const outlasts = front?.outlasts ?? outlastsIn(branches);
+  const outlasts = front?.outlasts ?? outlastsIn(branches, isScheduled);
   side = { player, framing, branching: createBranching(branches), outlasts, strips: new Map(), sentAt: -1 };
   for (const [note, isInStory] of early) ear.note(side, note, isInStory);
   return side;

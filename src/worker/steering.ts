@@ -10,7 +10,7 @@ import type { Side, Turn } from './side';
 
 type Steering = Extract<
   ToWorker,
-  { type: 'play' | 'pause' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' }
+  { type: 'play' | 'pause' | 'pauseAt' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' }
 >;
 
 /** A step that finds no note to stop at ends after this much virtual time. */
@@ -31,6 +31,9 @@ export function steer(clock: Clock, message: Steering): void {
     case 'pause':
       moving.playing = false;
       letGo(moving);
+      return;
+    case 'pauseAt':
+      moving.last = message.at;
       return;
     case 'speed':
       moving.speed = message.speed;

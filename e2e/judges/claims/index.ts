@@ -8,6 +8,7 @@ import { clusterJudge } from './cluster';
 import { outlookJudge } from './cluster/outlook';
 import { dataJudge } from './data';
 import { details } from './details';
+import { figureEnd } from './figureEnd';
 import { gestures } from './gestures';
 import { initialKeysJudge } from './initialKeys';
 import { labJudge } from './lab';
@@ -23,6 +24,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   outlookJudge,
   slotlessJudge,
   labJudge,
+  figureEnd,
   labels,
   dataJudge,
   initialKeysJudge,

@@ -31,6 +31,7 @@ import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
 import { start } from './start';
+import { embed } from './embed';
 
 /** The network and the run itself are `-`. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -70,6 +71,7 @@ export const catalogue: Catalogue = {
   yours,
   articles,
   start,
+  embed,
   you: 'you',
   clientOf: (server) => `${server}’s client`,
   chaos: 'chaos',

@@ -32,6 +32,7 @@ import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
 import { start } from './start';
+import { embed } from './embed';
 
 /** The user is not named, nor are the network and the run itself (`-`). */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
@@ -68,6 +69,7 @@ export const catalogue: Catalogue = {
   yours,
   articles,
   start,
+  embed,
   you: '',
   clientOf: (server) => `${server}의 클라이언트`,
   chaos: '카오스',

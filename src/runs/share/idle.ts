@@ -32,7 +32,7 @@ export function idleAction({ config, timeline }: SharedRun): Idle | null {
 }
 
 /** All processes that an action is about. */
-function processesIn(action: Action): readonly string[] {
+export function processesIn(action: Action): readonly string[] {
   const given = new Map<string, unknown>(Object.entries(action));
   return Object.entries(rowOf(action)?.takes ?? {}).flatMap(([name, { kind }]) =>
     kind === 'process' || kind === 'side' ? ([given.get(name) ?? []].flat() as string[]) : [],

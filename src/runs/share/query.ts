@@ -17,6 +17,10 @@ const deployments = Object.keys(firstPresets) as Deployment[];
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
+export const views = ['ring', 'sequence', 'terminal', 'key'] as const;
+export type View = (typeof views)[number];
+/** As `until`: when nothing more happens by itself. */
+export const OUTCOME = 'outcome';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
@@ -39,8 +43,12 @@ export interface Query {
   readonly t: number | null;
   /** The page opens as a slide. */
   readonly present: boolean | null;
-  /** Play until that instant (µs) or until the first note of that type, and pause there. */
+  /** Play until that instant (µs), the first note of that type or the `OUTCOME`, and pause there. */
   readonly until: number | string | null;
+  /** A figure starts again after its end. */
+  readonly loop: boolean | null;
+  /** What a figure shows of its run. */
+  readonly view: View | null;
   /** What of the time bar a figure shows. */
   readonly controls: (typeof controlSets)[number] | null;
   /** The lines of a transcript that readers of a figure may use. */
@@ -107,7 +115,10 @@ function parseStart(value: string): number | null {
 
 /** An instant, or the type of a note as transcripts write it. A URL turns the + of `+odown` into a space. */
 const parseUntil = (value: string): number | string | null =>
-  parseStart(value) ?? [value, `+${value.trim()}`].find(isNoteType) ?? null;
+  parseStart(value) ??
+  (value === OUTCOME ? value : null) ??
+  [value, `+${value.trim()}`].find(isNoteType) ??
+  null;
 
 const parseLines = (value: string): readonly string[] =>
   value
@@ -172,7 +183,9 @@ export function parseQuery(search: string): Query {
     autoplay: read('autoplay', parseFlag, 'yes, no'),
     t: read('t', parseStart, '0s to 60m'),
     present: read('present', parseFlag, 'yes, no'),
-    until: read('until', parseUntil, '0s to 60m, or a type of note such as promoted', true),
+    until: read('until', parseUntil, '0s to 60m, outcome, or a type of note such as promoted', true),
+    loop: read('loop', (value) => value === 'loop' || parseFlag(value), 'yes, no'),
+    view: read('view', oneOf(views), views.join(', ')),
     controls: read('controls', oneOf(controlSets), controlSets.join(', ')),
     actions: read('actions', parseLines, '', true),
     selected: read('selected', parseName, 'a process such as n1'),
@@ -190,7 +203,7 @@ export const isLessonLink = (link: string): boolean => /^l\d+(:|%(25)*3a)/i.test
 /** Prints the query that parseQuery reads back, without the fields that are null. */
 export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   const { scenario, deployment, compare, seed, speed, theme, lang, autoplay, t, present } = query;
-  const { until, controls, actions, selected, follow, field, lesson, step, preload } = query;
+  const { until, loop, view, controls, actions, selected, follow, field, lesson, step, preload } = query;
   const params = new URLSearchParams();
   if (lesson != null) params.set('lesson', lesson);
   if (step != null) params.set('step', String(step));
@@ -206,6 +219,8 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (t != null) params.set('t', printTime(t));
   if (present != null) params.set('present', present ? 'yes' : 'no');
   if (until != null) params.set('until', typeof until === 'number' ? printTime(until) : until);
+  if (loop != null) params.set('loop', loop ? 'yes' : 'no');
+  if (view != null) params.set('view', view);
   if (controls != null) params.set('controls', controls);
   if (actions != null) params.set('actions', actions.join(';'));
   if (selected != null) params.set('selected', selected);

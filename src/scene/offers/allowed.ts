@@ -1,6 +1,5 @@
 // The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
 import type { Action } from '../../engine/record';
-import type { QueryProblem } from '../../runs/share/query';
 import type { NodeView } from '../run';
 import { isMistake } from '../../runs/transcript/script';
 import { parseTimed } from '../../runs/transcript/timed';
@@ -14,23 +13,12 @@ export interface Allowed {
   readonly node: string | null;
 }
 
-/** Lines are read as in a transcript. `listed` are the names of servers that the world lists. */
-export function readAllowed(
-  lines: readonly string[],
-  listed: readonly string[] = [],
-): {
-  readonly allowed: readonly Allowed[];
-  readonly wrong: readonly QueryProblem[];
-} {
-  const allowed: Allowed[] = [];
-  const wrong: QueryProblem[] = [];
-  for (const line of lines) {
+/** Lines are read as in a transcript; figureMistakes.ts reports the wrong ones. `listed` are the names of servers that the world lists. */
+export function readAllowed(lines: readonly string[], listed: readonly string[] = []): readonly Allowed[] {
+  return lines.flatMap((line) => {
     const timed = parseTimed(`0s ${line}`, listed);
-    if (isMistake(timed))
-      wrong.push({ field: 'actions', value: line, allowed: timed.message.replace('expected ', '') });
-    else allowed.push({ action: timed.action, node: placeOf(timed.action) });
-  }
-  return { allowed, wrong };
+    return isMistake(timed) ? [] : { action: timed.action, node: placeOf(timed.action) };
+  });
 }
 
 function placeOf(action: Action): string | null {

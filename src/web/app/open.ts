@@ -12,6 +12,7 @@ import { buffered } from '../../worker/remote';
 import { startEngine } from '../../worker/start';
 import { follow as followAddress } from '../panels/share/address';
 import { arrive } from '../panels/share/opening';
+import type { Arrival } from '../panels/share/opening';
 import { dress, isLink, isOtherAddress, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
 import { lessons } from '../ui/lessons';
@@ -25,6 +26,9 @@ export interface Opened {
   readonly query: Query;
 }
 
+/** Makes a run of the hash of an address, without its #. */
+export type Arrive = (hash: string, query: Query) => Promise<Arrival | ShareRefusal>;
+
 const engine = startEngine();
 engine.catch(() => undefined); // `begin` reports it
 
@@ -32,6 +36,7 @@ engine.catch(() => undefined); // `begin` reports it
 export async function openFrom(
   { search, hash }: Pick<Location, 'search' | 'hash'>,
   panes: 'one' | 'two' = 'two',
+  arriveAt: Arrive = arrive,
 ): Promise<Opened> {
   const query = parseQuery(search);
   isOtherAddress(); // it is known from now on
@@ -39,7 +44,7 @@ export async function openFrom(
     // Without their names, two pasted clusters may have the same address.
     if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
-  const arrival = isLink(hash) ? arrive(hash.slice(1), query) : null;
+  const arrival = isLink(hash) ? arriveAt(hash.slice(1), query) : null;
   const started = arrival
     ? null
     : startOf(query, panes)

@@ -1,21 +1,25 @@
 // Shows another address in the same document, for a page that drives the scene in its frame.
 // Boundary: open.ts opens the first address.
+import { leadIn } from '../../runs/share/figureScript';
 import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { controls, useStore } from '../store';
-import { arrive } from '../panels/share/opening';
 import { dress, isLink, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
 import { begin } from './open';
-import type { Opened } from './open';
+import type { Arrive, Opened } from './open';
 
 type Address = Pick<Location, 'search' | 'hash'>;
 
 /** A change of time, speed or colours keeps the run. */
-export async function reopen({ search, hash }: Address, { first }: Opened): Promise<Opened> {
+export async function reopen(
+  { search, hash }: Address,
+  { first, refusal }: Opened,
+  arrive: Arrive,
+): Promise<Opened> {
   const [before, query] = [parseQuery(location.search), parseQuery(search)];
-  const isSame = hash.slice(1) === location.hash.slice(1) && isSameWorld(before, query);
+  const isSame = !refusal && hash.slice(1) === location.hash.slice(1) && isSameWorld(before, query);
   history.replaceState(null, '', location.pathname + search + hash);
   dress(query);
   if (isSame) keep(before, query);
@@ -36,7 +40,13 @@ function keep(before: Query, { t, speed }: Query): void {
     if (speed === null) controls.director(true);
     else controls.speed(speed);
   }
-  if (t !== before.t) controls.seek(t ?? presetNamed(useStore.getState().run?.preset ?? '')?.from ?? 0);
+  if (t !== before.t) controls.seek(t ?? usualStart());
+}
+
+function usualStart(): number {
+  const { opened, run } = useStore.getState();
+  if (opened?.world.isScheduled) return leadIn(opened.world.timeline);
+  return presetNamed(run?.preset ?? '')?.from ?? 0;
 }
 
 /** The engine has no run yet if the first address was refused. */

@@ -1,68 +1,73 @@
 // The embedded page: only scene, sentence and time, from 320 px on, and of those what its author wants. Keys work only while the frame
 // has the focus.
 import { useEffect } from 'react';
-import { pauseAt } from './pauseAt';
 import type { Query } from '../../runs/share/query';
-import { controls, frames } from '../store';
-import { Transport } from '../panels/time/Transport';
+import { checkedFields, selectedIn } from '../../scene/figureMistakes';
+import { Announcer } from '../app/Announcer';
+import type { Opened } from '../app/open';
+import { Scene } from '../panels/scene/Scene';
+import { RefusedPage } from '../panels/share/RefusedPage';
+import { controls, useStore } from '../store';
+import { useEnding } from '../store/ending';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
-import type { Opened } from '../app/open';
 import { useRunState } from '../ui/runStores';
-import { Scene } from '../panels/scene/Scene';
-import { Announcer } from '../app/Announcer';
-import { RefusedPage } from '../panels/share/RefusedPage';
 import { LanguageProvider, useWords } from '../ui/words';
+import { Bar } from './Bar';
+import { isScripted, watchEnd } from './ending';
+import { WrongAttributes, WrongTranscript } from './Mistakes';
+import { hasTranscript } from './transcript';
+import { inPlaceOfRing, KeyRow } from './views';
 
 const moreKeys = { f: toggleFullScreen };
+const noActions: readonly string[] = [];
 
-/** Selects a process as soon as the run is there, and pauses where the author wants. */
-function useMoment({ until, selected }: Query): void {
+type Props = Opened & { readonly search: string };
+
+/** Selects a process as soon as the run is there, and stops where the author wants. */
+function useMoment({ until, loop }: Query, selected: string | null): void {
   const run = useRunState((state) => state.run?.number); // each run that is opened has its own moment
+  useEffect(() => (run === undefined ? undefined : watchEnd(run, { until, loop })), [until, loop, run]);
   useEffect(() => {
-    const stopPausing = until === null ? null : pauseAt(until);
-    const stopSelecting = frames.subscribe(() => {
-      queueMicrotask(() => stopSelecting());
-      if (selected !== null) controls.select(selected);
-    });
-    return () => {
-      stopPausing?.();
-      stopSelecting();
-    };
-  }, [until, selected, run]);
+    const config = useStore.getState().run?.config;
+    if (config && selected !== null) controls.select(selectedIn(selected, config));
+  }, [selected, run]);
 }
 
-function Layout({ fallen, query }: Pick<Opened, 'fallen' | 'query'>) {
+function Layout({ fallen, query, search }: Props) {
   const { labels } = useWords();
   useKeys(moreKeys);
-  useMoment(query);
+  useMoment(query, new URLSearchParams(search).get('selected'));
   const shown = query.controls ?? 'full';
+  const view = query.view ?? 'ring';
+  const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
+  const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const isWatched = useRunState(isScripted) || view === 'key';
   return (
-    <main className="embed" data-controls={shown} aria-label={labels.stage.name}>
-      <Scene looks={false} fallen={fallen} acts={query.actions ?? true} field={query.field ?? false} />
-      {shown !== 'none' && (
-        <>
-          <Transport framed={shown} />
-          <a
-            className="whole-page"
-            href={`./index.html${location.search}${location.hash}`}
-            target="_blank"
-            rel="noreferrer"
-          >
-            hashslot <span aria-hidden="true">↗</span>
-          </a>
-        </>
-      )}
+    <main className="embed" data-controls={shown} data-end={isEnd} aria-label={labels.stage.name}>
+      <Scene
+        looks={false}
+        fallen={fallen.filter(({ field }) => !checkedFields.some((checked) => checked === field))}
+        notices={<WrongAttributes search={search} />}
+        view={inPlaceOfRing[view]}
+        acts={query.actions ?? (isWatched ? noActions : true)}
+        field={query.field ?? (view === 'key' && !hasSlots)}
+        isEnd={isEnd}
+      />
+      {view === 'key' && hasSlots && <KeyRow />}
+      {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
       {isThere && <Announcer />}
     </main>
   );
 }
 
-export function EmbedPage({ first, fallen, refusal, query }: Opened) {
+export function EmbedPage(props: Props) {
+  const { first, refusal } = props;
+  const Refused = hasTranscript() ? WrongTranscript : RefusedPage;
   return (
     <LanguageProvider first={first}>
-      {refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} query={query} />}
+      {refusal ? <Refused refusal={refusal} /> : <Layout {...props} />}
     </LanguageProvider>
   );
 }

@@ -11,6 +11,6 @@ export async function linkToRun(): Promise<string | null> {
   const { config, seed, timeline, end: at } = triple;
   const { playing, speed, director, selection } = useStore.getState();
   const view = { playing, speed, director, selection, panels: [] };
-  const link = await printLink({ rules: RULES, config, seed, timeline, at, hash, view });
+  const link = await printLink({ rules: RULES, config, seed, timeline, at, hash, view }).catch(() => null);
   return link && new URL(`index.html#${link}`, location.href).href;
 }

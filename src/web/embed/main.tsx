@@ -7,22 +7,23 @@ import type { Opened } from '../app/open';
 import { controls } from '../store';
 import { awaitHost } from './host';
 import { reopen } from '../app/reopen';
+import { watchSight } from './seen';
+import { arriveInFigure } from './transcript';
 
 const place = document.getElementById('root');
 const root = place && createRoot(place);
 
 function mount(opened: Opened): Opened {
-  root?.render(<EmbedPage {...opened} />);
+  if (opened.refusal) controls.pause(); // the run before it
+  root?.render(<EmbedPage {...opened} search={location.search} />);
   return opened;
 }
 
-// Time stands still in a figure that is scrolled out of sight.
-new IntersectionObserver((seen) => controls.sleep(!seen.at(-1)?.isIntersecting)).observe(
-  document.documentElement,
-);
+watchSight();
 
-const first = openFrom(location, 'one').then(mount);
+const first = openFrom(location, 'one', arriveInFigure).then(mount);
+let shown = first;
 awaitHost({
   first,
-  show: async (address) => mount(await reopen(address, await first)),
+  show: (address) => (shown = shown.then((before) => reopen(address, before, arriveInFigure)).then(mount)),
 });

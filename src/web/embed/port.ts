@@ -1,16 +1,21 @@
 // The frame's side of the port to the page around it: does what that page asks for, and tells it what happens in the scene.
 // Boundary: player/messages.ts reads what comes. The page can do what a reader can do in the frame, and nothing else.
-import { refusalText } from '../../engine/actions/refusals';
-import { readToFrame } from '../player/messages';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { describeMistake } from '../../runs/transcript';
+import { LONGEST_TEXT, readToFrame } from '../player/messages';
 import type { ToFrame, ToPage } from '../player/messages';
-import { controls, frames, front, useLive, useStore } from '../store';
+import { controls, frames, useLive, useStore } from '../store';
 import type { State } from '../store';
-import { isMistake, parseTimed } from '../../runs/transcript';
+import { ending } from '../store/ending';
+import { act, command } from './command';
+import { replay } from './ending';
 import { forwardKeys } from './keys';
 import { linkToRun } from './link';
+import { awake, stopWaiting } from './seen';
+import { hasTranscript } from './transcript';
 
 interface Shown {
-  readonly refusal: { readonly why: string } | null;
+  readonly refusal: ShareRefusal | null;
 }
 
 export interface Scenes {
@@ -27,6 +32,8 @@ const POST_EVERY_MS = 200;
 
 export function answerOn(port: MessagePort, { first, show }: Scenes): void {
   const post: Post = (message) => port.postMessage(message);
+  post({ type: 'hello' });
+  const onUnusedKey = forwardKeys(post);
   /** What the page asks for waits for the scene before. */
   let scene = opened(first, post);
   port.onmessage = ({ data }) => {
@@ -35,20 +42,26 @@ export function answerOn(port: MessagePort, { first, show }: Scenes): void {
       const { query: search, run } = message;
       const next = scene.then(() => show({ search, hash: run && `#${run}` }));
       scene = opened(next, post);
-    } else if (message) void scene.then(() => obey(message, post));
+    } else if (message?.type === 'unusedKey') onUnusedKey(message.key);
+    else if (message) void scene.then((isOpen) => isOpen && obey(message, post));
   };
   postTime(post);
   postNotes(post);
   postProblems(post);
-  forwardKeys(post);
 }
 
-/** Resolves when the engine has the run of the scene, or when its link was refused. */
-async function opened(scene: Promise<Shown>, post: Post): Promise<void> {
+/** Resolves when the engine has the run of the scene, or with false when it was refused. */
+async function opened(scene: Promise<Shown>, post: Post): Promise<boolean> {
   const { refusal } = await scene;
-  if (refusal) return post({ type: 'error', reason: `the run is refused: ${refusal.why}` });
-  await until(({ opened: run }) => run !== null);
+  if (refusal) post({ type: 'refused', reason: reasonOf(refusal), isExplained: hasTranscript() });
+  else await until(({ run }) => run !== null);
+  return !refusal;
 }
+
+const reasonOf = (refusal: ShareRefusal): string =>
+  refusal.why === 'wrongLine'
+    ? describeMistake({ ...refusal, message: refusal.expected })
+    : `the run is refused: ${refusal.why}`;
 
 const until = (holds: (state: State) => boolean): Promise<void> =>
   new Promise((resolve) => {
@@ -60,43 +73,52 @@ const until = (holds: (state: State) => boolean): Promise<void> =>
     });
   });
 
-async function obey(message: Exclude<ToFrame, { type: 'show' }>, post: Post): Promise<void> {
+function obey(message: Exclude<ToFrame, { type: 'show' | 'unusedKey' }>, post: Post): void {
+  if (['play', 'pause', 'replay'].includes(message.type)) stopWaiting();
   switch (message.type) {
     case 'play':
       return controls.play();
     case 'pause':
       return controls.pause();
+    case 'replay':
+      return replay();
     case 'seek':
       return controls.seek(Math.round(message.at * SECOND_US));
     case 'speed':
       return controls.speed(message.speed);
     case 'act':
-      return post({ type: 'answer', id: message.id, text: '', refusal: await act(message.line) });
-    case 'link': {
-      const text = await linkToRun().catch(() => null);
-      const refusal = text === null ? 'the run is too large for a link' : '';
-      return post({ type: 'answer', id: message.id, text: text ?? '', refusal });
-    }
+      return answer(
+        message.id,
+        act(message.line).then(() => ''),
+        post,
+      );
+    case 'command':
+      return answer(message.id, awake(command(message.line, message.to)).then(JSON.stringify), post);
+    case 'link':
+      return answer(message.id, linkToRun().then(orTooLarge), post);
   }
 }
 
-/** Returns why the action was refused, or an empty text. */
-async function act(line: string): Promise<string> {
-  const listed = useStore.getState().run?.config.servers.map(({ name }) => name);
-  const parsed = parseTimed(`0s ${line}`, listed);
-  if (isMistake(parsed)) return parsed.message;
-  const { problem: before } = useStore.getState();
-  controls.perform(parsed.action);
-  await controls.look(front, { kind: 'keySlot', key: '' }); // the engine answers in order
-  const { problem } = useStore.getState();
-  if (problem === before || problem?.kind !== 'action') return '';
-  controls.dismissProblem(); // the page knows it, and a reader has done nothing wrong
-  return refusalText(problem.error);
+function orTooLarge(link: string | null): string {
+  if (link === null) throw new Error('the run is too large for a link');
+  return link;
+}
+
+function answer(id: number, work: Promise<string>, post: Post): void {
+  const refuse = (refusal: string): void => post({ type: 'answer', id, text: '', refusal });
+  work.then(
+    (text) =>
+      text.length > LONGEST_TEXT
+        ? refuse('the reply is too long')
+        : post({ type: 'answer', id, text, refusal: '' }),
+    (error: unknown) => refuse(error instanceof Error ? error.message : String(error)),
+  );
 }
 
 function moment(): ToPage {
   const { at, speed } = useLive.getState();
-  return { type: 'time', at: at / SECOND_US, speed, paused: !useStore.getState().playing };
+  const paused = !useStore.getState().playing;
+  return { type: 'time', at: at / SECOND_US, speed, paused, ended: ending.getState().isEnd };
 }
 
 /** Tells the present instant, at most five times a second, and the last one in any case. */
@@ -113,6 +135,7 @@ function postTime(post: Post): void {
     timer ||= window.setTimeout(say, Math.max(0, postedAt + POST_EVERY_MS - performance.now()));
   };
   useLive.subscribe(soon);
+  ending.subscribe(soon);
   useStore.subscribe(({ playing }, before) => playing !== before.playing && soon());
   soon();
 }
@@ -138,7 +161,9 @@ function postNotes(post: Post): void {
 }
 
 function postProblems(post: Post): void {
-  const say = ({ problem }: State): void => {
+  const say = ({ problem, run }: State): void => {
+    if (problem?.kind === 'missing' && !run)
+      post({ type: 'error', reason: 'the engine could not be loaded' });
     if (problem?.kind === 'panic') post({ type: 'error', reason: problem.report });
     if (problem?.kind === 'engine') post({ type: 'error', reason: problem.text });
   };

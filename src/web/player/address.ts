@@ -12,6 +12,8 @@ export const parameters = [
   't',
   'autoplay',
   'until',
+  'loop',
+  'view',
   'controls',
   'actions',
   'selected',
@@ -21,18 +23,21 @@ export const parameters = [
 
 export interface Scene {
   readonly query: string;
-  /** What stands behind # in a shared link. */
+  /** What stands behind # in a shared link, or a packed transcript. */
   readonly run: string;
 }
 
 /** `theme` is used when the element has no such attribute. */
-export function sceneOf(element: Element, theme: string): Scene {
+export function sceneOf(element: Element, theme: string, transcript: string | null): Scene {
   const query = new URLSearchParams({ theme });
   for (const name of parameters) {
     const value = element.getAttribute(name);
     if (value !== null) query.set(name, value);
   }
-  return { query: `?${query.toString()}`, run: (element.getAttribute('run') ?? '').replace(/^.*#/s, '') };
+  return {
+    query: `?${query.toString()}`,
+    run: transcript ?? (element.getAttribute('run') ?? '').replace(/^.*#/s, ''),
+  };
 }
 
 /** The page for frames of the site at `place`, which is a folder or one of its pages. Null when it is no address. */

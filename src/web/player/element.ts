@@ -1,12 +1,17 @@
-// <hashslot-player>: a scene of Hashslot in a page, with the methods and events of a <video>. What stands inside is shown until
+// <hashslot-player>: a scene of Hashslot in a page, with the methods and events of a <video>. The picture inside is shown until
 // the scene is there, and on paper.
 // Boundary: the scene is a page of the site in a frame. They share one port, and neither can run code in the other.
 import { framePage, parameters, sceneOf } from './address';
 import type { Scene } from './address';
-import { GREETING, readToPage } from './messages';
+import { Channel } from './channel';
+import { GREETING, LONGEST_TEXT, readToPage } from './messages';
 import type { ToFrame, ToPage } from './messages';
-import { probeStyle, schemeAt } from './scheme';
-import { isSupported } from './support';
+import { schemeAt } from './scheme';
+import { startTexts } from './startTexts';
+import { styleElement, stylePicture } from './style';
+import { inLanguage, isSupported } from './support';
+import { watchTranscript } from './transcript';
+import type { CommandReply, Happening, HashslotPlayerEvents, On } from './types';
 import { UnsupportedPlayer } from './unsupported';
 
 declare global {
@@ -15,55 +20,11 @@ declare global {
   }
 }
 
-/** What happened in the scene. */
-export interface Happening {
-  /** As in a transcript, such as `promoted`. */
-  readonly type: string;
-  readonly process: string;
-  /** The process that it is about, or ''. */
-  readonly about: string;
-  /** Simulated seconds. */
-  readonly at: number;
-}
-
-/** The events whose `detail` says more. `ready`, `play`, `pause` and `timeupdate` have none. */
-export interface HashslotPlayerEvents {
-  readonly note: CustomEvent<Happening>;
-  /** The reason. */
-  readonly error: CustomEvent<string>;
-}
-
-type On<Events> = <Type extends keyof Events>(
-  type: Type,
-  listener: (event: Events[Type]) => void,
-  options?: boolean | AddEventListenerOptions,
-) => void;
-
-const style = `
-:host { display: block; position: relative; height: 560px }
-:host([hidden]) { display: none }
-iframe, button { position: absolute; inset: 0; border: 0 }
-iframe { width: 100%; height: 100% }
-slot.picture:not(.live) ~ iframe { opacity: 0 }
-slot.live { visibility: hidden }
-button { margin: auto; width: 64px; height: 64px; border-radius: 50%; background: #1d2430; color: #fff; font-size: 24px; cursor: pointer }
-@media print {
-  slot { visibility: visible !important }
-  slot.picture ~ * { display: none }
-}
-${probeStyle}`;
-
-const ANSWER_WITHIN_MS = 30_000;
-
-interface Asked {
-  resolve(text: string): void;
-  reject(reason: Error): void;
-}
+/** Counted from when the frame has loaded, and its script with it, so a slow line does not matter. */
+const ANSWER_WITHIN_MS = 5000;
 
 type Moment = Extract<ToPage, { type: 'time' }>;
-const nowhere = { at: 0, paused: true };
-
-type Request = { readonly type: 'act'; readonly line: string } | { readonly type: 'link' };
+const nowhere = { at: 0, paused: true, ended: false };
 
 /** `home` is the address of the script, for elements without `src`. */
 let home: string | null = null;
@@ -72,48 +33,51 @@ export class HashslotPlayer extends HTMLElement {
   declare readonly addEventListener: On<HashslotPlayerEvents> & HTMLElement['addEventListener'];
   declare readonly removeEventListener: On<HashslotPlayerEvents> & HTMLElement['removeEventListener'];
 
-  static readonly observedAttributes = [...parameters, 'run', 'src', 'title'];
+  static readonly observedAttributes = [...parameters, 'run', 'transcript', 'file', 'src', 'title'];
 
   readonly #slot = document.createElement('slot');
   readonly #probe = document.createElement('i');
+  readonly #alert = document.createElement('p');
   readonly #button = document.createElement('button');
-  readonly #observer: IntersectionObserver;
+  readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
+  readonly #channel = new Channel();
+  readonly #transcript = watchTranscript(this, () => this.#update());
   #frame: HTMLIFrameElement | null = null;
-  #port: MessagePort | null = null;
-  /** What was said last of each kind before there was a port. */
-  readonly #early = new Map<string, ToFrame>();
-  readonly #asked = new Map<number, Asked>();
-  #asks = 0;
+  #isWanted = false;
   #shown = '';
+  /** Why there is no run. It holds until the attributes change, or a run is ready after all. */
+  #failure: string | null = null;
   #at = 0;
   #speed = 1;
   #paused = true;
   /** What the frame said last. The events follow it. */
-  #reported: Pick<Moment, 'at' | 'paused'> = nowhere;
+  #reported: Pick<Moment, 'at' | 'paused' | 'ended'> = nowhere;
 
   constructor() {
     super();
     const root = this.attachShadow({ mode: 'open', delegatesFocus: true });
-    const sheet = new CSSStyleSheet(); // a strict policy allows no <style>
-    sheet.replaceSync(style);
-    root.adoptedStyleSheets = [sheet];
-    root.append(this.#slot, this.#probe);
-    this.#slot.onslotchange = () =>
-      this.#slot.classList.toggle('picture', this.#slot.assignedElements().length > 0);
-    this.#probe.ontransitionend = () => this.#change();
+    styleElement(root);
+    root.append(this.#slot, this.#probe, this.#alert);
+    this.#alert.setAttribute('role', 'alert');
+    this.#slot.onslotchange = () => {
+      const hasPicture = this.#slot.assignedElements().some(({ localName }) => localName !== 'script');
+      this.#slot.classList.toggle('picture', hasPicture);
+    };
+    this.#probe.ontransitionend = () => this.#update();
     this.#button.textContent = '▶';
     this.#button.part = 'play'; // a page can give it another place
     this.#button.onclick = () => {
-      void this.play();
+      this.play().catch(() => undefined); // the element shows the reason
       this.#frame?.focus();
     };
-    this.#observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
   }
 
   connectedCallback(): void {
+    stylePicture(this);
     const loading = this.getAttribute('loading');
-    if (loading === 'eager') this.#load();
     if (loading === 'click') this.#slot.after(this.#button);
+    this.#isWanted = loading === 'eager';
+    this.#update();
     this.#observer.observe(this);
   }
 
@@ -124,16 +88,19 @@ export class HashslotPlayer extends HTMLElement {
 
   attributeChangedCallback(name: string): void {
     this.#button.setAttribute('aria-label', this.title || 'Play');
-    if (!this.#frame) return;
-    this.#frame.title = this.title;
-    if (name === 'src') {
-      this.#unload();
-      this.#load();
-    } else queueMicrotask(() => this.#change()); // several attributes are one change
+    if (this.#frame) this.#frame.title = this.title;
+    if (!this.#isWanted) return;
+    if (name === 'src') this.#unload();
+    queueMicrotask(() => this.#update()); // several attributes are one change
   }
 
   get paused(): boolean {
     return this.#paused;
+  }
+
+  /** Whether the figure stands at its end. */
+  get ended(): boolean {
+    return this.#reported.ended;
   }
 
   /** Simulated seconds. */
@@ -154,14 +121,14 @@ export class HashslotPlayer extends HTMLElement {
     this.#say({ type: 'speed', speed: this.#speed });
   }
 
+  /** Resolves when time runs. At the end of a figure, it goes on from there. */
   play(): Promise<void> {
-    this.#load();
-    this.#paused = false;
-    this.#say({ type: 'play' });
-    return new Promise((resolve) => {
-      if (this.#reported.paused) this.addEventListener('play', () => resolve(), { once: true });
-      else resolve();
-    });
+    return this.#start('play');
+  }
+
+  /** Plays the figure again from its start. */
+  replay(): Promise<void> {
+    return this.#start('replay');
   }
 
   pause(): void {
@@ -171,96 +138,125 @@ export class HashslotPlayer extends HTMLElement {
 
   /** Carries out a line of a transcript, such as `kill n1`. Rejects with the reason when it is refused. */
   async act(line: string): Promise<void> {
-    await this.#ask({ type: 'act', line });
+    this.#need(line);
+    await this.#channel.ask({ type: 'act', line });
+  }
+
+  /** Sends a command as in redis-cli, such as `GET foo`, through a client that follows redirects, or `to` one server. */
+  async command(line: string, to = ''): Promise<CommandReply> {
+    this.#need(line);
+    if (typeof to !== 'string' || to.length > 100) throw new TypeError('expected a name such as n1');
+    return JSON.parse(await this.#channel.ask({ type: 'command', line, to })) as CommandReply;
   }
 
   /** The address of the whole page with the run as it stands. */
-  link(): Promise<string> {
-    return this.#ask({ type: 'link' });
+  async link(): Promise<string> {
+    this.#need();
+    return this.#channel.ask({ type: 'link' });
+  }
+
+  async #start(type: 'play' | 'replay'): Promise<void> {
+    this.#need();
+    this.#paused = false;
+    this.#channel.say({ type });
+    if (this.#reported.paused) await this.#channel.untilPlaying();
+  }
+
+  /** Loads the scene for a request, or throws why it cannot be answered. */
+  #need(line = ''): void {
+    if (typeof line !== 'string' || line.length > LONGEST_TEXT)
+      throw new TypeError('expected a line of text');
+    this.#isWanted = true;
+    this.#update();
+    if (this.#failure !== null) throw new Error(this.#failure);
+  }
+
+  /** Attributes that were set just before count first. */
+  #say(message: ToFrame): void {
+    if (this.#frame) this.#update();
+    this.#channel.say(message);
   }
 
   #near(seen: readonly IntersectionObserverEntry[]): void {
-    if (seen.at(-1)?.isIntersecting && this.getAttribute('loading') !== 'click') this.#load();
+    if (!seen.at(-1)?.isIntersecting || this.getAttribute('loading') === 'click') return;
+    this.#isWanted = true;
+    this.#update();
   }
 
-  #scene(): Scene {
-    const scene = sceneOf(this, schemeAt(this.#probe));
-    this.#shown = JSON.stringify(scene);
-    return scene;
+  get #texts() {
+    return inLanguage(startTexts, this.lang);
   }
 
-  /** Tells the frame what the attributes say now, if that is something else. */
-  #change(): void {
+  /** Loads the frame, or tells it what the attributes say now, if that is something else. */
+  #update(): void {
+    if (!this.isConnected) return;
+    const scheme = schemeAt(this.#probe);
+    this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
+    if (!this.#isWanted) return;
+    const source = this.#transcript(this.#texts);
+    if (!source) return this.#channel.hold(true);
+    const scene = 'packed' in source ? sceneOf(this, scheme, source.packed) : source;
     const before = this.#shown;
-    const scene = this.#scene();
-    if (this.#frame && this.#shown !== before) this.#say({ type: 'show', ...scene });
+    this.#shown = JSON.stringify(scene);
+    if (this.#shown !== before) {
+      if ('failure' in scene) {
+        this.#unload(scene.failure);
+        this.#shown = JSON.stringify(scene);
+        this.#refuse(scene.failure, scene.failure);
+      } else this.#show(scene);
+    }
+    this.#channel.hold(false);
   }
 
-  #load(): void {
-    if (this.#frame || !this.isConnected) return;
-    const page = framePage(this.getAttribute('src') ?? home, document.baseURI);
-    if (!page) return this.#fail('src is not the address of the site');
-    const { query, run } = this.#scene();
-    page.search = query;
-    page.hash = run;
+  #show(scene: Scene): void {
+    const isSilent = this.#frame !== null && this.#alert.textContent !== '';
+    if (!isSilent) this.#recover();
+    if (this.#frame) return this.#channel.say({ type: 'show', ...scene });
+    const src = this.getAttribute('src') ?? home;
+    const page = framePage(src, document.baseURI);
+    if (!page) return this.#refuse('src is not the address of the site', this.#texts.noSite(src ?? '""'));
     const frame = document.createElement('iframe');
     frame.title = this.title;
     frame.allow = 'fullscreen';
-    frame.src = page.href;
-    frame.onload = () => this.#greet(frame, page.origin);
+    frame.src = `${page.href}${scene.query}${scene.run && `#${scene.run}`}`;
+    frame.onload = () => this.#greet(frame, page);
     this.#button.remove();
     this.#frame = frame;
     this.shadowRoot?.append(frame);
   }
 
-  #unload(): void {
+  #unload(reason = 'the scene was closed'): void {
     this.#frame?.remove();
-    this.#port?.close();
-    this.#frame = this.#port = null;
+    this.#frame = null;
+    this.#channel.connect(null);
+    this.#channel.rejectAll(reason);
+    this.#shown = '';
     this.#paused = true;
     this.#reported = nowhere;
     this.#slot.classList.remove('live');
-    for (const { reject } of this.#asked.values()) reject(new Error('the scene was closed'));
-    this.#asked.clear();
   }
 
   /** Each document in the frame gets one port. There is a second document when somebody reloads the frame. */
-  #greet(frame: HTMLIFrameElement, origin: string): void {
+  #greet(frame: HTMLIFrameElement, page: URL): void {
     const { port1, port2 } = new MessageChannel();
-    let isSilent = true;
-    setTimeout(() => {
-      if (isSilent && this.#port === port1) this.#fail('the site does not answer');
+    const timer = setTimeout(() => {
+      if (this.#channel.isOn(port1)) this.#refuse('the site does not answer', this.#texts.noSite(page.href));
     }, ANSWER_WITHIN_MS);
     port1.onmessage = ({ data }) => {
-      isSilent = false;
+      clearTimeout(timer);
       const message = readToPage(data);
       if (message) this.#hear(message);
     };
-    frame.contentWindow?.postMessage(GREETING, origin, [port2]);
-    this.#port?.close();
-    this.#port = port1;
-    const early = [...this.#early.values()];
-    this.#early.clear();
-    for (const message of early) this.#say(message);
-  }
-
-  #say(message: ToFrame): void {
-    if (this.#port) return this.#port.postMessage(message);
-    const kind = 'id' in message ? `${message.id}` : message.type;
-    this.#early.delete(kind);
-    this.#early.set(kind, message);
-  }
-
-  #ask(request: Request): Promise<string> {
-    this.#load();
-    const id = ++this.#asks;
-    this.#say({ ...request, id });
-    return new Promise((resolve, reject) => this.#asked.set(id, { resolve, reject }));
+    frame.contentWindow?.postMessage(GREETING, page.origin, [port2]);
+    this.#channel.connect(port1);
   }
 
   #hear(message: ToPage): void {
     switch (message.type) {
+      case 'hello':
+        return this.#recover();
       case 'ready':
+        this.#recover();
         this.#slot.classList.add('live');
         return this.#dispatch('ready');
       case 'time':
@@ -269,37 +265,48 @@ export class HashslotPlayer extends HTMLElement {
         const { what, process, about, at } = message;
         return this.#dispatch('note', { type: what, process, about, at } satisfies Happening);
       }
-      case 'answer': {
-        const asked = this.#asked.get(message.id);
-        this.#asked.delete(message.id);
-        if (message.refusal) asked?.reject(new Error(message.refusal));
-        else asked?.resolve(message.text);
-        return;
+      case 'answer':
+        return this.#channel.answer(message.id, message.text, message.refusal);
+      case 'key': {
+        if (this.shadowRoot?.activeElement !== this.#frame) return; // only what a person presses in the frame
+        const init = { ...message, bubbles: true, composed: true, cancelable: true };
+        const isUnused = this.dispatchEvent(new KeyboardEvent('keydown', init));
+        return isUnused ? this.#channel.say({ type: 'unusedKey', key: message.key }) : undefined;
       }
-      case 'key':
-        // Only what a person presses in the frame.
-        if (this.shadowRoot?.activeElement === this.#frame)
-          this.dispatchEvent(
-            new KeyboardEvent('keydown', { ...message, bubbles: true, composed: true, cancelable: true }),
-          );
-        return;
+      case 'refused':
+        if (message.isExplained) this.#slot.classList.add('live');
+        return this.#refuse(message.reason);
       case 'error':
-        return this.#fail(message.reason);
+        this.#channel.rejectAll(message.reason);
+        return this.#dispatch('error', message.reason);
     }
   }
 
   #follow(moment: Moment): void {
-    const { at, paused } = this.#reported;
+    const { at, paused, ended } = this.#reported;
     this.#reported = moment;
     this.#at = moment.at;
     this.#speed = moment.speed;
     this.#paused = moment.paused;
     if (moment.paused !== paused) this.#dispatch(paused ? 'play' : 'pause');
+    if (!moment.paused) this.#channel.playing();
     if (moment.at !== at) this.#dispatch('timeupdate');
+    if (moment.ended && !ended) this.#dispatch('ended');
   }
 
-  #fail(reason: string): void {
+  /** There is no run. The element shows `sentence` where the frame cannot say why. */
+  #refuse(reason: string, sentence = ''): void {
+    this.#failure = reason;
+    this.#paused = true;
+    this.#alert.textContent = sentence;
+    this.#alert.lang = this.#texts.language;
+    this.#channel.rejectAll(reason);
     this.#dispatch('error', reason);
+  }
+
+  #recover(): void {
+    this.#failure = null;
+    this.#alert.textContent = '';
   }
 
   #dispatch(type: string, detail?: unknown): void {

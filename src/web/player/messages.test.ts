@@ -6,9 +6,13 @@ import { readToFrame, readToPage } from './messages';
 const sides = { 'the frame': readToFrame, 'the page': readToPage };
 
 const types =
-  'show play pause seek speed act link ready time note answer key error constructor __proto__'.split(' ');
+  'show play pause replay seek speed act command link unusedKey hello ready time note answer key refused error constructor __proto__'.split(
+    ' ',
+  );
 const fields =
-  'query run on at speed id line paused what process about text refusal key code keyCode reason'.split(' ');
+  'query run on at speed id line to paused ended isExplained what process about text refusal key code keyCode reason'.split(
+    ' ',
+  );
 /** Messages that are nearly right. */
 const nearly = fc
   .tuple(fc.constantFrom(...types), fc.dictionary(fc.constantFrom(...fields), fc.anything()))
@@ -33,7 +37,7 @@ describe.each(Object.entries(sides))('%s', (_, read) => {
 test('what is meant is heard as it was said', () => {
   const act = { type: 'act', id: 1, line: 'kill n1' };
   expect(readToFrame({ ...act, more: 'ignored' })).toEqual(act);
-  const time = { type: 'time', at: 2.5, paused: false, speed: 1 };
+  const time = { type: 'time', at: 2.5, paused: false, ended: false, speed: 1 };
   expect(readToPage(time)).toEqual(time);
 });
 

@@ -7,7 +7,10 @@ export const GREETING = 'hashslot';
 /** Returns undefined for nonsense. */
 type Read<T> = (value: unknown) => T | undefined;
 
-const LONGEST_TEXT = 600_000; // a link of 256 KiB, as base64
+/** What a transcript begins with in the hash of the frame's address. Its bytes follow, as base64. */
+export const TRANSCRIPT = 't1:';
+
+export const LONGEST_TEXT = 600_000; // a link of 256 KiB, as base64
 const LONGEST_S = 3600;
 
 const text: Read<string> = (value) =>
@@ -27,20 +30,27 @@ const toFrame = {
   show: { query: text, run: text },
   play: {},
   pause: {},
+  replay: {},
   /** Seconds. */
   seek: { at: within(0, LONGEST_S) },
   /** Simulated seconds a second. */
   speed: { speed: within(1 / 1000, 100) },
   /** A line of a transcript. The answer has the same number. */
   act: { id: whole, line: text },
+  /** A command as in redis-cli, to a server or a client; `to` may be empty. The answer is a CommandReply as JSON. */
+  command: { id: whole, line: text, to: word },
   link: { id: whole },
+  /** The page has no use for this key, which the frame has passed to it. */
+  unusedKey: { key: word },
 } as const;
 
 const toPage = {
+  /** The answer to the greeting. */
+  hello: {},
   /** The run stands at its first moment. */
   ready: {},
   /** Seconds, and simulated seconds a second. */
-  time: { at: instant, paused: flag, speed: within(0, 1e6) },
+  time: { at: instant, paused: flag, ended: flag, speed: within(0, 1e6) },
   /** Something happened in the run. `about` is the process that it is about, or empty. */
   note: { what: word, process: word, about: word, at: instant },
   /** `refusal` is empty when it was done. */
@@ -55,6 +65,8 @@ const toPage = {
     altKey: flag,
     metaKey: flag,
   },
+  /** No run was opened. With `isExplained`, the frame shows the mistake. */
+  refused: { reason: text, isExplained: flag },
   error: { reason: text },
 } as const;
 

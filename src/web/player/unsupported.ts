@@ -5,6 +5,7 @@ import { inLanguage } from './support';
 
 export class UnsupportedPlayer extends HTMLElement {
   readonly paused = true;
+  readonly ended = false;
   currentTime = 0;
   playbackRate = 1;
 
@@ -29,7 +30,9 @@ export class UnsupportedPlayer extends HTMLElement {
 
   readonly play = (): Promise<never> => Promise.reject(new Error(this.#texts.tooOld));
   readonly act = this.play;
+  readonly command = this.play;
   readonly link = this.play;
+  readonly replay = this.play;
   readonly pause = (): void => undefined;
 }
 

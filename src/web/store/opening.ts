@@ -86,9 +86,17 @@ export function open(opening: Opening): ConfigError | null {
     compared: null,
     shared: null,
   });
-  const { seed, timeline, from, branches } = opening;
+  const { seed, timeline, from, branches, isScheduled } = opening;
   seeking.forget();
-  send({ type: 'open', config, seed, timeline, from, ...(branches && { branches }) });
+  send({
+    type: 'open',
+    config,
+    seed,
+    timeline,
+    from,
+    ...(branches && { branches }),
+    ...(isScheduled && { isScheduled }),
+  });
   if (!opening.lesson) followForLesson(null);
   tellFollowed(session.front);
   send({ type: 'speed', speed: chosen });

@@ -146,15 +146,16 @@ function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
 function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Opening | null {
   const { run: known, branches } = state.getState();
   const latest = frames.current();
+  const scheduled = opening.isScheduled && { isScheduled: opening.isScheduled };
   if (known?.number === run && latest?.run === run && branches.all.length > 0) {
     const { config, seed } = known;
     const { current, given, all } = branches;
     const tree = { current, given, all };
-    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree };
+    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };
   }
   // The worker ended before it showed anything of this run.
   const config = checked(opening);
   if (isConfigError(config)) return null;
   const { seed, timeline, from, branches: kept } = opening;
-  return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }) };
+  return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }), ...scheduled };
 }

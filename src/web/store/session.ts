@@ -15,6 +15,8 @@ export interface Opening {
   readonly from: number;
   /** Where a transcript ends. The run has not been there yet when it is opened. */
   readonly end?: number;
+  /** A person's commands do not drop its actions. */
+  readonly isScheduled?: true;
   readonly preset: string | null;
   /** Instants of the actions that only bring about a pasted state. Nobody did them. */
   readonly setUp?: readonly number[];

@@ -6,6 +6,8 @@ import { useStore } from './stores';
 
 export const play = (): void => send({ type: 'play' });
 export const pause = (): void => send({ type: 'pause' });
+/** Play pauses once, exactly at that instant. */
+export const pauseAt = (at: number): void => send({ type: 'pauseAt', at });
 export const toggle = (): void => (useStore.getState().playing ? pause() : play());
 
 /** Virtual seconds per wall second, 0.001 … 100. A chosen speed turns the director off. */

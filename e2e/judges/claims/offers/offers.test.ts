@@ -129,7 +129,7 @@ describe('a menu', () => {
 
 test('a figure shows an allowed heal while it would heal something', () => {
   const lines = ['heal', 'heal n1 | *', 'heal n2 | n1', 'heal n3 | *', 'kill n1', 'restart n1'];
-  const { allowed } = readAllowed(lines);
+  const allowed = readAllowed(lines);
   const shown = (run: string) => possible(allowed, after(run)).map((each) => lines[allowed.indexOf(each)]);
   expect(shown(cluster)).toEqual(['kill n1']);
   expect(shown(`${cluster}; cut n1 | n2; kill n1`)).toEqual([

@@ -2,7 +2,6 @@
 // shows the actions on that one.
 import { useMemo } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';
-import { Notices } from '../../ui/Trouble';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
@@ -20,7 +19,7 @@ interface Props {
 
 export function AllowedActions({ layout, lines, pressed }: Props) {
   const servers = useRunState((state) => state.run?.config.servers);
-  const { allowed, wrong } = useMemo(
+  const allowed = useMemo(
     () =>
       readAllowed(
         lines,
@@ -31,15 +30,10 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   const words = useWords();
   const context = useOfferContext();
   const now = possible(allowed, context).filter(({ action }) => action.type !== 'add'); // that is the "+"
-  const atPressed = now.filter(({ node }) => node === pressed);
-  const shown = atPressed.length > 0 ? atPressed : now.slice(0, 1);
+  const atPressed = now.filter(({ node }) => pressed !== null && node === pressed);
+  // No click on a node leads to an action without one, so those are always shown.
+  const shown = atPressed.length > 0 ? atPressed : now.filter(({ node }, i) => i === 0 || node === null);
   const place = shown[0]?.node ?? context.nodes[0]?.name;
-  if (wrong.length > 0)
-    return (
-      <div className="trouble" role="status">
-        <Notices fallen={wrong} />
-      </div>
-    );
   if (shown.length === 0 || place === undefined) return null;
   return (
     <Beside layout={layout} node={place} className="prompt">

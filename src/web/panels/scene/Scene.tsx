@@ -31,11 +31,18 @@ interface Props {
   readonly looks?: boolean;
   /** It has the field for a key. */
   readonly field?: boolean;
+  /** Another view of the run, in the place of the ring. */
+  readonly view?: ReactNode;
+  readonly notices?: ReactNode;
+  /** A figure stands at its end, so the sentence names what was lost. */
+  readonly isEnd?: boolean;
 }
 
 const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
-export function Scene({ fallen, name, acts = true, looks = true, field = false }: Props) {
+export function Scene(props: Props) {
+  const { fallen, name, looks = true, field = false, view, notices, isEnd = false } = props;
+  const acts = view ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   // Measured before the first layout, so that the ring does not shrink when the field gets a row.
   const [firstWidth, setFirstWidth] = useState(innerWidth);
@@ -60,12 +67,13 @@ export function Scene({ fallen, name, acts = true, looks = true, field = false }
     >
       {name}
       <ErrorBoundary>
-        <Sentence />
+        <Sentence isEnd={isEnd} />
       </ErrorBoundary>
       {/* There from the start, so that a screen reader announces what is added. */}
       <div className="trouble" role="status">
         {isMissing && <Missing role="none" />}
         <Notices fallen={fallen} />
+        {notices}
         <Problem />
         <ShareNotices />
         <Unsimulated />
@@ -73,7 +81,7 @@ export function Scene({ fallen, name, acts = true, looks = true, field = false }
       <div className="stage-frame" data-eyes={isSeen}>
         {isSeen && <Eyes />}
         <ErrorBoundary>
-          <Stage looks={looks} onLayout={setLayout} onPress={onPress} />
+          {view ?? <Stage looks={looks} onLayout={setLayout} onPress={onPress} />}
         </ErrorBoundary>
         {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
         {acts === true && !isSeen && layout && (

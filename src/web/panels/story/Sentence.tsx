@@ -6,11 +6,13 @@ import { stepHeadline } from '../../store/stepHeadline';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
+import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
+import { unsaidLoss, withLoss } from '../../../scene/story/unsaidLoss';
 import type { Said } from '../../../i18n';
 
 /** Null while there is nothing to say. */
-function useHeadline(): Said | null {
+function useHeadline(isEnd: boolean): Said | null {
   const words = useWords();
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
@@ -21,6 +23,7 @@ function useHeadline(): Said | null {
   const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
   const now = useRunLive(({ at }) => justFrom(notes, at));
   const recent = useRunLive(({ at }) => recentFrom(notes, at));
+  const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const ofStep = useValue(stepHeadline);
   const keyView = useRunState((state) => state.keyView);
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
@@ -37,14 +40,15 @@ function useHeadline(): Said | null {
     justFrom: now,
     recentFrom: recent,
   };
-  return sentenceOf(known, words, { keyView, ofStep });
+  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep });
+  return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
 }
 
-export function Sentence() {
+export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const words = useWords();
   const { labels } = words;
   const verdict = useRunState((state) => state.verdict);
-  const happening = useHeadline();
+  const happening = useHeadline(isEnd);
   const sentence = verdict?.(words) ?? happening;
   return (
     <div className="sentence">

@@ -245,9 +245,9 @@ function Window({ of, screen, isNew, texts }: WindowProps) {
   );
 }
 
-export function TerminalTool() {
+export function TerminalTool({ showsClients = false }: { readonly showsClients?: boolean }) {
   const texts = useWords().terminal;
-  const of = useWindows();
+  const of = useWindows(showsClients);
   const [isNew, setNew] = useState(takesKeyboard);
   const { windows, current } = of;
   const isOpen = useRunState(({ run }) => run !== null);

@@ -6,7 +6,7 @@ import { splitText } from '../../../runs/transcript/words';
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useScreens } from './screens';
-import { namesOf, nextName, nextWindow, openingLine, targetsOf, usualTarget } from './windows';
+import { namesOf, nextName, nextWindow, openingLine, openOf, targetsOf, usualTarget } from './windows';
 
 /** The process to which the next window connects; null: the best one at that moment. */
 interface Wish {
@@ -14,7 +14,8 @@ interface Wish {
   readonly follows: boolean;
 }
 
-export function useWindows() {
+/** `showsClients`: a client has a window even if the person has not typed in it. */
+export function useWindows(showsClients: boolean) {
   const stores = useRunStores();
   const { screens: sessions, generation } = useScreens(stores);
   const nodes = useRunState((state) => state.nodes);
@@ -30,7 +31,7 @@ export function useWindows() {
   const targets = targetsOf(nodes);
   const wanted = wish.target ?? usualTarget(nodes, selected);
   const target = targets.find(({ name }) => name === wanted) ?? { name: 'c1', address: '' };
-  const open = sessions.filter(({ name, closed }) => (isClientName(name) ? clients.includes(name) : !closed));
+  const open = openOf(sessions, showsClients ? null : clients);
   const isWaiting = open.length === 0 || (another !== null && !sessions.some(({ name }) => name === another));
   const waiting = isWaiting ? nextWindow(sessions, isLab ? null : target, wish.follows) : null;
   const windows = waiting && !open.some(({ name }) => name === waiting.name) ? [...open, waiting] : open;

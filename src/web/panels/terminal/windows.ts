@@ -46,6 +46,10 @@ export function nextWindow(screens: readonly Screen[], target: Target | null, fo
   return { name: nextName(screens), lines: [], prompt: '$ ', typed: [], hints: true, closed: false, keys: 0 };
 }
 
+/** The sessions that have a window. Of the clients, only those that are named; null for all. */
+export const openOf = (sessions: readonly Screen[], clients: readonly string[] | null): readonly Screen[] =>
+  sessions.filter(({ name, closed }) => (isClientName(name) ? (clients?.includes(name) ?? true) : !closed));
+
 /** A name that no other window has or had. */
 export function nextName(screens: readonly Screen[]): string {
   const numbers = screens.filter(({ name }) => !isClientName(name)).map(({ name }) => Number(name.slice(1)));

@@ -10,36 +10,38 @@ import { useBarSize } from './barSize';
 import { TimeEnd } from './TimeEnd';
 import { Track } from './Track';
 
-function PlayButton() {
-  const { transport } = useWords().labels;
+const signs = {
+  play: 'M8.5 5l11 7-11 7z',
+  pause: 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z',
+  replay: 'M12 5V1.5L7 6l5 4.5V7a5.5 5.5 0 1 1-5.5 5.5h-2A7.5 7.5 0 1 0 12 5z',
+};
+
+/** With `onReplay` it is the Replay button. It stays the same element, so it keeps the focus. */
+export function PlayButton({ onReplay }: { readonly onReplay?: (() => void) | undefined }) {
+  const { labels, embed } = useWords();
   const playing = useStore((state) => state.playing);
+  const does = onReplay ? 'replay' : playing ? 'pause' : 'play';
   return (
     <button
       type="button"
       className="play"
-      aria-label={playing ? transport.pause : transport.play}
-      onClick={controls.toggle}
+      data-does={does}
+      aria-label={does === 'replay' ? embed.replay : labels.transport[does]}
+      onClick={onReplay ?? controls.toggle}
     >
       <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={playing ? 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z' : 'M8.5 5l11 7-11 7z'} />
+        <path d={signs[does]} />
       </svg>
+      {onReplay && embed.replay}
     </button>
   );
 }
 
 const clockOf = ({ at }: Latest): string => clockText(at);
 
-/** `framed`: in a figure there is only play, and the track if its author wants it. */
-export function Transport({ framed }: { readonly framed?: 'full' | 'play' }) {
+export function Transport() {
   const { transport } = useWords().labels;
   const size = useBarSize();
-  if (framed)
-    return (
-      <section className="transport" aria-label={transport.name}>
-        <PlayButton />
-        {framed === 'full' && <Track />}
-      </section>
-    );
   return (
     <section className="transport" aria-label={transport.name}>
       <PlayButton />

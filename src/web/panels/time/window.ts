@@ -25,10 +25,18 @@ export function holdStill(still: boolean): void {
   dragging.still = still;
 }
 
+/** The track of a figure is as long as its transcript, while the run stays within it. */
+function figureLength(): number {
+  const { isScheduled, timeline, end = 0 } = useStore.getState().opened?.world ?? {};
+  return isScheduled && timeline?.length ? end : 0;
+}
+
 export function follow(at: number, end: number): void {
   if (dragging.still) return;
-  const next = followed(view.getState(), at, end);
-  if (next !== view.getState()) view.setState(next, true);
+  const [now, span] = [view.getState(), figureLength()];
+  const isWithin = now.whole && span > 0 && Math.max(at, end) <= span;
+  const next = !isWithin ? followed(now, at, end) : now.span === span ? now : { ...now, span };
+  if (next !== now) view.setState(next, true);
 }
 
 // Of another run, the whole is shown.

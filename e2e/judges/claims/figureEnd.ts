@@ -1,0 +1,29 @@
+// The claims of a figure's last sentence. A figure may end at any screen.
+import { totals } from '../../../src/engine/survey/observers';
+import { catalogue as en } from '../../../src/i18n/en';
+import type { Known } from '../../../src/scene/story/facts';
+import { headlineOf } from '../../../src/scene/story/headline';
+import { unsaidLoss, withLoss } from '../../../src/scene/story/unsaidLoss';
+import type { ClaimJudge } from './claim';
+
+const say = (known: Known) => headlineOf(known, en);
+
+export const figureEnd: ClaimJudge = {
+  name: 'figureEnd',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: ['loss'],
+  statements({ look, run: { simulation } }) {
+    const { writesLost, writesAtRisk, keysLost } = totals(simulation.state);
+    if (writesLost + writesAtRisk + keysLost === 0) return [];
+    const loss = unsaidLoss(look, writesLost, say);
+    function check(): string | null {
+      const { headline, line } = withLoss(say(look), loss, en);
+      if (loss?.lost && loss.lost !== simulation.ledger().lost) return 'the ledger has another number';
+      if (loss?.atRisk && loss.atRisk !== writesAtRisk) return 'another number of writes is at risk';
+      if (loss?.keysLost && loss.keysLost !== keysLost) return 'another number of initial keys is lost';
+      const isNamed = /writes? (?:was|were|is|are) (?:lost|gone)/.test(`${headline} ${line}`);
+      return writesLost > 0 && !isNamed ? 'it does not name the lost writes' : null;
+    }
+    return [{ kind: 'loss', text: (words) => withLoss(headlineOf(look, words), loss, words).line, check }];
+  },
+};

@@ -1,0 +1,25 @@
+// A transcript as a figure: how long it may be, and where it starts. The element and the Markdown plugins both go by this.
+import type { TimedAction } from '../../engine/record';
+import { isMistake, parseTranscript } from '../transcript';
+import type { Mistake, Script } from '../transcript';
+import { MAX_START_US } from './query';
+
+/** Long enough to see the calm. */
+const LEAD_US = 1_000_000;
+
+/** Shortly before the first action. */
+export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (first?.at ?? 0) - LEAD_US);
+
+/** The whole run is computed before the first picture, so a typo such as `1000h` must not start. */
+export function parseFigureScript(text: string, seed: number | null = null): Script | Mistake {
+  const script = parseTranscript(text);
+  if (isMistake(script)) return { ...script, line: Math.max(1, script.line) };
+  let now = 0;
+  for (const { number, text: written, statement } of script.lines) {
+    if (statement?.type === 'runUntil') now = statement.until;
+    if (statement?.type === 'runFor') now += statement.longest ?? statement.wait;
+    if (now + (statement?.type === 'runUntilNote' ? statement.within : 0) > MAX_START_US)
+      return { line: number, column: written.search(/\S/) + 1, message: 'a figure lasts at most 60m' };
+  }
+  return seed === null ? script : { ...script, world: { ...script.world, seed } };
+}

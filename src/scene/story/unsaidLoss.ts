@@ -1,0 +1,18 @@
+// A figure may end at any instant, under any sentence. Its last sentence still has to name what was lost. Pure.
+import type { Catalogue, Said } from '../../i18n';
+import type { Loss } from '../../i18n/situation';
+import type { Known } from './facts';
+
+/** The losses that a sentence leaves out, or null. It speaks of a count if it changes with that count. */
+export function unsaidLoss(known: Known, writesLost: number, say: (known: Known) => Said): Loss | null {
+  const said = JSON.stringify(say(known));
+  const unsaid = (count: 'lost' | 'keysLost' | 'atRisk', all = known[count]): number =>
+    all > 0 && JSON.stringify(say({ ...known, [count]: known[count] + 1 })) === said ? all : 0;
+  const [lost, keysLost, atRisk] = [unsaid('lost', writesLost), unsaid('keysLost'), unsaid('atRisk')];
+  if (lost + keysLost + atRisk === 0) return null;
+  return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
+}
+
+/** The loss comes first, since a narrow figure may cut the line. */
+export const withLoss = (said: Said, loss: Loss | null, { embed }: Catalogue): Said =>
+  loss ? { ...said, line: `${embed.loss(loss)} ${said.line}`.trim() } : said;

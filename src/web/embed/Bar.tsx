@@ -1,0 +1,66 @@
+// The bar below a figure: play or Replay, the track if its author wants it, and the link to the whole page.
+import { useEffect, useState } from 'react';
+import { namingFields } from '../../runs/share/address';
+import { Track } from '../panels/time/Track';
+import { PlayButton } from '../panels/time/Transport';
+import { useEnding } from '../store/ending';
+import { focusPlay } from '../ui/focus';
+import { useRunState } from '../ui/runStores';
+import { useWords } from '../ui/words';
+import { ownActions } from '../panels/time/actionText';
+import { replay } from './ending';
+import { linkToRun } from './link';
+import { hasTranscript } from './transcript';
+
+/** The address names the run until the reader acts. A link takes a moment to make, so it is made before the click. */
+function WholePage() {
+  const run = useRunState((state) => state.run?.number);
+  const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);
+  const acted = useRunState(({ branches, strip }) => ownActions(branches, strip.actions).length);
+  const needsLink = acted > 0 || hasTranscript();
+  const [link, setLink] = useState<string | null>(null);
+  const [approaches, setApproaches] = useState(0);
+  useEffect(() => {
+    if (!needsLink || run === undefined) return;
+    let isWanted = true;
+    void linkToRun().then((made) => isWanted && setLink(made));
+    return () => {
+      isWanted = false;
+    };
+  }, [needsLink, run, acted, isPaused, approaches]);
+  const approach = () => setApproaches(approaches + 1);
+  const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
+  const search = new URLSearchParams(location.search);
+  if (needsLink) for (const field of [...namingFields, 'autoplay']) search.delete(field);
+  return (
+    <a
+      className="whole-page"
+      href={`./index.html?${search.toString()}${hash}`}
+      target="_blank"
+      rel="noreferrer"
+      onPointerEnter={approach}
+      onFocus={approach}
+    >
+      hashslot <span aria-hidden="true">↗</span>
+    </a>
+  );
+}
+
+export function Bar({ hasTrack }: { readonly hasTrack: boolean }) {
+  const { labels, embed } = useWords();
+  const { isEnd, goesOn } = useEnding();
+  return (
+    <>
+      <section className="transport" aria-label={labels.transport.name}>
+        <PlayButton onReplay={isEnd && !goesOn ? replay : undefined} />
+        {goesOn && (
+          <button type="button" className="replay" onClick={() => (focusPlay(), replay())}>
+            {embed.replay}
+          </button>
+        )}
+        {hasTrack && <Track />}
+      </section>
+      <WholePage />
+    </>
+  );
+}

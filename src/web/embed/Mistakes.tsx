@@ -1,0 +1,54 @@
+// An author's mistakes, with line and column. One in the transcript takes the figure's place; one in an attribute is a notice.
+import { useMemo, useState } from 'react';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { figureMistakes } from '../../scene/figureMistakes';
+import { Notice } from '../ui/Notice';
+import { useRunState } from '../ui/runStores';
+import { useWords } from '../ui/words';
+
+/** So much of a long line is shown on each side of the mistake. */
+const CONTEXT = 120;
+
+function MarkedLine({ text, column }: { readonly text: string; readonly column: number }) {
+  const [, word = '', after = ''] = /^(\S*)(.*)/s.exec(text.slice(column - 1, column + CONTEXT)) ?? [];
+  return (
+    <pre className="code">
+      {text.slice(Math.max(0, column - CONTEXT), column - 1)}
+      <mark>{word || ' '}</mark>
+      {after}
+    </pre>
+  );
+}
+
+export function WrongTranscript({ refusal }: { readonly refusal: ShareRefusal }) {
+  const { embed, share, start } = useWords();
+  const why =
+    refusal.why === 'wrongLine'
+      ? embed.mistake(refusal.line, refusal.column, refusal.expected)
+      : refusal.why === 'unreadable'
+        ? start.failed
+        : share.why(refusal);
+  return (
+    <main className="wrong-transcript">
+      <h1>{embed.wrongTranscript}</h1>
+      <p role="alert">{why}</p>
+      {refusal.why === 'wrongLine' && <MarkedLine text={refusal.text} column={refusal.column} />}
+    </main>
+  );
+}
+
+export function WrongAttributes({ search }: { readonly search: string }) {
+  const { embed } = useWords();
+  const config = useRunState(({ run }) => run?.config);
+  const actions = useRunState(({ strip }) => strip.actions);
+  const timeline = useRunState(({ opened }) => opened?.world.timeline);
+  const [closed, setClosed] = useState<readonly string[]>([]);
+  const mistakes = useMemo(() => {
+    const known = (actions.length > 0 ? actions : (timeline ?? [])).map(({ action }) => action);
+    return config ? figureMistakes(new URLSearchParams(search), { config, actions: known }) : [];
+  }, [search, config, actions, timeline]);
+  return mistakes
+    .map(({ field, line, column, message }) => embed.mistakeIn(field, line, column, message))
+    .filter((text) => !closed.includes(text))
+    .map((text) => <Notice key={text} text={text} onClose={() => setClosed([...closed, text])} />);
+}

@@ -1,0 +1,94 @@
+// The element's act() and command(): carries a line out, and says why not, or what the reply was.
+import { refusalText } from '../../engine/actions/refusals';
+import { withDocuments } from '../../runs/commandDocs';
+import { formatReply } from '../../runs/rediscli';
+import type { Reply } from '../../runs/rediscli';
+import { isMistake, parseTimed } from '../../runs/transcript';
+import { toText } from '../../runs/transcript/bytes';
+import { splitText } from '../../runs/transcript/words';
+import { senderOf } from '../../scene/key/sender';
+import type { CommandReply, ReplyValue } from '../player/types';
+import { controls, frames, front, useLive, useStore } from '../store';
+
+/** Throws the reason if the engine refuses. Else returns the last commands and replies. */
+async function carryOut(send: () => void) {
+  const { problem: before } = useStore.getState();
+  send();
+  const said = await controls.look(front, { kind: 'said', count: 2 }); // the engine answers in order
+  const { problem } = useStore.getState();
+  if (problem === before || problem?.kind !== 'action') return said?.lines ?? [];
+  controls.dismissProblem(); // the page knows it, and a reader has done nothing wrong
+  throw new Error(refusalText(problem.error));
+}
+
+export async function act(line: string): Promise<void> {
+  const listed = useStore.getState().run?.config.servers.map(({ name }) => name);
+  const parsed = parseTimed(`0s ${line}`, listed);
+  if (isMistake(parsed)) throw new Error(parsed.message);
+  await carryOut(() => controls.perform(parsed.action));
+}
+
+/** `to` is a server or a client; empty for the client of the key field. */
+export async function command(line: string, to: string): Promise<CommandReply> {
+  const argv = splitText(line.trim());
+  if (!argv) throw new Error('the quotes do not match');
+  if (argv.length === 0) throw new Error('expected a command such as GET foo');
+  const id = to || senderOf(useStore.getState(), useLive.getState().clients);
+  const lines = await carryOut(() => controls.typeCommand(id, argv));
+  const sent = lines.findLast(({ type }) => type === 'sent');
+  if (!sent) throw new Error('the scene was closed');
+  const { from, reply } = await replyTo(sent.n);
+  const whole = withDocuments(reply);
+  const text = formatReply(whole, argv).replace(/\n$/, '');
+  return { from, text: toText(text) ?? text, value: valueOf(whole), isError: reply.type === 'error' };
+}
+
+function replyTo(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {
+  const { opened } = useStore.getState();
+  return new Promise((resolve, reject) => {
+    let isFirst = true; // the frame from before the command
+    const stop = frames.subscribe(({ reset }) => {
+      const now = useStore.getState();
+      const end = now.notes.findLast(
+        ({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.some((n) => n === command),
+      );
+      const isGone =
+        now.opened !== opened || (reset && !isFirst && !now.notes.some(({ n }) => n === command));
+      isFirst = false;
+      if (!end && !isGone) return;
+      queueMicrotask(() => stop());
+      if (isGone) reject(new Error('the run has left this command behind'));
+      else if (end?.type === 'reply') resolve(end);
+      else if (end?.type === 'gaveUp') reject(new Error(`no reply: ${end.why}`));
+    });
+  });
+}
+
+/** Bytes that are no UTF-8 stay one character each. */
+const textOf = (bytes: string): string => toText(bytes) ?? bytes;
+
+function valueOf(reply: Reply): ReplyValue {
+  switch (reply.type) {
+    case 'simple':
+    case 'error':
+    case 'verbatim':
+    case 'double':
+      return textOf(reply.text);
+    case 'integer':
+      return reply.digits ?? reply.value;
+    case 'bulk':
+      return reply.value === null ? null : textOf(reply.value);
+    case 'boolean':
+      return reply.value;
+    case 'array':
+    case 'set':
+    case 'push':
+      return reply.items?.map(valueOf) ?? null;
+    case 'map':
+      return reply.pairs.flat().map(valueOf);
+    case 'null':
+    case 'documents':
+    case 'help':
+      return null;
+  }
+}

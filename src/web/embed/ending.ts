@@ -1,0 +1,121 @@
+// The end of a figure: `until`, or the end of its transcript. Play stops there each time, and Replay or `loop` starts again.
+// Boundary: what never comes stops nothing.
+import { ending } from '../store/ending';
+import type { TimedAction } from '../../engine/record';
+import { leadIn } from '../../runs/share/figureScript';
+import { OUTCOME } from '../../runs/share/query';
+import type { Query } from '../../runs/share/query';
+import { keepsScheduled } from '../../worker/scheduled';
+import { isReduced } from '../panels/scene/Stage';
+import { ownActions } from '../panels/time/actionText';
+import { controls, frames, useStore } from '../store';
+import type { Latest } from '../store';
+
+/** After the last turning point, so that clients have followed. */
+const SETTLE_US = 1_000_000;
+/** Long enough to read the result. */
+const LOOP_AFTER_MS = 4000;
+
+interface Watch {
+  readonly until: Query['until'];
+  /** Where `until` has come; null while that is not known. */
+  found: number | null;
+  /** Notes up to this instant are from before somebody's last action. */
+  after: number;
+  /** Play has stopped at the end, and nobody has gone back since. */
+  isPassed: boolean;
+  /** The instant at which the worker has been told to pause. */
+  told: number | null;
+  own: readonly TimedAction[];
+}
+
+/** A transcript without actions only describes a world, which readers act on. */
+export const isScripted = ({ opened } = useStore.getState()): boolean =>
+  opened?.world.isScheduled === true && opened.world.timeline.length > 0;
+
+export function replay(): void {
+  const opening = controls.opened();
+  if (!opening) return;
+  const { strip } = useStore.getState();
+  const lead = leadIn(strip.actions);
+  const now = frames.current()?.at ?? 0;
+  const from = opening.from < now ? opening.from : lead;
+  if (isScripted()) return controls.replaceTimeline({ ...opening, from }, Infinity);
+  controls.seek(lead < now ? Math.max(from, lead) : from);
+  controls.play();
+}
+
+/** Where nothing more happens by itself, once that is known. */
+function outcomeAt({ at }: Latest): number | undefined {
+  const { strip, coming } = useStore.getState();
+  const last = strip.marks.at(-1);
+  return last && !coming && at >= last.at + SETTLE_US ? last.at + SETTLE_US : undefined;
+}
+
+function endOf(watch: Watch, latest: Latest): number {
+  const { until, after, own } = watch;
+  if (typeof until === 'number') return until;
+  if (latest.playing && until !== null)
+    watch.found ??=
+      (until === OUTCOME
+        ? outcomeAt(latest)
+        : latest.fresh.find(({ type, at }) => type === until && at > after)?.at) ?? null;
+  const isAsWritten = isScripted() && own.every(({ action }) => keepsScheduled(action));
+  return Math.min(watch.found ?? Infinity, (isAsWritten && controls.opened()?.end) || Infinity);
+}
+
+/** An action before the end may change where the end is. One at the end plays on, unless it is a command, which gets its reply anyway. */
+function followActions(watch: Watch): void {
+  const { branches, strip } = useStore.getState();
+  const own = ownActions(branches, strip.actions);
+  const [last, before] = [own.at(-1), watch.own.at(-1)];
+  if (own.length === watch.own.length && last?.at === before?.at) return;
+  watch.own = own;
+  if (!last || last.at < (watch.found ?? Infinity)) [watch.found, watch.after] = [null, last?.at ?? -1];
+  if (last && ending.getState().isEnd && isScripted() && !keepsScheduled(last.action)) controls.play();
+}
+
+function onFrame(watch: Watch, latest: Latest): void {
+  const { at, playing, reset } = latest;
+  followActions(watch);
+  const end = endOf(watch, latest);
+  const isMoving = controls.isSeeking() || useStore.getState().isJumping;
+  if (at < end) watch.isPassed = false;
+  if (reset || at >= end) watch.told = null;
+  if (at < end && watch.told !== end) controls.pauseAt((watch.told = end));
+  if (at >= end && !watch.isPassed && !isMoving && (playing || at === end || watch.until === null)) {
+    watch.isPassed = true;
+    if (playing) {
+      controls.pause();
+      controls.seek(end);
+    }
+  }
+  const isEnd = at >= end && !playing && !isMoving;
+  const hasActed = watch.own.some((timed) => timed.at >= end);
+  const goesOn =
+    hasActed ||
+    (isScripted() && watch.own.length > 0) ||
+    (watch.isPassed && playing && at > end && !controls.isSeeking());
+  const known = ending.getState();
+  if (known.isEnd !== isEnd || known.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
+}
+
+/** Follows one run. Returns how to stop. */
+export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'loop'>): () => void {
+  const wanted = until ?? (loop && !isScripted() ? OUTCOME : null);
+  const watch: Watch = { until: wanted, found: null, after: -1, isPassed: false, told: null, own: [] };
+  let timer = 0;
+  const stopLooping = ending.subscribe(({ isEnd, goesOn }) => {
+    clearTimeout(timer);
+    const isCalm = isReduced(useStore.getState().settings.motion);
+    if (loop && isEnd && !goesOn && !isCalm) timer = window.setTimeout(replay, LOOP_AFTER_MS);
+  });
+  const stop = frames.subscribe((latest) => latest.run === run && onFrame(watch, latest));
+  return () => {
+    stop();
+    stopLooping();
+    clearTimeout(timer);
+    controls.pauseAt(Infinity);
+    ending.setState({ isEnd: false, goesOn: false });
+  };
+}

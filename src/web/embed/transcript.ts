@@ -1,0 +1,55 @@
+// Opens the transcript that the element has put into the frame's address. Any other hash is a link.
+import { wrongLine } from '../../runs/share/detectFormat';
+import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
+import type { Query } from '../../runs/share/query';
+import { limits } from '../../runs/share/refusal';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
+import { fromJson } from '../../runs/transcript/bytes';
+import { carryOutScript } from '../../worker/background';
+import type { Arrive } from '../app/open';
+import { onPage, presetOf } from '../panels/share/config';
+import { arrive } from '../panels/share/opening';
+import type { Arrival } from '../panels/share/opening';
+import { TRANSCRIPT } from '../player/messages';
+import { playWhenSeen } from './seen';
+
+export const hasTranscript = (): boolean => location.hash.startsWith(`#${TRANSCRIPT}`);
+
+export const arriveInFigure: Arrive = (hash, query) =>
+  hash.startsWith(TRANSCRIPT)
+    ? arriveAtTranscript(hash.slice(TRANSCRIPT.length), query)
+    : arrive(hash, query);
+
+/** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
+async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival | ShareRefusal> {
+  const bytes = fromJson({ base64 });
+  if (bytes === null) return { why: 'damaged' };
+  if (bytes.length > limits.bytes) return { why: 'tooLarge', limit: limits.bytes };
+  const text = readText(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+  if (isNotText(text)) return { why: 'notText', reason: text };
+  // The whole line, so that the column can be marked in it.
+  const refuse = (mistake: Mistake): ShareRefusal =>
+    Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });
+  const script = parseFigureScript(text, query.seed);
+  if (isMistake(script)) return refuse(script);
+  const done = await carryOutScript(script).catch(() => null);
+  if (!done) return { why: 'unreadable' };
+  if ('mistake' in done) return refuse(done.mistake);
+  const { config, seed, timeline, end } = done.triple;
+  const { t, speed, autoplay } = query;
+  const opening = {
+    config: onPage(config),
+    seed,
+    timeline,
+    from: t ?? leadIn(timeline),
+    end,
+    isScheduled: true,
+    preset: presetOf(config, timeline),
+  } as const;
+  return {
+    start: { opening, playing: false, speed: speed ?? 1, director: speed === null },
+    follow: () => autoplay !== false && playWhenSeen(),
+  };
+}

@@ -1,0 +1,71 @@
+// Where the element finds its transcript: in an attribute, in a script inside it, or in a file.
+// Boundary: passes bytes on; the frame decodes and reads them.
+import type { StartTexts } from '../../i18n/start';
+import { TRANSCRIPT } from './messages';
+
+const LONGEST_KB = 256;
+
+/** The transcript for the hash of the frame's address, or why there is none. */
+export type Source = { readonly packed: string | null } | { readonly failure: string };
+
+type Texts = Pick<StartTexts, 'noFile' | 'tooLong'>;
+
+/** Removes the line break after the opening tag, and the indentation of the HTML around. */
+export function dedent(text: string): string {
+  const [first = '', ...rest] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
+  const indents = rest.filter((line) => line.trim() !== '').map((line) => line.search(/\S/));
+  const least = indents.reduce((a, b) => Math.min(a, b), Infinity);
+  const lines = rest.map((line) => line.slice(least));
+  return (first.trim() === '' ? lines : [first.trimStart(), ...lines]).join('\n');
+}
+
+function pack(bytes: Uint8Array, texts: Texts): Source {
+  if (bytes.length > LONGEST_KB * 1024) return { failure: texts.tooLong(LONGEST_KB) };
+  return { packed: TRANSCRIPT + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+}
+
+async function download(file: string, texts: Texts): Promise<Source> {
+  try {
+    const response = await fetch(file);
+    if (!response.ok) return { failure: texts.noFile.status(file, response.status) };
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    // Many hosts answer with their start page when a file is missing.
+    const isPage = /^\s*<(?:!doctype|html)/i.test(new TextDecoder().decode(bytes.subarray(0, 200)));
+    return isPage ? { failure: texts.noFile.page(file) } : pack(bytes, texts);
+  } catch {
+    return { failure: texts.noFile.unreachable(file) };
+  }
+}
+
+/** Whether the browser has read the element's end tag. A script that is async may run before that. */
+function isParsed(element: Element): boolean {
+  let node: Node | null = element;
+  while (node && !node.nextSibling) node = node.parentNode;
+  return node !== null || document.readyState !== 'loading';
+}
+
+/** Returns the reader of an element's transcript. That returns null while it waits, and then `onChange` is called. */
+export function watchTranscript(element: Element, onChange: () => void): (texts: Texts) => Source | null {
+  let last: { readonly file: string; source: Source | null } | null = null;
+  new MutationObserver(onChange).observe(element, { childList: true, characterData: true, subtree: true });
+  if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', onChange);
+
+  function fromFile(file: string, texts: Texts): Source | null {
+    if (last?.file === file) return last.source;
+    const asked: typeof last = (last = { file, source: null });
+    void download(file, texts).then((source) => {
+      asked.source = source;
+      return onChange();
+    });
+    return null;
+  }
+
+  return (texts) => {
+    const script = element.querySelector(':scope > script[type="text/plain" i]');
+    const [written, file] = [element.getAttribute('transcript'), element.getAttribute('file')];
+    if (written === null && file !== null) return fromFile(file, texts);
+    if (written === null && !isParsed(element)) return null;
+    const text = written ?? script?.textContent ?? null;
+    return text === null ? { packed: null } : pack(new TextEncoder().encode(dedent(text)), texts);
+  };
+}
