@@ -264,7 +264,7 @@ export function deadFiles(sources: Source[], entries: string[]): string[] {
       if (target) live.add(target);
     }
   }
-  return [...paths].filter((path) => !live.has(path));
+  return [...paths].filter((path) => !live.has(path) && !path.endsWith('.d.ts')); // the compiler reads those
 }
 
 const rule = /\b[A-Z]\d+\b/g;

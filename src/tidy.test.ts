@@ -119,6 +119,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
+  gifenc: ['web/panels'],
   sirv: ['node/cli'],
   'node:': node,
 };

@@ -65,6 +65,20 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
+  test('the encoder of GIFs @long', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await button(page, 'Share').click();
+    await page.getByRole('radio', { name: 'Moving' }).check();
+    await page.getByRole('spinbutton', { name: 'End' }).fill('0.1');
+    await page.locator('summary', { hasText: 'Picture' }).click();
+    await expect(button(page, 'Save as GIF')).toBeVisible();
+    await page.route('**/assets/gif-*', (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await button(page, 'Save as GIF').click();
+    await expect(page.getByRole('dialog').getByText(/could not be loaded/)).toBeVisible();
+    await Promise.all([page.waitForEvent('download'), heading(page, 'Share this run').click()]);
+    complaints.splice(0);
+  });
+
   test('answers and details @long', async ({ page, complaints }) => {
     await openPage(page, world);
     await button(page, 'Kill n1').click();

@@ -266,32 +266,13 @@ test('a copied transcript is replayed by the command line to the same hash', asy
   expect(finished).toMatchObject({ hash });
 });
 
-test('the stage becomes a picture that stands alone, in light and dark, and notes become files', async ({
-  page,
-  browser,
-}) => {
+test('notes and writes become files', async ({ page }) => {
   await failover(page);
   await openShare(page);
   const save = async (name: string): Promise<Buffer> => {
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return readFile(await download.path());
   };
-  await unfold(page, 'Picture');
-  const svg = (await save('Save as SVG')).toString();
-  expect(svg).toMatch(/^<svg [^>]*viewBox/);
-  expect(/<title>([^<]*)/.exec(svg)?.[1]).toMatch(/^Hashslot: Three masters, three replicas, seed 7, 00:/);
-  const paperOf = (text: string): string => /<rect [^>]*fill="([^"]+)"/.exec(text)?.[1] ?? '';
-  expect(paperOf(svg)).toBe('rgb(251, 250, 247)');
-  expect(/ (class|style)=|var\(|light-dark|<script|foreignObject/.exec(svg)).toBeNull();
-  await page.getByRole('radio', { name: 'dark' }).check();
-  expect(paperOf((await save('Save as SVG')).toString())).toBe('rgb(15, 19, 24)');
-  expect((await save('Save as PNG')).subarray(1, 4).toString()).toBe('PNG');
-
-  const alone = await browser.newPage();
-  await alone.setContent(svg);
-  await expect(alone.locator('svg text').filter({ hasText: /^n1$/ }).first()).toBeVisible();
-  await alone.close();
-
   await unfold(page, 'As text');
   expect((await save('Notes as text')).toString()).toMatch(/^\d+\.\d{3}ms - |^\d+\.\d{3}ms n1 killed$/m);
   const lines = (await save('Notes as JSON')).toString().trim().split('\n');

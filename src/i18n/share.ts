@@ -12,6 +12,22 @@ export interface ShareTexts {
   readonly names: string;
   /** About the link of a pasted cluster: with the loss of its verdict, without one, and for the person who opens it. */
   readonly verdict: { readonly loss: string; readonly servers: string; readonly opened: string };
+  /** The page's address leads nowhere on a reader's computer. */
+  readonly local: string;
+  /** The preview, and its choices. */
+  readonly figure: {
+    readonly preview: string;
+    readonly drawing: string;
+    readonly kind: string;
+    readonly still: string;
+    readonly moving: string;
+    readonly at: string;
+    readonly from: string;
+    readonly until: string;
+    readonly seconds: string;
+    readonly tooManyNodes: (most: number) => string;
+    readonly tooLong: string;
+  };
   readonly link: {
     readonly heading: string;
     readonly field: string;
@@ -51,9 +67,16 @@ export interface ShareTexts {
     readonly background: string;
     readonly light: string;
     readonly dark: string;
+    readonly auto: string;
     readonly svg: string;
     readonly png: string;
-    readonly failed: string;
+    readonly movingSvg: string;
+    readonly gif: string;
+    readonly making: string;
+    readonly cancel: string;
+    readonly markdown: string;
+    readonly markdownCopied: string;
+    readonly hint: string;
   };
   readonly embed: {
     readonly heading: string;
@@ -66,6 +89,13 @@ export interface ShareTexts {
     readonly preview: string;
     /** Which of the two to take, and where the picture comes from. */
     readonly hint: string;
+    readonly singleHint: string;
+    readonly readers: string;
+    readonly may: { readonly anything: string; readonly nothing: string; readonly some: string };
+    readonly actions: string;
+    readonly leftOut: (line: string) => string;
+    readonly plays: string;
+    readonly loops: string;
   };
   /** The browser did not allow copying, so the text is in a field instead. */
   readonly copyThis: string;

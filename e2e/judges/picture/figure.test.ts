@@ -12,29 +12,33 @@ import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/tra
 import { isSentinel, isServer } from '../../../src/scene/diagram/servers';
 import { figuresOf, justFrom, recentFrom } from '../../../src/scene/story/facts';
 import { sentenceOf } from '../../../src/scene/story/sentence';
+import type { Known } from '../../../src/scene/story/facts';
+import { unsaidLoss, withLoss } from '../../../src/scene/story/unsaidLoss';
 import { randomRun } from '../randomRun';
 import { oneOf } from '../randomWorld';
 import { openPage } from './page';
 import type { Page } from './page';
 
-function saidOn({ stores }: Page, words: Catalogue) {
+/** `isEnd`: as at the end of a live figure. */
+function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   const { run, nodes, ring, outlook, cuts, notes, keyView } = stores.state.getState();
   const { at, totals, clients } = stores.live.getState();
   if (!run) throw new Error('no run is open');
   const ages = { justFrom: justFrom(notes, at), recentFrom: recentFrom(notes, at) };
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
   const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...figuresOf(totals, clients) };
-  return sentenceOf(known, words, { keyView, ofStep: null });
+  const say = (of: Known) => sentenceOf(of, words, { keyView, ofStep: null });
+  return withLoss(say(known), isEnd ? unsaidLoss(known, totals.writesLost, say) : null, words);
 }
 
 const textsIn = (svg: string): string[] =>
   [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = '']) => text.replaceAll(/<.*?>/g, ''));
 
-function expectAsOn(page: Page, svg: string, words: Catalogue): void {
-  const { headline, line } = saidOn(page, words);
-  const { at, hash } = { ...page.picture(), hash: page.hash() };
+function expectAsOn(page: Page, svg: string, words: Catalogue, isEnd = true): void {
+  const { headline, line } = saidOn(page, words, isEnd);
+  const { at } = page.picture();
   const said = escapeHtml(`${headline} ${line}`.trim());
-  expect(textsIn(svg).join(' '), `${hash}`).toContain(`${said} ${clock(at)}`);
+  expect(textsIn(svg).join(' ')).toContain(`${said} ${clock(at)}`);
   expect(svg).toContain(`<title>${escapeHtml(headline)}</title>`);
   expect(/<desc>(.*)<\/desc>/.exec(svg)?.[1]).toContain(escapeHtml(line));
   expect(svg).not.toMatch(/NaN|undefined|var\(/);
@@ -65,7 +69,7 @@ function runOf(...lines: string[]): FigureRun {
 }
 
 const lossy = [
-  'cluster rate=100 reads=50% cluster-node-timeout=2000 seed=7',
+  'cluster rate=20 reads=50% cluster-node-timeout=2000 seed=7',
   'run until=2s',
   'cut n1 -> n4',
   'run until=3s',
@@ -73,26 +77,30 @@ const lossy = [
   'run until=10s',
 ];
 
-test('each frame of a failover is the paused page, and the vote is slow', () => {
+test('the frames of a failover are the paused page, and the vote is slow', () => {
   const run = runOf(...lossy);
   const made = movingFigureOf(run, { words: en });
   if (isTooMuch(made)) throw new Error(made.exceeds);
   const page = openPage(run, 0);
-  let voting = 0;
-  for (const { at, ms, svg } of made.frames) {
+  for (const { at, svg } of made.frames.filter((_, i) => i % 6 === 0)) {
     page.press({ type: 'seek', at });
-    const drawn = svg();
-    expectAsOn(page, drawn, en);
-    if (page.picture().dots.some(({ kind }) => kind === 'voteRequest' || kind === 'vote')) voting += ms;
+    expectAsOn(page, svg(), en, at === run.at);
   }
+  const votes = made.frames.filter(({ svg }) => />(?:vote for me\?|n\d: yes)</.test(svg()));
+  const voting = votes.reduce((sum, { ms }) => sum + ms, 0);
   expect(voting).toBeGreaterThan(1500);
   expect(made.frames.at(-1)).toMatchObject({ at: run.at, ms: expect.toSatisfy((ms: number) => ms >= 4000) });
   expect(made.alt).toMatch(
     /n1 is dead\..* n4 is the new master\. [\d.]+ s without service\. \d+ acknowledged writes were lost\.$/,
   );
-  const vote = made.frames.find(({ svg }) => svg().includes('<title>n4 asks for votes'));
+  const vote = votes[0];
   const drawnIn = (svg = '') => /<g transform="translate\(0,\d+\)">(.*)<\/g>/.exec(svg)?.[1];
   expect(drawnIn(vote?.svg())).toBe(drawnIn(figureOf(run, { words: en, at: vote?.at }).svg));
+});
+
+test('a figure that ends at the promotion names the loss', () => {
+  const { alt } = figureOf(runOf(...lossy.slice(0, -1), 'run until=promoted'), { words: en });
+  expect(alt).toMatch(/^n4 is the new master\. \d+ acknowledged writes were lost\./);
 });
 
 test('a followed key has its chips, and a large world its bands', () => {

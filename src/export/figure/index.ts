@@ -6,7 +6,15 @@ import { carryOut } from './work';
 import type { Work } from './work';
 
 export { figureThemes, isTooMuch, movingLimits } from './figure';
-export type { Figure, FigureOptions, FigureRun, FigureTheme, MovingFigure, TooMuch } from './figure';
+export type {
+  Figure,
+  FigureFrame,
+  FigureOptions,
+  FigureRun,
+  FigureTheme,
+  MovingFigure,
+  TooMuch,
+} from './figure';
 export { startOf } from './pace';
 export { carryOutOn } from './work';
 

@@ -1,6 +1,7 @@
 // Chooses the instants of a moving figure, and how long each is shown. The page's director plays the run; this keeps the frames in
 // which something has happened or a message travels, and a few of each wait. Boundary: instants only; ring.ts draws them.
 import { isWorkloadName } from '../../engine/names';
+import { leadIn } from '../../runs/share/figureScript';
 import { flightStride, groupOf, kindsByNumber } from '../../scene/diagram/flights';
 import type { Frame } from '../../worker/protocol';
 import { movingLimits } from './figure';
@@ -20,14 +21,10 @@ const WAIT_MS = 800;
 /** The first picture can be read, and the outcome stays. */
 const FIRST_MS = 1200;
 const LAST_MS = 4000;
-/** A figure starts so long before the first action, µs. */
-const LEAD_US = 1_000_000;
 
 /** Where a figure that ends at `end` starts by default. */
-export function startOf({ timeline, view }: FigureRun, end: number): number {
-  const first = timeline.find(({ at }) => at <= end && !view?.setUp?.includes(at));
-  return Math.max(0, (first?.at ?? 0) - LEAD_US);
-}
+export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
+  leadIn(timeline.filter(({ at }) => at <= end && !view?.setUp?.includes(at)));
 
 /** A message that decides something is under way, or another one that is drawn, while time is slow enough to follow it. */
 function isTravelling({ flights, at, speed }: Frame): boolean {

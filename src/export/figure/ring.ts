@@ -3,7 +3,9 @@ import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
+import type { Known } from '../../scene/story/facts';
 import { sentenceOf } from '../../scene/story/sentence';
+import { unsaidLoss, withLoss } from '../../scene/story/unsaidLoss';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
@@ -26,9 +28,11 @@ interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
 function createStudio({ words, theme = 'light' }: FigureOptions) {
   const printer = stagePrinter(theme);
   const draw = createDrawer(stageSize, printer);
-  function shoot(moment: Moment): Shot {
+  /** At its end, a figure names the losses that the page's sentence leaves to the counters. */
+  function shoot(moment: Moment, isEnd = true): Shot {
     const { at, hash, known, keyView } = moment;
-    const said = sentenceOf(known, words, { keyView, ofStep: null });
+    const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep: null });
+    const said = withLoss(say(known), isEnd ? unsaidLoss(known, moment.writesLost, say) : null, words);
     if (moment.nodes.length === 0) return { at, hash, said, layers: [], seen: '' }; // an empty lab
     const input = inputFrom(moment, words);
     const { layers, scene } = draw(input);
@@ -80,7 +84,7 @@ export function* movingRing(run: FigureRun, options: FigureOptions): Work<Moving
   const beats = yield* beatsOf(watcher, { from, until });
   if (!beats) return { exceeds: 'seconds' };
   const shots: (Shot & { readonly ms: number })[] = [];
-  for (const { at, ms } of beats) shots.push({ ...shoot(yield* watcher.momentAt(at)), ms });
+  for (const { at, ms } of beats) shots.push({ ...shoot(yield* watcher.momentAt(at), at === until), ms });
   const last = shoot(end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said))));
   const book = createFlipbook(beats.map(({ ms }) => ms));

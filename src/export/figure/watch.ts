@@ -23,6 +23,8 @@ export interface Moment extends Pick<
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'exchanges'
 > {
   readonly known: Known;
+  /** In the whole run. */
+  readonly writesLost: number;
   readonly keyView: KeyView | null;
   readonly hash: string | null;
 }
@@ -81,5 +83,17 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     recentFrom: recentFrom(notes, at),
   };
   const exchanges = shownExchanges(frame.exchanges, view?.setUp);
-  return { at, known, nodes, metrics, data, flights, exchanges, hash, keyView: frame.keyView ?? null };
+  const { writesLost } = frame.totals;
+  return {
+    at,
+    known,
+    writesLost,
+    nodes,
+    metrics,
+    data,
+    flights,
+    exchanges,
+    hash,
+    keyView: frame.keyView ?? null,
+  };
 }

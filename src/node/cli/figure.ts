@@ -110,10 +110,10 @@ async function codeFor(
     theme: theme === 'auto' ? null : theme,
     t: from ?? startOf(run, at),
     until: at,
+    loop: plays || null,
     autoplay: true,
   };
   const element =
-    (transcript ?? link) &&
-    playerCode({ page, query, link, transcript, loop: plays, title: made.title, picture });
+    (transcript ?? link) && playerCode({ page, query, link, transcript, title: made.title, picture });
   return `${[address, markdownCode(picture, address), element].filter((part) => part !== null).join('\n\n')}\n`;
 }

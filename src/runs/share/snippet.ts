@@ -1,4 +1,4 @@
-// The HTML that puts the scene into another page: as a frame, or as the element that speaks with its page. And Markdown, for pages that allow neither.
+// The HTML that puts the scene into another page: as a frame, or as the element that speaks with its page; else Markdown.
 // Boundary: makes text; the panel copies it. HTML, Markdown and MDX all take its attributes, so there is no style among them.
 import { escapeHtml } from './escapeHtml';
 import { printQuery } from './query';
@@ -12,8 +12,6 @@ export interface SnippetOptions {
   readonly link?: string | null;
   /** The lines of a transcript, in place of both. Only the element takes them. */
   readonly transcript?: readonly string[];
-  /** It starts again after its end. */
-  readonly loop?: boolean;
   /** For screen readers. */
   readonly title: string;
   readonly picture?: Picture;
@@ -27,10 +25,9 @@ interface Picture {
 
 const HEIGHT = 640;
 
-export function frameAddress({ page, query, link = null, loop }: SnippetOptions): string {
+export function frameAddress({ page, query, link = null }: SnippetOptions): string {
   const address = new URL('embed.html', page);
   address.search = printQuery(query);
-  if (loop) address.search += `${address.search && '&'}loop=yes`;
   return link === null ? address.href : `${address.href}#${link}`;
 }
 
@@ -46,10 +43,10 @@ export const frameCode = (options: SnippetOptions): string =>
   })}></iframe>`;
 
 export function playerCode(options: SnippetOptions): string {
-  const { page, query, link = null, transcript, loop, title, picture } = options;
+  const { page, query, link = null, transcript, title, picture } = options;
   const values = Object.fromEntries(new URLSearchParams(printQuery(query)));
   const run = transcript ? { transcript: transcript.join('\n') } : { run: link };
-  const attributes = written({ ...values, loop: loop ? 'yes' : null, title, ...run });
+  const attributes = written({ ...values, title, ...run });
   // MDX wants the slash at the end. VitePress takes a bare file name for a package. The width fits a page without styles.
   const image = picture && written({ src: pathOf(picture.file), alt: picture.alt, width: '100%' });
   const inside = image ? `\n  <img ${image} />\n` : '';

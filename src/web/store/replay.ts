@@ -96,7 +96,10 @@ export async function replayWithoutNames(named: SharedRun, engine: Remote): Prom
 }
 
 /** What a stage would show of it. */
-export function stageInputOfReplay({ run, stores }: Replay, words: Catalogue): StageInput {
+export function stageInputOfReplay(
+  { run, stores }: { run: Pick<SharedRun, 'config'>; stores: RunStores },
+  words: Catalogue,
+): StageInput {
   const latest = stores.frames.current();
   if (!latest) throw new Error('the run has sent no frame');
   const texts = run.config.deployment === 'cluster' ? words.stage : words.slotless.stage;

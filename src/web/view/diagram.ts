@@ -3,18 +3,18 @@
 import { pointer, select } from 'd3';
 import { createBands, createDots } from './canvases';
 import type { Bands, Dots } from './canvases';
-import { nodeAt, paintBands } from '../../scene/draw/paintBands';
+import { nodeAt } from '../../scene/draw/paintBands';
 import type { Brush } from '../../scene/draw/brush';
 import { captionsOf, drawCaptions } from '../../scene/draw/captions';
 import type { Caption } from '../../scene/draw/captions';
-import { moverAt, paintDots } from '../../scene/draw/paintDots';
+import { moverAt } from '../../scene/draw/paintDots';
 import { drawGround, drawMark } from '../../scene/draw/drawRing';
 import { drawExchange, drawScene } from '../../scene/draw/drawScene';
 import { isCrowd } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
 import { advance } from '../../scene/diagram/motion';
-import { rememberPainted } from './painted';
+import { rememberSeats } from './seats';
 import { readPalette } from './palette';
 import type { PickedMessage } from '../../scene/diagram/picked';
 import type { Palette } from '../../scene/draw/palette';
@@ -194,15 +194,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
   const { surface } = running;
   const early = setTimeout(prepare, 0, running);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
-  rememberPainted(surface.root, {
-    below: (pen, palette) => running.scene && paintBands(pen, running.scene, palette),
-    above: (pen, palette) => {
-      const { motion, scene, input } = running;
-      if (scene && input)
-        paintDots(pen, motion, palette, stageOf({ ...input, selection: null }, scene.layout));
-    },
-    seats: () => [...(running.scene?.layout.seats.values() ?? [])],
-  });
+  rememberSeats(surface.root, () => [...(running.scene?.layout.seats.values() ?? [])]);
   const observer = new ResizeObserver(() => resize(running));
   observer.observe(surface.root);
   const scheme = matchMedia('(prefers-color-scheme: dark)');

@@ -3,7 +3,7 @@
 import { line, pointer, polygonContains, select } from 'd3';
 import type { Selection } from 'd3';
 import type { Layer } from '../../scene/draw/brush';
-import { paintedOn } from './painted';
+import { seatsOn } from './seats';
 
 export type PickTool = 'lasso' | 'wall';
 type Place = readonly [x: number, y: number];
@@ -50,7 +50,7 @@ function standing(stage: HTMLElement, middle: readonly string[]): Standing[] {
   for (const element of stage.querySelectorAll<SVGElement>('[data-node]'))
     see(element.dataset['node'] ?? '', element);
   const root = stage.querySelector('.hs-stage');
-  for (const { name, x, y, r } of (root && paintedOn(root)?.seats()) ?? [])
+  for (const { name, x, y, r } of root ? seatsOn(root) : [])
     if (!seen.has(name)) seen.set(name, { name, at: [x, y], r });
   for (const name of middle) see(name, stage.querySelector('.hs-client circle'));
   return [...seen.values()];

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import type { ShareTexts } from '../../../i18n';
 import { limits } from '../../../runs/share/refusal';
 import type { SharedRun } from '../../../runs/share/run';
+import { isLocal } from '../../../runs/share/snippet';
 import type { Copying } from './copying';
 import { addressOf } from './sharing';
 
@@ -28,7 +29,7 @@ function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt'])
   return address;
 }
 
-export function LinkPart({ run, texts: { link, computing }, copying }: Props) {
+export function LinkPart({ run, texts: { link, computing, local }, copying }: Props) {
   const [plays, setPlays] = useState(run.view.playing);
   const address = useAddress(run, plays, copying.attempt);
   const length = address?.length ?? 0;
@@ -62,6 +63,7 @@ export function LinkPart({ run, texts: { link, computing }, copying }: Props) {
             </label>
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>
+          {isLocal(location.href) && <p className="share-warning">{local}</p>}
           {length > limits.comfortable && <p className="notice">{link.long}</p>}
         </>
       )}

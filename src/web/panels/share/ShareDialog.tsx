@@ -1,11 +1,8 @@
-// All ways to share the run as it was when the dialog opened: link, file, text, picture, embed code.
-import { Fragment, useEffect, useState } from 'react';
-import type { ReactNode } from 'react';
+// All ways to share the run as it was when the dialog opened: link, picture, embed code, file, text.
+import { useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
 import type { SharedRun } from '../../../runs/share/run';
-import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
-import type { SnippetOptions } from '../../../runs/share/snippet';
 import { useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
@@ -14,7 +11,13 @@ import type { Copying } from './copying';
 import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
-import { figureFor, saveCompose, saveLedger, saveNotes, savePicture, saveRun } from './sharing';
+import { Part } from './controls';
+import { EmbedPart } from './EmbedPart';
+import { PicturePart } from './PicturePart';
+import { Preview } from './Preview';
+import { saveCompose, saveLedger, saveNotes, saveRun } from './sharing';
+import { firstChoices, useFigures } from './useFigures';
+import type { Choices } from './useFigures';
 import { transcriptOf } from './texts';
 import { useShared } from './useShared';
 import { VerdictLink } from './VerdictLink';
@@ -24,25 +27,6 @@ interface PartProps {
   readonly shared: Replay;
   readonly texts: ShareTexts;
   readonly copying: Copying;
-}
-
-interface FoldProps {
-  readonly heading: string;
-  readonly children: ReactNode;
-  readonly onOpen?: (isOpen: boolean) => void;
-}
-
-function Part({ heading, children, onOpen }: FoldProps) {
-  return (
-    <details
-      className="share-part"
-      name="share-part"
-      onToggle={({ currentTarget }) => onOpen?.(currentTarget.open)}
-    >
-      <summary>{heading}</summary>
-      {children}
-    </details>
-  );
 }
 
 /** The field itself is hidden; its label is the button. */
@@ -116,81 +100,26 @@ function TextPart({
   );
 }
 
-type Scheme = 'light' | 'dark';
-
-function PicturePart({ shared, texts: { picture }, copying }: PartProps) {
-  const words = useWords();
-  const [scheme, setScheme] = useState<Scheme>('light');
-  const save = (format: 'svg' | 'png') => () =>
-    copying.attempt(async () =>
-      copying.say((await savePicture(shared, { words, scheme, format })) ? null : picture.failed),
-    );
-  return (
-    <Part heading={picture.heading}>
-      <div className="actions">
-        <button type="button" onClick={save('svg')}>
-          {picture.svg}
-        </button>
-        <button type="button" onClick={save('png')}>
-          {picture.png}
-        </button>
-        <fieldset className="share-background">
-          <legend>{picture.background}</legend>
-          {(['light', 'dark'] as const).map((each) => (
-            <label key={each}>
-              <input
-                type="radio"
-                name="share-background"
-                checked={scheme === each}
-                onChange={() => setScheme(each)}
-              />
-              {picture[each]}
-            </label>
-          ))}
-        </fieldset>
-      </div>
-    </Part>
-  );
+interface WaysProps extends PartProps {
+  readonly isNamed: boolean;
+  readonly isJudged: boolean;
 }
 
-const isSingleFile = location.protocol === 'file:';
-
-/** What a reader will see, and the two ways to write it. */
-function FigurePart({ run, texts: { embed }, copying }: PartProps) {
-  const words = useWords();
-  const [figure, setFigure] = useState<SnippetOptions | null>(null);
-  const [isOpen, open] = useState(false);
-  const { attempt } = copying;
-  useEffect(() => attempt(() => figureFor(run, words).then(setFigure)), [run, words, attempt]);
-  const codes = figure && [
-    { name: embed.code, text: frameCode(figure), copied: embed.copied, label: embed.copy },
-    { name: embed.element, text: playerCode(figure), copied: embed.copied, label: embed.copyElement },
-  ];
+function Ways({ isNamed, isJudged, ...parts }: WaysProps) {
+  const { run, texts, copying } = parts;
+  const [choices, setChoices] = useState(() => firstChoices(run));
+  const choose = (change: Partial<Choices>): void => setChoices({ ...choices, ...change });
+  const figures = useFigures(run, choices, copying.attempt);
   return (
-    <Part heading={embed.heading} onOpen={open}>
-      {codes?.map(({ name, text, copied, label }) => (
-        <Fragment key={name}>
-          <textarea
-            className="code"
-            readOnly
-            rows={3}
-            aria-label={name}
-            value={text}
-            onFocus={(event) => event.target.select()}
-          />
-          <div className="actions">
-            <button type="button" onClick={() => void copying.copyText(text, copied)}>
-              {label}
-            </button>
-          </div>
-        </Fragment>
-      ))}
-      <p className="muted">{embed.hint}</p>
-      {figure && isOpen && !isSingleFile && (
-        // oxlint-disable-next-line react/iframe-missing-sandbox -- it is this very site
-        <iframe className="share-preview" src={frameAddress(figure)} title={embed.preview} />
-      )}
-    </Part>
+    <>
+      <Preview now={run.at} figures={figures} choices={choices} choose={choose} />
+      {isJudged ? <VerdictLink run={run} isNamed={isNamed} copying={copying} /> : <LinkPart {...parts} />}
+      <Outcome copying={copying} texts={texts} />
+      <PicturePart run={run} figures={figures} choices={choices} choose={choose} copying={copying} />
+      <EmbedPart run={run} still={figures.still} choices={choices} copying={copying} />
+      <FilePart {...parts} />
+      <TextPart {...parts} isNamed={isNamed} />
+    </>
   );
 }
 
@@ -205,29 +134,18 @@ export function ShareDialog() {
   return (
     <DialogFrame title={texts.title}>
       {!run && <p>{texts.computing}</p>}
-      {run && !isJudged && <p>{texts.what(clock(run.at), run.timeline.length, run.seed)}</p>}
-      {run?.hash && !isJudged && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
       {isOwn && (
         <label className="check">
           <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
           {texts.names}
         </label>
       )}
-      {parts && (
-        // A link or a code with names must not stay while the one without is made.
-        <Fragment key={`${isNamed}`}>
-          {isJudged ? (
-            <VerdictLink run={parts.run} isNamed={isNamed} copying={copying} />
-          ) : (
-            <LinkPart {...parts} />
-          )}
-          <Outcome copying={copying} texts={texts} />
-          <FilePart {...parts} />
-          <TextPart {...parts} isNamed={isNamed} />
-          <PicturePart {...parts} />
-          <FigurePart {...parts} />
-        </Fragment>
+      {/* A link, a code or a picture with names must not stay while the one without is made. */}
+      {parts && <Ways key={`${isNamed}`} {...parts} isNamed={isNamed} isJudged={isJudged} />}
+      {run && !isJudged && (
+        <p className="muted share-what">{texts.what(clock(run.at), run.timeline.length, run.seed)}</p>
       )}
+      {run?.hash && !isJudged && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
     </DialogFrame>
   );
 }

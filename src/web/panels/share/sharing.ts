@@ -1,7 +1,7 @@
-// A run in all forms in which it can be shared: link, file, transcript, picture, notes, ledger.
+// A run in all forms in which it can be shared: link, file, Markdown, embed code, notes, ledger.
 // Boundary: makes them from the run's answers; the dialog shows and copies them.
 import { composeOf } from '../../../export/compose';
-import { clock } from '../../../i18n';
+import type { Figure } from '../../../export/figure';
 import type { Catalogue } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
 import { FILE_ENDING, printFile } from '../../../runs/share/file';
@@ -9,19 +9,18 @@ import { presetNamed } from '../../../runs/share/presets';
 import { RULES } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
+import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, sayMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
-import { stageInputOfReplay } from '../../store/replay';
 import { yoursEntries } from '../../store/yoursKept';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { figureOf, pixelsOf, stageOnPage } from '../../view/figure';
-import { withUnseenStage } from '../../view/unseen';
 import { isPlaying } from '../../ui/pausing';
-import { saveBlob, saveFile } from '../../ui/saveFile';
+import { saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
 import { ledgerOf, notesOf } from './texts';
-import { printQuery } from '../../../runs/share/query';
+import { MAX_START_US, printQuery } from '../../../runs/share/query';
+import type { Choices } from './useFigures';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
@@ -75,62 +74,73 @@ export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promis
 export const saveLedger = async (shared: Replay): Promise<void> =>
   saveFile(nameOf(shared.run, '-ledger.csv'), 'text/csv', await ledgerOf(shared));
 
-/** False when the browser cannot make the picture. */
-export async function savePicture(
-  shared: Replay,
-  { words, scheme, format }: { words: Catalogue; scheme: 'light' | 'dark'; format: 'svg' | 'png' },
-): Promise<boolean> {
-  const { run, stores } = shared;
-  const [onPage, input] = [stageOnPage(), stageInputOfReplay(shared, words)];
-  if (!onPage) return false;
-  const title = `${words.labels.frameTitle(worldName(words))}, ${words.labels.page.seed.toLowerCase()} ${run.seed}, ${clock(run.at)}`;
-  const svgOf = (stage: HTMLElement) => figureOf(stage, { scheme, title, description: input.texts.stage });
-  const svg = stores === front ? svgOf(onPage) : await withUnseenStage(input, onPage, svgOf);
-  if (format === 'svg') {
-    saveFile(nameOf(run, '.svg'), 'image/svg+xml', toBytes(svg));
-    return true;
-  }
-  const pixels = await pixelsOf(svg);
-  if (pixels) saveBlob(nameOf(run, '.png'), pixels);
-  return pixels !== null;
+export const pictureName = (run: SharedRun, { moves, until }: Choices, ending: string): string =>
+  nameOf({ ...run, at: until }, `${moves ? '-moving' : ''}${ending}`);
+
+/** The picture, beside the text, as a link to the run. */
+export async function markdownOf(
+  run: SharedRun,
+  choices: Choices,
+  { alt, words }: { alt: string; words: Catalogue },
+): Promise<string> {
+  const { moves, from, until } = choices;
+  const link = await printLink(run);
+  const t = startAt(moves ? Math.min(from, until) : until);
+  const query = { t, autoplay: moves, lang: words.language, follow: useStore.getState().followed };
+  const address = link && pageAddress({ page: location.href, query, link });
+  return markdownCode({ file: pictureName(run, choices, '.svg'), alt }, address);
 }
 
-function worldName(words: Catalogue): string {
-  const preset = presetNamed(useStore.getState().run?.preset ?? '');
-  return preset ? words.labels.presets[preset.name] : words.labels.own;
+/** Null for an instant that an address cannot name. The link's own counts then. */
+const startAt = (us: number): number | null => (us <= MAX_START_US ? us : null);
+
+/** How a live figure behaves. */
+export interface Readers {
+  readonly plays: boolean;
+  readonly loops: boolean;
+  /** The lines of a transcript that they may use; null: anything. */
+  readonly actions: readonly string[] | null;
 }
 
-const TENTH_US = 100_000;
+interface Embedded {
+  readonly link: string;
+  readonly still: Figure;
+  readonly choices: Choices;
+  readonly readers: Readers;
+  readonly words: Catalogue;
+}
 
-/**
- * If no person has done anything, the scenario by its name, else the whole run; either stands, plays and is as fast as on the page.
- * A figure has room for one world only.
- */
-export async function figureFor({ beside: _, ...run }: SharedRun, words: Catalogue): Promise<SnippetOptions> {
+/** If no person has done anything, the scenario by its name, else the whole run; either is as fast as on the page. */
+export function snippetOf(
+  run: SharedRun,
+  { link, still, choices, readers, words }: Embedded,
+): SnippetOptions {
   const { run: info, settings, followed } = useStore.getState();
   const preset = presetNamed(info?.preset ?? '');
   const isUntouched = preset !== null && run.timeline.length === preset.timeline.length;
-  const { playing, speed, director, selection } = run.view;
+  const { speed, director, selection } = run.view;
   const { preload } = run.config;
-  const moment = {
-    // A moment that goes by need not be exact.
-    t: playing ? Math.floor(run.at / TENTH_US) * TENTH_US || null : run.at,
-    autoplay: playing ? null : false,
+  const { moves, from, until } = choices;
+  const shown = {
     speed: director ? null : speed,
     selected: selection !== null && /^[a-z]\d+$/.test(selection) ? selection : null,
   };
-  const title = words.labels.frameTitle(worldName(words));
   return {
     page: location.href,
     query: {
-      ...(isUntouched && { scenario: preset.name, seed: run.seed, ...moment }),
+      ...(isUntouched && { scenario: preset.name, seed: run.seed, ...shown }),
       ...(isUntouched && preload !== preset.config.preload && { preload }),
+      t: startAt(moves ? Math.min(from, until) : until),
+      until: moves ? startAt(until) : null,
+      autoplay: readers.plays,
+      loop: (moves && readers.loops) || null,
+      actions: readers.actions,
       theme: settings.theme === 'auto' ? null : settings.theme,
       lang: words.language,
       follow: followed,
     },
-    link: isUntouched ? null : await printLink(run),
-    title,
-    picture: { file: nameOf(run, '.svg'), alt: title },
+    link: isUntouched ? null : link,
+    title: words.labels.frameTitle(preset ? words.labels.presets[preset.name] : still.title),
+    picture: { file: pictureName(run, { ...choices, moves: false }, '.svg'), alt: still.alt },
   };
 }

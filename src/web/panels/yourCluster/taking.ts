@@ -13,13 +13,13 @@ import type { Judged } from '../../../runs/rows';
 import { RULES } from '../../../runs/share/rules';
 import { readView } from '../../../runs/share/sharedView';
 import { printScenario } from '../../../runs/transcript/scenario';
+import type { StageInput } from '../../../scene/diagram/stage';
+import { createStill } from '../../../scene/draw/still';
 import { startEngine } from '../../../worker/start';
-import { controls, useStore } from '../../store';
+import { controls, front, useStore } from '../../store';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
 import { useYours } from '../../store/yoursState';
 import { saveBlob } from '../../ui/saveFile';
-import { figureOf, stageOnPage } from '../../view/figure';
-import { withUnseenStage } from '../../view/unseen';
 
 export const save = (name: string, type: string, text: string): void =>
   saveBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
@@ -50,20 +50,25 @@ export function saveTranscript(): void {
   save('cluster.txt', 'text/plain', printScenario(scenario));
 }
 
-/** The stage shows this cluster as it is only under the verdict. It has the real names, so without them it is drawn anew. */
+function stillOf(input: StageInput, words: Catalogue): ReportData['picture'] {
+  const draw = createStill({ width: 960, height: 620 }, 'light');
+  const paused = { ...input, playing: false, data: null, selection: null, highlight: [] };
+  return { svg: draw(paused, words.yours.name).svg, description: input.texts.stage };
+}
+
+/** The stage shows this cluster as it is only under the verdict. It has the real names, so without them it is computed anew. */
 async function pictureOf(
   { audit, rows, summaries }: Judged,
   words: Catalogue,
   hasNames: boolean,
 ): Promise<ReportData['picture']> {
-  const [stage, record] = [stageOnPage(), await controls.record()];
-  if (!stage || !record || !useStore.getState().verdict) return null;
-  const description = stage.querySelector('.hs-picture')?.getAttribute('aria-label') ?? '';
-  const figure = (of: HTMLElement) => ({
-    svg: figureOf(of, { scheme: 'light', title: words.yours.name, description }),
-    description,
-  });
-  if (hasNames) return figure(stage);
+  const record = await controls.record();
+  const shown = useStore.getState().verdict;
+  if (!record || !shown) return null;
+  if (hasNames) {
+    const input = stageInputOfReplay({ run: record.triple, stores: front }, words);
+    return stillOf({ ...input, whatIf: shown(words).whatIf }, words);
+  }
   const { verdict } = verdictNow(audit, rows, summaries);
   const loss = verdict.type === 'fatal' ? verdict.loss : null;
   const whatIf = loss && { names: loss.cases[0].names, ...words.yours.centre(loss, 'crash') };
@@ -74,7 +79,7 @@ async function pictureOf(
       { ...triple, at, rules: RULES, hash: null, view: readView(null) },
       engine,
     );
-    return await withUnseenStage({ ...stageInputOfReplay(hidden, words), whatIf }, stage, figure);
+    return stillOf({ ...stageInputOfReplay(hidden, words), whatIf }, words);
   } finally {
     engine.close();
   }

@@ -1,0 +1,98 @@
+// What readers will see, and the choices that every picture and embed code follows: still or moving, the start and the end.
+import { useMemo, useState } from 'react';
+import { isTooMuch, movingLimits } from '../../../export/figure';
+import { MAX_START_US } from '../../../runs/share/query';
+import { useWords } from '../../ui/words';
+import { Choice } from './controls';
+import { sourceOf } from './raster';
+import type { Choices, Figures } from './useFigures';
+
+const SECOND_US = 1_000_000;
+
+interface TimeProps {
+  readonly label: string;
+  /** µs, like the limit. */
+  readonly value: number;
+  readonly most: number;
+  readonly onChange: (us: number) => void;
+}
+
+/** What is typed counts as soon as it is valid. When the field is left, it shows what counts. */
+function Time({ label, value, most, onChange }: TimeProps) {
+  const { seconds } = useWords().share.figure;
+  const [typed, setTyped] = useState<string | null>(null);
+  return (
+    <label>
+      {label}
+      <input
+        type="number"
+        min={0}
+        max={most / SECOND_US}
+        step="any"
+        value={typed ?? Math.floor(value / 1000) / 1000}
+        onBlur={() => setTyped(null)}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (target.value !== '' && target.validity.valid)
+            onChange(Math.round(target.valueAsNumber * SECOND_US));
+        }}
+      />
+      {seconds}
+    </label>
+  );
+}
+
+interface Props {
+  /** The instant of the shared run, µs. */
+  readonly now: number;
+  readonly figures: Figures;
+  readonly choices: Choices;
+  readonly choose: (change: Partial<Choices>) => void;
+}
+
+export function Preview({ now, figures: { still, moving }, choices: { moves, from, until }, choose }: Props) {
+  const texts = useWords().share.figure;
+  const shown = moving && !isTooMuch(moving) ? moving : still;
+  const source = useMemo(() => shown && sourceOf(shown.svg), [shown]);
+  const kinds = [
+    [false, texts.still],
+    [true, texts.moving],
+  ] as const;
+  return (
+    <section className="share-part" aria-label={texts.preview}>
+      <div className="share-figure" aria-busy={!still || (moves && !moving)}>
+        {source ? <img src={source} alt={shown?.alt} /> : <p className="muted">{texts.drawing}</p>}
+      </div>
+      <div className="share-row">
+        <Choice
+          legend={texts.kind}
+          isPlain
+          options={kinds}
+          value={moves}
+          onChange={(is) => choose({ moves: is })}
+        />
+        <div className="share-row">
+          {moves && (
+            <Time
+              label={texts.from}
+              value={Math.min(from, until)}
+              most={until}
+              onChange={(us) => choose({ from: us })}
+            />
+          )}
+          <Time
+            label={moves ? texts.until : texts.at}
+            value={until}
+            most={Math.max(now, MAX_START_US)}
+            onChange={(us) => choose({ until: us })}
+          />
+        </div>
+      </div>
+      {moving && isTooMuch(moving) && (
+        <p className="share-warning" role="alert">
+          {moving.exceeds === 'nodes' ? texts.tooManyNodes(movingLimits.nodes) : texts.tooLong}
+        </p>
+      )}
+    </section>
+  );
+}

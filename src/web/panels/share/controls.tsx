@@ -1,0 +1,46 @@
+// What the parts of the dialog are made of: a fold, and a choice of one among a few.
+import { useId } from 'react';
+import type { ReactNode } from 'react';
+
+interface FoldProps {
+  readonly heading: string;
+  readonly children: ReactNode;
+  readonly onOpen?: (isOpen: boolean) => void;
+}
+
+export function Part({ heading, children, onOpen }: FoldProps) {
+  return (
+    <details
+      className="share-part"
+      name="share-part"
+      onToggle={({ currentTarget }) => onOpen?.(currentTarget.open)}
+    >
+      <summary>{heading}</summary>
+      {children}
+    </details>
+  );
+}
+
+interface ChoiceProps<T> {
+  readonly legend: string;
+  /** The options explain themselves, so only a screen reader says the legend. */
+  readonly isPlain?: boolean;
+  readonly options: readonly (readonly [value: T, label: string])[];
+  readonly value: T;
+  readonly onChange: (value: T) => void;
+}
+
+export function Choice<T>({ legend, isPlain = false, options, value, onChange }: ChoiceProps<T>) {
+  const name = useId();
+  return (
+    <fieldset className="share-choice">
+      <legend className={isPlain ? 'unseen' : undefined}>{legend}</legend>
+      {options.map(([each, label]) => (
+        <label key={label}>
+          <input type="radio" name={name} checked={each === value} onChange={() => onChange(each)} />
+          {label}
+        </label>
+      ))}
+    </fieldset>
+  );
+}

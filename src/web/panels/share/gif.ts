@@ -1,0 +1,79 @@
+// A moving figure as a GIF. All frames share one palette, and each holds only the pixels that have changed.
+// Boundary: loaded when a GIF is asked for; the page can draw between two frames.
+import { GIFEncoder, nearestColorIndex, quantize } from 'gifenc';
+import type { Color } from 'gifenc';
+import type { FigureFrame, MovingFigure } from '../../../export/figure';
+import { paint, penFor } from './raster';
+
+const UNCHANGED = 255;
+/** The frame before stays under the next one. */
+const KEEP = 1;
+/** So many frames lend their colours to the palette. */
+const SAMPLES = 8;
+
+type Pixels = (frame: FigureFrame) => Promise<Uint32Array>;
+
+const colorOf = (pixel = 0): Color => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff];
+
+/** The paper comes first, and is exact. */
+async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Promise<readonly Color[]> {
+  const every = Math.ceil(frames.length / SAMPLES);
+  const marks: number[] = [];
+  let paper = 0;
+  for (const frame of frames.filter((_, i) => i % every === 0 || i === frames.length - 1)) {
+    const pixels = await pixelsOf(frame);
+    paper = pixels[0] ?? 0;
+    for (const pixel of pixels) if (pixel !== paper) marks.push(pixel);
+  }
+  const palette = [
+    colorOf(paper),
+    ...quantize(new Uint8Array(Uint32Array.from(marks).buffer), UNCHANGED - 1),
+  ];
+  return palette.slice(0, UNCHANGED);
+}
+
+interface Progress {
+  readonly signal: AbortSignal;
+  /** From 0 to 1. */
+  readonly onProgress: (share: number) => void;
+}
+
+/** Null if it was cancelled. */
+export async function gifOf(
+  { frames, width, height }: MovingFigure,
+  { signal, onProgress }: Progress,
+): Promise<Blob | null> {
+  const pen = penFor({ width, height });
+  const pixelsOf: Pixels = async ({ svg }) => {
+    await paint(pen, svg());
+    return new Uint32Array(pen.getImageData(0, 0, width, height).data.buffer);
+  };
+  const palette = await paletteOf(frames, pixelsOf);
+  const nearest = new Map<number, number>();
+  function indexOf(pixel = 0): number {
+    const index = nearest.get(pixel) ?? nearestColorIndex(palette, colorOf(pixel));
+    nearest.set(pixel, index);
+    return index;
+  }
+  const encoder = GIFEncoder();
+  let before: Uint32Array | null = null;
+  for (const [number, frame] of frames.entries()) {
+    const pixels = await pixelsOf(frame);
+    if (signal.aborted) return null;
+    const indexes = new Uint8Array(pixels.length).fill(UNCHANGED);
+    for (let i = 0; i < pixels.length; i++)
+      if (before === null || pixels[i] !== before[i]) indexes[i] = indexOf(pixels[i]);
+    const first = before === null && { palette };
+    encoder.writeFrame(indexes, width, height, {
+      ...first,
+      delay: frame.ms,
+      transparent: !first,
+      transparentIndex: UNCHANGED,
+      dispose: KEEP,
+    });
+    before = pixels;
+    onProgress((number + 1) / frames.length);
+  }
+  encoder.finish();
+  return new Blob([encoder.bytes()], { type: 'image/gif' });
+}

@@ -1,0 +1,35 @@
+// An SVG as an image, and as pixels. Boundary: the browser draws it.
+import type { Figure } from '../../../export/figure';
+
+type Size = Pick<Figure, 'width' | 'height'>;
+
+export const sourceOf = (svg: string): string =>
+  `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+
+export function penFor({ width, height }: Size): CanvasRenderingContext2D {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const pen = canvas.getContext('2d', { willReadFrequently: true });
+  if (!pen) throw new Error('this browser has no canvas');
+  return pen;
+}
+
+export async function paint(pen: CanvasRenderingContext2D, svg: string): Promise<void> {
+  const image = new Image();
+  await new Promise((resolve, reject) => {
+    image.addEventListener('load', resolve);
+    image.addEventListener('error', () => reject(new Error('this browser cannot draw the picture')));
+    image.src = sourceOf(svg);
+  });
+  pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
+}
+
+/** So that the picture is sharp on paper and on dense screens. */
+const PNG_SCALE = 2;
+
+export async function pngOf({ svg, width, height }: Figure): Promise<Blob> {
+  const pen = penFor({ width: width * PNG_SCALE, height: height * PNG_SCALE });
+  await paint(pen, svg);
+  const png = await new Promise<Blob | null>((resolve) => pen.canvas.toBlob(resolve, 'image/png'));
+  if (!png) throw new Error('this browser cannot write a PNG');
+  return png;
+}

@@ -1,0 +1,86 @@
+// The figures of the shared run, as the person has chosen them. They are computed on an engine of their own, so the page stays usable.
+import { useEffect, useState } from 'react';
+import { carryOutOn, startOf, views } from '../../../export/figure';
+import type { Figure, FigureOptions, FigureTheme, MovingFigure, TooMuch } from '../../../export/figure';
+import type { SharedRun } from '../../../runs/share/run';
+import { startEngine } from '../../../worker/start';
+import { useStore } from '../../store';
+import { useWords } from '../../ui/words';
+import type { Copying } from './copying';
+
+export interface Choices {
+  readonly moves: boolean;
+  /** µs. A still shows the end. */
+  readonly from: number;
+  readonly until: number;
+  readonly theme: FigureTheme;
+}
+
+/** A run in which something was done moves from just before that up to now. */
+export function firstChoices(run: SharedRun): Choices {
+  const { theme } = useStore.getState().settings;
+  const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
+  const moves = run.timeline.some(({ at }) => at < run.at && !run.view.setUp?.includes(at));
+  return { moves, from: startOf(run, run.at), until: run.at, theme: isDark ? 'dark' : 'light' };
+}
+
+/** Once the choices have changed, neither settles. */
+interface Making {
+  readonly still: Promise<Figure>;
+  /** Null unless it was chosen. */
+  readonly moving: Promise<MovingFigure | TooMuch | null>;
+}
+
+export interface Figures {
+  /** For buttons, which wait for them. */
+  readonly making: Making | null;
+  /** Null while they are computed. */
+  readonly still: Figure | null;
+  readonly moving: MovingFigure | TooMuch | null;
+}
+
+function make(run: SharedRun, options: FigureOptions, moves: boolean, signal: AbortSignal): Making {
+  const starting = startEngine();
+  const close = (): void =>
+    void starting.then(
+      (engine) => engine.close(),
+      () => undefined,
+    );
+  signal.addEventListener('abort', close);
+  const still = starting.then((engine) => carryOutOn(engine, views.ring.still(run, options), signal));
+  const moving = still
+    .then(async () => (moves ? carryOutOn(await starting, views.ring.moving(run, options), signal) : null))
+    .finally(close);
+  const wanted = <T>(work: Promise<T>): Promise<T> =>
+    new Promise(
+      (resolve, reject) =>
+        void work.then(
+          (made) => signal.aborted || resolve(made),
+          (error: unknown) => signal.aborted || reject(error),
+        ),
+    );
+  return { still: wanted(still), moving: wanted(moving) };
+}
+
+export function useFigures(
+  run: SharedRun,
+  { moves, from, until, theme }: Choices,
+  attempt: Copying['attempt'],
+): Figures {
+  const words = useWords();
+  const follow = useStore(({ followed }) => followed);
+  const [figures, setFigures] = useState<Figures>({ making: null, still: null, moving: null });
+  useEffect(() => {
+    const control = new AbortController();
+    attempt(() => {
+      const making = make(run, { words, theme, from, at: until, follow }, moves, control.signal);
+      setFigures({ making, still: null, moving: null });
+      return Promise.all([
+        making.still.then((still) => setFigures((old) => ({ ...old, still }))),
+        making.moving.then((moving) => setFigures((old) => ({ ...old, moving }))),
+      ]);
+    });
+    return () => control.abort();
+  }, [run, words, follow, moves, from, until, theme, attempt]);
+  return figures;
+}
