@@ -1,4 +1,4 @@
-// `npm run judge -- claims|service|verdicts|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
+// `npm run judge -- claims|sequence|service|verdicts|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
 import { parseArgs } from 'node:util';
 import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
@@ -21,6 +21,7 @@ import { keyJudge } from './claims/key';
 import { keyRun } from './keyRun';
 import { runForClaims, transcriptOf } from './randomRun';
 import { screensOf } from './screens';
+import { checkSequence } from './sequence/checkSequence';
 import { checkService } from './probes';
 import { quantile } from '../../src/analysis/study/summary';
 
@@ -72,6 +73,13 @@ function claims(): void {
     `${[...reached.values()].reduce((sum, count) => sum + count, 0)} statements of ${reached.size} kinds`,
   );
   print(`not reached: ${kinds.filter((kind) => !reached.has(kind)).join(', ') || 'none'}`);
+  report(findings);
+}
+
+function sequence(): void {
+  const reached = new Map<string, number>();
+  const findings = seeds.flatMap((seed) => checkSequence(runForClaims(seed), reached));
+  print([...reached].map(([kind, count]) => `${count} ${kind}`).join(', '));
   report(findings);
 }
 
@@ -130,6 +138,8 @@ function read(): void {
   }
 }
 
-const command = new Map(Object.entries({ claims, service, verdicts, read })).get(positionals[0] ?? '');
-if (!command) throw new Error('expected claims, service, verdicts or read');
+const command = new Map(Object.entries({ claims, sequence, service, verdicts, read })).get(
+  positionals[0] ?? '',
+);
+if (!command) throw new Error('expected claims, sequence, service, verdicts or read');
 command();

@@ -7,6 +7,7 @@ import { keyJudge } from './claims/key';
 import { keyRun } from './keyRun';
 import { checkService } from './probes';
 import { randomRun, runForClaims } from './randomRun';
+import { checkSequence } from './sequence/checkSequence';
 
 test.each(Array.from({ length: 28 }, (_, index) => 17 + index))(
   'words and service are true: seed %i',
@@ -15,6 +16,10 @@ test.each(Array.from({ length: 28 }, (_, index) => 17 + index))(
     expect(checkService(seed).findings).toEqual([]);
   },
 );
+
+test.each([11, 16, 23, 30, 100_004, 200_003, 300_002])('the sequence diagram is true: seed %i', (seed) => {
+  expect(checkSequence(runForClaims(seed))).toEqual([]);
+});
 
 // All judges together take several seconds for such a seed, so each seed gets one.
 test.each([

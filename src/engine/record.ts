@@ -5,7 +5,7 @@ import type { CheckerNote } from './checkers/notes';
 import type { ClientNote } from './client/notes';
 import type { ClusterNote } from './cluster/notes';
 import type { Done, KernelNote } from './kernel/notes';
-import type { Message, NoteNumber, ProcessIndex } from './kernel/process';
+import type { Input, Message, NoteNumber, ProcessIndex } from './kernel/process';
 import type { Duration, Instant } from './kernel/time';
 import type { OperatorNote } from './operator/notes';
 import type { SentinelNote } from './sentinel/notes';
@@ -163,6 +163,10 @@ export interface Flight {
 export interface Listener {
   note?(note: Note): void;
   flight?(flight: Flight): void;
+  /** A message has reached its process. A frozen or busy one reads it later. */
+  readonly delivered?: (to: ProcessIndex, message: Message) => void;
+  /** Called before a process handles an input, and with null afterwards. Notes and flights in between come of that input. */
+  readonly handling?: (process: ProcessIndex, input: Input | null) => void;
   /** Notes come with their `context`. This changes nothing in the run. */
   readonly withContext?: boolean;
 }

@@ -240,6 +240,8 @@ function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | nu
       observers.onNote(n, process, body);
       lab?.onNote(process, body);
     };
+    watch.delivered = listener?.delivered;
+    watch.handling = listener?.handling;
     watch.sent = listener?.flight
       ? (from, to, message, arrivesAt) =>
           listener.flight?.({ from, to, message, sentAt: held.run.now, arrivesAt } as Flight)

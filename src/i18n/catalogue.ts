@@ -23,6 +23,7 @@ import type { ReportTexts } from './report';
 import type { LearnTexts } from './learn';
 import type { NetworkTexts } from './network';
 import type { Reading } from './reading';
+import type { SequenceTexts } from './sequence';
 import type { ShareTexts } from './share';
 import type { KeyTexts } from './key';
 import type { SlotTexts } from './slots';
@@ -107,6 +108,7 @@ export interface Catalogue {
   readonly learn: LearnTexts;
   readonly network: NetworkTexts;
   readonly reading: Reading;
+  readonly sequence: SequenceTexts;
   readonly share: ShareTexts;
   readonly slots: SlotTexts;
   readonly key: KeyTexts;

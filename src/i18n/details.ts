@@ -142,6 +142,8 @@ export interface DetailsTexts {
     readonly byHand: string;
     readonly tcp: string;
     readonly message: string;
+    /** Of a heartbeat whose gossip flags nodes as PFAIL or FAIL. */
+    readonly suspects: (nodes: readonly string[]) => string;
     readonly notYet: (at: string) => string;
     readonly there: (at: string) => string;
     readonly back: string;

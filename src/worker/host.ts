@@ -9,6 +9,7 @@ import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { actOn, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
 import type { Side } from './side';
 import { steer, turnTo } from './steering';
+import { createTracer } from './trace/tracer';
 
 export interface HostOptions {
   readonly post: (message: FromWorker, transfer?: Transferable[]) => void;
@@ -31,11 +32,14 @@ interface Holding extends HostOptions {
 
 export function createHost(options: HostOptions): Host {
   const holding: Holding = { ...options, runs: new Map() };
+  const trace = createTracer();
   return {
     receive(message) {
       const held = holding.runs.get(message.run);
       try {
         if (message.type === 'open') open(holding, message);
+        else if (message.type === 'trace')
+          options.post({ type: 'traced', run: message.run, trace: trace(message.wanted) });
         else if (isJob(message)) options.post(runJob(message));
         else if (held) answer(holding, held, message);
       } catch (error) {
@@ -67,7 +71,11 @@ function open(holding: Holding, message: Extract<ToWorker, { type: 'open' }>): v
 
 const alone = (clock: Clock): Held => ({ clock, side: clock.sides[0] });
 
-function answer(holding: Holding, held: Held, message: Exclude<ToWorker, Job | { type: 'open' }>): void {
+function answer(
+  holding: Holding,
+  held: Held,
+  message: Exclude<ToWorker, Job | { type: 'open' | 'trace' }>,
+): void {
   const { clock, side } = held;
   const { run } = message;
   switch (message.type) {

@@ -10,6 +10,7 @@ import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientView, Cut, DataView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
 import type { Saying } from './marks';
+import type { Trace, TraceWanted } from './trace/types';
 import type { KeyView } from './key/keyView';
 
 export type RunNumber = number;
@@ -95,6 +96,8 @@ export type ToWorker =
     }
   /** Runs it again from its beginning, and counts. It belongs to no run. */
   | { readonly type: 'chart'; readonly run: RunNumber; readonly course: Course }
+  /** Finds the messages that led to some notes of a run. It belongs to no run. */
+  | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceWanted }
   /** Asks for something that frames do not carry: see engine/insight. The answer is `seen`. Changes nothing. */
   | { readonly type: 'look'; readonly run: RunNumber; readonly question: Question };
 
@@ -120,6 +123,7 @@ export type FromWorker =
       readonly answer: Answer | null;
     }
   | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: CarriedOut }
+  | { readonly type: 'traced'; readonly run: RunNumber; readonly trace: Trace }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
   | { readonly type: 'studied'; readonly run: RunNumber; readonly outcomes: readonly Outcome[] }
   /** The engine threw while it did `what`. `triple` is the run that led there (null: it never began). The run is closed. */

@@ -24,12 +24,12 @@ const TEXT_LENGTH = 40;
 export const inWords = ({ client, number, argv, key, slot, hops, done, changedAt }: Followed): Exchange => ({
   client,
   number,
-  text: shorten(argv.map(quoteText).join(' ')),
+  text: commandLine(argv),
   key: key === null ? null : shorten(toText(key) ?? quoteText(key)),
   slot,
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
-    answer: shorten(reply ? (placeIn(argv, reply) ?? answerOf(argv, reply)) : ''),
+    answer: reply ? replyLine(argv, reply) : '',
   })),
   done,
   ...(changedAt !== undefined && { changedAt }),
@@ -48,6 +48,12 @@ const CONNECT_US = 1000;
 /** `setUp` has the instants of the actions that only bring about a pasted state. */
 export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly number[]): Exchange[] =>
   exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
+
+export const commandLine = (argv: readonly string[]): string =>
+  shorten(argv.slice(0, TEXT_LENGTH).map(quoteText).join(' '));
+
+export const replyLine = (argv: readonly string[], reply: NonNullable<FollowedHop['reply']>): string =>
+  shorten(placeIn(argv, reply) ?? answerOf(argv, reply));
 
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
 function placeIn([command]: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {

@@ -92,11 +92,13 @@ function handle(at: Dispatcher, index: number, input: Input, over = NONE): void 
   if (over !== NONE) markGone(run.connections, rowOf(over), endOf(run.connections, over, index));
   at.out.now = run.now as Instant;
   at.out.self = index as ProcessIndex;
+  at.watch.handling?.(index as ProcessIndex, input);
   behaviourOf(at, index).handle(process.state, input, at.out);
   if (over !== NONE) freeIfUnused(run.connections, rowOf(over));
   if (run.exiting) exit(at, index);
   else if (run.lead > 0) process.busyUntil = run.now + run.lead;
   run.lead = 0;
+  at.watch.handling?.(index as ProcessIndex, null);
   at.watch.handled?.(index as ProcessIndex, input);
 }
 
@@ -181,7 +183,9 @@ function deliver(at: Dispatcher, connection: number, from: End, message: Message
   mixDelivery(run, connection, from, message);
   if (hasLetGo(connections, connection, end)) return;
   if (end === SERVER && isAstray(connections, connection)) return misunderstand(run, connection);
-  give(at, processAt(connections, connection, end), {
+  const to = processAt(connections, connection, end);
+  at.watch.delivered?.(to as ProcessIndex, message);
+  give(at, to, {
     type: 'message',
     connection: calledAt(connections, connection, end) as ConnectionId,
     port: portOf(connections, connection),

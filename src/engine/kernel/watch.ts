@@ -1,6 +1,6 @@
 // Types of the loop: what it tells its observers, and what it runs. Boundary: types only.
 import type { OnSend } from './network';
-import type { Behaviour, Input, NoteBody, NoteNumber, ProcessIndex } from './process';
+import type { Behaviour, Input, Message, NoteBody, NoteNumber, ProcessIndex } from './process';
 import type { RunState } from './state';
 import type { Instant } from './time';
 
@@ -10,6 +10,10 @@ export interface Watch {
   sent: OnSend | null;
   /** After each handled input; for checkers. */
   handled: ((process: ProcessIndex, input: Input) => void) | null;
+  /** A message has reached its process, which may be too busy to read it. */
+  delivered?: ((to: ProcessIndex, message: Message) => void) | undefined;
+  /** Before a handler with its input, and after it with null. */
+  handling?: ((process: ProcessIndex, input: Input | null) => void) | undefined;
   /** Makes the system calls for a process. Only the lab has any. */
   system?: (caller: ProcessIndex) => unknown;
 }

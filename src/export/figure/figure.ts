@@ -30,6 +30,8 @@ export interface Figure {
   readonly title: string;
   /** For the alt attribute of an image: what happens, and the result. */
   readonly alt: string;
+  /** Of a sequence diagram: the same as Mermaid text. */
+  readonly mermaid?: string;
   /** The hash of the run at its last instant. */
   readonly hash: string | null;
 }

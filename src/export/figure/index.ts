@@ -2,6 +2,7 @@
 // Boundary: the same run and options give the same bytes; nothing is read or saved here.
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { movingRing, stillRing } from './ring';
+import { stillSequence } from './sequence';
 import { carryOut } from './work';
 import type { Work } from './work';
 
@@ -27,6 +28,7 @@ interface View {
 /** The ways to draw a run. A page carries out their work with `carryOutOn`. */
 export const views = {
   ring: { still: stillRing, moving: movingRing },
+  sequence: { still: stillSequence },
 } as const satisfies Readonly<Record<string, View>>;
 
 export type ViewName = keyof typeof views;
@@ -34,7 +36,7 @@ export const viewNames = Object.keys(views) as ViewName[];
 
 /** The run, paused at an instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
-  carryOut(views[options.view ?? 'ring'].still(run, options));
+  carryOut<Figure>(views[options.view ?? 'ring'].still(run, options));
 
 /** The ring from `from` to `at`, as an SVG that moves without scripts. */
 export const movingFigureOf = (run: FigureRun, options: FigureOptions): MovingFigure | TooMuch =>

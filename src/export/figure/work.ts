@@ -4,6 +4,7 @@ import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
 import type { Remote } from '../../worker/remote';
+import type { Trace } from '../../worker/trace/types';
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 export type Message = Unnumbered<ToWorker>;
@@ -14,7 +15,10 @@ interface Step {
   readonly elapsed: number;
 }
 
-export type Work<T> = Generator<Step, T, Frame>;
+/** The frame of a step, and the trace if it has asked for one. */
+type Answer = Frame & { readonly trace?: Trace };
+
+export type Work<T> = Generator<Step, T, Answer>;
 
 function send(receive: (message: ToWorker) => void, { messages, elapsed }: Step): void {
   for (const message of [...messages, { type: 'tick', elapsed } as const]) receive({ ...message, run: 1 });
@@ -28,10 +32,11 @@ export function carryOut<T>(work: Work<T>): T {
   let step = work.next();
   while (!step.done) {
     send((message) => host.receive(message), step.value);
+    const trace = answers.find((each) => each.type === 'traced')?.trace;
     const answer = answers.splice(0).find(({ type }) => type === 'frame' || type === 'panic');
     if (answer?.type !== 'frame')
       throw new Error(answer?.type === 'panic' ? answer.error : 'the run has sent no frame');
-    step = work.next(answer.frame);
+    step = work.next({ ...answer.frame, trace });
   }
   return step.value;
 }
@@ -40,10 +45,12 @@ export function carryOut<T>(work: Work<T>): T {
 export async function carryOutOn<T>(engine: Remote, work: Work<T>, signal: AbortSignal): Promise<T> {
   let hear = (_: FromWorker): void => undefined;
   engine.listen((answer) => hear(answer));
-  const frameAfter = (asked: Step): Promise<Frame> =>
+  const frameAfter = (asked: Step): Promise<Answer> =>
     new Promise((resolve, reject) => {
+      let trace: Trace | undefined;
       hear = (answer) => {
-        if (answer.type === 'frame') resolve(answer.frame);
+        if (answer.type === 'traced') ({ trace } = answer);
+        if (answer.type === 'frame') resolve({ ...answer.frame, trace });
         if (answer.type === 'panic') reject(new Error(answer.error));
       };
       send((message) => engine.send(message), asked);

@@ -1,6 +1,6 @@
 // English: what is said where somebody looks into a node.
 import type { DetailsTexts, MessageSummary } from '../details';
-import { count, number } from './format';
+import { count, list, number } from './format';
 import { summaries } from './summaries';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
@@ -158,6 +158,7 @@ export const details: DetailsTexts = {
     byHand: 'TCP never drops or doubles a message. The story notes that you did it.',
     tcp: 'TCP resends lost data and drops duplicates, so this message can only be late. Later messages wait for it.',
     message: 'message',
+    suspects: (nodes) => `Its gossip reports ${list(nodes)} as failing.`,
     notYet: (at) => `Not sent yet: it arrives at ${at}.`,
     there: (at) => `It arrived at ${at}, or was changed.`,
     back: 'Back to when it was under way',

@@ -22,6 +22,7 @@ import { key } from './key';
 import { learn } from './learn';
 import { network } from './network';
 import { reading } from './reading';
+import { sequence } from './sequence';
 import { share } from './share';
 import { slots } from './slots';
 import { terminal } from './terminal';
@@ -62,6 +63,7 @@ export const catalogue: Catalogue = {
   learn,
   network,
   reading,
+  sequence,
   share,
   slots,
   terminal,

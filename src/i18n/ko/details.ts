@@ -1,7 +1,7 @@
 // Korean: what is said where somebody looks into a node.
 import type { DetailsTexts, MessageSummary } from '../details';
 import { josa } from '../josa';
-import { number } from './format';
+import { list, number } from './format';
 import { summaries } from './summaries';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
@@ -160,6 +160,7 @@ export const details: DetailsTexts = {
     byHand: 'TCP에서는 메시지가 버려지거나 중복되지 않습니다. 직접 변경했다고 이벤트에 기록됩니다.',
     tcp: 'TCP는 유실된 패킷을 다시 보내고 중복된 패킷을 버리므로 이 메시지는 지연만 시킬 수 있습니다. 뒤이어 보낸 메시지도 함께 기다립니다.',
     message: '메시지',
+    suspects: (nodes) => `가십에 ${list(nodes)} 장애 보고가 담겨 있습니다.`,
     notYet: (at) => `아직 보내지 않은 메시지입니다. 도착 시각은 ${at}입니다.`,
     there: (at) => `${at}에 도착했거나 변경됐습니다.`,
     back: '전송 중이던 시점으로',

@@ -44,14 +44,17 @@ export const commands = {
     help: 'Draws a transcript, a saved run or a link as an SVG, still or moving. FILE may be - for standard input, or the link itself.',
     files: 1,
     options: {
-      out: { value: 'NAME.svg', help: 'the file to write' },
+      out: {
+        value: 'NAME.svg',
+        help: 'the file to write; NAME.mmd gets the sequence diagram as Mermaid text',
+      },
       at: {
         value: 'TIME',
         help: 'the moment to show, such as 7.5s; a moving figure ends there (the end of the run)',
       },
       animate: { help: 'writes an SVG that moves without scripts, and loops' },
       from: { value: 'TIME', help: 'where a moving figure starts (a second before the first action)' },
-      view: { value: 'NAME', help: 'ring (ring)' },
+      view: { value: 'NAME', help: 'ring, or sequence for a sequence diagram (ring)' },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
       lang: { value: 'CODE', help: 'en or ko (en)' },
       theme: { value: 'NAME', help: "light, dark, or auto for the reader's choice (light)" },

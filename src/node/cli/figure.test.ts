@@ -35,6 +35,17 @@ async function draw(file: string, ...options: string[]) {
   return { ...printed, svg: readFileSync(out, 'utf8') };
 }
 
+test('the sequence diagram is an SVG with its rows in words, or Mermaid text', async () => {
+  const file = fileWith(TRANSCRIPT);
+  const { svg, stdout } = await draw(file, '--view', 'sequence', ...SITE);
+  expect(svg).toMatch(/<desc>.*n4 to n2: vote for me\?.*<\/desc>.*>becomes master</);
+  expect(stdout).toMatch(/view=sequence[^]*view="sequence"/);
+  const out = join(folder, 'a.mmd');
+  await figure(argumentsOf(commands.figure, [file, '--out', out]));
+  expect(readFileSync(out, 'utf8')).toMatch(/^sequenceDiagram\n[^]*->>p\d: vote for me\?/);
+  await expect(draw(file, '--view', 'sequence', '--animate')).rejects.toThrow('--animate draws the ring');
+});
+
 test('a transcript, its link and its saved run give the same bytes', async () => {
   const { svg, stdout, stderr } = await draw(fileWith(TRANSCRIPT), ...SITE);
   expect(svg).toMatch(/<title>n4 is the new master<\/title><desc>00:04.000 .* without service/);

@@ -10,7 +10,7 @@ import {
   startOf,
   viewNames,
 } from '../../export/figure';
-import type { Figure, FigureOptions, TooMuch } from '../../export/figure';
+import type { Figure, FigureOptions, TooMuch, ViewName } from '../../export/figure';
 import { loadCatalogue } from '../../i18n';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
@@ -33,25 +33,37 @@ const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
 export async function figure({ files: [file = '-'], flags, values }: Arguments): Promise<number> {
   const out = values.get('out');
   if (out === undefined) throw new UsageError('--out NAME.svg is missing; see hashslot figure --help');
-  if (!/\.svg$/i.test(out))
+  const isMermaid = /\.mmd$/i.test(out);
+  if (!isMermaid && !/\.svg$/i.test(out))
     throw new UsageError(
-      `--out takes a name that ends in .svg, not ${out}; Share on the page saves PNG and GIF`,
+      `--out takes a name that ends in .svg or .mmd, not ${out}; Share on the page saves PNG and GIF`,
     );
   const moves = flags.has('animate');
   if (values.has('from') && !moves) throw new UsageError('--from needs --animate');
-  const view = choice(values, 'view', viewNames) ?? 'ring';
+  const view = choice(values, 'view', viewNames) ?? (isMermaid ? 'sequence' : 'ring');
+  if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
+  if (moves && view !== 'ring') throw new UsageError('--animate draws the ring; a sequence diagram is still');
   const theme = choice(values, 'theme', figureThemes);
   const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
   const site = siteIn(values.get('site'));
+  if (isMermaid && site !== null)
+    throw new UsageError('--site prints code for a picture, so it needs an .svg');
   mustBeWritable(out);
   const input = await figureInputOf(file, values.get('encoding'));
   const { run } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US)) ?? run.at;
   const from = moves ? (timeIn(values, 'from', at) ?? startOf(run, at)) : undefined;
-  const options = { words, theme, at, from, follow: parseKey(values.get('follow') ?? null) ?? input.follow };
-  const made = moves ? movingFigureOf(run, options) : figureOf(run, { ...options, view });
+  const options = {
+    words,
+    theme,
+    view,
+    at,
+    from,
+    follow: parseKey(values.get('follow') ?? null) ?? input.follow,
+  };
+  const made = moves ? movingFigureOf(run, options) : figureOf(run, options);
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
-  save(out, made.svg);
+  save(out, (isMermaid && made.mermaid) || made.svg);
   if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
   return 0;
 }
@@ -89,7 +101,7 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow }: FigureOptions & { readonly at: number },
+  { words, theme, at, from, follow, view }: FigureOptions & { readonly at: number; readonly view: ViewName },
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({
@@ -101,7 +113,7 @@ async function codeFor(
   });
   if (link === null) warn(['this run is too large for a link']);
   const picture = { file, alt: made.alt };
-  const shared = { lang: words.language, follow };
+  const shared = { lang: words.language, follow, view: view === 'ring' ? null : view };
   const plays = from !== undefined;
   const address =
     link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });

@@ -1,6 +1,7 @@
 // The values of `view`: what a figure shows of its run.
 import type { ReactNode } from 'react';
 import type { View } from '../../runs/share/query';
+import { Sequence } from '../panels/sequence';
 import { part } from '../ui/part';
 import { useWords } from '../ui/words';
 
@@ -10,7 +11,7 @@ const Finder = part(() => import('../panels/slots/KeyFinder').then((parts) => pa
 /** What takes the place of the ring, below the sentence. Null: the ring stays. */
 export const inPlaceOfRing: Readonly<Record<View, ReactNode>> = {
   ring: null,
-  sequence: null, // shows the ring until it has a component
+  sequence: <Sequence looks={false} />,
   terminal: <Terminal showsClients />,
   key: null,
 };

@@ -27,6 +27,8 @@ export const show = (panel: Panel): void => set({ panels: withPanel(useStore.get
 /** Closes a tool: the story comes back, or the step of a lesson. */
 export const goHome = (): void => show(homeOf(useStore.getState().opened?.world));
 
+export const showView = (view: State['view']): void => useStore.setState({ view });
+
 export const present = (presenting: boolean): void => useStore.setState({ presenting });
 
 export function set(change: Partial<Settings>): void {

@@ -44,6 +44,7 @@ export function receive(
     case 'scripted':
     case 'studied':
     case 'charted':
+    case 'traced':
     case 'seen':
       return;
   }

@@ -127,6 +127,8 @@ export interface State extends RunView {
   readonly settings: Settings;
   readonly problem: Problem | null;
   readonly shared: Shared | null;
+  /** What stands on the stage. */
+  readonly view: 'ring' | 'sequence';
   /** The page is a slide: only sentence, scene and track. */
   readonly presenting: boolean;
   /** Another run stands beside this one. */

@@ -48,6 +48,7 @@ export const createRunStores = (settings: Settings): RunStores => {
     problem: null,
     shared: null,
     unsimulated: null,
+    view: 'ring',
     presenting: false,
     comparing: false,
     compared: null,

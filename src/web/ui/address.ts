@@ -20,13 +20,14 @@ export function isOtherAddress(): boolean {
 }
 
 /** Shows the page as the address wants it. This changes no saved setting. */
-export function dress({ theme, lang, present, lesson, follow }: Query): void {
+export function dress({ theme, lang, present, lesson, follow, view }: Query): void {
   controls.followKey(follow);
   const { settings, opened } = useStore.getState();
   const panels = lesson !== null && !opened ? { lesson: true } : settings.panels;
   useStore.setState({
     settings: { ...settings, theme: theme ?? settings.theme, lang: lang ?? settings.lang, panels },
     presenting: present ?? false,
+    view: view === 'sequence' ? view : 'ring',
   });
 }
 

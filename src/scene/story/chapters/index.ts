@@ -98,3 +98,14 @@ export function withConditions(noted: readonly Chapter[], nodes: readonly NodeVi
   );
   return conditions.length === 0 ? chapters : [...chapters, ...conditions].toSorted(byTime);
 }
+
+/** The whole story of one look at a run. The page does the same in steps, and remembers each. */
+export function storyOf({ notes, run, nodes }: Told, writesLost: number): readonly Chapter[] {
+  return withConditions(withKeyLosses(withLosses(chaptersOf(notes, run), writesLost), nodes), nodes);
+}
+
+interface Told {
+  readonly notes: readonly Note[];
+  readonly run: Pick<RunInfo, 'preset' | 'setUp'>;
+  readonly nodes: readonly NodeView[];
+}

@@ -17,6 +17,8 @@ interface Props {
   readonly from: string;
   readonly to: string;
   readonly arrivesAt: number;
+  /** Among the messages that arrive in the same instant. */
+  readonly rank?: number;
 }
 
 interface Kept {
@@ -25,10 +27,10 @@ interface Kept {
 }
 
 /** The message as it last was under way, and the instant of that. */
-function useMessage({ from, to, arrivesAt }: Props) {
+function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
   const seen = useLook({ kind: 'wire', of: [from, to], count: MOST });
   const [kept, setKept] = useState<Kept | null>(null);
-  const found = seen?.messages.find((each) => each.from === from && each.arrivesAt === arrivesAt);
+  const found = seen?.messages.filter((each) => each.from === from && each.arrivesAt === arrivesAt)[rank];
   if (seen && found && seen.at !== kept?.at) setKept({ message: found, at: seen.at });
   return {
     message: found ?? kept?.message ?? null,
@@ -54,6 +56,7 @@ export function OneMessage(props: Props) {
     : isAhead
       ? texts.notYet(stamp(arrivesAt))
       : texts.there(stamp(arrivesAt));
+  const suspects = message?.gossip.flatMap(({ about, flags }) => (flags.includes('fail') ? about : [])) ?? [];
   const goBack = () => {
     controls.pause();
     controls.seek(arrivesAt - 1);
@@ -61,6 +64,7 @@ export function OneMessage(props: Props) {
   return (
     <>
       <h2>{message ? says.message({ ...message, about: aboutOf(message) }) : `${from} → ${to}`}</h2>
+      {suspects.length > 0 && <p>{texts.suspects(suspects)}</p>}
       <p className="muted" role="status">
         {where}
       </p>

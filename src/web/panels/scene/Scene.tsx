@@ -16,6 +16,8 @@ import { Notices, Problem } from '../../ui/Trouble';
 import { Stage } from './Stage';
 import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
+import { Sequence, ViewSwitch } from '../sequence';
+import { useStore } from '../../store';
 import { KeyField } from '../key/KeyField';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -40,8 +42,17 @@ interface Props {
 
 const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
+/** A verdict and the beliefs of one process are drawn on the ring only. */
+function useView({ view, looks = true }: Props): ReactNode {
+  const isChosen = useStore(
+    (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
+  );
+  return view ?? (isChosen && looks ? <Sequence looks /> : null);
+}
+
 export function Scene(props: Props) {
-  const { fallen, name, looks = true, field = false, view, notices, isEnd = false } = props;
+  const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
+  const view = useView(props);
   const acts = view ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   // Measured before the first layout, so that the ring does not shrink when the field gets a row.
@@ -63,9 +74,10 @@ export function Scene(props: Props) {
       className="scene"
       data-verdict={isJudged}
       data-field={hasField}
-      data-narrow={!hasCorner(layout ?? { width: firstWidth })}
+      data-narrow={view !== null || !hasCorner(layout ?? { width: firstWidth })}
     >
       {name}
+      {hasField && looks && !isSeen && <ViewSwitch />}
       <ErrorBoundary>
         <Sentence isEnd={isEnd} />
       </ErrorBoundary>
@@ -92,7 +104,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {acts === true && !isJudged && layout && <Progress layout={layout} />}
-      {hasField && <KeyField layout={layout} />}
+      {hasField && <KeyField layout={view ? null : layout} />}
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { writeAddress } from './address';
 const hasSameAddress = (now: State, before: State): boolean =>
   now.opened === before.opened &&
   now.followed === before.followed &&
+  now.view === before.view &&
   now.presenting === before.presenting &&
   now.settings.lang === before.settings.lang &&
   now.settings.theme === before.settings.theme;

@@ -109,11 +109,13 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
 }
 
 async function write(before: State): Promise<void> {
-  const { opened, presenting, settings, followed: followedKey, isLessonKey } = useStore.getState();
+  const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
   const given = parseQuery(location.search);
   const params = new URLSearchParams(location.search);
   if (presenting !== (given.present ?? false)) params.delete('present');
   if (presenting && !given.present) params.set('present', 'yes');
+  if (view === 'ring') params.delete('view');
+  else params.set('view', view);
   if (given.lang !== settings.lang) params.delete('lang');
   if (given.theme !== settings.theme) params.delete('theme');
   const key = isLessonKey ? null : followedKey;

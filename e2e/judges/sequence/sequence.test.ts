@@ -1,0 +1,83 @@
+// The sequence diagram: the stories that it must tell on one screen, and its judge on random runs.
+import { describe, expect, test } from 'vitest';
+import { english } from '../../../src/i18n';
+import { roughly } from '../../../src/scene/diagram/type';
+import { layOut } from '../../../src/scene/sequence/layout';
+import { sequenceOf, wantedFor } from '../../../src/scene/sequence/sequence';
+import { storyOf } from '../../../src/scene/story/chapters';
+import { isShown } from '../../../src/worker/story';
+import { createTracer } from '../../../src/worker/trace/tracer';
+import { runOf } from '../claims/judged';
+import { runForClaims } from '../randomRun';
+import { checkSequence } from './checkSequence';
+
+/** The stage of a window of 1366×768. */
+const laptop = { width: 980, height: 488, fontSize: 13, measure: roughly };
+
+function drawn(lines: string, { key = null as string | null, tracer = createTracer() } = {}) {
+  const run = runOf(lines.replaceAll('; ', '\n'));
+  while (run.step(Infinity));
+  const { config, seed, now: end } = run.simulation;
+  const [counts, { nodes, totals }] = [new Map<string, number>(), run.simulation.survey()];
+  const notes = run.notes.filter((note) => isShown(note, counts));
+  const chapters = storyOf({ notes, nodes, run: { preset: null } }, totals.writesLost);
+  const trace = tracer({
+    triple: { config, seed, timeline: run.timeline, end },
+    key,
+    ...wantedFor(chapters),
+  });
+  const layout = layOut(sequenceOf(trace, chapters, english), laptop, english);
+  return { layout, text: layout.rows.map(({ sentence }) => sentence).join('\n') };
+}
+
+const cluster = 'cluster masters=3 replicas=1 cluster-node-timeout=2000 seed=7';
+const busy = `${cluster} rate=100 reads=50%`;
+const failover = `${cluster}; client c1 SET user:7 Ada; run until=2s; kill n1; run until=8s; client c1 GET user:7`;
+const stories = {
+  failover,
+  redirect: `${cluster}; node n1 GET foo; client c1 SET foo bar`,
+  ask: `${cluster}; client c1 SET foo bar; node n1 CLUSTER SETSLOT 12182 IMPORTING <n3>; node n3 CLUSTER SETSLOT 12182 MIGRATING <n1>; node n3 MIGRATE 127.0.0.1 7000 foo 0 1000; client c1 GET foo`,
+  'lost-write': `${busy}; run until=2s; cut n1 -> n4; run until=3s; kill n1; run until=10s`,
+  'split-vote':
+    'cluster masters=3 replicas=2 cluster-node-timeout=2000 latency=150ms jitter=100ms seed=8; run until=1s; kill n1; run until=10s',
+  sentinel:
+    'sentinel replicas=2 down-after-milliseconds=2000 rate=20 seed=7; run until=2s; kill n1; run until=10s',
+  '150-voters':
+    'cluster masters=150 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
+};
+
+describe.each(Object.entries(stories))('%s', (name, lines) => {
+  test('is told on one screen', { timeout: 60_000 }, async () => {
+    const { layout, text } = drawn(lines, { key: name === 'ask' ? 'foo' : null });
+    await expect(`${text}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
+    expect(layout.height).toBeLessThanOrEqual(laptop.height);
+    expect(layout.width).toBe(laptop.width);
+  });
+});
+
+test('a message behind a cut ends short, and reaches down to its arrival after the healing', () => {
+  const cut = `${cluster}; run until=1s; cut n1 | n4; client c1 SET user:7 Ada; run for=500ms`;
+  expect(drawn(cut).text).toContain('n1 to n4: copy (has not arrived)');
+  const { layout, text } = drawn(`${cut}; heal; run for=1s`);
+  expect(text).toMatch(/n1 to n4: copy \(arrives \d+ ms later\)/);
+  const [copy, healing] = ['copy', 'heal'].map((word) =>
+    layout.rows.find(({ row }) => row.text.includes(word)),
+  );
+  expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
+});
+
+test('an earlier instant looks the same after the run was traced further, or on another branch', () => {
+  const [tracer, early] = [createTracer(), `${busy}; run until=2s; kill n1; run until=6s`];
+  const { text } = drawn(early);
+  drawn(`${early}; run until=12s; restart n1; run for=2s`, { tracer });
+  expect(drawn(early, { tracer }).text).toBe(text);
+  drawn(`${busy}; run until=2s; kill n2; run until=9s`, { tracer });
+  expect(drawn(early, { tracer }).text).toBe(text);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'each arrow is a message that was sent, below its causes: seed %i',
+  (seed) => {
+    expect(checkSequence(runForClaims(seed))).toEqual([]);
+  },
+);

@@ -1,0 +1,33 @@
+// A sequence diagram as Mermaid text. Source: https://mermaid.js.org/syntax/sequenceDiagram.html
+// Boundary: Mermaid has no thick lines and no slanted arrows, so roles are only told by events, and a delay by its label.
+import type { Catalogue, Said } from '../../i18n';
+import { labelOf, timeOf } from '../../scene/sequence/sequence';
+import type { Sequence } from '../../scene/sequence/sequence';
+import { paragraphOf } from './frame';
+
+const arrows = { arrived: '->>', underWay: '--)', lost: '-x' } as const;
+
+/** Keys and values are text: all that Mermaid or HTML could take for syntax becomes an entity code. */
+function escaped(text: string): string {
+  const isKeyword = /wrap:|style|classDef/.test(text);
+  const special = isKeyword ? /[^\p{L}\p{N} .,]/gu : /[^\p{L}\p{N} .,:?!()'"×…’–/_-]/gu;
+  return text.replaceAll(special, (letter) => `#${letter.codePointAt(0)};`) || '#32;';
+}
+
+export function mermaidOf({ lanes, rows }: Sequence, said: Said, words: Catalogue): string {
+  const idOf = (lane: string): string => `p${lanes.findIndex(({ id }) => id === lane) + 1}`;
+  const everyone = lanes.length > 1 ? `p1,p${lanes.length}` : 'p1';
+  const lines = rows.map((row) => {
+    if (row.type === 'arrow')
+      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(labelOf(row, words))}`;
+    const text = row.type === 'wait' ? row.text : `${timeOf(row.at, words)}: ${row.text}`;
+    return `Note over ${row.type === 'event' ? idOf(row.lane) : everyone}: ${escaped(text)}`;
+  });
+  const participants = lanes.map(({ id, label }) => `participant ${idOf(id)} as ${escaped(label)}`);
+  const body = [
+    ...(lanes.length > 0 ? participants : ['participant p1 as Redis']),
+    ...lines,
+    `Note over ${everyone}: ${escaped(paragraphOf(said.headline, said.line))}`,
+  ];
+  return `sequenceDiagram\n${body.map((line) => `    ${line}\n`).join('')}`;
+}

@@ -1,0 +1,66 @@
+// The sequence diagram as a figure: SVG by the page's own drawing, and the same rows as Mermaid text.
+import { select } from 'd3';
+import type { Instant } from '../../engine';
+import { clock } from '../../i18n';
+import { roughly } from '../../scene/diagram/type';
+import { createPrinter } from '../../scene/draw/print';
+import { SheetElement } from '../../scene/draw/sheet';
+import { drawHeads, drawRows, shardsOf } from '../../scene/sequence/drawSequence';
+import { layOut } from '../../scene/sequence/layout';
+import css from '../../scene/sequence/sequence.css?raw';
+import { sequenceOf, wantedFor } from '../../scene/sequence/sequence';
+import { storyOf } from '../../scene/story/chapters';
+import { sentenceOf } from '../../scene/story/sentence';
+import type { Figure, FigureOptions, FigureRun } from './figure';
+import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
+import { mermaidOf } from './mermaid';
+import { watch } from './watch';
+import type { Work } from './work';
+
+const FONT_SIZE = 13;
+/** Rows are this close before the figure grows, px. */
+const USUAL_HEIGHT = 620;
+
+const layerIn = (sheet: SheetElement) => select(sheet as unknown as SVGGElement).append('g');
+
+export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Figure> {
+  const { words, theme = 'light', follow: key = null } = options;
+  const { at, known, nodes, keyView, hash, writesLost } = yield* watch(run, key).momentAt(
+    options.at ?? run.at,
+  );
+  const said = sentenceOf(known, words, { keyView, ofStep: null });
+  const chapters = storyOf({ ...known, nodes }, writesLost);
+  const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
+  const { trace } = yield {
+    messages: [{ type: 'trace', wanted: { triple, key, ...wantedFor(chapters) } }],
+    elapsed: 0,
+  };
+  if (!trace) throw new Error('the run has sent no trace');
+  const sequence = sequenceOf(trace, chapters, words);
+  const layout = layOut(
+    sequence,
+    { width: WIDTH, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },
+    words,
+  );
+  const [sheet, head] = [new SheetElement('g'), headHeight(said) + 8];
+  const shards = new Map(shardsOf(nodes));
+  const whole = layerIn(sheet).attr('transform', `translate(0,${head}) scale(${WIDTH / layout.width})`);
+  drawHeads(whole.append('g'), layout, shards);
+  drawRows(whole.append('g').attr('transform', `translate(0,${layout.headHeight})`), layout, shards);
+  const size = { width: WIDTH, height: head + Math.ceil((layout.height * WIDTH) / layout.width) + FOOT };
+  const printer = createPrinter(css, theme);
+  const result = paragraphOf(said.headline, said.line);
+  const svg = printer.file({
+    ...size,
+    language: words.language,
+    title: said.headline,
+    description: paragraphOf(
+      `${clock(at)} ${said.headline}`,
+      said.line,
+      ...layout.rows.map(({ sentence }) => sentence),
+    ),
+    body: [...printer.children(sheet), ...frameOf(said, { at, height: size.height }, printer)].join(''),
+  });
+  const mermaid = mermaidOf(sequence, said, words);
+  return { ...size, svg, mermaid, hash, title: said.headline, alt: paragraphOf(words.sequence.name, result) };
+}

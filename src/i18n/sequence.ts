@@ -1,0 +1,66 @@
+// The words of the sequence diagram: on its arrows, beside its events, and for screen readers.
+import type { Note } from '../engine/record';
+import type { Says } from '../worker/trace/types';
+
+type Labelled<S extends Says> = Exclude<S['type'], 'command' | 'reply' | 'error' | 'packet' | 'redirect'>;
+
+/** What happens at one process. */
+export type SequenceEvent =
+  | 'killed'
+  | 'unplugged'
+  | 'frozen'
+  | 'thawed'
+  | 'restarted'
+  | 'shutDown'
+  | 'crashed'
+  | 'added'
+  | 'suspects'
+  | 'trusts'
+  | 'declares'
+  | 'notElected'
+  | 'standsNot'
+  | 'master'
+  | 'replica'
+  | 'leader'
+  | 'noReplica'
+  | 'aborts'
+  | 'pauses'
+  | 'clusterDown'
+  | 'clusterUp'
+  | 'noAnswer'
+  | 'reset'
+  | 'loaded'
+  | 'stale'
+  | 'tilt'
+  | 'forgets'
+  | 'keyLost';
+
+export interface SequenceTexts {
+  readonly views: { readonly name: string; readonly ring: string; readonly sequence: string };
+  readonly name: string;
+  readonly empty: string;
+  readonly computing: string;
+  readonly earlier: string;
+  readonly time: (seconds: string) => string;
+  /** Each gets the node that the message or event names, if there is one. */
+  readonly arrows: Readonly<Record<Labelled<Says>, (node: string) => string>>;
+  readonly redirect: (how: string, node: string) => string;
+  readonly events: Readonly<Record<SequenceEvent, (node: string) => string>>;
+  readonly refusals: Readonly<Record<Extract<Note, { type: 'voteRefused' }>['why'], string>>;
+  readonly waits: {
+    readonly later: (length: string) => string;
+    readonly unnoticed: (length: string, node: string) => string;
+    readonly election: (length: string, node: string) => string;
+  };
+  readonly lanes: {
+    readonly client: string;
+    readonly workload: string;
+    readonly group: Readonly<Record<'masters' | 'sentinels' | 'nodes', (count: number) => string>>;
+  };
+  /** The text form. */
+  readonly spoken: {
+    readonly message: (from: string, to: string, text: string) => string;
+    readonly fates: Readonly<Record<'lost' | 'underWay', string>>;
+    readonly late: (length: string) => string;
+  };
+}

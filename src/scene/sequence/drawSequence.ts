@@ -1,0 +1,122 @@
+// Draws a sequence diagram with d3, on the page or into SVG text. Boundary: no pointer or keys; each call draws everything anew.
+import type { Selection } from 'd3';
+import { hueClass } from '../diagram/hues';
+import type { Layer } from '../draw/brush';
+import type { NodeView } from '../run';
+import type { LaneShape, RowShape, SequenceLayout } from './layout';
+
+type Group<D> = Selection<SVGGElement, D, SVGGElement, unknown>;
+
+/** The shard of each server, which gives it the colour that it has on the ring. */
+export type Shards = ReadonlyMap<string, number>;
+
+export const shardsOf = (nodes: readonly NodeView[]): [string, number][] =>
+  nodes.flatMap((node) => (node.role === 'sentinel' ? [] : [[node.name, node.shard]]));
+
+const lanesIn = (layer: Layer, { lanes }: SequenceLayout, shards: Shards, name: string): Group<LaneShape> =>
+  layer
+    .append('g')
+    .selectAll<SVGGElement, LaneShape>('g')
+    .data(lanes)
+    .join('g')
+    .attr('class', ({ lane }) => `${name} ${hueClass(shards.get(lane.id) ?? -1)}`)
+    .attr('transform', ({ x }) => `translate(${x},0)`);
+
+export function drawHeads(layer: Layer, layout: SequenceLayout, shards: Shards): Group<LaneShape> {
+  const { headHeight, fontSize } = layout;
+  const heads = lanesIn(layer, layout, shards, 'hs-lane-head').attr('data-state', ({ state }) => state);
+  heads
+    .append('rect')
+    .attr('x', ({ headWidth }) => -headWidth / 2)
+    .attr('y', 4)
+    .attr('width', ({ headWidth }) => headWidth)
+    .attr('height', headHeight - 6)
+    .attr('rx', ({ lane }) => (lane.kind === 'sentinel' ? 6 : (headHeight - 6) / 2));
+  heads
+    .append('text')
+    .attr('y', headHeight / 2 + 1 + 0.35 * fontSize)
+    .attr('font-size', fontSize)
+    .text(({ label }) => label);
+  return heads;
+}
+
+function tipOf({ row, x, y, endX, endY }: RowShape): string {
+  if (row.type !== 'arrow' || row.fate === 'underWay') return '';
+  if (row.fate === 'lost') return `M${endX - 4},${endY - 4}l8,8m0,-8l-8,8`;
+  const angle = Math.atan2(endY - y, endX - x);
+  const corner = (turn: number): string =>
+    `${endX - 8 * Math.cos(angle + turn)},${endY - 8 * Math.sin(angle + turn)}`;
+  return `M${endX},${endY}L${corner(0.42)}L${corner(-0.42)}Z`;
+}
+
+const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowShape> =>
+  rows.filter(({ row }) => types.includes(row.type));
+
+function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
+  const middle = ({ row, y }: RowShape): number => (row.type === 'arrow' ? y - 0.62 * fontSize : y);
+  ofType(rows, 'arrow', 'event')
+    .filter(({ label }) => label !== '')
+    .append('rect')
+    .attr('class', 'hs-row-ground')
+    .attr('x', ({ labelX, labelWidth }) => labelX - labelWidth / 2 - 2)
+    .attr('y', (shape) => middle(shape) - 0.55 * fontSize)
+    .attr('width', ({ labelWidth }) => labelWidth + 4)
+    .attr('height', 1.05 * fontSize);
+  const sideOf = ({ row, x, labelX }: RowShape): number => (row.type === 'event' ? Math.sign(labelX - x) : 0);
+  rows
+    .append('text')
+    .attr('class', 'hs-row-label')
+    .attr('text-anchor', (shape) => ['end', 'middle', 'start'][sideOf(shape) + 1] ?? 'middle')
+    .attr('x', (shape) => shape.labelX - (sideOf(shape) * shape.labelWidth) / 2)
+    .attr('y', (shape) => middle(shape) + 0.35 * fontSize)
+    .attr('font-size', fontSize)
+    .text(({ label }) => label);
+}
+
+export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): Group<RowShape> {
+  const { fontSize, rowHeight, width } = layout;
+  lanesIn(layer, layout, shards, 'hs-lane')
+    .selectAll('line')
+    .data(({ parts }) => parts)
+    .join('line')
+    .attr('data-state', ({ state }) => state)
+    .attr('y1', ({ from }) => from)
+    .attr('y2', ({ to }) => to);
+  const rows = layer
+    .append('g')
+    .selectAll<SVGGElement, RowShape>('g')
+    .data(layout.rows)
+    .join('g')
+    .attr('class', ({ row }) => `hs-row hs-row-${row.type} hs-tone-${'tone' in row ? row.tone : 'quiet'}`)
+    .attr('data-state', ({ row }) => (row.type === 'arrow' ? row.fate : null));
+  const bandHeight = Math.min(rowHeight, 1.9 * fontSize);
+  ofType(rows, 'wait', 'action')
+    .append('rect')
+    .attr('class', 'hs-row-band')
+    .attr('x', ({ x }) => x)
+    .attr('y', ({ y }) => y - bandHeight / 2)
+    .attr('width', ({ x, endX }) => endX - x)
+    .attr('height', bandHeight)
+    .attr('rx', bandHeight / 2);
+  drawLabels(rows, layout);
+  const arrows = ofType(rows, 'arrow');
+  arrows
+    .append('path')
+    .attr('class', 'hs-row-line')
+    .attr('d', ({ x, y, endX, endY }) => `M${x},${y}L${endX},${endY}`);
+  arrows.append('path').attr('class', 'hs-row-tip').attr('d', tipOf);
+  ofType(rows, 'event')
+    .append('circle')
+    .attr('class', 'hs-row-dot')
+    .attr('cx', ({ x }) => x)
+    .attr('cy', ({ y }) => y)
+    .attr('r', 5.5);
+  rows
+    .append('text')
+    .attr('class', 'hs-row-time')
+    .attr('x', width < 560 ? 4 : 20)
+    .attr('y', ({ y }) => y + 0.35 * fontSize)
+    .attr('font-size', fontSize)
+    .text(({ time }) => time);
+  return rows;
+}

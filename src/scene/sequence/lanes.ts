@@ -1,0 +1,151 @@
+// The lanes of a sequence diagram. Clients stand left, servers in the order in which they first matter, and many voters are one group.
+// Boundary: pure; positions are in layout.ts.
+import type { Catalogue } from '../../i18n';
+import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
+import type { Note } from '../run';
+import type { Row } from './rows';
+
+export interface Lane {
+  readonly id: string;
+  readonly label: string;
+  readonly kind: 'client' | 'server' | 'sentinel' | 'group';
+  readonly members: readonly string[];
+  /** Of one server or sentinel. */
+  readonly changes: readonly Change[];
+}
+
+const GROUP = '*';
+/** All connections that go straight to one server. */
+const CONSOLES = 'redis-cli';
+const MOST_VOTERS = 4;
+const MOST_SERVERS = 8;
+
+const isClient = ({ kind }: TracedProcess): boolean => !['node', 'server', 'sentinel'].includes(kind);
+const lanesIn = (row: Row): readonly string[] =>
+  row.type === 'arrow' ? [row.from, row.to] : row.type === 'event' ? [row.lane] : [];
+
+/** What any of many masters or sentinels does. */
+const routine: ReadonlySet<Note['type']> = new Set([
+  'pfail',
+  '+sdown',
+  'voteRefused',
+  'clusterDown',
+  'clusterUp',
+  'forgotten',
+]);
+
+/** How often each server does or gets something of its own. Only voters have 0. */
+function weigh(rows: readonly Row[], clients: ReadonlySet<string>): Map<string, number> {
+  const weights = new Map<string, number>();
+  for (const row of rows) {
+    const isOwn =
+      row.type === 'event'
+        ? !row.notes.some(({ type }) => routine.has(type))
+        : lanesIn(row).some((name) => clients.has(name)) ||
+          (row.type === 'arrow' && row.messages[0].says.type === 'copy');
+    const asks = row.type === 'arrow' && row.messages[0].says.type === 'voteRequest' ? row.from : null;
+    for (const name of lanesIn(row))
+      if (!clients.has(name)) weights.set(name, (weights.get(name) ?? 0) + Number(isOwn || name === asks));
+  }
+  return weights;
+}
+
+function grouped(weights: ReadonlyMap<string, number>): readonly string[] {
+  const ranked = [...weights].toSorted((a, b) => b[1] - a[1]);
+  const own = ranked.filter(([, weight]) => weight > 0).length;
+  if (ranked.length - own <= MOST_VOTERS && ranked.length <= MOST_SERVERS) return [];
+  return ranked.slice(Math.min(own, MOST_SERVERS - 1)).map(([name]) => name);
+}
+
+function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): Lane {
+  const isMaster = ({ changes }: TracedProcess): boolean => changes.every(({ state }) => state === 'master');
+  const what = members.every(({ kind }) => kind === 'sentinel')
+    ? 'sentinels'
+    : members.every(isMaster)
+      ? 'masters'
+      : 'nodes';
+  const label = sequence.lanes.group[what](members.length);
+  return { id: GROUP, label, kind: 'group', members: members.map(({ name }) => name), changes: [] };
+}
+
+function clientLabel(
+  { name, kind }: TracedProcess,
+  all: readonly TracedProcess[],
+  { sequence }: Catalogue,
+): string {
+  if (kind === 'operator') return '--cluster';
+  if (kind === 'workload') return sequence.lanes.workload;
+  return kind === 'client' && all.filter((each) => each.kind === kind).length === 1
+    ? sequence.lanes.client
+    : name;
+}
+
+export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catalogue): readonly Lane[] {
+  const byName = new Map(processes.map((process) => [process.name, process]));
+  const named = [...new Set(rows.flatMap(lanesIn))].flatMap((name) => byName.get(name) ?? []);
+  const clients = named.filter(isClient);
+  const crowd = new Set(grouped(weigh(rows, new Set(clients.map(({ name }) => name)))));
+  const consoles = clients.filter(({ kind }) => kind === 'plain').map(({ name }) => name);
+  const servers = named.filter((process) => !isClient(process));
+  const inGroup = servers.filter(({ name }) => crowd.has(name));
+  return [
+    ...clients
+      .filter(({ kind }) => kind !== 'plain')
+      .map((client): Lane => ({
+        id: client.name,
+        label: clientLabel(client, clients, words),
+        kind: 'client',
+        members: [client.name],
+        changes: [],
+      })),
+    ...(consoles.length > 0
+      ? [{ id: CONSOLES, label: CONSOLES, kind: 'client', members: consoles, changes: [] } as const]
+      : []),
+    ...servers
+      .filter(({ name }) => !crowd.has(name))
+      .map(({ name, kind, changes }): Lane => ({
+        id: name,
+        label: name,
+        kind: kind === 'sentinel' ? kind : 'server',
+        members: [name],
+        changes,
+      })),
+    ...(inGroup.length > 0 ? [groupLane(inGroup, words)] : []),
+  ];
+}
+
+/** The same from or to many members of the group is one row, until something else happens at a lane of its own. */
+export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
+  const laneOf = new Map(lanes.flatMap(({ id, members }) => members.map((name) => [name, id])));
+  const [merged, places] = [[] as Row[], new Map<string, number>()];
+  for (const given of rows) {
+    const [first = '', second = ''] = lanesIn(given).map((name) => laneOf.get(name) ?? '');
+    if (given.type === 'arrow' ? first === second : given.type === 'event' && first === '') continue;
+    const row =
+      given.type === 'arrow'
+        ? { ...given, from: first, to: second }
+        : given.type === 'event'
+          ? { ...given, lane: first }
+          : given;
+    const key = `${first} ${second} ${row.text} ${row.type === 'arrow' ? row.fate : ''}`;
+    const place = places.get(key) ?? merged.length;
+    const earlier = merged[place];
+    if (first === GROUP || second === GROUP) places.set(key, place);
+    else if (
+      row.type !== 'arrow' &&
+      !(row.type === 'event' && row.notes.some(({ type }) => routine.has(type)))
+    )
+      places.clear();
+    if (earlier?.type === 'arrow' && row.type === 'arrow')
+      merged[place] = { ...earlier, messages: [...earlier.messages, ...row.messages] };
+    else if (earlier?.type === 'event' && row.type === 'event')
+      merged[place] = { ...earlier, notes: [...earlier.notes, ...row.notes] };
+    else merged.push(row);
+  }
+  return merged.map(counted);
+}
+
+function counted(row: Row): Row {
+  const count = row.type === 'arrow' ? row.messages.length : row.type === 'event' ? row.notes.length : 1;
+  return count > 1 ? { ...row, text: `${row.text} ×${count}` } : row;
+}

@@ -1,0 +1,213 @@
+// The places of a sequence diagram's lanes and rows. Rows shrink to fit the height, and below their least size the diagram grows.
+// Boundary: pure. Down each lane, things stand in the order in which they happened there.
+import type { ProcessState } from '../../engine';
+import type { Catalogue } from '../../i18n';
+import { shortened } from '../diagram/type';
+import type { Face, Measure } from '../diagram/type';
+import type { Lane } from './lanes';
+import type { Arrow, Row } from './rows';
+import { delayOf, labelOf, sentenceOf, timeOf } from './sequence';
+import type { Sequence } from './sequence';
+
+export interface Room {
+  readonly width: number;
+  /** Infinity: as high as it likes. */
+  readonly height: number;
+  readonly fontSize: number;
+  readonly measure: Measure;
+  /** The width that stays free in the top left corner. */
+  readonly corner?: number;
+}
+
+export interface LaneShape {
+  readonly lane: Lane;
+  readonly x: number;
+  readonly label: string;
+  readonly headWidth: number;
+  /** What it was at the top of the diagram. */
+  readonly state: ProcessState;
+  readonly parts: readonly { readonly from: number; readonly to: number; readonly state: ProcessState }[];
+}
+
+export interface RowShape {
+  readonly row: Row;
+  readonly x: number;
+  readonly y: number;
+  /** The tip of an arrow, or the right end of a band. */
+  readonly endX: number;
+  readonly endY: number;
+  /** Empty if the arrow above has the same. */
+  readonly label: string;
+  /** The middle of the label. */
+  readonly labelX: number;
+  readonly labelWidth: number;
+  readonly time: string;
+  readonly sentence: string;
+}
+
+export interface SequenceLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly fontSize: number;
+  /** The heads of the lanes are above the rows, whose `y` begins below them. */
+  readonly headHeight: number;
+  readonly rowHeight: number;
+  readonly lanes: readonly LaneShape[];
+  readonly rows: readonly RowShape[];
+}
+
+const LEAST_PITCH = 44;
+const MOST_PITCH = 190;
+const SLOPE = 4;
+const GAP = 3;
+/** A message that has not arrived ends at this share of its way. */
+const SHORT = 0.62;
+
+/** Another message of the same broadcast. */
+const repeats = (row: Row, above: Row | undefined): boolean =>
+  row.type === 'arrow' &&
+  above?.type === 'arrow' &&
+  above.from === row.from &&
+  above.at === row.at &&
+  above.text === row.text &&
+  delayOf(row) + delayOf(above) === 0;
+
+function unitsOf(row: Row, above: Row | undefined): number {
+  if (row.type !== 'arrow') return row.type === 'event' ? 0.9 : 1.3;
+  return repeats(row, above) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
+}
+
+function columnsOf({ lanes }: Sequence, { width, fontSize, measure, corner = 0 }: Room, gutter: number) {
+  const heads = lanes.map(({ label }) => Math.max(2.5 * fontSize, measure(label, 'strong', fontSize) + 14));
+  const margin = Math.min(0.14 * width, 9 * fontSize);
+  const [left, right] = [
+    Math.max(gutter, corner) + (heads[0] ?? 0) / 2,
+    Math.max(width < 560 ? 0 : margin, (heads.at(-1) ?? 0) / 2 + 6),
+  ];
+  const least = heads.slice(1).map((head, i) => Math.max(LEAST_PITCH, (head + (heads[i] ?? 0)) / 2 + 4));
+  const needed = least.reduce((sum, pitch) => sum + pitch, 0);
+  const spare = Math.max(0, width - left - right - needed) / Math.max(1, least.length);
+  const pitches = least.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
+  const span = pitches.reduce((sum, pitch) => sum + pitch, 0);
+  let x = left + Math.max(0, width - left - right - span) / 2;
+  const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));
+  return { xs, heads, width: Math.max(width, Math.ceil(left + span + right)) };
+}
+
+/** An arrow ends below everything that its receiver did, and every wait that passed, before it arrived. */
+function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number): Map<Row, number> {
+  const ends = new Map<Row, number>();
+  const lowest = new Map<string, number>();
+  const arrival = (arrow: Arrow): number => arrow.messages[0].arrived?.order ?? 0;
+  const arrived = rows.filter((row): row is Arrow => row.type === 'arrow' && row.fate === 'arrived');
+  for (const arrow of arrived.toSorted((a, b) => arrival(a) - arrival(b))) {
+    const own = rows.indexOf(arrow);
+    let end = Math.max((ys[own] ?? 0) + SLOPE, (lowest.get(arrow.to) ?? 0) + GAP);
+    for (let i = own + 1; (rows[i]?.order ?? Infinity) < arrival(arrow); i++) {
+      const row = rows[i] as Row;
+      const lane = row.type === 'arrow' ? row.from : row.type === 'event' ? row.lane : null;
+      if (lane === arrow.to || delayOf(arrow) > 0)
+        end = Math.max(end, (ys[i] ?? 0) + (lane === null ? 0.6 : 0.3) * rowHeight);
+    }
+    ends.set(arrow, end);
+    lowest.set(arrow.to, end);
+  }
+  return ends;
+}
+
+function partsOf(
+  { changes }: Lane,
+  rows: readonly Row[],
+  ys: readonly number[],
+  bottom: number,
+): LaneShape['parts'] {
+  const yOf = (order: number): number => ys[rows.findLastIndex((row) => row.order < order)] ?? 0;
+  const isNoted = (order: number): boolean => rows.some((row) => row.order < order);
+  const starts = changes.map(({ order, state }, i) => ({
+    from: i > 0 && isNoted(order) ? yOf(order) : 0,
+    state,
+  }));
+  const parts = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? bottom }));
+  return changes.length === 0
+    ? [{ from: 0, to: bottom, state: 'up' }]
+    : parts.filter(({ from, to }) => from < to);
+}
+
+interface Placing {
+  readonly room: Room;
+  readonly gutter: number;
+  readonly xOf: (lane: string) => number;
+  readonly words: Catalogue;
+}
+
+function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placing) {
+  const { width, fontSize, measure } = room;
+  const face: Face = row.type === 'event' || row.type === 'action' ? 'strong' : 'plain';
+  const whole = row.type === 'arrow' ? labelOf(row, words) : row.text;
+  const x = row.type === 'arrow' ? xOf(row.from) : row.type === 'event' ? xOf(row.lane) : gutter;
+  const most = row.type === 'event' ? Math.max(width - x, x - gutter) - 14 : width - gutter - 12;
+  const label = isRepeat ? '' : shortened(whole, most, face, fontSize, measure);
+  const labelWidth = measure(label, face, fontSize);
+  const half = labelWidth / 2;
+  if (row.type === 'event') {
+    const side = x + 11 + labelWidth <= width ? 1 : -1;
+    return { x, endX: x, label, labelWidth, labelX: x + side * (11 + half) };
+  }
+  if (row.type !== 'arrow')
+    return { x, endX: width - 6, label, labelWidth, labelX: (gutter + width - 6) / 2 };
+  const way = xOf(row.to) - x;
+  const endX = row.fate === 'arrived' ? x + way - Math.sign(way) * 4 : x + way * SHORT;
+  // Near its sender, so that a label does not seem to belong to a lane that the arrow passes.
+  const middle = x + Math.sign(way) * Math.min(Math.abs(way) / 2, Math.max(half + 12, MOST_PITCH / 2));
+  return { x, endX, label, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
+}
+
+export function layOut(sequence: Sequence, given: Room, words: Catalogue): SequenceLayout {
+  const { rows, lanes } = sequence;
+  const { fontSize, measure } = given;
+  const gutter =
+    measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
+  const { xs, heads, width } = columnsOf(sequence, given, gutter);
+  const headHeight = Math.round(2.5 * fontSize + 6);
+  const units = rows.map((row, i) => unitsOf(row, rows[i - 1]));
+  const total = units.reduce((sum, each) => sum + each, 0.6);
+  const rowHeight = Math.max(
+    1.38 * fontSize,
+    Math.min(2.3 * fontSize, (given.height - headHeight - 1) / total),
+  );
+  let top = 0;
+  const ys = rows.map((row, i) => {
+    top += (units[i] ?? 0) * rowHeight;
+    return top - (row.type === 'arrow' ? SLOPE - 2 : ((units[i] ?? 0) * rowHeight) / 2 - SLOPE);
+  });
+  const [ends, bottom] = [endsOf(rows, ys, rowHeight), Math.floor(total * rowHeight)];
+  const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? 0;
+  const placing = { room: { ...given, width }, gutter, xOf, words };
+  let shownTime = '';
+  return {
+    width,
+    height: headHeight + bottom,
+    fontSize,
+    headHeight,
+    rowHeight,
+    lanes: lanes.map((lane, i) => {
+      const parts = partsOf(lane, rows, ys, bottom);
+      return {
+        lane,
+        x: xs[i] ?? 0,
+        label: lane.label,
+        headWidth: heads[i] ?? 0,
+        state: parts[0]?.state ?? 'up',
+        parts,
+      };
+    }),
+    rows: rows.map((row, i) => {
+      const [y, now] = [ys[i] ?? 0, row.type === 'wait' ? shownTime : timeOf(row.at, words)];
+      const time = now === shownTime ? '' : now;
+      shownTime = now;
+      const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
+      const sentence = sentenceOf(row, sequence, words);
+      return { row, y, endY, time, sentence, ...across(row, repeats(row, rows[i - 1]), placing) };
+    }),
+  };
+}

@@ -1,0 +1,155 @@
+// The rows of a sequence diagram, in the order in which things happened: messages, events and the titles of some chapters. Pure.
+import type { Catalogue } from '../../i18n';
+import type { SequenceEvent } from '../../i18n/sequence';
+import { readable } from '../../i18n/wire';
+import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
+import type { Note } from '../run';
+import type { Chapter } from '../story/chapters';
+import { chapterText } from '../story/chapters/text';
+import { titled } from './anchors';
+
+export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected' | 'frozen';
+
+interface Placed {
+  readonly at: number;
+  readonly order: number;
+  readonly text: string;
+}
+
+export interface Arrow extends Placed {
+  readonly type: 'arrow';
+  /** Lanes. */
+  readonly from: string;
+  readonly to: string;
+  readonly tone: Tone;
+  readonly fate: 'arrived' | 'underWay' | 'lost';
+  /** Several if a lane is a group. The arrow has the times of the first. */
+  readonly messages: readonly [TracedMessage, ...TracedMessage[]];
+}
+
+export interface Event extends Placed {
+  readonly type: 'event';
+  readonly lane: string;
+  readonly tone: Tone;
+  /** Empty for a condition, which makes no note. */
+  readonly notes: readonly Note[];
+}
+
+/** Across all lanes: an action on the network or the world, or a folded wait. */
+export interface Band extends Placed {
+  readonly type: 'action' | 'wait';
+}
+
+export type Row = Arrow | Event | Band;
+
+const tones: Partial<Readonly<Record<Says['type'], Tone>>> = {
+  suspects: 'suspected',
+  isDown: 'suspected',
+  isDownYes: 'suspected',
+  failed: 'failed',
+  error: 'failed',
+  voteRequest: 'asking',
+  mfstart: 'asking',
+  vote: 'agreed',
+  votesFor: 'agreed',
+  reply: 'agreed',
+  redirect: 'redirected',
+  copy: 'frozen',
+  snapshot: 'frozen',
+};
+
+function labelOf(says: Says, { sequence }: Catalogue): string {
+  if ('text' in says) return says.text;
+  if (says.type === 'redirect') return sequence.redirect(says.how, says.node);
+  return sequence.arrows[says.type]('node' in says ? says.node : '');
+}
+
+function arrowOf(message: TracedMessage, until: number, words: Catalogue): Arrow {
+  const { at, order, from, to, says, arrived, dueAt } = message;
+  const fate = arrived ? 'arrived' : dueAt !== null && dueAt > until ? 'underWay' : 'lost';
+  const [text, tone] = [labelOf(says, words), tones[says.type] ?? 'quiet'];
+  return { type: 'arrow', at, order, from, to, text, tone, fate, messages: [message] };
+}
+
+const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Tone]>>> = {
+  killed: ['killed', 'failed'],
+  unplugged: ['unplugged', 'failed'],
+  frozen: ['frozen', 'frozen'],
+  thawed: ['thawed', 'agreed'],
+  restarted: ['restarted', 'agreed'],
+  added: ['added', 'agreed'],
+  loaded: ['loaded', 'quiet'],
+  nodeReset: ['reset', 'ink'],
+  forgotten: ['forgets', 'ink'],
+  pfail: ['suspects', 'suspected'],
+  '+sdown': ['suspects', 'suspected'],
+  pfailCleared: ['trusts', 'agreed'],
+  failCleared: ['trusts', 'agreed'],
+  '-sdown': ['trusts', 'agreed'],
+  '+odown': ['declares', 'failed'],
+  electionExpired: ['notElected', 'failed'],
+  '-failover-abort-not-elected': ['notElected', 'failed'],
+  electionRefused: ['standsNot', 'failed'],
+  '+elected-leader': ['leader', 'asking'],
+  '-failover-abort-no-good-slave': ['noReplica', 'failed'],
+  '-failover-abort-slave-timeout': ['aborts', 'failed'],
+  manualFailoverTimedOut: ['aborts', 'failed'],
+  writesPaused: ['pauses', 'frozen'],
+  promoted: ['master', 'agreed'],
+  becameMaster: ['master', 'agreed'],
+  demoted: ['replica', 'ink'],
+  becameReplica: ['replica', 'ink'],
+  replicates: ['replica', 'ink'],
+  clusterDown: ['clusterDown', 'failed'],
+  clusterUp: ['clusterUp', 'agreed'],
+  gaveUp: ['noAnswer', 'failed'],
+  staleRead: ['stale', 'suspected'],
+  '+tilt': ['tilt', 'suspected'],
+};
+
+function happened(note: Note, { sequence }: Catalogue): readonly [text: string, Tone] | null {
+  const says = sequence.events;
+  if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
+  if (note.type === 'writeLost') return [says.keyLost(readable(note.key)), 'failed'];
+  if (note.type === 'exited') return [says[note.how === 'crash' ? 'crashed' : 'shutDown'](''), 'failed'];
+  if (note.type === 'fail') return note.by === 'quorum' ? [says.declares(note.about), 'failed'] : null;
+  // A SHUTDOWN succeeds without an answer.
+  if (note.type === 'gaveUp' && note.context?.connection === 'closed') return null;
+  const [event, tone] = events[note.type] ?? [];
+  const node = 'about' in note ? note.about : 'master' in note ? note.master : '';
+  return event && tone ? [says[event](node), tone] : null;
+}
+
+function rowOf(
+  { at, order, note, process }: TracedNote,
+  chapter: Chapter | undefined,
+  words: Catalogue,
+): Row[] {
+  const title = chapter && chapterText(chapter, words).title;
+  if (title !== undefined && note.type !== 'writeLost') return [{ type: 'action', at, order, text: title }];
+  const [text, tone] = happened(note, words) ?? [];
+  return text && tone
+    ? [{ type: 'event', at, order, lane: process, text: title ?? text, tone, notes: [note] }]
+    : [];
+}
+
+/** A chapter without notes stands after everything of its instant. */
+function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): Event[] {
+  const { at, summary } = chapter;
+  if (summary.type !== 'condition' && summary.type !== 'keysLost') return [];
+  const before = [...notes, ...messages, ...messages.flatMap(({ arrived }) => arrived ?? [])];
+  const order = before.reduce((last, each) => (each.at <= at ? Math.max(last, each.order) : last), 0) + 0.5;
+  const text = chapterText(chapter, words).title;
+  return [{ type: 'event', at, order, lane: summary.node, text, tone: 'failed', notes: [] }];
+}
+
+export function rowsOf(trace: Trace, chapters: readonly Chapter[], words: Catalogue): Row[] {
+  const titles = new Map(
+    chapters.flatMap((each) => (titled.has(each.summary.type) ? [[each.notes[0]?.n, each]] : [])),
+  );
+  return [
+    ...trace.messages.map((message) => arrowOf(message, trace.until, words)),
+    ...trace.notes.flatMap((traced) => rowOf(traced, titles.get(traced.note.n), words)),
+    ...chapters.flatMap((chapter) => unnoted(chapter, trace, words)),
+  ].toSorted((a, b) => a.order - b.order || a.at - b.at);
+}

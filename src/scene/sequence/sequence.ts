@@ -1,0 +1,105 @@
+// A run up to an instant as a sequence diagram: lanes, rows and folded waits, and the same in sentences. Pure.
+// Boundary: the worker finds the messages (worker/trace); layout.ts gives them their places.
+import type { Catalogue } from '../../i18n';
+import { secondsAndTenths } from '../../i18n/format';
+import type { Trace, TraceWanted } from '../../worker/trace/types';
+import type { Chapter } from '../story/chapters';
+import { MOST_CHAPTERS, anchorsOf } from './anchors';
+import { lanesOf, onLanes } from './lanes';
+import type { Lane } from './lanes';
+import { rowsOf } from './rows';
+import type { Arrow, Band, Row } from './rows';
+
+export interface Sequence {
+  readonly lanes: readonly Lane[];
+  readonly rows: readonly Row[];
+}
+
+const MOST_ROWS = 200;
+/** Shorter gaps are not folded, µs. A wait with a known reason is folded from a quarter of this. */
+const LONG_GAP = 2_000_000;
+/** A message that takes longer, or that a cut has held back, is drawn down to its arrival, µs. */
+const LATE = 1_000_000;
+/** A replica sets the time of its election within two of its crons, µs. */
+const SCHEDULED_WITHIN = 200_000;
+
+/** What to ask the worker for. */
+export function wantedFor(chapters: readonly Chapter[]): Pick<TraceWanted, 'notes' | 'since'> {
+  const shown = chapters.slice(-MOST_CHAPTERS);
+  return { notes: shown.flatMap(anchorsOf), since: shown.length < chapters.length ? (shown[0]?.at ?? 0) : 0 };
+}
+
+const noteOf = (row: Row | undefined) => (row?.type === 'event' ? row.notes[0] : undefined);
+
+function reasonFor(earlier: readonly Row[], next: Row, trace: Trace, words: Catalogue): string | null {
+  const before = earlier.at(-1);
+  const [gap, { waits }] = [words.length(next.at - (before?.at ?? 0)), words.sequence];
+  const doubt = noteOf(next);
+  if (doubt?.type === 'pfail' || doubt?.type === '+sdown') {
+    const ends = earlier
+      .map(noteOf)
+      .findLast((note) => note?.process === doubt.about && note.type !== 'writeLost');
+    const isGone = ends?.type === 'killed' || ends?.type === 'unplugged' || ends?.type === 'frozen';
+    if (isGone && ends.at === before?.at) return waits.unnoticed(gap, doubt.about);
+  }
+  if (next.type !== 'arrow' || next.messages[0].says.type !== 'voteRequest') return null;
+  const { from } = next.messages[0];
+  const own = trace.notes.filter(({ process, order }) => process === from && order < next.order);
+  const scheduled = own.findLast(({ note }) => note.type === 'electionScheduled');
+  const isWaiting = scheduled !== undefined && Math.abs(scheduled.at - (before?.at ?? 0)) < SCHEDULED_WITHIN;
+  return isWaiting ? waits.election(gap, from) : null;
+}
+
+function withWaits(rows: readonly Row[], trace: Trace, words: Catalogue): Row[] {
+  const all: Row[] = [];
+  for (const row of rows) {
+    const before = all.at(-1);
+    const gap = before ? row.at - before.at : 0;
+    const reason = gap >= LONG_GAP / 4 ? reasonFor(all, row, trace, words) : null;
+    const text = reason ?? words.sequence.waits.later(words.length(gap));
+    if (before && (reason !== null || gap >= LONG_GAP))
+      all.push({ type: 'wait', at: before.at, order: row.order - 0.25, text });
+    all.push(row);
+  }
+  return all;
+}
+
+export function sequenceOf(trace: Trace, chapters: readonly Chapter[], words: Catalogue): Sequence {
+  const { since } = wantedFor(chapters);
+  const all = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words).filter(({ at }) => at >= since);
+  const merged = onLanes(all, lanesOf(all, trace, words));
+  const from = merged.at(-MOST_ROWS)?.order ?? 0;
+  const kept = all.filter(({ order }) => order >= from);
+  const lanes = lanesOf(kept, trace, words);
+  const rows = withWaits(onLanes(kept, lanes), trace, words);
+  const [first] = rows;
+  const isCut = first !== undefined && (since > 0 || kept.length < all.length);
+  const top: Band[] = isCut
+    ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: words.sequence.earlier }]
+    : [];
+  return { lanes, rows: [...top, ...rows] };
+}
+
+/** How long a late message took, µs; else 0. */
+export function delayOf({ messages: [{ at, arrived, dueAt }] }: Arrow): number {
+  return arrived && (arrived.at !== dueAt || arrived.at - at >= LATE) ? arrived.at - at : 0;
+}
+
+/** With the delay of a late message. */
+export const labelOf = (arrow: Arrow, words: Catalogue): string =>
+  delayOf(arrow) > 0
+    ? `${arrow.text} (${words.sequence.spoken.late(words.length(delayOf(arrow)))})`
+    : arrow.text;
+
+export const timeOf = (at: number, words: Catalogue): string => words.sequence.time(secondsAndTenths(at));
+
+/** One row of the text form. */
+export function sentenceOf(row: Row, { lanes }: Sequence, words: Catalogue): string {
+  const { spoken } = words.sequence;
+  const name = (lane: string): string => lanes.find(({ id }) => id === lane)?.label ?? lane;
+  const time = timeOf(row.at, words);
+  if (row.type === 'event') return `${time}, ${name(row.lane)}: ${row.text}`;
+  if (row.type !== 'arrow') return row.type === 'wait' ? row.text : `${time}, ${row.text}`;
+  const fate = row.fate === 'arrived' ? '' : ` (${spoken.fates[row.fate]})`;
+  return `${time}, ${spoken.message(name(row.from), name(row.to), labelOf(row, words))}${fate}`;
+}

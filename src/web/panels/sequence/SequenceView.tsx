@@ -1,0 +1,77 @@
+// The run as a sequence diagram, in the place of the ring. A press on an arrow goes to that message.
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { linkName, messageName } from '../../../scene/diagram/picked';
+import { shardsOf } from '../../../scene/sequence/drawSequence';
+import type { Arrow } from '../../../scene/sequence/rows';
+import { controls } from '../../store';
+import type { RunStores } from '../../store';
+import { useRunState, useRunStores } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { createSequenceDiagram } from '../../view/sequence';
+import { useSequence } from './useSequence';
+
+/** The instant at which the message is on the wire, and its name there. What a cut holds back is shown with its link. */
+function placeOf({ messages: [{ from, to, at, arrived, dueAt }] }: Arrow): { at: number; name: string } {
+  const arrivesAt = arrived?.at ?? dueAt;
+  if (arrivesAt === null) return { at, name: linkName(from, to) };
+  const name = messageName({ from, to, arrivesAt }, arrived?.rank);
+  return { at: Math.max(Math.floor((at + arrivesAt) / 2), arrivesAt - 100), name };
+}
+
+/** Calls back when time moves on from `at`, or the run changes. */
+function onLeaving({ frames, state }: RunStores, at: number, leave: () => void): () => void {
+  let isThere = false;
+  const stopFrames = frames.subscribe((latest) => {
+    if (isThere && (latest.at !== at || latest.playing)) leave();
+    isThere ||= latest.at === at && !latest.playing;
+  });
+  const stopState = state.subscribe((now, before) => {
+    const hasActed = now.strip.actions.length !== before.strip.actions.length;
+    if (hasActed || now.run?.number !== before.run?.number || (now.playing && !before.playing)) leave();
+  });
+  return () => {
+    stopFrames();
+    stopState();
+  };
+}
+
+export function SequenceView({ looks }: { readonly looks: boolean }) {
+  const [words, stores] = [useWords(), useRunStores()];
+  // Going back to a message would fold the diagram up. So it stays, until time moves again.
+  const [picked, pick] = useState<Arrow | null>(null);
+  const sequence = useSequence(picked !== null);
+  const hues = useRunState(({ nodes }) => JSON.stringify(shardsOf(nodes)));
+  const shards = useMemo(() => new Map(JSON.parse(hues) as [string, number][]), [hues]);
+  const isProjected = useRunState(({ settings }) => settings.theme === 'projector');
+  const place = useRef<HTMLDivElement>(null);
+  const diagram = useRef<ReturnType<typeof createSequenceDiagram> | null>(null);
+  useEffect(() => {
+    const made = place.current && createSequenceDiagram(place.current, pick);
+    diagram.current = made;
+    return () => made?.destroy();
+  }, []);
+  useEffect(() => {
+    if (!picked) return;
+    const { at, name } = placeOf(picked);
+    controls.pause();
+    controls.seek(at);
+    if (looks) controls.select(name);
+    return onLeaving(stores, at, () => pick(null));
+  }, [picked, looks, stores]);
+  // It is asked for five times a second, and seldom differs.
+  const content = JSON.stringify([sequence?.lanes ?? [], sequence?.rows ?? []]);
+  const drawn = useRef('');
+  useEffect(() => {
+    const stamp = `${content} ${hues} ${words.language} ${picked?.order} ${isProjected}`;
+    if (stamp === drawn.current) return;
+    drawn.current = stamp;
+    const input = { shards, words, isProjected, picked: picked?.order ?? null };
+    diagram.current?.update({ ...input, sequence: sequence ?? { lanes: [], rows: [] } });
+  }, [content, hues, sequence, shards, words, picked, isProjected]);
+  return (
+    <div className="sequence" aria-busy={sequence === null}>
+      <div ref={place} className="sequence-diagram" />
+      {!sequence?.rows.length && <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>}
+    </div>
+  );
+}

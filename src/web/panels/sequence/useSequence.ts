@@ -1,0 +1,71 @@
+// The sequence diagram of the panel's run at its present instant. An engine of its own finds the messages, so the run goes on.
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { configAtStart } from '../../../engine/config';
+import type { Instant } from '../../../engine/record';
+import { sequenceOf, wantedFor } from '../../../scene/sequence/sequence';
+import type { Sequence } from '../../../scene/sequence/sequence';
+import type { Chapter } from '../../../scene/story/chapters';
+import { buffered } from '../../../worker/remote';
+import { startEngine } from '../../../worker/start';
+import type { Trace, TraceWanted } from '../../../worker/trace/types';
+import { useRunLive, useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { useChapters } from '../story/useChapters';
+
+interface Asked {
+  readonly run: number;
+  readonly wanted: TraceWanted;
+  readonly chapters: readonly Chapter[];
+}
+
+interface Answered extends Asked {
+  readonly trace: Trace;
+}
+
+/** One question at a time. Of those that come meanwhile, only the last is asked. */
+function connect(onAnswer: (answered: Answered | Error) => void) {
+  const starting = startEngine();
+  starting.catch((reason: unknown) => onAnswer(new Error(String(reason))));
+  const engine = buffered(starting);
+  const queue: Asked[] = [];
+  const send = (): void => queue[0] && engine.send({ type: 'trace', run: 0, wanted: queue[0].wanted });
+  engine.listen((message) => {
+    if (message.type === 'panic') onAnswer(new Error(message.error));
+    const asked = message.type === 'traced' && queue.shift();
+    if (!asked) return;
+    onAnswer({ ...asked, trace: message.trace });
+    send();
+  });
+  return {
+    ask(asked: Asked): void {
+      queue.splice(1, 1, asked);
+      if (queue.length === 1) send();
+    },
+    close: () => engine.close(),
+  };
+}
+
+/** Null until the first answer. While `isHeld`, it stays as it is. */
+export function useSequence(isHeld: boolean): Sequence | null {
+  const [words, chapters] = [useWords(), useChapters()];
+  const run = useRunState((state) => state.run);
+  const timeline = useRunState(({ strip }) => strip.actions);
+  const key = useRunState(({ followed }) => followed);
+  const end = useRunLive(({ at }) => at) as Instant;
+  const [answered, setAnswered] = useState<Answered | Error | null>(null);
+  const tracer = useRef<ReturnType<typeof connect> | null>(null);
+  useEffect(() => {
+    const connection = (tracer.current = connect(setAnswered));
+    return () => connection.close();
+  }, []);
+  useEffect(() => {
+    if (!run || isHeld) return;
+    const triple = { config: configAtStart(run.config), seed: run.seed, timeline, end };
+    tracer.current?.ask({ run: run.number, chapters, wanted: { triple, key, ...wantedFor(chapters) } });
+  }, [run, timeline, key, end, chapters, isHeld]);
+  const number = run?.number;
+  return useMemo(() => {
+    if (answered instanceof Error) throw answered;
+    return answered && answered.run === number ? sequenceOf(answered.trace, answered.chapters, words) : null;
+  }, [answered, number, words]);
+}

@@ -1,0 +1,140 @@
+// The sequence diagram on a page: it fills its container, scrolls when it must, and its arrows are buttons.
+// Boundary: owns its container's content. Screen readers get the rows as a list of sentences.
+import { select } from 'd3';
+import type { Catalogue } from '../../i18n';
+import { drawHeads, drawRows } from '../../scene/sequence/drawSequence';
+import type { Shards } from '../../scene/sequence/drawSequence';
+import { layOut } from '../../scene/sequence/layout';
+import type { RowShape, SequenceLayout } from '../../scene/sequence/layout';
+import type { Arrow } from '../../scene/sequence/rows';
+import type { Sequence } from '../../scene/sequence/sequence';
+import { canvasMeasure } from './measure';
+
+export interface SequenceInput {
+  readonly sequence: Sequence;
+  readonly shards: Shards;
+  readonly words: Catalogue;
+  /** The arrow that was pressed. What came after it is faint. */
+  readonly picked: number | null;
+  readonly isProjected: boolean;
+}
+
+interface SequenceDiagram {
+  update(input: SequenceInput): void;
+  destroy(): void;
+}
+
+type Rows = ReturnType<typeof drawRows>;
+
+/** On a wide page, the names of both views stand in the corner. */
+const SWITCH_PX = 150;
+const BUTTON = '[role="button"]';
+
+/** One stop for Tab; the keys up and down go from arrow to arrow. */
+function onKey(event: KeyboardEvent, press: () => void): void {
+  const own = event.currentTarget as SVGElement;
+  const all = [...(own.ownerSVGElement?.querySelectorAll<SVGElement>(BUTTON) ?? [])];
+  const at = all.indexOf(own);
+  const next = { ArrowUp: all[at - 1] ?? own, ArrowDown: all[at + 1] ?? own, Home: all[0], End: all.at(-1) }[
+    event.key
+  ];
+  if (next) {
+    own.tabIndex = -1;
+    next.tabIndex = 0;
+    next.focus();
+  } else if (event.key === 'Enter' || event.key === ' ') press();
+  else return;
+  event.preventDefault();
+}
+
+function addButtons(
+  rows: Rows,
+  { rowHeight }: SequenceLayout,
+  stop: number | null,
+  onPress: (arrow: Arrow) => void,
+) {
+  const press = ({ row }: RowShape): void => (row.type === 'arrow' ? onPress(row) : undefined);
+  const arrows = rows.filter(({ row }) => row.type === 'arrow');
+  const first = arrows.data().find(({ row }) => row.order === stop) ?? arrows.data()[0];
+  const top = ({ y, label }: RowShape): number => y - (label === '' ? 0.2 : 0.75) * rowHeight;
+  const left = ({ x, endX, labelX, labelWidth }: RowShape): number =>
+    Math.min(x, endX, labelX - labelWidth / 2) - 4;
+  rows
+    .filter(({ row }) => row.type !== 'arrow')
+    .append('rect')
+    .attr('role', 'img')
+    .attr('class', 'hs-row-spoken')
+    .attr('y', ({ y }) => y)
+    .attr('width', 1)
+    .attr('height', 1)
+    .attr('aria-label', ({ sentence }) => sentence);
+  return arrows
+    .append('rect')
+    .attr('class', 'hs-row-button')
+    .attr('role', 'button')
+    .attr('aria-label', ({ sentence }) => sentence)
+    .attr('tabindex', (shape) => (shape === first ? 0 : -1))
+    .attr('x', left)
+    .attr('y', top)
+    .attr('rx', 6)
+    .attr(
+      'width',
+      (shape) => Math.max(shape.x, shape.endX, shape.labelX + shape.labelWidth / 2) + 4 - left(shape),
+    )
+    .attr('height', (shape) => shape.y + 0.25 * rowHeight - top(shape))
+    .on('click', (_, shape) => press(shape))
+    .on('keydown', (event: KeyboardEvent, shape) => onKey(event, () => press(shape)));
+}
+
+export function createSequenceDiagram(place: HTMLElement, onPress: (arrow: Arrow) => void): SequenceDiagram {
+  const heads = select(place).append('svg').attr('class', 'hs-sequence-heads').attr('aria-hidden', 'true');
+  const body = select(place).append('svg').attr('role', 'list');
+  const measure = canvasMeasure(place);
+  let shown: SequenceInput | null = null;
+  function draw(): void {
+    if (!shown) return;
+    const { sequence, shards, words, picked, isProjected } = shown;
+    const { clientWidth: width, clientHeight: height, scrollTop, scrollHeight } = place;
+    const focused = body.select<SVGElement>(':focus');
+    const focus = focused.empty() ? null : (focused.datum() as RowShape).row.order;
+    const fontSize = (width < 560 ? 12 : width < 1100 ? 13 : 15) * (isProjected ? 1.25 : 1);
+    const layout = layOut(
+      sequence,
+      { width, height, fontSize, measure, corner: width < 860 ? 0 : SWITCH_PX },
+      words,
+    );
+    for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
+    drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
+    body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
+    const rows = drawRows(body.append('g'), layout, shards)
+      .attr('role', 'listitem')
+      .attr('data-picked', ({ row }) => row.order === picked)
+      .attr('data-later', ({ row }) => picked !== null && row.order > picked);
+    rows.selectAll('text').attr('aria-hidden', 'true');
+    const buttons = addButtons(rows, layout, focus ?? picked, onPress);
+    buttons
+      .filter(({ row }) => row.order === focus)
+      .node()
+      ?.focus({ preventScroll: true });
+    // It follows the newest row, unless the reader has gone elsewhere.
+    const follows = picked === null && focus === null && scrollTop + height >= scrollHeight - 30;
+    place.scrollTop = follows ? place.scrollHeight : scrollTop;
+  }
+  let request = 0;
+  const observer = new ResizeObserver(() => {
+    cancelAnimationFrame(request);
+    request = requestAnimationFrame(draw);
+  });
+  observer.observe(place);
+  return {
+    update(input) {
+      shown = input;
+      draw();
+    },
+    destroy() {
+      observer.disconnect();
+      cancelAnimationFrame(request);
+      place.replaceChildren();
+    },
+  };
+}

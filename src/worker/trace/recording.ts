@@ -1,0 +1,226 @@
+// Listens to a run, and links each note to the message that led to it, and each message to its answer.
+// Boundary: changes nothing in the run. A message is forgotten unless a note, a person's command or a write refers to it.
+import { processStateOf } from '../../engine';
+import type { Flight, Listener, Note, Simulation } from '../../engine';
+import { isShown } from '../story';
+import type { Change, Sent, Stamp } from './types';
+import { createWrites, onCopy, onWrite, writeOf } from './writes';
+import type { Writes } from './writes';
+
+export interface Noted extends Stamp {
+  readonly note: Note;
+  /** The process that was at work; null for an action or an observer. */
+  readonly by: number | null;
+  readonly via: Sent | null;
+  readonly causes: readonly Noted[];
+  /** The messages that were sent in the same turn. */
+  readonly batch: readonly Sent[];
+  /** The request that it is about: a write that is lost, or a client's question for the master. */
+  readonly request: Sent | null;
+}
+
+export interface Recording {
+  /** The followed key, as bytes. */
+  readonly key: string | null;
+  /** The notes that the page shows, by number, and those about the followed key. */
+  readonly shown: Map<number, Noted>;
+  readonly aboutKey: Noted[];
+  /** What people have sent, and the workload's writes to the followed key. */
+  readonly typed: Sent[];
+  readonly keyWrites: Sent[];
+  /** By process. */
+  readonly changes: Change[][];
+}
+
+interface Turn {
+  readonly process: number | null;
+  readonly via: Sent | null;
+  batch: Sent[] | null;
+}
+
+interface Recorder extends Recording {
+  readonly simulation: () => Simulation | null;
+  readonly onTheWay: WeakMap<object, Sent[]>;
+  readonly recent: Map<number, Noted>;
+  readonly counts: Map<string, number>;
+  readonly writes: Writes;
+  /** By client: the question for the master that a sentinel has answered last. */
+  readonly searches: Map<number, Sent>;
+  /** The messages that have arrived in this instant. */
+  arrivals: Sent[];
+  turn: Turn;
+  order: number;
+}
+
+const MOST = { shown: 4000, recent: 50_000, listed: 2000 } as const;
+const NONE: readonly Sent[] = [];
+const people: ReadonlySet<string> = new Set(['client', 'plain', 'terminal']);
+
+function append<T>(list: T[], item: T): void {
+  if (list.push(item) > MOST.listed) list.splice(0, MOST.listed / 4);
+}
+
+function keep(notes: Map<number, Noted>, noted: Noted, most: number): void {
+  if (notes.set(noted.note.n, noted).size <= most) return;
+  for (const n of notes.keys()) if (notes.size > 0.75 * most) notes.delete(n);
+}
+
+const stamp = (recorder: Recorder): Stamp => ({
+  at: recorder.simulation()?.now ?? 0,
+  order: ++recorder.order,
+});
+
+const batchOf = ({ turn }: Recorder): Sent[] => (turn.process === null ? [] : (turn.batch ??= []));
+
+function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: Flight): void {
+  if (message.kind === 'newline') return;
+  const others = recorder.onTheWay.get(message) ?? [];
+  // TCP sends it again after a cut, or the network has doubled it.
+  if (others.some((other) => other.to === to && other.from === from && other.arrived === null)) return;
+  const batch = batchOf(recorder);
+  const sent: Sent = {
+    at: sentAt,
+    order: ++recorder.order,
+    from,
+    to,
+    message: message as Sent['message'],
+    dueAt: arrivesAt,
+    arrived: null,
+    batch,
+    sendings: others,
+  };
+  batch.push(sent);
+  others.push(sent);
+  recorder.onTheWay.set(message, others);
+  link(recorder, sent);
+}
+
+export const isSearch = ({ message }: Sent): boolean =>
+  message.kind === 'request' &&
+  message.aside.cause === 0 &&
+  message.argv[1]?.toLowerCase() === 'get-master-addr-by-name';
+
+function link(recorder: Recorder, sent: Sent): void {
+  const { message, from, to } = sent;
+  const after = recorder.turn.via;
+  const { typed, writes, key, keyWrites } = recorder;
+  const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
+  if (message.kind === 'stream') return onCopy(writes, sent, message);
+  if (message.kind === 'authAck' && after) after.answer = sent;
+  if (message.kind === 'request' && people.has(kindOf(from))) {
+    if (message.aside.cause !== 0 || message.argv[0] === 'ASKING') append(typed, sent);
+  }
+  if (message.kind !== 'reply') return;
+  // A blocked command is answered in a later turn.
+  const isAsked = (request: Sent): boolean =>
+    request.from === to &&
+    request.to === from &&
+    request.answer === undefined &&
+    request.message.kind === 'request' &&
+    request.message.aside.exchange === message.aside.exchange;
+  const request = after && isAsked(after) ? after : people.has(kindOf(to)) ? typed.findLast(isAsked) : null;
+  if (!request) return;
+  request.answer = sent;
+  sent.request = request;
+  if (isSearch(request) && kindOf(from) === 'sentinel') recorder.searches.set(to, request);
+  if (message.aside.write === null) return;
+  onWrite(writes, request, message.aside.write);
+  if (message.aside.write.key === key && kindOf(to) === 'workload') append(keyWrites, request);
+}
+
+function onArrival(recorder: Recorder, sent: Sent): void {
+  const { at, order } = stamp(recorder);
+  if (recorder.arrivals[0]?.arrived?.at !== at) recorder.arrivals = [];
+  const rank = recorder.arrivals.filter(({ from, to }) => from === sent.from && to === sent.to).length;
+  sent.arrived = { at, order, rank };
+  recorder.arrivals.push(sent);
+}
+
+function requestOf({ simulation, writes, searches, turn }: Recorder, note: Note): Sent | null {
+  if (note.type === 'foundMaster') return searches.get(turn.process ?? -1) ?? null;
+  if (note.type !== 'writeLost') return null;
+  return writeOf(writes, simulation()?.state.processes.findIndex(({ name }) => name === note.by) ?? -1, note);
+}
+
+function onNote(recorder: Recorder, note: Note): void {
+  const { turn, recent, shown, counts, key, aboutKey } = recorder;
+  const isInStory = isShown(note, counts);
+  if (note.type === 'writeAcknowledged') return;
+  if (note.type === 'tampered') onTampered(recorder);
+  const noted: Noted = {
+    at: note.at,
+    order: ++recorder.order,
+    note,
+    by: turn.process,
+    via: turn.via,
+    causes: note.causes.flatMap((n) => recent.get(n) ?? shown.get(n) ?? []),
+    batch: turn.process === null ? NONE : batchOf(recorder),
+    request: requestOf(recorder, note),
+  };
+  if (turn.via) (turn.via.notes ??= []).push(note);
+  keep(recent, noted, MOST.recent);
+  if (isInStory) keep(shown, noted, MOST.shown);
+  if ('key' in note && note.key === key) append(aboutKey, noted);
+}
+
+/** A delayed message is still under way. */
+function onTampered({ simulation, onTheWay }: Recorder): void {
+  for (const { message, to, arrivesAt } of simulation()?.flights() ?? []) {
+    const sent = onTheWay.get(message)?.find((each) => each.to === to && each.arrived === null);
+    if (sent && sent.dueAt !== null && arrivesAt !== null) sent.dueAt = arrivesAt;
+  }
+}
+
+function lookAt(recorder: Recorder, index: number): void {
+  const process = recorder.simulation()?.state.processes[index];
+  if (!process) return;
+  const [changes, state] = [(recorder.changes[index] ??= []), processStateOf(process)];
+  if (changes.at(-1)?.state !== state) changes.push({ ...stamp(recorder), state });
+}
+
+export interface Listening {
+  readonly recording: Recording;
+  readonly listener: Listener;
+  /** Call it at the start and after each event that is no input of a process, such as an action. */
+  lookAtAll(): void;
+}
+
+export function record(simulation: () => Simulation | null, key: string | null): Listening {
+  const idle: Turn = { process: null, via: null, batch: null };
+  const recorder: Recorder = {
+    key,
+    shown: new Map(),
+    aboutKey: [],
+    typed: [],
+    keyWrites: [],
+    changes: [],
+    simulation,
+    onTheWay: new WeakMap(),
+    recent: new Map(),
+    counts: new Map(),
+    writes: createWrites(),
+    searches: new Map(),
+    arrivals: [],
+    turn: idle,
+    order: 0,
+  };
+  const find = (message: object, fits: (sent: Sent) => boolean): Sent | null =>
+    recorder.onTheWay.get(message)?.findLast(fits) ?? null;
+  const listener: Listener = {
+    withContext: true,
+    note: (note) => onNote(recorder, note),
+    flight: (flight) => onFlight(recorder, flight),
+    delivered(to, message) {
+      const sent = find(message, (each) => each.to === to && each.arrived === null);
+      if (sent) onArrival(recorder, sent);
+    },
+    handling(process, input) {
+      const isRead = (each: Sent): boolean => each.to === process && each.arrived !== null;
+      const via = input?.type === 'message' ? find(input.message, isRead) : null;
+      recorder.turn = input === null ? idle : { process, via, batch: null };
+      if (input === null) lookAt(recorder, process);
+    },
+  };
+  const lookAtAll = (): void => simulation()?.state.processes.forEach((_, index) => lookAt(recorder, index));
+  return { recording: recorder, listener, lookAtAll };
+}

@@ -1,0 +1,104 @@
+// What a message says, as a value. A heartbeat or a sentinel's routine request gets its meaning from what the receiver noted.
+// Boundary: no language; commands and replies are as redis-cli prints them.
+import { redacted } from '../../engine';
+import type { Note, ServerMessage } from '../../engine';
+import { commandLine, replyLine } from '../wording';
+import { isSearch } from './recording';
+import type { Says, Sent } from './types';
+
+export interface Reading {
+  readonly until: number;
+  nameOf(process: number): string;
+  isSentinel(process: number): boolean;
+}
+
+function noteOf<K extends Note['type']>(
+  sent: Sent | null | undefined,
+  type: K,
+  { until }: Pick<Reading, 'until'>,
+) {
+  return sent?.notes?.find((note): note is Note & { type: K } => note.type === type && note.at <= until);
+}
+
+function heartbeat(sent: Sent, about: string | null, reading: Reading): Says {
+  const reports = (sent.notes ?? []).filter(
+    (note) => note.type === 'failureReported' && note.at <= reading.until,
+  );
+  const report = reports.find((note) => 'about' in note && note.about === about);
+  if (report && about !== null) return { type: 'suspects', node: about };
+  if (noteOf(sent, 'manualFailoverReady', reading)) return { type: 'paused' };
+  if (noteOf(sent, 'slotsUpdated', reading)?.owner === reading.nameOf(sent.from)) return { type: 'ownSlots' };
+  const learned = noteOf(sent, 'nodeLearned', reading);
+  return learned
+    ? { type: 'gossip', node: learned.about }
+    : { type: 'packet', text: sent.message.kind.toUpperCase() };
+}
+
+const asksIfDown = ({ message }: Sent): boolean =>
+  message.kind === 'request' && message.argv[1]?.toLowerCase() === 'is-master-down-by-addr';
+
+export const asksForVote = (sent: Sent): boolean =>
+  sent.message.kind === 'authRequest' ||
+  (asksIfDown(sent) && sent.message.kind === 'request' && sent.message.argv[5] !== '*');
+
+function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
+  if (isSearch(sent)) return { type: 'whereIsMaster' };
+  if (reading.isSentinel(sent.from)) {
+    if (asksForVote(sent)) return { type: 'voteRequest' };
+    const report = asksIfDown(sent) ? noteOf(sent.answer, 'downReported', reading) : undefined;
+    if (report) return { type: 'isDown', node: report.about };
+    const change = noteOf(sent, '+switch-master', reading);
+    if (change) return { type: 'newMaster', node: change.to };
+  }
+  // The rest is the value as DUMP gives it.
+  const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
+  return { type: 'command', text: commandLine(shown) };
+}
+
+function reply(
+  sent: Sent,
+  { reply: body }: Extract<ServerMessage, { kind: 'reply' | 'push' }>,
+  reading: Reading,
+): Says {
+  const change = noteOf(sent, '+switch-master', reading);
+  if (change) return { type: 'newMaster', node: change.to };
+  const vote = noteOf(sent, 'leaderVoteReceived', reading);
+  if (vote) return { type: 'votesFor', node: vote.for };
+  if (noteOf(sent, 'downReported', reading)) return { type: 'isDownYes' };
+  if (noteOf(sent, '+promoted-slave', reading)) return { type: 'isMaster' };
+  const redirect =
+    body.type === 'error' && /^(?:MOVED|ASK) /.test(body.text) && noteOf(sent.request, 'redirected', reading);
+  if (redirect) return { type: 'redirect', how: redirect.how, node: redirect.to };
+  const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
+  return { type: body.type === 'error' ? 'error' : 'reply', text: replyLine(argv, body) };
+}
+
+/** `about` is the node whose failure the story asks about, since one heartbeat may report several. */
+export function saysOf(sent: Sent, about: string | null, reading: Reading): Says {
+  const { message } = sent;
+  switch (message.kind) {
+    case 'request':
+      return request(sent, message.argv, reading);
+    case 'reply':
+    case 'push':
+      return reply(sent, message, reading);
+    case 'ping':
+    case 'pong':
+      return heartbeat(sent, about, reading);
+    case 'stream':
+      return { type: 'copy' };
+    case 'snapshot':
+    case 'mfstart':
+      return { type: message.kind };
+    case 'authRequest':
+      return { type: 'voteRequest' };
+    case 'authAck':
+      return { type: 'vote' };
+    default: {
+      const [fail, update] = [noteOf(sent, 'fail', reading), noteOf(sent, 'slotsUpdated', reading)];
+      if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
+      if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
+      return { type: 'packet', text: message.kind.toUpperCase() };
+    }
+  }
+}

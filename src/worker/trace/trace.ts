@@ -1,0 +1,155 @@
+// The notes and messages that led to some notes of a run, found by their causes, as plain data.
+// Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
+import type { Note, NoteType, ProcessState, Seen } from '../../engine';
+import type { Noted, Recording } from './recording';
+import { asksForVote, saysOf } from './says';
+import type { Reading } from './says';
+import type { Sent, Stamp, Trace, TraceWanted, TracedMessage, TracedNote } from './types';
+
+interface Search extends Reading {
+  readonly recording: Recording;
+  readonly notes: Set<Noted>;
+  /** With the node whose failure it reports. */
+  readonly messages: Map<Sent, string | null>;
+}
+
+/** As causes, these only say that there was trouble before. */
+const background: ReadonlySet<NoteType> = new Set([
+  'clientError',
+  'clientRefused',
+  'clientTimeout',
+  'clientDisconnected',
+  'clusterDown',
+  'clusterUp',
+  'slotTableUpdated',
+  'redirected',
+  'redirectFollowed',
+]);
+/** Of a command's many tries, the first and so many of the last are shown. */
+const LAST_TRIES = 2;
+
+const isOrder = ({ message }: Sent): boolean => message.kind === 'request' && message.argv[0] === 'SLAVEOF';
+
+function add(search: Search, sent: Sent | null | undefined, about: string | null = null): void {
+  if (sent && sent.at <= search.until) search.messages.set(sent, search.messages.get(sent) ?? about);
+}
+
+function addExchange(search: Search, request: Sent): void {
+  for (const sent of [request, request.answer]) add(search, sent);
+}
+
+function addWrite(search: Search, request: Sent): void {
+  addExchange(search, request);
+  for (const copy of request.copies ?? []) add(search, copy);
+}
+
+/** A sentinel's order is the SLAVEOF in its transaction. Of its INFO and hello, one direction says it all. */
+function addVia(search: Search, via: Sent, note: Note): void {
+  const request = via.message.kind === 'request' ? via : via.request;
+  if (!request) return add(search, via, note.type === 'failureReported' ? note.about : null);
+  if (!search.isSentinel(request.from) || note.type === 'downReported' || asksForVote(request))
+    return addExchange(search, request);
+  add(search, (via === request && via.batch.find((sent) => sent.to === via.to && isOrder(sent))) || via);
+}
+
+const roleAt = ({ changes }: Recording, process: number, { order }: Stamp): ProcessState | undefined =>
+  changes[process]?.findLast((change) => change.order <= order && change.state !== 'frozen')?.state;
+
+/** Replicas get a request for votes too, but have none. */
+function addBallot(search: Search, { batch }: Noted): void {
+  for (const sent of batch.filter(asksForVote)) {
+    if (roleAt(search.recording, sent.to, sent) === 'replica') continue;
+    add(search, sent);
+    const { answer } = sent;
+    if (answer?.message.kind === 'authAck' || answer?.notes?.some(({ at }) => at <= search.until))
+      add(search, answer);
+  }
+}
+
+function addNote(search: Search, first: Noted): void {
+  const waiting = [first];
+  for (let noted = waiting.pop(); noted; noted = waiting.pop()) {
+    if (search.notes.has(noted) || noted.at > search.until) continue;
+    search.notes.add(noted);
+    const { note, via, request, causes } = noted;
+    if (request) addWrite(search, request);
+    else if (via) addVia(search, via, note);
+    if (note.type === 'electionStarted' || note.type === '+try-failover') addBallot(search, noted);
+    const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
+    if (next) addExchange(search, next);
+    waiting.push(...causes.filter((cause) => !background.has(cause.note.type)));
+  }
+}
+
+function addTyped(search: Search, { notes, since }: TraceWanted, processes: Seen['run']['processes']): void {
+  const asked = new Set(notes);
+  const commands = new Map<string, Sent[]>();
+  let asking: Sent | null = null;
+  for (const sent of search.recording.typed) {
+    if (sent.at > search.until || sent.message.kind !== 'request') continue;
+    const { cause, exchange } = sent.message.aside;
+    const isTyped = processes[sent.from]?.kind === 'terminal' && sent.at >= since;
+    if (cause === 0) asking = sent;
+    else if (isTyped || asked.has(cause)) {
+      const name = `${sent.from} ${cause} ${exchange} ${sent.message.argv[0]} ${sent.message.argv[1]}`;
+      commands.set(name, [...(commands.get(name) ?? []), sent]);
+      if (asking?.from === sent.from && asking.to === sent.to && asking.at === sent.at) add(search, asking);
+    }
+  }
+  for (const tries of commands.values())
+    for (const sent of [...tries.slice(0, 1), ...tries.slice(-LAST_TRIES)]) addWrite(search, sent);
+}
+
+/** The latest of each kind, since a workload may use the key all the time. */
+function addKey(search: Search): void {
+  const { recording, until } = search;
+  const write = recording.keyWrites.findLast(({ answer }) => (answer?.at ?? Infinity) <= until);
+  if (write) addWrite(search, write);
+  for (const type of ['keyMigrated', 'writeLost'] as const) {
+    const noted = recording.aboutKey.findLast(({ at, note }) => at <= until && note.type === type);
+    if (noted) addNote(search, noted);
+  }
+}
+
+const byOrder = (a: Stamp, b: Stamp): number => a.order - b.order;
+
+export function traceOf(
+  recording: Recording,
+  processes: Seen['run']['processes'],
+  wanted: TraceWanted,
+): Trace {
+  const until = wanted.triple.end;
+  const nameOf = (process: number): string => processes[process]?.name ?? '';
+  const isSentinel = (process: number): boolean => processes[process]?.kind === 'sentinel';
+  const search: Search = { recording, until, nameOf, isSentinel, notes: new Set(), messages: new Map() };
+  for (const noted of wanted.notes.flatMap((n) => recording.shown.get(n) ?? [])) addNote(search, noted);
+  addTyped(search, wanted, processes);
+  addKey(search);
+  const notes = [...search.notes].map(({ at, order, note, by }): TracedNote => {
+    const isForServer = by !== null && processes[by]?.alias === note.process;
+    return { at, order, note, process: isForServer ? nameOf(by) : note.process };
+  });
+  const messages = [...search.messages].map(([sent, about]): TracedMessage => {
+    const { at, order, from, to, arrived, dueAt } = sent;
+    const says = saysOf(sent, about, search);
+    return {
+      at,
+      order,
+      from: nameOf(from),
+      to: nameOf(to),
+      says,
+      arrived: arrived && arrived.at <= until ? arrived : null,
+      dueAt,
+    };
+  });
+  return {
+    until,
+    notes: notes.toSorted(byOrder),
+    messages: messages.toSorted(byOrder),
+    processes: processes.map(({ name, kind }, index) => ({
+      name,
+      kind,
+      changes: (recording.changes[index] ?? []).filter(({ at }) => at <= until),
+    })),
+  };
+}

@@ -1,0 +1,58 @@
+// Computes a run once more while it is recorded, and goes on from there when it is asked about a later instant.
+// Boundary: the answer depends only on the question. An action in the recorded past starts the recording over.
+import { create } from '../../engine';
+import type { Instant, Simulation } from '../../engine';
+import type { Triple } from '../../runs/transcript';
+import { record } from './recording';
+import type { Listening } from './recording';
+import { traceOf } from './trace';
+import type { Trace, TraceWanted } from './types';
+
+interface Replay extends Listening {
+  readonly simulation: Simulation;
+  readonly world: string;
+  readonly done: string[];
+}
+
+function begin({ config, seed }: Triple, key: string | null, world: string): Replay {
+  let simulation: Simulation | null = null;
+  const listening = record(() => simulation, key);
+  simulation = create(config, seed, { listener: listening.listener });
+  listening.lookAtAll();
+  return { ...listening, simulation, world, done: [] };
+}
+
+function fits({ done, simulation }: Replay, { timeline, end }: Triple): boolean {
+  const next = timeline[done.length];
+  const isKnown = (action: string, i: number): boolean => action === JSON.stringify(timeline[i]);
+  return done.every(isKnown) && (!next || next.at >= simulation.now || next.at > end);
+}
+
+/** Chaos and the end of a process come without an input, so the processes are looked at after each note. */
+function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
+  const { state } = simulation;
+  for (let seen = state.notes, isEnding = false; simulation.step(until); seen = state.notes) {
+    if (state.notes === seen && !isEnding) continue;
+    if (state.chaos !== null || isEnding) lookAtAll();
+    isEnding = state.processes.some(({ busyUntil, status }) => busyUntil === Infinity && status !== 'dead');
+  }
+  simulation.runUntil(until);
+}
+
+export function createTracer(): (wanted: TraceWanted) => Trace {
+  let replay: Replay | null = null;
+  return (wanted) => {
+    const { triple, key } = wanted;
+    const world = JSON.stringify([triple.config, triple.seed, key]);
+    if (replay?.world !== world || !fits(replay, triple)) replay = begin(triple, key, world);
+    for (const timed of triple.timeline.slice(replay.done.length)) {
+      if (timed.at > triple.end) break;
+      runUntil(replay, timed.at);
+      replay.simulation.act(timed.action);
+      replay.lookAtAll();
+      replay.done.push(JSON.stringify(timed));
+    }
+    if (triple.end >= replay.simulation.now) runUntil(replay, triple.end);
+    return traceOf(replay.recording, replay.simulation.state.processes, wanted);
+  };
+}

@@ -1,0 +1,42 @@
+// The latest writes of each server, so that a write that is lost later can be shown with its reply and its copies.
+// Boundary: older writes are forgotten; their loss is then drawn without messages.
+import type { ServerMessage } from '../../engine';
+import type { Sent } from './types';
+
+interface Write {
+  readonly key: string;
+  readonly offset: number;
+  readonly request: Sent;
+}
+
+/** By the index of the server. */
+export type Writes = Map<number, Write[]>;
+
+const MOST_WRITES = 20_000;
+/** A master passes a write on in the same turn or soon after, µs. */
+const COPIED_WITHIN = 100_000;
+
+export const createWrites = (): Writes => new Map();
+
+export function onWrite(writes: Writes, request: Sent, { key, offset }: Omit<Write, 'request'>): void {
+  const own = writes.get(request.to) ?? [];
+  writes.set(request.to, own);
+  if (own.push({ key, offset, request }) > MOST_WRITES) own.splice(0, MOST_WRITES / 4);
+  const turn = request.answer?.batch ?? [];
+  for (const sent of turn) if (sent.message.kind === 'stream') onCopy(writes, sent, sent.message);
+}
+
+export function onCopy(writes: Writes, sent: Sent, stream: Extract<ServerMessage, { kind: 'stream' }>): void {
+  const own = writes.get(sent.from) ?? [];
+  for (let i = own.length - 1; i >= 0; i--) {
+    const { key, offset, request } = own[i] as Write;
+    if (offset <= stream.offset - stream.bytes || sent.at - (request.answer?.at ?? 0) > COPIED_WITHIN) return;
+    const isNew = !request.copies?.some(({ to }) => to === sent.to);
+    if (isNew && offset <= stream.offset && stream.commands.some((argv) => argv.includes(key)))
+      (request.copies ??= []).push(sent);
+  }
+}
+
+export const writeOf = (writes: Writes, server: number, lost: Omit<Write, 'request'>): Sent | null =>
+  writes.get(server)?.findLast(({ key, offset }) => key === lost.key && offset === lost.offset)?.request ??
+  null;
