@@ -24,6 +24,11 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   await expect(promotion).toBeInViewport();
   expect(await seriousViolations(page)).toEqual([]);
 
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('img', { name: /^Sequence diagram\. n4 is the new master/ })).toBeVisible();
+  await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/view=sequence/);
+  await page.keyboard.press('Escape');
+
   await diagram.getByRole('button', { name: /n4 to n2: vote for me/ }).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');

@@ -74,6 +74,8 @@ export interface ShareTexts {
     readonly gif: string;
     readonly making: string;
     readonly cancel: string;
+    readonly mermaid: string;
+    readonly mermaidCopied: string;
     readonly markdown: string;
     readonly markdownCopied: string;
     readonly hint: string;

@@ -1,10 +1,19 @@
 // A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
-import type { Catalogue } from '../../i18n';
+import type { Catalogue, Said } from '../../i18n';
 import { dataBeside } from '../../scene/diagram/data';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
 import { stageKeyOf } from '../../scene/key/stageKey';
+import type { Known } from '../../scene/story/facts';
+import { sentenceOf } from '../../scene/story/sentence';
+import { unsaidLoss, withLoss } from '../../scene/story/unsaidLoss';
 import type { Moment } from './watch';
+
+/** At its end, a figure names the losses that the page's sentence leaves to the counters. */
+export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue, isEnd = true): Said {
+  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep: null });
+  return withLoss(say(known), isEnd ? unsaidLoss(known, writesLost, say) : null, words);
+}
 
 export function inputFrom(moment: Moment, words: Catalogue): StageInput {
   const { at, nodes, metrics, data, flights, exchanges, keyView } = moment;

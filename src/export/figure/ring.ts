@@ -3,14 +3,11 @@ import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
-import type { Known } from '../../scene/story/facts';
-import { sentenceOf } from '../../scene/story/sentence';
-import { unsaidLoss, withLoss } from '../../scene/story/unsaidLoss';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
 import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
-import { inputFrom, seenIn } from './moment';
+import { inputFrom, saidAt, seenIn } from './moment';
 import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment } from './watch';
@@ -28,11 +25,9 @@ interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
 function createStudio({ words, theme = 'light' }: FigureOptions) {
   const printer = stagePrinter(theme);
   const draw = createDrawer(stageSize, printer);
-  /** At its end, a figure names the losses that the page's sentence leaves to the counters. */
   function shoot(moment: Moment, isEnd = true): Shot {
-    const { at, hash, known, keyView } = moment;
-    const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep: null });
-    const said = withLoss(say(known), isEnd ? unsaidLoss(known, moment.writesLost, say) : null, words);
+    const { at, hash } = moment;
+    const said = saidAt(moment, words, isEnd);
     if (moment.nodes.length === 0) return { at, hash, said, layers: [], seen: '' }; // an empty lab
     const input = inputFrom(moment, words);
     const { layers, scene } = draw(input);

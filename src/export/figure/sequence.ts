@@ -10,10 +10,10 @@ import { layOut } from '../../scene/sequence/layout';
 import css from '../../scene/sequence/sequence.css?raw';
 import { sequenceOf, wantedFor } from '../../scene/sequence/sequence';
 import { storyOf } from '../../scene/story/chapters';
-import { sentenceOf } from '../../scene/story/sentence';
 import type { Figure, FigureOptions, FigureRun } from './figure';
 import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
 import { mermaidOf } from './mermaid';
+import { saidAt } from './moment';
 import { watch } from './watch';
 import type { Work } from './work';
 
@@ -25,10 +25,9 @@ const layerIn = (sheet: SheetElement) => select(sheet as unknown as SVGGElement)
 
 export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Figure> {
   const { words, theme = 'light', follow: key = null } = options;
-  const { at, known, nodes, keyView, hash, writesLost } = yield* watch(run, key).momentAt(
-    options.at ?? run.at,
-  );
-  const said = sentenceOf(known, words, { keyView, ofStep: null });
+  const moment = yield* watch(run, key).momentAt(options.at ?? run.at);
+  const { at, known, nodes, hash, writesLost } = moment;
+  const said = saidAt(moment, words);
   const chapters = storyOf({ ...known, nodes }, writesLost);
   const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
   const { trace } = yield {

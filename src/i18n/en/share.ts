@@ -101,6 +101,8 @@ export const share: ShareTexts = {
     gif: 'Save as GIF',
     making: 'Making the GIF',
     cancel: 'Cancel the GIF',
+    mermaid: 'Copy Mermaid text',
+    mermaidCopied: 'The Mermaid text is on the clipboard.',
     markdown: 'Copy Markdown',
     markdownCopied: 'The Markdown is on the clipboard.',
     hint: 'The Markdown shows the SVG and links to the run. Save the SVG beside your text. Where SVG is not allowed, take PNG or GIF.',

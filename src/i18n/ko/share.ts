@@ -97,6 +97,8 @@ export const share: ShareTexts = {
     gif: 'GIF로 저장',
     making: 'GIF 생성 중',
     cancel: 'GIF 생성 취소',
+    mermaid: 'Mermaid 텍스트 복사',
+    mermaidCopied: 'Mermaid 텍스트를 클립보드에 복사했습니다.',
     markdown: '마크다운 복사',
     markdownCopied: '마크다운을 클립보드에 복사했습니다.',
     hint: '마크다운은 SVG 이미지에 이 실행의 링크를 겁니다. SVG는 글과 같은 폴더에 저장하세요. SVG를 올릴 수 없는 곳에는 PNG나 GIF를 쓰세요.',

@@ -37,6 +37,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { current, open } = useDialogs();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
+  const view = useStore((state) => state.view);
   const panel = useShownPanel();
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
@@ -54,6 +55,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
       data-drawer={isDrawerOpen}
       data-presenting={presenting}
+      data-view={view}
       style={{ '--chosen': `${width}px` } as CSSProperties}
     >
       <a className="skip" href="#panel" onClick={toPanel}>

@@ -71,6 +71,7 @@ export function PicturePart({ run, figures, choices, choose, copying }: Props) {
   const { picture } = words.share;
   const { attempt } = copying;
   const moving = figures.moving && !isTooMuch(figures.moving) ? figures.moving : null;
+  const mermaid = figures.still?.mermaid;
   const name = (ending: string, moves = false): string => pictureName(run, { ...choices, moves }, ending);
   const saveStill = (format: 'svg' | 'png') => async () => {
     const still = await figures.making?.still;
@@ -111,6 +112,14 @@ export function PicturePart({ run, figures, choices, choose, copying }: Props) {
             </button>
             <Gif figure={moving} name={name('.gif', true)} attempt={attempt} />
           </>
+        )}
+        {mermaid && (
+          <button
+            type="button"
+            onClick={() => attempt(() => copying.copyText(mermaid, picture.mermaidCopied))}
+          >
+            {picture.mermaid}
+          </button>
         )}
         <button type="button" onClick={() => attempt(copyMarkdown)}>
           {picture.markdown}

@@ -50,13 +50,18 @@ interface Props {
   readonly choose: (change: Partial<Choices>) => void;
 }
 
-export function Preview({ now, figures: { still, moving }, choices: { moves, from, until }, choose }: Props) {
-  const texts = useWords().share.figure;
+export function Preview({ now, figures: { still, moving }, choices, choose }: Props) {
+  const { view, moves, from, until } = choices;
+  const {
+    share: { figure: texts },
+    sequence,
+  } = useWords();
   const shown = moving && !isTooMuch(moving) ? moving : still;
   const source = useMemo(() => shown && sourceOf(shown.svg), [shown]);
   const kinds = [
-    [false, texts.still],
-    [true, texts.moving],
+    ['still', texts.still],
+    ['moving', texts.moving],
+    ['sequence', sequence.views.sequence],
   ] as const;
   return (
     <section className="share-part" aria-label={texts.preview}>
@@ -68,8 +73,8 @@ export function Preview({ now, figures: { still, moving }, choices: { moves, fro
           legend={texts.kind}
           isPlain
           options={kinds}
-          value={moves}
-          onChange={(is) => choose({ moves: is })}
+          value={view === 'sequence' ? view : moves ? 'moving' : 'still'}
+          onChange={(kind) => choose({ moves: kind === 'moving', view: kind === 'sequence' ? kind : 'ring' })}
         />
         <div className="share-row">
           {moves && (

@@ -44,10 +44,13 @@ export async function currentRun(): Promise<SharedRun | null> {
   return { ...shared(record, front), ...(other && { beside: shared(other, beside) }) };
 }
 
+/** An address need not name the ring. */
+const named = (view: Choices['view']) => (view === 'ring' ? null : view);
+
 /** Null when the run is too large for a link. */
 export async function addressOf(run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
-  const query = printQuery({ follow: useStore.getState().followed });
+  const query = printQuery({ follow: useStore.getState().followed, view: named(useStore.getState().view) });
   return link && `${location.href.split(/[?#]/)[0]}${query && `?${query}`}#${link}`;
 }
 
@@ -74,8 +77,8 @@ export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promis
 export const saveLedger = async (shared: Replay): Promise<void> =>
   saveFile(nameOf(shared.run, '-ledger.csv'), 'text/csv', await ledgerOf(shared));
 
-export const pictureName = (run: SharedRun, { moves, until }: Choices, ending: string): string =>
-  nameOf({ ...run, at: until }, `${moves ? '-moving' : ''}${ending}`);
+export const pictureName = (run: SharedRun, { view, moves, until }: Choices, ending: string): string =>
+  nameOf({ ...run, at: until }, `${moves ? '-moving' : view === 'ring' ? '' : `-${view}`}${ending}`);
 
 /** The picture, beside the text, as a link to the run. */
 export async function markdownOf(
@@ -86,7 +89,13 @@ export async function markdownOf(
   const { moves, from, until } = choices;
   const link = await printLink(run);
   const t = startAt(moves ? Math.min(from, until) : until);
-  const query = { t, autoplay: moves, lang: words.language, follow: useStore.getState().followed };
+  const query = {
+    t,
+    view: named(choices.view),
+    autoplay: moves,
+    lang: words.language,
+    follow: useStore.getState().followed,
+  };
   const address = link && pageAddress({ page: location.href, query, link });
   return markdownCode({ file: pictureName(run, choices, '.svg'), alt }, address);
 }
@@ -132,6 +141,7 @@ export function snippetOf(
       ...(isUntouched && preload !== preset.config.preload && { preload }),
       t: startAt(moves ? Math.min(from, until) : until),
       until: moves ? startAt(until) : null,
+      view: named(choices.view),
       autoplay: readers.plays,
       loop: (moves && readers.loops) || null,
       actions: readers.actions,

@@ -1,7 +1,14 @@
 // The figures of the shared run, as the person has chosen them. They are computed on an engine of their own, so the page stays usable.
 import { useEffect, useState } from 'react';
 import { carryOutOn, startOf, views } from '../../../export/figure';
-import type { Figure, FigureOptions, FigureTheme, MovingFigure, TooMuch } from '../../../export/figure';
+import type {
+  Figure,
+  FigureOptions,
+  FigureTheme,
+  MovingFigure,
+  TooMuch,
+  ViewName,
+} from '../../../export/figure';
 import type { SharedRun } from '../../../runs/share/run';
 import { startEngine } from '../../../worker/start';
 import { useStore } from '../../store';
@@ -9,6 +16,8 @@ import { useWords } from '../../ui/words';
 import type { Copying } from './copying';
 
 export interface Choices {
+  /** Only the ring moves. */
+  readonly view: ViewName;
   readonly moves: boolean;
   /** µs. A still shows the end. */
   readonly from: number;
@@ -18,10 +27,14 @@ export interface Choices {
 
 /** A run in which something was done moves from just before that up to now. */
 export function firstChoices(run: SharedRun): Choices {
-  const { theme } = useStore.getState().settings;
+  const {
+    view,
+    settings: { theme },
+  } = useStore.getState();
   const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
-  const moves = run.timeline.some(({ at }) => at < run.at && !run.view.setUp?.includes(at));
-  return { moves, from: startOf(run, run.at), until: run.at, theme: isDark ? 'dark' : 'light' };
+  const moves =
+    view === 'ring' && run.timeline.some(({ at }) => at < run.at && !run.view.setUp?.includes(at));
+  return { view, moves, from: startOf(run, run.at), until: run.at, theme: isDark ? 'dark' : 'light' };
 }
 
 /** Once the choices have changed, neither settles. */
@@ -39,7 +52,12 @@ export interface Figures {
   readonly moving: MovingFigure | TooMuch | null;
 }
 
-function make(run: SharedRun, options: FigureOptions, moves: boolean, signal: AbortSignal): Making {
+function make(
+  run: SharedRun,
+  options: FigureOptions,
+  { view, moves }: Pick<Choices, 'view' | 'moves'>,
+  signal: AbortSignal,
+): Making {
   const starting = startEngine();
   const close = (): void =>
     void starting.then(
@@ -47,7 +65,7 @@ function make(run: SharedRun, options: FigureOptions, moves: boolean, signal: Ab
       () => undefined,
     );
   signal.addEventListener('abort', close);
-  const still = starting.then((engine) => carryOutOn(engine, views.ring.still(run, options), signal));
+  const still = starting.then((engine) => carryOutOn(engine, views[view].still(run, options), signal));
   const moving = still
     .then(async () => (moves ? carryOutOn(await starting, views.ring.moving(run, options), signal) : null))
     .finally(close);
@@ -64,7 +82,7 @@ function make(run: SharedRun, options: FigureOptions, moves: boolean, signal: Ab
 
 export function useFigures(
   run: SharedRun,
-  { moves, from, until, theme }: Choices,
+  { view, moves, from, until, theme }: Choices,
   attempt: Copying['attempt'],
 ): Figures {
   const words = useWords();
@@ -73,7 +91,7 @@ export function useFigures(
   useEffect(() => {
     const control = new AbortController();
     attempt(() => {
-      const making = make(run, { words, theme, from, at: until, follow }, moves, control.signal);
+      const making = make(run, { words, theme, from, at: until, follow }, { view, moves }, control.signal);
       setFigures({ making, still: null, moving: null });
       return Promise.all([
         making.still.then((still) => setFigures((old) => ({ ...old, still }))),
@@ -81,6 +99,6 @@ export function useFigures(
       ]);
     });
     return () => control.abort();
-  }, [run, words, follow, moves, from, until, theme, attempt]);
+  }, [run, words, follow, view, moves, from, until, theme, attempt]);
   return figures;
 }
