@@ -9,7 +9,13 @@ import { buildSite, dist, siteEntries, viteBuild } from './site.mjs';
 
 const folder = join(dist, 'package');
 const libraries = { bridge: 'src/api/bridge.ts', engine: 'src/api/engine.ts' };
+const pluginEntries = { remark: 'src/api/remark.ts', 'markdown-it': 'src/api/markdownIt.ts' };
 const typed = { ...libraries, player: 'src/web/player/main.ts' };
+/** A plugin is the default export, or what `require` returns. This is where its function is declared. */
+const plugins = [
+  { name: 'remark', source: 'src/export/codeBlock/remark.ts', plugin: 'remarkHashslot' },
+  { name: 'markdown-it', source: 'src/export/codeBlock/markdownIt.ts', plugin: 'markdownItHashslot' },
+];
 
 /**
  * Constants stay constants in programs for Node. As `var`, which Vite makes of them, Node 20 loads and checks them at each use: a
@@ -25,7 +31,10 @@ export async function buildPackage() {
   await cp(join(dist, 'hashslot.js'), join(folder, 'player.cjs'));
   await buildTypes();
   await buildPrograms('cjs', libraries);
-  await buildPrograms('mjs', { ...libraries, cli: 'src/node/cli/main.ts' }); // last: cli.mjs shows that the build is complete
+  // Node can require an ES module since 20.19. A second build of the plugins would add 1.4 MB.
+  for (const { name } of plugins)
+    writeFileSync(join(folder, `${name}.cjs`), `module.exports = require('./${name}.mjs').default;\n`);
+  await buildPrograms('mjs', { ...libraries, ...pluginEntries, cli: 'src/node/cli/main.ts' }); // last: cli.mjs shows that the build is complete
 }
 
 /**
@@ -62,8 +71,9 @@ const buildPrograms = (extension, input) =>
 async function buildTypes() {
   const all = join(folder, 'all-types');
   const emit = '--declaration --emitDeclarationOnly --stripInternal --noCheck --rootDir .'.split(' ');
-  tsc(...emit, '--outDir', all, ...Object.values(typed));
-  const entries = Object.values(typed).map((source) => join(all, source.replace(/ts$/, 'd.ts')));
+  const sources = [...Object.values(typed), ...plugins.map(({ source }) => source)];
+  tsc(...emit, '--outDir', all, ...sources);
+  const entries = sources.map((source) => join(all, source.replace(/ts$/, 'd.ts')));
   for (const file of tsc('--listFilesOnly', '--noLib', ...entries)
     .trim()
     .split(/\r?\n/))
@@ -72,11 +82,16 @@ async function buildTypes() {
   writeFileSync(join(folder, 'types/package.json'), '{ "type": "commonjs" }\n');
   for (const [name, source] of Object.entries(typed))
     for (const extension of ['mts', 'cts'])
-      writeFileSync(
-        join(folder, `${name}.d.${extension}`),
-        `export * from '${source.replace(/^src(.*)ts$/, './types$1js')}';\n`,
-      );
+      writeFileSync(join(folder, `${name}.d.${extension}`), `export * from '${typesOf(source)}';\n`);
+  for (const { name, source, plugin } of plugins) {
+    const imported = `import { ${plugin} } from '${typesOf(source)}';\n`;
+    writeFileSync(join(folder, `${name}.d.mts`), `${imported}export default ${plugin};\n`);
+    writeFileSync(join(folder, `${name}.d.cts`), `${imported}export = ${plugin};\n`);
+  }
 }
+
+/** @param {string} source */
+const typesOf = (source) => source.replace(/^src(.*)ts$/, './types$1js');
 
 /** @param {string[]} args */
 function tsc(...args) {

@@ -1,5 +1,5 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './install.mjs';
 
@@ -20,6 +20,8 @@ export async function buildSite() {
   mkdirSync(dist, { recursive: true });
   for (const name of siteEntries()) rmSync(join(dist, name), { recursive: true });
   await viteBuild({ build: { emptyOutDir: false } }); // other projects may import from dist/package
+  // `docusaurus serve` redirects each .html file, and drops the base path and the query on the way.
+  copyFileSync(join(dist, 'embed.html'), join(dist, 'embed.htm'));
   await viteBuild({ mode: 'player' });
 }
 

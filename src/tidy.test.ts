@@ -210,8 +210,7 @@ describe('the house', () => {
       'src/node/cli/main.ts',
       'src/node/cli/bench/main.ts',
       'src/node/cli/bench/bridgeLoad.ts',
-      'src/api/engine.ts',
-      'src/api/bridge.ts',
+      ...['engine', 'bridge', 'remark', 'markdownIt'].map((name) => `src/api/${name}.ts`),
     ];
     const tests = [...sources, ...journeys]
       .map(({ path }) => path)

@@ -173,6 +173,17 @@ test('import and require give the same names', async () => {
   expect(await evaluate(projects['a packed file'], program, 'commonjs')).toBe(`${names} ${names}`);
 });
 
+test('the Markdown plugins load with import and require, and hashslot site copies what they name', async () => {
+  const cwd = projects['a packed file'];
+  const program = `for (const name of ['hashslot/remark', 'hashslot/markdown-it'])
+    import(name).then((imported) => console.log(typeof imported.default, typeof require(name)))`;
+  expect(await evaluate(cwd, program, 'commonjs')).toBe('function function\nfunction function');
+  await run(process.execPath, [hashslot(cwd), 'site', 'static/hashslot'], { cwd });
+  expect(readdirSync(join(cwd, 'static/hashslot'))).toEqual(
+    expect.arrayContaining(['embed.html', 'hashslot.js']),
+  );
+});
+
 test.each(['a packed file', 'a folder'] as const)(
   'Jest without settings loads %s',
   { timeout: 120_000 },
@@ -219,9 +230,7 @@ test('without its built files it says how to fix that', async () => {
 test('a bundler puts the element and the engine into a page', { timeout: 60_000 }, async () => {
   const project = projects['a packed file'];
   const page = join(project, 'page');
-  cpSync(join(project, 'node_modules/hashslot/dist/package/site'), join(page, 'public/hashslot'), {
-    recursive: true,
-  });
+  await run(process.execPath, [hashslot(project), 'site', join(page, 'public/hashslot')]);
   writeFileSync(
     join(page, 'index.html'),
     '<hashslot-player src="/hashslot/"></hashslot-player><script type="module" src="./main.js"></script>',
@@ -246,6 +255,8 @@ import type { Action, Note, Served, ServeOptions } from 'hashslot/bridge';
 import { create } from 'hashslot/engine';
 import type { Simulation, Survey, World, WorldOptions } from 'hashslot/engine';
 import 'hashslot/player';
+import remarkHashslot from 'hashslot/remark';
+remarkHashslot({ src: '/docs/hashslot/' });
 const options: ServeOptions = { masters: 3, port: 7000, appendonly: 'yes' };
 declare const cluster: Served & Awaited<ReturnType<typeof serve>>;
 const verbs: readonly ('kill' | 'restart' | 'freeze' | 'thaw')[] = ['kill', 'restart'];
@@ -278,6 +289,7 @@ create({ master: 3 });
 const wrong: number = seen.nodes[0]?.role;
 const player = document.createElement('hashslot-player');
 player.act('kill n1').then(() => [role, wrong, player.currentTime]);
+player.command('GET foo', 'n1').then(({ text, isError }) => isError && text.trim());
 player.addEventListener('note', ({ detail }) => detail.type === 'promoted' && detail.at.toFixed(1));
 player.addEventListener('error', ({ detail }) => console.warn(detail.trim()));
 player.addEventListener('keydown', ({ key }) => key.trim());

@@ -174,6 +174,12 @@ export const commands = {
     help: 'Serves the page on a free port of this machine, and prints its address.',
     options: {},
   },
+  site: {
+    usage: ['DIR'],
+    help: 'Copies the files that figures need into a folder of your site, such as public/hashslot. It changes only files that it wrote.',
+    files: 1,
+    options: {},
+  },
   bench: {
     usage: ['[options]'],
     help: 'Measures speed and size, and prints one result a line.',

@@ -15,6 +15,7 @@ import type { Arguments } from './options';
 import { outliveReader, warn, watchOutput } from './output';
 import { run } from './run';
 import { serve } from './serve';
+import { site } from './site';
 import { study } from './study/study';
 import { answerTasks } from './study/threads';
 import { answerSeeds, swarm } from './swarm/swarm';
@@ -31,6 +32,7 @@ const handlers: Readonly<Record<Name, (args: Arguments) => number | Promise<numb
   swarm,
   serve,
   open,
+  site,
   bench: ({ flags }) => bench({ json: flags.has('json') }),
 };
 

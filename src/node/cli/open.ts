@@ -8,12 +8,16 @@ import { UsageError } from './options';
 /** The package has the site beside this program. `npm run hashslot` runs it from node_modules/.cache/hashslot/NAME in a checkout. */
 const sites = ['site', '../../../../dist'];
 
-export async function open(): Promise<number> {
+export function builtSite(): string {
   const site = sites
     .map((path) => join(import.meta.dirname, path))
     .find((folder) => existsSync(join(folder, 'hashslot.js')));
   if (site === undefined) throw new UsageError('the page is not built yet: run npm run build');
-  await serveSite(site);
+  return site;
+}
+
+export async function open(): Promise<number> {
+  await serveSite(builtSite());
   return 0;
 }
 

@@ -9,7 +9,7 @@ import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
 import { ownActions } from '../panels/time/actionText';
 import { replay } from './ending';
-import { linkToRun } from './link';
+import { linkToRun, wholePage } from './link';
 import { hasTranscript } from './transcript';
 
 /** The address names the run until the reader acts. A link takes a moment to make, so it is made before the click. */
@@ -35,7 +35,7 @@ function WholePage() {
   return (
     <a
       className="whole-page"
-      href={`./index.html?${search.toString()}${hash}`}
+      href={`${wholePage}?${search.toString()}${hash}`}
       target="_blank"
       rel="noreferrer"
       onPointerEnter={approach}

@@ -6,12 +6,13 @@ import { leadIn } from '../../runs/share/figureScript';
 import { OUTCOME } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { keepsScheduled } from '../../worker/scheduled';
+import { weightOf } from '../../worker/weights';
 import { isReduced } from '../panels/scene/Stage';
 import { ownActions } from '../panels/time/actionText';
 import { controls, frames, useStore } from '../store';
 import type { Latest } from '../store';
 
-/** After the last turning point, so that clients have followed. */
+/** After the last news, so that clients have followed. */
 const SETTLE_US = 1_000_000;
 /** Long enough to read the result. */
 const LOOP_AFTER_MS = 4000;
@@ -47,9 +48,12 @@ export function replay(): void {
 
 /** Where nothing more happens by itself, once that is known. */
 function outcomeAt({ at }: Latest): number | undefined {
-  const { strip, coming } = useStore.getState();
-  const last = strip.marks.at(-1);
-  return last && !coming && at >= last.at + SETTLE_US ? last.at + SETTLE_US : undefined;
+  const { strip, notes, coming } = useStore.getState();
+  const mark = strip.marks.at(-1);
+  if (!mark || coming) return undefined;
+  const news = notes.findLast(({ type }) => weightOf(type).hold > 0);
+  const end = Math.max(mark.at, news?.at ?? 0) + SETTLE_US;
+  return at >= end ? end : undefined;
 }
 
 function endOf(watch: Watch, latest: Latest): number {

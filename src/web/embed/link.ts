@@ -3,6 +3,9 @@ import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { controls, useStore } from '../store';
 
+/** embed.htm is for servers that break addresses with .html. */
+export const wholePage = location.pathname.endsWith('.htm') ? './' : './index.html';
+
 /** Null when there is no run, or when it is too large for a link. */
 export async function linkToRun(): Promise<string | null> {
   const record = await controls.record();
@@ -12,5 +15,5 @@ export async function linkToRun(): Promise<string | null> {
   const { playing, speed, director, selection } = useStore.getState();
   const view = { playing, speed, director, selection, panels: [] };
   const link = await printLink({ rules: RULES, config, seed, timeline, at, hash, view }).catch(() => null);
-  return link && new URL(`index.html#${link}`, location.href).href;
+  return link && new URL(`${wholePage}#${link}`, location.href).href;
 }

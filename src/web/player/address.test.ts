@@ -11,6 +11,7 @@ describe('the site of an element', () => {
     ['https://your.site/hashslot/hashslot.js', 'https://your.site/hashslot/embed.html'],
     ['https://your.site/hashslot/index.html?lang=ko#d1:x', 'https://your.site/hashslot/embed.html'],
     ['https://your.site/v1.2/hashslot/', 'https://your.site/v1.2/hashslot/embed.html'],
+    ['/hashslot/embed.htm', 'https://docs.example/hashslot/embed.htm'],
     ['/hashslot', 'https://docs.example/hashslot/embed.html'],
   ])('%s has the frame %s', (place, frame) => {
     expect(framePage(place, base)?.href).toBe(frame);

@@ -45,8 +45,9 @@ export function framePage(place: string | null, base: string): URL | null {
   if (place === null) return null;
   try {
     const site = new URL(place, base);
+    const page = site.pathname.endsWith('/embed.htm') ? 'embed.htm' : 'embed.html'; // a copy that no server redirects
     site.pathname = site.pathname.replace(/(\/[^/]*\.\w+)?\/?$/, '/');
-    return site.protocol.startsWith('http') ? new URL('embed.html', site) : null;
+    return site.protocol.startsWith('http') ? new URL(page, site) : null;
   } catch {
     return null;
   }

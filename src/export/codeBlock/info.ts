@@ -1,0 +1,45 @@
+// The options in the info string of a code block: view=sequence loop actions="kill n1;restart n1". Pure.
+import { parseQuery } from '../../runs/share/query';
+import type { Mistake } from '../../runs/transcript';
+import { checkedFields } from '../../scene/figureMistakes';
+
+/** They may stand without a value. */
+const flags: readonly string[] = ['loop', 'autoplay', 'field'];
+const loadings: readonly string[] = ['lazy', 'eager', 'click'];
+const names: readonly string[] = [
+  ...'view until t speed seed controls actions selected follow theme lang title loading'.split(' '),
+  ...flags,
+];
+
+export interface Option {
+  readonly value: string;
+  /** Of the value in the info string, from 1. */
+  readonly column: number;
+}
+
+const OPTION = /([^\s=]+)(?:=(?:"([^"]*)"(?!\S)|'([^']*)'(?!\S)|(\S*)))?|=/g;
+
+/** A mistake is in line 0, since the transcript begins with line 1. */
+export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
+  const options = new Map<string, Option>();
+  for (const { 0: whole, 1: name = whole, 2: double, 3: single, 4: bare, index } of info.matchAll(OPTION)) {
+    const wrong = (message: string, column = index + 1): Mistake => ({ line: 0, column, message });
+    if (!names.includes(name)) return wrong(`there is no option ${name}; expected ${names.join(', ')}`);
+    if (options.has(name)) return wrong(`${name} is given twice`);
+    const value = double ?? single ?? bare ?? (flags.includes(name) ? 'yes' : null);
+    if (value === null) return wrong(`expected ${name}= and a value`);
+    const column = index + name.length + (bare === undefined ? 3 : 2);
+    if (bare && /^["']/.test(bare)) return wrong('expected a closing quote, and a space after it', column);
+    const allowed = allowedInstead(name, value);
+    if (allowed) return wrong(`${name}: expected ${allowed}, not ${value || 'nothing'}`, column);
+    options.set(name, { value, column });
+  }
+  return options;
+}
+
+/** What a wrong value should have been. Those that depend on the run are checked with it. */
+function allowedInstead(name: string, value: string): string | undefined {
+  if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
+  if (checkedFields.some((field) => field === name)) return undefined;
+  return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
+}
