@@ -43,7 +43,9 @@ const unexplained = (found: readonly string[]) =>
   [...new Set(found)].filter((name) => !Object.values(harmless).flat().includes(name));
 
 test('the scripts use no API that a supported browser lacks', () => {
-  expect(unexplained(tooNewInScript(built('.js').join('\n')))).toEqual([]);
+  // Share reads the colours of colors.css as text, and writes plain values into its pictures.
+  const found = tooNewInScript(built('.js').join('\n')).filter((name) => name !== 'light-dark()');
+  expect(unexplained(found)).toEqual([]);
 });
 
 test('pages, pictures and reports use no CSS that a supported browser lacks', () => {
