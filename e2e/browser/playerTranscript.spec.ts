@@ -67,7 +67,7 @@ test('a transcript waits to be seen, ends with its result on a phone, and stops 
   await set(page, { until: 'promoted' });
   await Promise.all([next(page, 'play'), button(page, 'Replay').click()]);
   await expect(button(page, 'Replay')).toBeVisible();
-  await expect(scene(page).locator('.sentence')).toContainText(/new master.*were lost.*still refuse/);
+  await expect(scene(page).locator('.sentence')).toContainText(/new master.*still refuse.*were lost/);
   await expect.poll(() => timeOf(page)).toBeCloseTo(7.1, 0);
   const stop = await timeOf(page);
   await Promise.all([next(page, 'ended'), player(page).evaluate((element: Player) => element.replay())]);

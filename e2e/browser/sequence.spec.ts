@@ -9,8 +9,8 @@ import { expect, jumpTo, openPage, seriousViolations, test } from './fixtures';
 test('a failover unfolds as a sequence diagram, and an arrow opens its message', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=three-masters&seed=7');
-  await page.getByRole('button', { name: 'Kill n1' }).click();
   await page.getByRole('button', { name: 'Sequence', exact: true }).click();
+  await page.getByRole('button', { name: 'Kill n1' }).click();
   await expect(page).toHaveURL(/view=sequence/);
   const diagram = page.getByRole('list', { name: 'Sequence diagram' });
   await expect(diagram.getByRole('img', { name: /n1: killed/ })).toBeAttached();
@@ -36,8 +36,11 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   await expect(page.locator('.headline')).toHaveText(/asks for votes/);
   await expect(promotion).toBeVisible();
 
+  await page.getByRole('button', { name: 'n2', exact: true }).click();
+  await expect(page.getByRole('heading', { level: 2, name: /^n2/ })).toBeVisible();
+
   await page.locator('.strip').press('Home');
-  await expect(page.getByText('Nothing has happened yet')).toBeVisible();
+  await expect(page.getByText('The story has no steps yet')).toBeVisible();
 });
 
 interface Mermaid {

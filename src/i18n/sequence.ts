@@ -46,6 +46,12 @@ export interface SequenceTexts {
   readonly arrows: Readonly<Record<Labelled<Says>, (node: string) => string>>;
   readonly redirect: (how: string, node: string) => string;
   readonly events: Readonly<Record<SequenceEvent, (node: string) => string>>;
+  /** A node counts the reports of so many masters, and marks another as FAIL. */
+  readonly counted: (reports: {
+    readonly node: string;
+    readonly have: number;
+    readonly masters: number;
+  }) => string;
   readonly refusals: Readonly<Record<Extract<Note, { type: 'voteRefused' }>['why'], string>>;
   readonly waits: {
     readonly later: (length: string) => string;
@@ -55,6 +61,8 @@ export interface SequenceTexts {
   readonly lanes: {
     readonly client: string;
     readonly workload: string;
+    /** Its name beside a person's client. */
+    readonly otherWorkload: string;
     readonly group: Readonly<Record<'masters' | 'sentinels' | 'nodes', (count: number) => string>>;
   };
   /** The text form. */

@@ -40,6 +40,16 @@ function ancestors(numbers: readonly unknown[], { notes }: RandomRun): Set<unkno
   return found;
 }
 
+/** The nodes that had suspected or failed that node by then. */
+const suspectersOf = ({ about, n }: Extract<Note, { type: 'fail' }>, { notes }: RandomRun): number =>
+  new Set(
+    notes.flatMap((note) =>
+      (note.type === 'pfail' || note.type === 'fail') && note.about === about && note.n <= n
+        ? note.process
+        : [],
+    ),
+  ).size;
+
 function* wrongRows({ run, flights, layout: { rows, lanes } }: Evidence): Generator<string> {
   const isIn = (lane: string, name: string): boolean =>
     lanes.some((each) => each.lane.id === lane && each.lane.members.includes(name));
@@ -56,6 +66,9 @@ function* wrongRows({ run, flights, layout: { rows, lanes } }: Evidence): Genera
     const note = noteIn(shape);
     if (note && !run.notes.some(({ n, type, at }) => n === note.n && type === note.type && at === row.at))
       yield `"${sentence}" did not happen`;
+    const [, have] = /^(\d+) of \d+ masters?: /.exec(row.text) ?? [];
+    if (have && note?.type === 'fail' && Number(have) > suspectersOf(note, run))
+      yield `"${sentence}", but fewer did`;
     const causes = ancestors(reasons, run);
     const late = rows.slice(i + 1).find((below) => causes.has(noteIn(below)?.n ?? -1));
     if (late) yield `"${sentence}" stands before its cause, "${late.sentence}"`;

@@ -42,6 +42,8 @@ const stories = {
     'cluster masters=3 replicas=2 cluster-node-timeout=2000 latency=150ms jitter=100ms seed=8; run until=1s; kill n1; run until=10s',
   sentinel:
     'sentinel replicas=2 down-after-milliseconds=2000 rate=20 seed=7; run until=2s; kill n1; run until=10s',
+  'split-brain':
+    'sentinel replicas=2 down-after-milliseconds=2000 rate=20 reads=50% seed=7; run until=2s; cut n1 w1 | *; run until=10s',
   '150-voters':
     'cluster masters=150 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
 };

@@ -16,7 +16,7 @@ export interface FigureOptions {
   readonly theme?: FigureTheme;
   /** The instant to show, or to end at (µs); by default the end of the run. */
   readonly at?: number;
-  /** Where a moving figure starts (µs); by default shortly before the first action. */
+  /** Where a moving figure or a sequence diagram starts (µs); by default before the first action. */
   readonly from?: number;
   /** The followed key, as bytes. */
   readonly follow?: string | null;

@@ -35,7 +35,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     elapsed: 0,
   };
   if (!trace) throw new Error('the run has sent no trace');
-  const sequence = sequenceOf(trace, chapters, words);
+  const sequence = sequenceOf(trace, chapters, words, options.from);
   const layout = layOut(
     sequence,
     { width: WIDTH, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },

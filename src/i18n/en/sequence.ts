@@ -5,7 +5,7 @@ import { count } from './format';
 export const sequence: SequenceTexts = {
   views: { name: 'View', ring: 'Ring', sequence: 'Sequence' },
   name: 'Sequence diagram',
-  empty: 'Nothing has happened yet. The messages that lead to each event will be drawn here.',
+  empty: 'The story has no steps yet. The messages that lead to them will be drawn here.',
   computing: 'Finding the messages…',
   earlier: 'Earlier events are left out',
   time: (seconds) => `${seconds} s`,
@@ -59,6 +59,7 @@ export const sequence: SequenceTexts = {
     forgets: (node) => `forgets ${node}`,
     keyLost: (key) => `a write to ${key} is lost`,
   },
+  counted: ({ node, have, masters }) => `${have} of ${count(masters, 'master', 'masters')}: ${node} failed`,
   refusals: {
     notMaster: 'no vote: has no slots',
     oldEpoch: 'no vote: old epoch',
@@ -76,6 +77,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: 'client',
     workload: 'clients',
+    otherWorkload: 'workload',
     group: {
       masters: (n) => count(n, 'master', 'masters'),
       sentinels: (n) => count(n, 'sentinel', 'sentinels'),

@@ -6,7 +6,7 @@ import { number } from './format';
 export const sequence: SequenceTexts = {
   views: { name: '보기', ring: '링', sequence: '시퀀스' },
   name: '시퀀스 다이어그램',
-  empty: '아직 이벤트가 없습니다. 이벤트가 생기면 원인이 된 메시지를 여기에 표시합니다.',
+  empty: '이벤트 목록에 항목이 생기면 원인이 된 메시지를 여기에 표시합니다.',
   computing: '메시지를 찾는 중…',
   earlier: '이전 이벤트 생략',
   time: (seconds) => `${seconds}초`,
@@ -60,6 +60,7 @@ export const sequence: SequenceTexts = {
     forgets: (node) => `목록에서 ${node} 제거`,
     keyLost: (key) => `${key} 키의 쓰기 유실`,
   },
+  counted: ({ node, have, masters }) => `마스터 ${masters}대 중 ${have}대: ${node} 장애 확정`,
   refusals: {
     notMaster: '투표 거부: 슬롯 없음',
     oldEpoch: '투표 거부: 이전 에포크',
@@ -77,6 +78,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: '클라이언트',
     workload: '워크로드',
+    otherWorkload: '워크로드',
     group: {
       masters: (n) => `마스터 ${number(n)}대`,
       sentinels: (n) => `센티널 ${number(n)}대`,

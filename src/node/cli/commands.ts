@@ -53,7 +53,10 @@ export const commands = {
         help: 'the moment to show, such as 7.5s; a moving figure ends there (the end of the run)',
       },
       animate: { help: 'writes an SVG that moves without scripts, and loops' },
-      from: { value: 'TIME', help: 'where a moving figure starts (a second before the first action)' },
+      from: {
+        value: 'TIME',
+        help: 'where a moving figure or a sequence diagram starts (a second before the first action)',
+      },
       view: { value: 'NAME', help: 'ring, or sequence for a sequence diagram (ring)' },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
       lang: { value: 'CODE', help: 'en or ko (en)' },

@@ -39,9 +39,10 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
       `--out takes a name that ends in .svg or .mmd, not ${out}; Share on the page saves PNG and GIF`,
     );
   const moves = flags.has('animate');
-  if (values.has('from') && !moves) throw new UsageError('--from needs --animate');
   const view = choice(values, 'view', viewNames) ?? (isMermaid ? 'sequence' : 'ring');
   if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
+  if (values.has('from') && !moves && view === 'ring')
+    throw new UsageError('--from needs --animate or --view sequence');
   if (moves && view !== 'ring') throw new UsageError('--animate draws the ring; a sequence diagram is still');
   const theme = choice(values, 'theme', figureThemes);
   const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
@@ -52,7 +53,7 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
   const input = await figureInputOf(file, values.get('encoding'));
   const { run } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US)) ?? run.at;
-  const from = moves ? (timeIn(values, 'from', at) ?? startOf(run, at)) : undefined;
+  const from = timeIn(values, 'from', at) ?? (moves ? startOf(run, at) : undefined);
   const options = {
     words,
     theme,
@@ -114,7 +115,7 @@ async function codeFor(
   if (link === null) warn(['this run is too large for a link']);
   const picture = { file, alt: made.alt };
   const shared = { lang: words.language, follow, view: view === 'ring' ? null : view };
-  const plays = from !== undefined;
+  const plays = from !== undefined && view === 'ring';
   const address =
     link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });
   const query = {

@@ -52,23 +52,31 @@ function tipOf({ row, x, y, endX, endY }: RowShape): string {
 const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowShape> =>
   rows.filter(({ row }) => types.includes(row.type));
 
-function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
-  const middle = ({ row, y }: RowShape): number => (row.type === 'arrow' ? y - 0.62 * fontSize : y);
-  ofType(rows, 'arrow', 'event')
-    .filter(({ label }) => label !== '')
-    .append('rect')
+const middleOf = ({ row, y }: RowShape, fontSize: number): number =>
+  row.type === 'arrow' ? y - 0.62 * fontSize : y;
+
+/** Labels hide the lanes behind them, but no arrow. */
+function drawGrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
+  layer
+    .append('g')
+    .selectAll('rect')
+    .data(rows.filter(({ label }) => label !== ''))
+    .join('rect')
     .attr('class', 'hs-row-ground')
     .attr('x', ({ labelX, labelWidth }) => labelX - labelWidth / 2 - 2)
-    .attr('y', (shape) => middle(shape) - 0.55 * fontSize)
+    .attr('y', (shape) => middleOf(shape, fontSize) - 0.55 * fontSize)
     .attr('width', ({ labelWidth }) => labelWidth + 4)
     .attr('height', 1.05 * fontSize);
+}
+
+function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
   const sideOf = ({ row, x, labelX }: RowShape): number => (row.type === 'event' ? Math.sign(labelX - x) : 0);
   rows
     .append('text')
     .attr('class', 'hs-row-label')
     .attr('text-anchor', (shape) => ['end', 'middle', 'start'][sideOf(shape) + 1] ?? 'middle')
     .attr('x', (shape) => shape.labelX - (sideOf(shape) * shape.labelWidth) / 2)
-    .attr('y', (shape) => middle(shape) + 0.35 * fontSize)
+    .attr('y', (shape) => middleOf(shape, fontSize) + 0.35 * fontSize)
     .attr('font-size', fontSize)
     .text(({ label }) => label);
 }
@@ -82,6 +90,7 @@ export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): 
     .attr('data-state', ({ state }) => state)
     .attr('y1', ({ from }) => from)
     .attr('y2', ({ to }) => to);
+  drawGrounds(layer, layout);
   const rows = layer
     .append('g')
     .selectAll<SVGGElement, RowShape>('g')

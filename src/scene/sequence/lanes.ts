@@ -44,6 +44,7 @@ function weigh(rows: readonly Row[], clients: ReadonlySet<string>): Map<string, 
         : lanesIn(row).some((name) => clients.has(name)) ||
           (row.type === 'arrow' && row.messages[0].says.type === 'copy');
     const asks = row.type === 'arrow' && row.messages[0].says.type === 'voteRequest' ? row.from : null;
+    for (const name of row.about ?? []) weights.set(name, (weights.get(name) ?? 0) + 1);
     for (const name of lanesIn(row))
       if (!clients.has(name)) weights.set(name, (weights.get(name) ?? 0) + Number(isOwn || name === asks));
   }
@@ -74,7 +75,8 @@ function clientLabel(
   { sequence }: Catalogue,
 ): string {
   if (kind === 'operator') return '--cluster';
-  if (kind === 'workload') return sequence.lanes.workload;
+  if (kind === 'workload')
+    return sequence.lanes[all.some((each) => each.kind === 'client') ? 'otherWorkload' : 'workload'];
   return kind === 'client' && all.filter((each) => each.kind === kind).length === 1
     ? sequence.lanes.client
     : name;
@@ -82,7 +84,9 @@ function clientLabel(
 
 export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catalogue): readonly Lane[] {
   const byName = new Map(processes.map((process) => [process.name, process]));
-  const named = [...new Set(rows.flatMap(lanesIn))].flatMap((name) => byName.get(name) ?? []);
+  const named = [...new Set(rows.flatMap((row) => [...(row.about ?? []), ...lanesIn(row)]))].flatMap(
+    (name) => byName.get(name) ?? [],
+  );
   const clients = named.filter(isClient);
   const crowd = new Set(grouped(weigh(rows, new Set(clients.map(({ name }) => name)))));
   const consoles = clients.filter(({ kind }) => kind === 'plain').map(({ name }) => name);

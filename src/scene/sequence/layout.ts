@@ -58,23 +58,27 @@ export interface SequenceLayout {
 
 const LEAST_PITCH = 44;
 const MOST_PITCH = 190;
-const SLOPE = 4;
-const GAP = 3;
+const SLOPE = 3;
+const GAP = 5;
 /** A message that has not arrived ends at this share of its way. */
 const SHORT = 0.62;
 
-/** Another message of the same broadcast. */
-const repeats = (row: Row, above: Row | undefined): boolean =>
+const goesRight = ({ from, to }: Arrow, lanes: readonly Lane[]): boolean =>
+  lanes.find(({ id }) => id === from || id === to)?.id === from;
+
+/** Another message of the same broadcast, to the same side. */
+const repeats = (row: Row, above: Row | undefined, lanes: readonly Lane[]): boolean =>
   row.type === 'arrow' &&
   above?.type === 'arrow' &&
   above.from === row.from &&
   above.at === row.at &&
+  goesRight(above, lanes) === goesRight(row, lanes) &&
   above.text === row.text &&
   delayOf(row) + delayOf(above) === 0;
 
-function unitsOf(row: Row, above: Row | undefined): number {
+function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): number {
   if (row.type !== 'arrow') return row.type === 'event' ? 0.9 : 1.3;
-  return repeats(row, above) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
+  return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
 function columnsOf({ lanes }: Sequence, { width, fontSize, measure, corner = 0 }: Room, gutter: number) {
@@ -158,7 +162,7 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
   const way = xOf(row.to) - x;
   const endX = row.fate === 'arrived' ? x + way - Math.sign(way) * 4 : x + way * SHORT;
   // Near its sender, so that a label does not seem to belong to a lane that the arrow passes.
-  const middle = x + Math.sign(way) * Math.min(Math.abs(way) / 2, Math.max(half + 12, MOST_PITCH / 2));
+  const middle = x + Math.sign(way) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
   return { x, endX, label, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
 }
 
@@ -169,7 +173,7 @@ export function layOut(sequence: Sequence, given: Room, words: Catalogue): Seque
     measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
   const { xs, heads, width } = columnsOf(sequence, given, gutter);
   const headHeight = Math.round(2.5 * fontSize + 6);
-  const units = rows.map((row, i) => unitsOf(row, rows[i - 1]));
+  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], lanes));
   const total = units.reduce((sum, each) => sum + each, 0.6);
   const rowHeight = Math.max(
     1.38 * fontSize,
@@ -207,7 +211,7 @@ export function layOut(sequence: Sequence, given: Room, words: Catalogue): Seque
       shownTime = now;
       const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
       const sentence = sentenceOf(row, sequence, words);
-      return { row, y, endY, time, sentence, ...across(row, repeats(row, rows[i - 1]), placing) };
+      return { row, y, endY, time, sentence, ...across(row, repeats(row, rows[i - 1], lanes), placing) };
     }),
   };
 }

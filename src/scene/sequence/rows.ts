@@ -1,4 +1,5 @@
 // The rows of a sequence diagram, in the order in which things happened: messages, events and the titles of some chapters. Pure.
+import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
 import { readable } from '../../i18n/wire';
@@ -14,6 +15,8 @@ interface Placed {
   readonly at: number;
   readonly order: number;
   readonly text: string;
+  /** Processes that the text is about. They get a lane, even if they send nothing. */
+  readonly about?: readonly string[];
 }
 
 export interface Arrow extends Placed {
@@ -112,12 +115,29 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
   if (note.type === 'writeLost') return [says.keyLost(readable(note.key)), 'failed'];
   if (note.type === 'exited') return [says[note.how === 'crash' ? 'crashed' : 'shutDown'](''), 'failed'];
-  if (note.type === 'fail') return note.by === 'quorum' ? [says.declares(note.about), 'failed'] : null;
+  if (note.type === 'fail') {
+    const { reports = 0, masters = 0 } = note.context ?? {};
+    const text =
+      reports > 0
+        ? sequence.counted({ node: note.about, have: reports, masters })
+        : says.declares(note.about);
+    return note.by === 'quorum' ? [text, 'failed'] : null;
+  }
   // A SHUTDOWN succeeds without an answer.
   if (note.type === 'gaveUp' && note.context?.connection === 'closed') return null;
   const [event, tone] = events[note.type] ?? [];
   const node = 'about' in note ? note.about : 'master' in note ? note.master : '';
   return event && tone ? [says[event](node), tone] : null;
+}
+
+/** The small sides of a cut, or the node that is declared failed. */
+function aboutOf(note: Note): readonly string[] {
+  if (note.type === 'cut')
+    return [note.from, note.to]
+      .filter((side) => side.filter(hasSeat).length <= 2)
+      .flat()
+      .filter(hasSeat);
+  return note.type === 'fail' || note.type === '+odown' ? [note.about] : [];
 }
 
 function rowOf(
@@ -126,10 +146,22 @@ function rowOf(
   words: Catalogue,
 ): Row[] {
   const title = chapter && chapterText(chapter, words).title;
-  if (title !== undefined && note.type !== 'writeLost') return [{ type: 'action', at, order, text: title }];
+  if (title !== undefined && note.type !== 'writeLost')
+    return [{ type: 'action', at, order, text: title, about: aboutOf(note) }];
   const [text, tone] = happened(note, words) ?? [];
   return text && tone
-    ? [{ type: 'event', at, order, lane: process, text: title ?? text, tone, notes: [note] }]
+    ? [
+        {
+          type: 'event',
+          at,
+          order,
+          lane: process,
+          text: title ?? text,
+          tone,
+          notes: [note],
+          about: aboutOf(note),
+        },
+      ]
     : [];
 }
 

@@ -64,16 +64,23 @@ function withWaits(rows: readonly Row[], trace: Trace, words: Catalogue): Row[] 
   return all;
 }
 
-export function sequenceOf(trace: Trace, chapters: readonly Chapter[], words: Catalogue): Sequence {
+/** Rows before `start` (µs) are left out. */
+export function sequenceOf(
+  trace: Trace,
+  chapters: readonly Chapter[],
+  words: Catalogue,
+  start = 0,
+): Sequence {
   const { since } = wantedFor(chapters);
-  const all = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words).filter(({ at }) => at >= since);
+  const whole = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words);
+  const all = whole.filter(({ at }) => at >= Math.max(since, start));
   const merged = onLanes(all, lanesOf(all, trace, words));
   const from = merged.at(-MOST_ROWS)?.order ?? 0;
   const kept = all.filter(({ order }) => order >= from);
   const lanes = lanesOf(kept, trace, words);
   const rows = withWaits(onLanes(kept, lanes), trace, words);
   const [first] = rows;
-  const isCut = first !== undefined && (since > 0 || kept.length < all.length);
+  const isCut = first !== undefined && (since > 0 || kept.length < whole.length);
   const top: Band[] = isCut
     ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: words.sequence.earlier }]
     : [];

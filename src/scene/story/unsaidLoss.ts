@@ -13,6 +13,6 @@ export function unsaidLoss(known: Known, writesLost: number, say: (known: Known)
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
 }
 
-/** The loss comes first, since a narrow figure may cut the line. */
+/** The loss comes last, since the line may go on from the headline. */
 export const withLoss = (said: Said, loss: Loss | null, { embed }: Catalogue): Said =>
-  loss ? { ...said, line: `${embed.loss(loss)} ${said.line}`.trim() } : said;
+  loss ? { ...said, line: `${said.line} ${embed.loss(loss)}`.trim() } : said;

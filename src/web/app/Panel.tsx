@@ -1,5 +1,5 @@
 // The one panel beside the scene: the story, the details of the selection, or a tool.
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, front, homeOf, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
@@ -91,9 +91,13 @@ export function Panel() {
   useEffect(() => {
     if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
   }, [picked]);
+  const aside = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (shown === 'details') aside.current?.scrollTo(0, 0); // on a phone, the story has scrolled it
+  }, [shown]);
   const isTool = shown !== 'story' && shown !== 'details';
   return (
-    <aside className="panels" data-panel={shown} data-open={open}>
+    <aside ref={aside} className="panels" data-panel={shown} data-open={open}>
       <Edge />
       <Grip open={open} onMove={setDrawer} />
       {!isTool && <Tabs shown={shown} home={home} />}

@@ -86,8 +86,32 @@ function addButtons(
     .on('keydown', (event: KeyboardEvent, shape) => onKey(event, () => press(shape)));
 }
 
-export function createSequenceDiagram(place: HTMLElement, onPress: (arrow: Arrow) => void): SequenceDiagram {
-  const heads = select(place).append('svg').attr('class', 'hs-sequence-heads').attr('aria-hidden', 'true');
+function addHeadButtons(
+  heads: ReturnType<typeof drawHeads>,
+  onSelect: (process: string) => void,
+  focused?: string | null,
+): void {
+  heads
+    .filter(({ lane }) => lane.kind === 'server' || lane.kind === 'sentinel')
+    .attr('role', 'button')
+    .attr('tabindex', 0)
+    .on('click', (_, { lane }) => onSelect(lane.id))
+    .on('keydown', (event: KeyboardEvent, { lane }) => {
+      if (event.key !== 'Enter' && event.key !== ' ') return;
+      event.preventDefault();
+      onSelect(lane.id);
+    })
+    .filter(({ label }) => label === focused)
+    .node()
+    ?.focus({ preventScroll: true });
+}
+
+export function createSequenceDiagram(
+  place: HTMLElement,
+  onPress: (arrow: Arrow) => void,
+  onSelect: ((process: string) => void) | null,
+): SequenceDiagram {
+  const heads = select(place).append('svg').attr('class', 'hs-sequence-heads');
   const body = select(place).append('svg').attr('role', 'list');
   const measure = canvasMeasure(place);
   let shown: SequenceInput | null = null;
@@ -97,6 +121,7 @@ export function createSequenceDiagram(place: HTMLElement, onPress: (arrow: Arrow
     const { clientWidth: width, clientHeight: height, scrollTop, scrollHeight } = place;
     const focused = body.select<SVGElement>(':focus');
     const focus = focused.empty() ? null : (focused.datum() as RowShape).row.order;
+    const focusedHead = heads.select<SVGElement>(':focus').node()?.textContent;
     const fontSize = (width < 560 ? 12 : width < 1100 ? 13 : 15) * (isProjected ? 1.25 : 1);
     const layout = layOut(
       sequence,
@@ -104,7 +129,9 @@ export function createSequenceDiagram(place: HTMLElement, onPress: (arrow: Arrow
       words,
     );
     for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
-    drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
+    const names = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
+    if (onSelect) addHeadButtons(names, onSelect, focusedHead);
+    else heads.attr('aria-hidden', 'true');
     body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
     const rows = drawRows(body.append('g'), layout, shards)
       .attr('role', 'listitem')

@@ -28,6 +28,8 @@ export interface Recording {
   /** What people have sent, and the workload's writes to the followed key. */
   readonly typed: Sent[];
   readonly keyWrites: Sent[];
+  /** For each cut: the first write whose copy it has held back. */
+  readonly heldWrites: Map<number, Sent>;
   /** By process. */
   readonly changes: Change[][];
 }
@@ -48,6 +50,8 @@ interface Recorder extends Recording {
   readonly searches: Map<number, Sent>;
   /** The messages that have arrived in this instant. */
   arrivals: Sent[];
+  /** The number of the latest cut's note. */
+  cut: number;
   turn: Turn;
   order: number;
 }
@@ -100,12 +104,16 @@ export const isSearch = ({ message }: Sent): boolean =>
   message.aside.cause === 0 &&
   message.argv[1]?.toLowerCase() === 'get-master-addr-by-name';
 
+function keepIfHeld({ heldWrites, cut }: Recorder, write: Sent | null): void {
+  if (write?.copies?.some(({ dueAt }) => dueAt === null) && !heldWrites.has(cut)) heldWrites.set(cut, write);
+}
+
 function link(recorder: Recorder, sent: Sent): void {
   const { message, from, to } = sent;
   const after = recorder.turn.via;
   const { typed, writes, key, keyWrites } = recorder;
   const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
-  if (message.kind === 'stream') return onCopy(writes, sent, message);
+  if (message.kind === 'stream') return keepIfHeld(recorder, onCopy(writes, sent, message));
   if (message.kind === 'authAck' && after) after.answer = sent;
   if (message.kind === 'request' && people.has(kindOf(from))) {
     if (message.aside.cause !== 0 || message.argv[0] === 'ASKING') append(typed, sent);
@@ -125,6 +133,7 @@ function link(recorder: Recorder, sent: Sent): void {
   if (isSearch(request) && kindOf(from) === 'sentinel') recorder.searches.set(to, request);
   if (message.aside.write === null) return;
   onWrite(writes, request, message.aside.write);
+  keepIfHeld(recorder, request);
   if (message.aside.write.key === key && kindOf(to) === 'workload') append(keyWrites, request);
 }
 
@@ -146,6 +155,7 @@ function onNote(recorder: Recorder, note: Note): void {
   const { turn, recent, shown, counts, key, aboutKey } = recorder;
   const isInStory = isShown(note, counts);
   if (note.type === 'writeAcknowledged') return;
+  if (note.type === 'cut') recorder.cut = note.n;
   if (note.type === 'tampered') onTampered(recorder);
   const noted: Noted = {
     at: note.at,
@@ -193,6 +203,8 @@ export function record(simulation: () => Simulation | null, key: string | null):
     aboutKey: [],
     typed: [],
     keyWrites: [],
+    heldWrites: new Map(),
+    cut: 0,
     changes: [],
     simulation,
     onTheWay: new WeakMap(),

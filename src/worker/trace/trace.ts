@@ -77,6 +77,10 @@ function addNote(search: Search, first: Noted): void {
     if (note.type === 'electionStarted' || note.type === '+try-failover') addBallot(search, noted);
     const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
     if (next) addExchange(search, next);
+    const held = search.recording.heldWrites.get(note.n);
+    if (held && (held.answer?.at ?? Infinity) <= search.until) addWrite(search, held);
+    // A node in the minority suspects all others, which says no more than the cut.
+    if (note.type === 'clusterDown' && note.why === 'minority') continue;
     waiting.push(...causes.filter((cause) => !background.has(cause.note.type)));
   }
 }

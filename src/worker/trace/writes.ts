@@ -26,15 +26,23 @@ export function onWrite(writes: Writes, request: Sent, { key, offset }: Omit<Wri
   for (const sent of turn) if (sent.message.kind === 'stream') onCopy(writes, sent, sent.message);
 }
 
-export function onCopy(writes: Writes, sent: Sent, stream: Extract<ServerMessage, { kind: 'stream' }>): void {
+/** Returns the first write that this part of the stream carries. */
+export function onCopy(
+  writes: Writes,
+  sent: Sent,
+  stream: Extract<ServerMessage, { kind: 'stream' }>,
+): Sent | null {
   const own = writes.get(sent.from) ?? [];
+  let first: Sent | null = null;
   for (let i = own.length - 1; i >= 0; i--) {
     const { key, offset, request } = own[i] as Write;
-    if (offset <= stream.offset - stream.bytes || sent.at - (request.answer?.at ?? 0) > COPIED_WITHIN) return;
+    if (offset <= stream.offset - stream.bytes || sent.at - (request.answer?.at ?? 0) > COPIED_WITHIN) break;
     const isNew = !request.copies?.some(({ to }) => to === sent.to);
-    if (isNew && offset <= stream.offset && stream.commands.some((argv) => argv.includes(key)))
-      (request.copies ??= []).push(sent);
+    if (!isNew || offset > stream.offset || !stream.commands.some((argv) => argv.includes(key))) continue;
+    (request.copies ??= []).push(sent);
+    first = request;
   }
+  return first;
 }
 
 export const writeOf = (writes: Writes, server: number, lost: Omit<Write, 'request'>): Sent | null =>

@@ -12,7 +12,8 @@ import { useOfferContext } from './useOfferContext';
 import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
 import { keyPrompt } from '../../../scene/key/offers';
 
-function Prompt({ layout, hasStory }: Pick<Props, 'layout' | 'hasStory'>) {
+/** Without a layout there is no ring, and it stands in a corner. */
+export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
   const notes = useStore((state) => state.notes);
@@ -23,11 +24,15 @@ function Prompt({ layout, hasStory }: Pick<Props, 'layout' | 'hasStory'>) {
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   if (!offer || isAsked || isJudged) return null;
+  const button = (
+    <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
+      {offerText(offer, context, texts)}
+    </button>
+  );
+  if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
     <Beside layout={layout} node={placeOf(offer, context)} place={promptSpot} className="prompt">
-      <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
-        {offerText(offer, context, texts)}
-      </button>
+      {button}
     </Beside>
   );
 }

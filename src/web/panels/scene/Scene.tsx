@@ -11,7 +11,7 @@ import { AllowedActions } from '../act/AllowedActions';
 import { Growing } from '../gestures/Growing';
 import { Progress } from '../gestures/Progress';
 import { ShareNotices } from '../share/ShareNotices';
-import { NodeActions } from '../act/NodeActions';
+import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
 import { Stage } from './Stage';
 import { Unsimulated } from './Unsimulated';
@@ -99,6 +99,7 @@ export function Scene(props: Props) {
         {acts === true && !isSeen && layout && (
           <NodeActions layout={layout} hasStory={looks} pressed={pressed} close={close} />
         )}
+        {view && looks && props.acts === undefined && <Prompt layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
         )}

@@ -5,6 +5,7 @@ import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
 import { controls } from '../../store';
 import type { RunStores } from '../../store';
+import { setDrawer } from '../../store/drawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { createSequenceDiagram } from '../../view/sequence';
@@ -35,6 +36,13 @@ function onLeaving({ frames, state }: RunStores, at: number, leave: () => void):
   };
 }
 
+/** Its details have its actions. */
+function showNode(name: string): void {
+  controls.select(name);
+  controls.show('details');
+  setDrawer(true);
+}
+
 export function SequenceView({ looks }: { readonly looks: boolean }) {
   const [words, stores] = [useWords(), useRunStores()];
   // Going back to a message would fold the diagram up. So it stays, until time moves again.
@@ -46,10 +54,10 @@ export function SequenceView({ looks }: { readonly looks: boolean }) {
   const place = useRef<HTMLDivElement>(null);
   const diagram = useRef<ReturnType<typeof createSequenceDiagram> | null>(null);
   useEffect(() => {
-    const made = place.current && createSequenceDiagram(place.current, pick);
+    const made = place.current && createSequenceDiagram(place.current, pick, looks ? showNode : null);
     diagram.current = made;
     return () => made?.destroy();
-  }, []);
+  }, [looks]);
   useEffect(() => {
     if (!picked) return;
     const { at, name } = placeOf(picked);

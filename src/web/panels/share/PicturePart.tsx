@@ -113,6 +113,7 @@ export function PicturePart({ run, figures, choices, choose, copying }: Props) {
             <Gif figure={moving} name={name('.gif', true)} attempt={attempt} />
           </>
         )}
+        {choices.moves && !figures.moving && <progress aria-label={words.share.figure.drawing} />}
         {mermaid && (
           <button
             type="button"

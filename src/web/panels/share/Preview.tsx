@@ -56,6 +56,7 @@ export function Preview({ now, figures: { still, moving }, choices, choose }: Pr
     share: { figure: texts },
     sequence,
   } = useWords();
+  const hasStart = moves || view === 'sequence';
   const shown = moving && !isTooMuch(moving) ? moving : still;
   const source = useMemo(() => shown && sourceOf(shown.svg), [shown]);
   const kinds = [
@@ -77,7 +78,7 @@ export function Preview({ now, figures: { still, moving }, choices, choose }: Pr
           onChange={(kind) => choose({ moves: kind === 'moving', view: kind === 'sequence' ? kind : 'ring' })}
         />
         <div className="share-row">
-          {moves && (
+          {hasStart && (
             <Time
               label={texts.from}
               value={Math.min(from, until)}
@@ -86,7 +87,7 @@ export function Preview({ now, figures: { still, moving }, choices, choose }: Pr
             />
           )}
           <Time
-            label={moves ? texts.until : texts.at}
+            label={hasStart ? texts.until : texts.at}
             value={until}
             most={Math.max(now, MAX_START_US)}
             onChange={(us) => choose({ until: us })}
