@@ -70,6 +70,7 @@ test.each([
   ['initial keys that no file has', 300_016],
   ['overwritten initial keys in an old file', 300_020],
   ['initial keys in an append-only file that awaits its rewrite', 300_035],
+  ['a planned failover that follows a forced one', 567],
   ['an outage that ends between two checks of service', 441],
   ['a master that takes one slot while it loses another', 200_031],
 ])('no claim refuses what is true of %s', (_, seed) => {

@@ -107,6 +107,8 @@ function wasElectedAsPlanned(at: Evidence, heir: string): boolean {
     'restarted',
   ).flatMap(({ process, type }) => (process === heir ? type : []));
   const elected = steps.lastIndexOf('electionStarted');
+  // It may also catch up last, with the votes of a forced election just before.
+  if (steps.at(-1) === 'manualFailoverReady') return true;
   return (
     elected > steps.lastIndexOf('manualFailoverStarted') &&
     steps.slice(0, elected).findLast((type) => type !== 'electionStarted') === 'manualFailoverReady'
