@@ -123,5 +123,10 @@ test('its element fits a page without styles, on a phone and in print', async ({
     await page.setViewportSize({ width, height: 740 });
     const [box, next] = [await image.boundingBox(), await page.getByText('Next').boundingBox()];
     expect(box && next && box.y + box.height <= next.y && box.x + box.width <= width).toBe(true);
+    // It is not squeezed into the height of the live figure.
+    expect(box && box.height / box.width).toBeCloseTo(
+      await image.evaluate((img: HTMLImageElement) => img.naturalHeight / img.naturalWidth),
+      1,
+    );
   }
 });

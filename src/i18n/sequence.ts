@@ -41,6 +41,7 @@ export interface SequenceTexts {
   readonly empty: string;
   readonly computing: string;
   readonly earlier: string;
+  readonly eachSlot: (slot: string) => string;
   readonly time: (seconds: string) => string;
   /** Each gets the node that the message or event names, if there is one. */
   readonly arrows: Readonly<Record<Labelled<Says>, (node: string) => string>>;

@@ -44,6 +44,7 @@ const stories = {
     'sentinel replicas=2 down-after-milliseconds=2000 rate=20 seed=7; run until=2s; kill n1; run until=10s',
   'split-brain':
     'sentinel replicas=2 down-after-milliseconds=2000 rate=20 reads=50% seed=7; run until=2s; cut n1 w1 | *; run until=10s',
+  reshard: `${cluster} preload=1000; operator reshard n1 --cluster-from n3 --cluster-to n1 --cluster-slots 100 --cluster-yes`,
   '150-voters':
     'cluster masters=150 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
 };

@@ -20,6 +20,8 @@ export interface Block {
   /** What follows ```hashslot in its line. */
   readonly info: string;
   readonly transcript: string;
+  /** The locale of its page. */
+  readonly locale?: string | undefined;
 }
 
 type Attributes = Readonly<Record<string, string>>;
@@ -43,7 +45,9 @@ export function createEmbedder({
   const known = new Map<string, Embedded | Mistake>();
   return (block) => {
     const key = JSON.stringify(block);
-    const made = known.get(key) ?? embed(block, site);
+    const made =
+      known.get(key) ??
+      embed(block, block.locale && isLanguage(block.locale) ? { ...site, lang: block.locale } : site);
     known.set(key, made);
     return made;
   };

@@ -24,7 +24,9 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   const options = new Map<string, Option>();
   for (const { 0: whole, 1: name = whole, 2: double, 3: single, 4: bare, index } of info.matchAll(OPTION)) {
     const wrong = (message: string, column = index + 1): Mistake => ({ line: 0, column, message });
-    if (!names.includes(name)) return wrong(`there is no option ${name}; expected ${names.join(', ')}`);
+    const hint = options.size > 0 ? '. A value with spaces needs quotes' : '';
+    if (!names.includes(name))
+      return wrong(`there is no option ${name}; expected ${names.join(', ')}${hint}`);
     if (options.has(name)) return wrong(`${name} is given twice`);
     const value = double ?? single ?? bare ?? (flags.includes(name) ? 'yes' : null);
     if (value === null) return wrong(`expected ${name}= and a value`);

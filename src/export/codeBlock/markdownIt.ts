@@ -22,12 +22,15 @@ interface Token {
   type: string;
   content: string;
   readonly info: string;
+  /** VitePress takes {…} out of the info string. */
+  readonly attrs?: readonly (readonly (string | number)[])[] | null;
   readonly map: readonly number[] | null;
 }
 
 /** What VitePress says about a page. */
 interface Env {
   readonly path?: string;
+  readonly localeIndex?: string;
   readonly sfcBlocks?: unknown;
 }
 
@@ -60,11 +63,16 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
     }
   };
   md.core.ruler.push(LANGUAGE, ({ src, env, tokens }) => {
-    const { path, sfcBlocks } = (env ?? {}) as Env;
+    const { path, sfcBlocks, localeIndex: locale } = (env ?? {}) as Env;
     for (const token of tokens) {
       const [, language, info = ''] = /^\s*(\S+)\s*(.*)$/.exec(token.info) ?? [];
       if (token.type !== 'fence' || language !== LANGUAGE) continue;
-      const block = { info, transcript: token.content.replace(/\n$/, '') };
+      const braced = (token.attrs ?? []).map(([name, value]) => (value ? `${name}="${value}"` : name));
+      const block = {
+        info: [info, ...braced].join(' ').trim(),
+        transcript: token.content.replace(/\n$/, ''),
+        locale,
+      };
       const made = embed(block);
       if (isMistake(made)) {
         const fence = (token.map?.[0] ?? 0) + 1 + linesIn(whole ?? src) - linesIn(src);

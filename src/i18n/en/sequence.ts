@@ -8,6 +8,7 @@ export const sequence: SequenceTexts = {
   empty: 'The story has no steps yet. The messages that lead to them will be drawn here.',
   computing: 'Finding the messages…',
   earlier: 'Earlier events are left out',
+  eachSlot: (slot) => `Slots move one by one. This is slot ${slot}:`,
   time: (seconds) => `${seconds} s`,
   arrows: {
     copy: () => 'copy',

@@ -9,6 +9,7 @@ export const sequence: SequenceTexts = {
   empty: '이벤트 목록에 항목이 생기면 원인이 된 메시지를 여기에 표시합니다.',
   computing: '메시지를 찾는 중…',
   earlier: '이전 이벤트 생략',
+  eachSlot: (slot) => `슬롯은 하나씩 이동합니다. 아래는 슬롯 ${slot}의 예입니다`,
   time: (seconds) => `${seconds}초`,
   arrows: {
     copy: () => '복제',

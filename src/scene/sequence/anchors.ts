@@ -54,12 +54,15 @@ const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
   redirected: ['redirected'],
   follows: ['replicates'],
   copied: ['fullResync', 'replicaLinkUp'],
-  moved: ['keyMigrated', 'slotsAssigned', 'migrationFailed'],
+  moved: ['migrationFailed'],
   joined: ['met'],
   forgotten: ['forgotten'],
   stale: ['staleRead'],
   refused: ['clientError'],
 };
+
+/** The first of these stands for a whole move. A slot with a key shows the most. */
+const ofOneSlot: readonly NoteType[] = ['keyMigrated', 'slotsAssigned', 'slotOpened'];
 
 /** These chapters are drawn with their own title, at their first note. */
 export const titled: ReadonlySet<SummaryType> = new Set(['cut', 'healed', 'did', 'repointed', 'lost']);
@@ -74,6 +77,8 @@ export function anchorsOf({ summary: { type }, notes }: Chapter): readonly numbe
     ),
     ...(first[type] ?? []).flatMap((wanted) => notes.find((note) => note.type === wanted) ?? []),
     ...(byMasters.length > 0 ? byMasters : suspicions).slice(0, 1),
-    ...(type === 'moved' ? notes.filter((note) => note.type === 'slotOpened').slice(0, 2) : []),
+    ...(type === 'moved'
+      ? ofOneSlot.flatMap((step) => notes.find((note) => note.type === step) ?? []).slice(0, 1)
+      : []),
   ].map(({ n }) => n);
 }

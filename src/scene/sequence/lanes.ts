@@ -74,7 +74,7 @@ function clientLabel(
   all: readonly TracedProcess[],
   { sequence }: Catalogue,
 ): string {
-  if (kind === 'operator') return '--cluster';
+  if (kind === 'operator') return 'operator';
   if (kind === 'workload')
     return sequence.lanes[all.some((each) => each.kind === 'client') ? 'otherWorkload' : 'workload'];
   return kind === 'client' && all.filter((each) => each.kind === kind).length === 1

@@ -56,7 +56,7 @@ export interface SequenceLayout {
   readonly rows: readonly RowShape[];
 }
 
-const LEAST_PITCH = 44;
+const LEAST_PITCH = 36;
 const MOST_PITCH = 190;
 const SLOPE = 3;
 const GAP = 5;

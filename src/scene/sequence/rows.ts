@@ -2,7 +2,7 @@
 import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
-import { readable } from '../../i18n/wire';
+import { OPERATOR, readable } from '../../i18n/wire';
 import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
 import type { Note } from '../run';
 import type { Chapter } from '../story/chapters';
@@ -165,6 +165,13 @@ function rowOf(
     : [];
 }
 
+/** Of a move by redis-cli, only one slot is drawn. */
+function exampleOf({ at, order, from, says }: TracedMessage, { sequence }: Catalogue): Band[] {
+  const [, slot] =
+    /^CLUSTER SETSLOT (\d+) importing/i.exec(from === OPERATOR && 'text' in says ? says.text : '') ?? [];
+  return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
+}
+
 /** A chapter without notes stands after everything of its instant. */
 function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): Event[] {
   const { at, summary } = chapter;
@@ -181,6 +188,7 @@ export function rowsOf(trace: Trace, chapters: readonly Chapter[], words: Catalo
   );
   return [
     ...trace.messages.map((message) => arrowOf(message, trace.until, words)),
+    ...trace.messages.flatMap((message) => exampleOf(message, words)),
     ...trace.notes.flatMap((traced) => rowOf(traced, titles.get(traced.note.n), words)),
     ...chapters.flatMap((chapter) => unnoted(chapter, trace, words)),
   ].toSorted((a, b) => a.order - b.order || a.at - b.at);

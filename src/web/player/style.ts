@@ -3,6 +3,7 @@ import { probeStyle } from './scheme';
 
 const own = `
 :host { display: block; position: relative; height: 560px; overflow: hidden }
+:host([view='sequence']) { height: 680px }
 :host([hidden]) { display: none }
 iframe, button { position: absolute; inset: 0; border: 0 }
 iframe { width: 100%; height: 100% }
@@ -13,7 +14,8 @@ p { position: absolute; z-index: 1; inset: auto 0 0; margin: 0 }
 p:not(:empty) { padding: 12px 16px; border: 1px solid; background: Canvas; color: CanvasText; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }
 slot:not(.picture) ~ p { inset: 0 0 auto }
 @media print {
-  :host { break-inside: avoid }
+  :host { height: auto !important; overflow: visible; break-inside: avoid }
+  iframe { position: static; height: 560px }
   slot { visibility: visible !important; color-scheme: light !important }
   slot.picture ~ * { display: none }
 }
@@ -22,6 +24,7 @@ ${probeStyle}`;
 /** Markdown wraps a picture in a paragraph, where ::slotted() does not reach. Any rule of the page wins over these. */
 const picture = `
 :where(hashslot-player img, hashslot-player > svg) { display: block; width: 100%; height: 100%; max-height: 100%; object-fit: contain }
+:where(div.hashslot) { margin-block: 16px }
 :where(hashslot-player) :where(picture, p:only-of-type, a:only-child) { display: contents }`;
 
 const sheets = new Map<string, CSSStyleSheet>();

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n';
 import { drawHeads, drawRows } from '../../scene/sequence/drawSequence';
 import type { Shards } from '../../scene/sequence/drawSequence';
 import { layOut } from '../../scene/sequence/layout';
-import type { RowShape, SequenceLayout } from '../../scene/sequence/layout';
+import type { LaneShape, RowShape, SequenceLayout } from '../../scene/sequence/layout';
 import type { Arrow } from '../../scene/sequence/rows';
 import type { Sequence } from '../../scene/sequence/sequence';
 import { canvasMeasure } from './measure';
@@ -146,7 +146,17 @@ export function createSequenceDiagram(
     // It follows the newest row, unless the reader has gone elsewhere.
     const follows = picked === null && focus === null && scrollTop + height >= scrollHeight - 30;
     place.scrollTop = follows ? place.scrollHeight : scrollTop;
+    followScroll();
   }
+  /** The heads stay in sight, so they show the roles at the top of what is seen. */
+  function followScroll(): void {
+    const { scrollTop } = place;
+    heads
+      .attr('data-scrolled', scrollTop > 0)
+      .selectAll<SVGGElement, LaneShape>('.hs-lane-head')
+      .attr('data-state', ({ parts, state }) => parts.find(({ to }) => to > scrollTop)?.state ?? state);
+  }
+  place.addEventListener('scroll', followScroll);
   let request = 0;
   const observer = new ResizeObserver(() => {
     cancelAnimationFrame(request);
@@ -160,6 +170,7 @@ export function createSequenceDiagram(
     },
     destroy() {
       observer.disconnect();
+      place.removeEventListener('scroll', followScroll);
       cancelAnimationFrame(request);
       place.replaceChildren();
     },

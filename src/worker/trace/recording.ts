@@ -3,6 +3,8 @@
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
 import { isShown } from '../story';
+import { isPartOf, nextMove } from './moves';
+import type { Move } from './moves';
 import type { Change, Sent, Stamp } from './types';
 import { createWrites, onCopy, onWrite, writeOf } from './writes';
 import type { Writes } from './writes';
@@ -17,6 +19,8 @@ export interface Noted extends Stamp {
   readonly batch: readonly Sent[];
   /** The request that it is about: a write that is lost, or a client's question for the master. */
   readonly request: Sent | null;
+  /** The move of a slot by redis-cli that it is a step of. */
+  readonly move: Move | null;
 }
 
 export interface Recording {
@@ -52,6 +56,7 @@ interface Recorder extends Recording {
   arrivals: Sent[];
   /** The number of the latest cut's note. */
   cut: number;
+  move: Move | null;
   turn: Turn;
   order: number;
 }
@@ -118,15 +123,18 @@ function link(recorder: Recorder, sent: Sent): void {
   if (message.kind === 'request' && people.has(kindOf(from))) {
     if (message.aside.cause !== 0 || message.argv[0] === 'ASKING') append(typed, sent);
   }
+  if (message.kind === 'request' && kindOf(from) === 'operator')
+    recorder.move = nextMove(recorder.move, sent);
   if (message.kind !== 'reply') return;
-  // A blocked command is answered in a later turn.
+  // A blocked command, and MIGRATE, is answered in a later turn.
   const isAsked = (request: Sent): boolean =>
     request.from === to &&
     request.to === from &&
     request.answer === undefined &&
     request.message.kind === 'request' &&
     request.message.aside.exchange === message.aside.exchange;
-  const request = after && isAsked(after) ? after : people.has(kindOf(to)) ? typed.findLast(isAsked) : null;
+  const open = people.has(kindOf(to)) ? typed : kindOf(to) === 'operator' ? recorder.move?.requests : [];
+  const request = after && isAsked(after) ? after : open?.findLast(isAsked);
   if (!request) return;
   request.answer = sent;
   sent.request = request;
@@ -166,6 +174,7 @@ function onNote(recorder: Recorder, note: Note): void {
     causes: note.causes.flatMap((n) => recent.get(n) ?? shown.get(n) ?? []),
     batch: turn.process === null ? NONE : batchOf(recorder),
     request: requestOf(recorder, note),
+    move: recorder.move && isPartOf(recorder.move, note) ? recorder.move : null,
   };
   if (turn.via) (turn.via.notes ??= []).push(note);
   keep(recent, noted, MOST.recent);
@@ -205,6 +214,7 @@ export function record(simulation: () => Simulation | null, key: string | null):
     keyWrites: [],
     heldWrites: new Map(),
     cut: 0,
+    move: null,
     changes: [],
     simulation,
     onTheWay: new WeakMap(),

@@ -9,6 +9,8 @@ import type { Says, Sent } from './types';
 export interface Reading {
   readonly until: number;
   nameOf(process: number): string;
+  /** A node's id as a transcript writes it, <n1>. Any other word stays. */
+  named(word: string): string;
   isSentinel(process: number): boolean;
 }
 
@@ -52,7 +54,10 @@ function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
   }
   // The rest is the value as DUMP gives it.
   const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
-  return { type: 'command', text: commandLine(shown) };
+  return {
+    type: 'command',
+    text: commandLine(/^cluster$/i.test(argv[0] ?? '') ? shown.map((word) => reading.named(word)) : shown),
+  };
 }
 
 function reply(

@@ -77,6 +77,7 @@ function addNote(search: Search, first: Noted): void {
     if (note.type === 'electionStarted' || note.type === '+try-failover') addBallot(search, noted);
     const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
     if (next) addExchange(search, next);
+    for (const step of noted.move?.requests ?? []) addExchange(search, step);
     const held = search.recording.heldWrites.get(note.n);
     if (held && (held.answer?.at ?? Infinity) <= search.until) addWrite(search, held);
     // A node in the minority suspects all others, which says no more than the cut.
@@ -117,15 +118,24 @@ function addKey(search: Search): void {
 
 const byOrder = (a: Stamp, b: Stamp): number => a.order - b.order;
 
-export function traceOf(
-  recording: Recording,
-  processes: Seen['run']['processes'],
-  wanted: TraceWanted,
-): Trace {
+export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWanted): Trace {
+  const { processes } = run;
   const until = wanted.triple.end;
   const nameOf = (process: number): string => processes[process]?.name ?? '';
   const isSentinel = (process: number): boolean => processes[process]?.kind === 'sentinel';
-  const search: Search = { recording, until, nameOf, isSentinel, notes: new Set(), messages: new Map() };
+  const named = (word: string): string => {
+    const owner = /^[\da-f]{40}$/.test(word) ? run.claims.get(run.texts.indexOf(word)) : undefined;
+    return owner === undefined ? word : `<${nameOf(owner)}>`;
+  };
+  const search: Search = {
+    recording,
+    until,
+    nameOf,
+    named,
+    isSentinel,
+    notes: new Set(),
+    messages: new Map(),
+  };
   for (const noted of wanted.notes.flatMap((n) => recording.shown.get(n) ?? [])) addNote(search, noted);
   addTyped(search, wanted, processes);
   addKey(search);

@@ -53,6 +53,6 @@ export function createTracer(): (wanted: TraceWanted) => Trace {
       replay.done.push(JSON.stringify(timed));
     }
     if (triple.end >= replay.simulation.now) runUntil(replay, triple.end);
-    return traceOf(replay.recording, replay.simulation.state.processes, wanted);
+    return traceOf(replay.recording, replay.simulation.state, wanted);
   };
 }

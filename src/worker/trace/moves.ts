@@ -1,0 +1,36 @@
+// The commands with which redis-cli moves one slot. A reshard is shown by one slot, so that steps of different slots do not mix.
+import { keySlot } from '../../engine';
+import type { Note } from '../../engine';
+import type { Sent } from './types';
+
+export interface Move {
+  readonly slot: number;
+  /** SETSLOT at both ends, and the first MIGRATE. */
+  readonly requests: Sent[];
+}
+
+const argvOf = ({ message }: Sent): readonly string[] => (message.kind === 'request' ? message.argv : []);
+
+/** The move that is under way after a request of redis-cli. */
+export function nextMove(move: Move | null, request: Sent): Move | null {
+  const [command, subcommand, slot, how] = argvOf(request)
+    .slice(0, 4)
+    .map((word) => word.toLowerCase());
+  if (subcommand === 'setslot' && how === 'importing') return { slot: Number(slot), requests: [request] };
+  if (move === null) return null;
+  const { requests } = move;
+  const isAtEnd = how === 'migrating' || requests.some(({ to }) => to === request.to);
+  const isFirstKey =
+    command === 'migrate' && argvOf(requests.at(-1) ?? request)[3]?.toLowerCase() === 'migrating';
+  if (isFirstKey || (subcommand === 'setslot' && Number(slot) === move.slot && isAtEnd))
+    requests.push(request);
+  return move;
+}
+
+export function isPartOf({ slot }: Move, note: Note): boolean {
+  if (note.type === 'keyMigrated') return keySlot(note.key) === slot;
+  return (
+    (note.type === 'slotOpened' && note.slot === slot) ||
+    (note.type === 'slotsAssigned' && note.slots === `${slot}`)
+  );
+}
