@@ -16,7 +16,7 @@ import { ASKING_ANSWER, askingRequest, learnNode, linkAt, randomNode, readAddres
 import type { ClientNote } from './notes';
 import { say, sayTrouble, tell } from './said';
 import { findMaster, leaveMaster } from './sentinels';
-import { nodeAt, sessionFor } from './sessions';
+import { TRANSACTION, nodeAt, sessionFor, waitsForTransaction } from './sessions';
 import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
 import { exchangeOf, forgetExchange } from './state';
 import type { ClientState, Exchange } from './state';
@@ -87,7 +87,9 @@ export function ask(
 ): void {
   const { purpose } = exchange;
   if (purpose === 'transaction' && beginTransaction(client, exchange, out)) return;
-  exchange.node = sessionFor(client, purpose, node, out);
+  exchange.node = waitsForTransaction(client, exchange, node)
+    ? TRANSACTION
+    : sessionFor(client, purpose, node, out);
   exchange.next = 'table';
   exchange.attempts += 1;
   if (asking) transmit(client, exchange.node, ASKING_ANSWER, askingRequest(), out);
@@ -165,6 +167,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
   } else link.trouble = '';
   if (aside.write && reply.type !== 'error') {
     client.writesAcknowledged += 1;
+    client.wroteInTransaction = exchange.purpose === 'transaction';
     const { key, offset } = aside.write;
     tell({ type: 'writeAcknowledged', by: link.name, key, offset, causes }, out);
   }

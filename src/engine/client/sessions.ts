@@ -30,6 +30,14 @@ export function sessionFor(client: ClientState, purpose: Purpose, node: number, 
   }
 }
 
+/** C65. WAIT counts the writes of its own connection only. */
+export const waitsForTransaction = (client: ClientState, { request }: Exchange, node: number): boolean =>
+  client.wroteInTransaction &&
+  client.transaction === null &&
+  request.argv[0]?.toUpperCase() === 'WAIT' &&
+  isOpen(client, TRANSACTION) &&
+  nodeAt(client, TRANSACTION) === node;
+
 /** The node that a connection belongs to. */
 export function nodeAt(client: ClientState, index: number): number {
   if (index < SESSIONS) return index;

@@ -127,6 +127,8 @@ export interface ClientState {
   /** Commands that write, by their specification. The ledger has their fate. */
   writesSent: number;
   writesAcknowledged: number;
+  /** C65. Its last write was made in a transaction. */
+  wroteInTransaction: boolean;
   /** For the ledger: when the command was sent that this input has answered, and the writes that have failed with this input. */
   answeredFrom: Instant;
   readonly failed: FailedWrite[];
@@ -198,6 +200,7 @@ export function createClient({
     errorsBy: new Map(),
     writesSent: 0,
     writesAcknowledged: 0,
+    wroteInTransaction: false,
     answeredFrom: ZERO,
     failed: [],
   };
