@@ -45,6 +45,8 @@ const stories = {
   'split-brain':
     'sentinel replicas=2 down-after-milliseconds=2000 rate=20 reads=50% seed=7; run until=2s; cut n1 w1 | *; run until=10s',
   reshard: `${cluster} preload=1000; operator reshard n1 --cluster-from n3 --cluster-to n1 --cluster-slots 100 --cluster-yes`,
+  'full-copy':
+    'replication replicas=1 seed=7; client c1 MULTI; client c1 SET a 1; client c1 EXEC; kill n2; restart n2 disk=no; run for=8s',
   '150-voters':
     'cluster masters=150 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
 };

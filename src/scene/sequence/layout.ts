@@ -2,6 +2,7 @@
 // Boundary: pure. Down each lane, things stand in the order in which they happened there.
 import type { ProcessState } from '../../engine';
 import type { Catalogue } from '../../i18n';
+import type { Change } from '../../worker/trace/types';
 import { shortened } from '../diagram/type';
 import type { Face, Measure } from '../diagram/type';
 import type { Lane } from './lanes';
@@ -120,16 +121,21 @@ function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number):
 }
 
 function partsOf(
-  { changes }: Lane,
+  { id, changes }: Lane,
   rows: readonly Row[],
   ys: readonly number[],
   bottom: number,
 ): LaneShape['parts'] {
-  const yOf = (order: number): number => ys[rows.findLastIndex((row) => row.order < order)] ?? 0;
-  const isNoted = (order: number): boolean => rows.some((row) => row.order < order);
-  const starts = changes.map(({ order, state }, i) => ({
-    from: i > 0 && isNoted(order) ? yOf(order) : 0,
-    state,
+  // A role changes at its event, although the same turn may send more.
+  const rowOf = ({ at, order }: Change): number => {
+    const own = rows.findLastIndex(
+      (row) => row.type === 'event' && row.lane === id && row.at === at && row.order < order,
+    );
+    return own >= 0 ? own : rows.findLastIndex((row) => row.order < order);
+  };
+  const starts = changes.map((change, i) => ({
+    from: i > 0 ? (ys[rowOf(change)] ?? 0) : 0,
+    state: change.state,
   }));
   const parts = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? bottom }));
   return changes.length === 0

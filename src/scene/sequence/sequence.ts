@@ -29,11 +29,17 @@ export function wantedFor(chapters: readonly Chapter[]): Pick<TraceWanted, 'note
   return { notes: shown.flatMap(anchorsOf), since: shown.length < chapters.length ? (shown[0]?.at ?? 0) : 0 };
 }
 
+/** The times beside the rows are rounded down to tenths, and a band between two of them must add up. */
+function lengthOf(from: number, to: number, words: Catalogue): string {
+  const shown = to - (to % 100_000) - (from - (from % 100_000));
+  return words.length(to - from < 1_000_000 ? to - from : shown);
+}
+
 const noteOf = (row: Row | undefined) => (row?.type === 'event' ? row.notes[0] : undefined);
 
 function reasonFor(earlier: readonly Row[], next: Row, trace: Trace, words: Catalogue): string | null {
   const before = earlier.at(-1);
-  const [gap, { waits }] = [words.length(next.at - (before?.at ?? 0)), words.sequence];
+  const [gap, { waits }] = [lengthOf(before?.at ?? 0, next.at, words), words.sequence];
   const doubt = noteOf(next);
   if (doubt?.type === 'pfail' || doubt?.type === '+sdown') {
     const ends = earlier
@@ -56,7 +62,7 @@ function withWaits(rows: readonly Row[], trace: Trace, words: Catalogue): Row[] 
     const before = all.at(-1);
     const gap = before ? row.at - before.at : 0;
     const reason = gap >= LONG_GAP / 4 ? reasonFor(all, row, trace, words) : null;
-    const text = reason ?? words.sequence.waits.later(words.length(gap));
+    const text = reason ?? words.sequence.waits.later(lengthOf(before?.at ?? 0, row.at, words));
     if (before && (reason !== null || gap >= LONG_GAP))
       all.push({ type: 'wait', at: before.at, order: row.order - 0.25, text });
     all.push(row);

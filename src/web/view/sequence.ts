@@ -1,6 +1,7 @@
 // The sequence diagram on a page: it fills its container, scrolls when it must, and its arrows are buttons.
 // Boundary: owns its container's content. Screen readers get the rows as a list of sentences.
 import { select } from 'd3';
+import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n';
 import { drawHeads, drawRows } from '../../scene/sequence/drawSequence';
 import type { Shards } from '../../scene/sequence/drawSequence';
@@ -106,6 +107,19 @@ function addHeadButtons(
     ?.focus({ preventScroll: true });
 }
 
+/** The heads stay in sight, so they show the roles at the top of what is seen. */
+function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, scrollTop: number): void {
+  heads
+    .attr('data-scrolled', scrollTop > 0)
+    .selectAll<SVGGElement, LaneShape>('.hs-lane-head')
+    .attr('data-state', ({ parts, state }) => parts.find(({ to }) => to > scrollTop)?.state ?? state);
+}
+
+const sizesAt = (width: number, isProjected: boolean) => ({
+  fontSize: (width < 560 ? 12 : width < 1100 ? 13 : 15) * (isProjected ? 1.25 : 1),
+  corner: width < 860 ? 0 : SWITCH_PX,
+});
+
 export function createSequenceDiagram(
   place: HTMLElement,
   onPress: (arrow: Arrow) => void,
@@ -122,12 +136,7 @@ export function createSequenceDiagram(
     const focused = body.select<SVGElement>(':focus');
     const focus = focused.empty() ? null : (focused.datum() as RowShape).row.order;
     const focusedHead = heads.select<SVGElement>(':focus').node()?.textContent;
-    const fontSize = (width < 560 ? 12 : width < 1100 ? 13 : 15) * (isProjected ? 1.25 : 1);
-    const layout = layOut(
-      sequence,
-      { width, height, fontSize, measure, corner: width < 860 ? 0 : SWITCH_PX },
-      words,
-    );
+    const layout = layOut(sequence, { width, height, measure, ...sizesAt(width, isProjected) }, words);
     for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
     const names = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
     if (onSelect) addHeadButtons(names, onSelect, focusedHead);
@@ -148,14 +157,7 @@ export function createSequenceDiagram(
     place.scrollTop = follows ? place.scrollHeight : scrollTop;
     followScroll();
   }
-  /** The heads stay in sight, so they show the roles at the top of what is seen. */
-  function followScroll(): void {
-    const { scrollTop } = place;
-    heads
-      .attr('data-scrolled', scrollTop > 0)
-      .selectAll<SVGGElement, LaneShape>('.hs-lane-head')
-      .attr('data-state', ({ parts, state }) => parts.find(({ to }) => to > scrollTop)?.state ?? state);
-  }
+  const followScroll = (): void => showRoles(heads, place.scrollTop);
   place.addEventListener('scroll', followScroll);
   let request = 0;
   const observer = new ResizeObserver(() => {

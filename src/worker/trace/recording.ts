@@ -17,7 +17,7 @@ export interface Noted extends Stamp {
   readonly causes: readonly Noted[];
   /** The messages that were sent in the same turn. */
   readonly batch: readonly Sent[];
-  /** The request that it is about: a write that is lost, or a client's question for the master. */
+  /** The message that it is about: a lost write, a client's question for the master, a full copy. */
   readonly request: Sent | null;
   /** The move of a slot by redis-cli that it is a step of. */
   readonly move: Move | null;
@@ -57,6 +57,9 @@ interface Recorder extends Recording {
   /** The number of the latest cut's note. */
   cut: number;
   move: Move | null;
+  readonly postponed: Map<string, Sent>;
+  /** By replica: the last part of its latest full copy. */
+  readonly snapshots: Map<number, Sent>;
   turn: Turn;
   order: number;
 }
@@ -113,29 +116,39 @@ function keepIfHeld({ heldWrites, cut }: Recorder, write: Sent | null): void {
   if (write?.copies?.some(({ dueAt }) => dueAt === null) && !heldWrites.has(cut)) heldWrites.set(cut, write);
 }
 
+const nameOfAsked = (from: number, to: number, exchange: number): string => `${from} ${to} ${exchange}`;
+
+/** A blocked or paused command, MIGRATE and PSYNC are answered in a later turn. */
+function keepIfPostponed({ postponed }: Recorder, sent: Sent | null): void {
+  if (sent?.message.kind !== 'request' || sent.answer) return;
+  if (postponed.size >= MOST.recent) postponed.clear();
+  postponed.set(nameOfAsked(sent.from, sent.to, sent.message.aside.exchange), sent);
+}
+
 function link(recorder: Recorder, sent: Sent): void {
   const { message, from, to } = sent;
   const after = recorder.turn.via;
   const { typed, writes, key, keyWrites } = recorder;
   const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
   if (message.kind === 'stream') return keepIfHeld(recorder, onCopy(writes, sent, message));
+  if (message.kind === 'snapshot') recorder.snapshots.set(to, sent);
   if (message.kind === 'authAck' && after) after.answer = sent;
+  if (message.kind === 'pong' && after?.message.kind === 'meet') [after.answer, sent.request] = [sent, after];
   if (message.kind === 'request' && people.has(kindOf(from))) {
-    if (message.aside.cause !== 0 || message.argv[0] === 'ASKING') append(typed, sent);
+    if (message.aside.cause !== 0 || /^(?:ASKING|MULTI)$/.test(message.argv[0] ?? '')) append(typed, sent);
   }
   if (message.kind === 'request' && kindOf(from) === 'operator')
     recorder.move = nextMove(recorder.move, sent);
   if (message.kind !== 'reply') return;
-  // A blocked command, and MIGRATE, is answered in a later turn.
-  const isAsked = (request: Sent): boolean =>
-    request.from === to &&
-    request.to === from &&
-    request.answer === undefined &&
-    request.message.kind === 'request' &&
-    request.message.aside.exchange === message.aside.exchange;
-  const open = people.has(kindOf(to)) ? typed : kindOf(to) === 'operator' ? recorder.move?.requests : [];
-  const request = after && isAsked(after) ? after : open?.findLast(isAsked);
+  const name = nameOfAsked(to, from, message.aside.exchange);
+  const isAtOnce =
+    after?.from === to &&
+    after.answer === undefined &&
+    after.message.kind === 'request' &&
+    after.message.aside.exchange === message.aside.exchange;
+  const request = isAtOnce ? after : recorder.postponed.get(name);
   if (!request) return;
+  if (!isAtOnce) recorder.postponed.delete(name);
   request.answer = sent;
   sent.request = request;
   if (isSearch(request) && kindOf(from) === 'sentinel') recorder.searches.set(to, request);
@@ -153,7 +166,8 @@ function onArrival(recorder: Recorder, sent: Sent): void {
   recorder.arrivals.push(sent);
 }
 
-function requestOf({ simulation, writes, searches, turn }: Recorder, note: Note): Sent | null {
+function requestOf({ simulation, writes, searches, snapshots, turn }: Recorder, note: Note): Sent | null {
+  if (note.type === 'replicaLinkUp') return snapshots.get(turn.process ?? -1) ?? null;
   if (note.type === 'foundMaster') return searches.get(turn.process ?? -1) ?? null;
   if (note.type !== 'writeLost') return null;
   return writeOf(writes, simulation()?.state.processes.findIndex(({ name }) => name === note.by) ?? -1, note);
@@ -215,6 +229,8 @@ export function record(simulation: () => Simulation | null, key: string | null):
     heldWrites: new Map(),
     cut: 0,
     move: null,
+    postponed: new Map(),
+    snapshots: new Map(),
     changes: [],
     simulation,
     onTheWay: new WeakMap(),
@@ -239,6 +255,7 @@ export function record(simulation: () => Simulation | null, key: string | null):
     handling(process, input) {
       const isRead = (each: Sent): boolean => each.to === process && each.arrived !== null;
       const via = input?.type === 'message' ? find(input.message, isRead) : null;
+      if (input === null) keepIfPostponed(recorder, recorder.turn.via);
       recorder.turn = input === null ? idle : { process, via, batch: null };
       if (input === null) lookAt(recorder, process);
     },

@@ -9,7 +9,7 @@ import type { Says, Sent } from './types';
 export interface Reading {
   readonly until: number;
   nameOf(process: number): string;
-  /** A node's id as a transcript writes it, <n1>. Any other word stays. */
+  /** A node's id as a transcript writes it, <n1>; another id, cut short. Any other word stays. */
   named(word: string): string;
   isSentinel(process: number): boolean;
 }
@@ -56,7 +56,9 @@ function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
   const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
   return {
     type: 'command',
-    text: commandLine(/^cluster$/i.test(argv[0] ?? '') ? shown.map((word) => reading.named(word)) : shown),
+    text: commandLine(
+      /^(?:cluster|psync)$/i.test(argv[0] ?? '') ? shown.map((word) => reading.named(word)) : shown,
+    ),
   };
 }
 
@@ -75,6 +77,14 @@ function reply(
     body.type === 'error' && /^(?:MOVED|ASK) /.test(body.text) && noteOf(sent.request, 'redirected', reading);
   if (redirect) return { type: 'redirect', how: redirect.how, node: redirect.to };
   const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
+  if (argv[0] === 'PSYNC' && body.type === 'simple')
+    return {
+      type: 'reply',
+      text: body.text
+        .split(' ')
+        .map((word) => reading.named(word))
+        .join(' '),
+    };
   return { type: body.type === 'error' ? 'error' : 'reply', text: replyLine(argv, body) };
 }
 

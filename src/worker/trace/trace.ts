@@ -98,7 +98,8 @@ function addTyped(search: Search, { notes, since }: TraceWanted, processes: Seen
     else if (isTyped || asked.has(cause)) {
       const name = `${sent.from} ${cause} ${exchange} ${sent.message.argv[0]} ${sent.message.argv[1]}`;
       commands.set(name, [...(commands.get(name) ?? []), sent]);
-      if (asking?.from === sent.from && asking.to === sent.to && asking.at === sent.at) add(search, asking);
+      if (asking?.from === sent.from && asking.to === sent.to && asking.at === sent.at)
+        addExchange(search, asking);
     }
   }
   for (const tries of commands.values())
@@ -124,8 +125,9 @@ export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWan
   const nameOf = (process: number): string => processes[process]?.name ?? '';
   const isSentinel = (process: number): boolean => processes[process]?.kind === 'sentinel';
   const named = (word: string): string => {
-    const owner = /^[\da-f]{40}$/.test(word) ? run.claims.get(run.texts.indexOf(word)) : undefined;
-    return owner === undefined ? word : `<${nameOf(owner)}>`;
+    if (!/^[\da-f]{40}$/.test(word)) return word;
+    const owner = run.claims.get(run.texts.indexOf(word));
+    return owner === undefined ? `${word.slice(0, 8)}…` : `<${nameOf(owner)}>`;
   };
   const search: Search = {
     recording,

@@ -66,6 +66,18 @@ function Gif({ figure, name, attempt }: GifProps) {
   );
 }
 
+function CopyMermaid({ text, copying }: { readonly text: string; readonly copying: Copying }) {
+  const { picture } = useWords().share;
+  return (
+    <button
+      type="button"
+      onClick={() => copying.attempt(() => copying.copyText(text, picture.mermaidCopied))}
+    >
+      {picture.mermaid}
+    </button>
+  );
+}
+
 export function PicturePart({ run, figures, choices, choose, copying }: Props) {
   const words = useWords();
   const { picture } = words.share;
@@ -114,14 +126,7 @@ export function PicturePart({ run, figures, choices, choose, copying }: Props) {
           </>
         )}
         {choices.moves && !figures.moving && <progress aria-label={words.share.figure.drawing} />}
-        {mermaid && (
-          <button
-            type="button"
-            onClick={() => attempt(() => copying.copyText(mermaid, picture.mermaidCopied))}
-          >
-            {picture.mermaid}
-          </button>
-        )}
+        {mermaid && <CopyMermaid text={mermaid} copying={copying} />}
         <button type="button" onClick={() => attempt(copyMarkdown)}>
           {picture.markdown}
         </button>
