@@ -67,6 +67,8 @@ export interface NoteContext {
   readonly symptom?: 'silence' | 'oldAddress' | 'error' | 'isReplica' | 'pausedAll' | 'pausedWrites';
   /** A cut is between a sentinel and the process that it holds down, or between a client and the node that is given a command. */
   readonly isCutOff?: boolean;
+  /** A sentinel has the server that it holds down among its replicas. */
+  readonly isListedAsReplica?: boolean;
   /** A command names no key. */
   readonly isKeyless?: boolean;
   /** The server that has answered a terminal although it is cut off. */

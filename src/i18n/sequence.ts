@@ -15,6 +15,7 @@ export type SequenceEvent =
   | 'crashed'
   | 'added'
   | 'suspects'
+  | 'suspectsReplica'
   | 'trusts'
   | 'declares'
   | 'notElected'

@@ -71,6 +71,11 @@ test('a message behind a cut ends short, and reaches down to its arrival after t
   expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
 });
 
+test('an old master that returns asks for the stream with its own replication id', () => {
+  const { text } = drawn(`${stories['split-brain']}; heal; run for=20s`);
+  expect(text).toMatch(/n1 to n3: PSYNC [\da-f]{8}… \d+\n/);
+});
+
 test('an earlier instant looks the same after the run was traced further, or on another branch', () => {
   const [tracer, early] = [createTracer(), `${busy}; run until=2s; kill n1; run until=6s`];
   const { text } = drawn(early);

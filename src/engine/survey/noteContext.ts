@@ -227,6 +227,7 @@ const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
     ...(answers
       ? { symptom: isReplica ? 'isReplica' : 'error' }
       : whySilent(run, note.process, listenerAt(run, instance.address))),
+    ...(instance.role !== 'master' && instance.role !== 'sentinel' && { isListedAsReplica: true }),
     ...(master && { quorum: master.quorum, ...quorums(run, master), ...otherVerdicts(run, note.about) }),
   };
 };

@@ -40,6 +40,7 @@ export const sequence: SequenceTexts = {
     crashed: () => 'crashes',
     added: () => 'started',
     suspects: (node) => `suspects ${node}`,
+    suspectsReplica: (node) => `suspects ${node}, listed as a replica`,
     trusts: (node) => `sees ${node} again`,
     declares: (node) => `declares ${node} failed`,
     notElected: () => 'not elected',

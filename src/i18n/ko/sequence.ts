@@ -41,6 +41,7 @@ export const sequence: SequenceTexts = {
     crashed: () => '비정상 종료',
     added: () => '시작',
     suspects: (node) => `${node} 장애 의심`,
+    suspectsReplica: (node) => `레플리카로 등록된 ${node} 장애 의심`,
     trusts: (node) => `${node} 응답 확인`,
     declares: (node) => `${node} 장애 확정`,
     notElected: () => '선출 실패',

@@ -123,6 +123,8 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
         : says.declares(note.about);
     return note.by === 'quorum' ? [text, 'failed'] : null;
   }
+  if (note.type === '+sdown' && note.context?.isListedAsReplica)
+    return [says.suspectsReplica(note.about), 'suspected'];
   // A SHUTDOWN succeeds without an answer.
   if (note.type === 'gaveUp' && note.context?.connection === 'closed') return null;
   const [event, tone] = events[note.type] ?? [];

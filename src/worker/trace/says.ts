@@ -54,12 +54,17 @@ function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
   }
   // The rest is the value as DUMP gives it.
   const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
-  return {
-    type: 'command',
-    text: commandLine(
-      /^(?:cluster|psync)$/i.test(argv[0] ?? '') ? shown.map((word) => reading.named(word)) : shown,
-    ),
-  };
+  // The words of these need no quotes, and may be ids.
+  const hasIds = /^(?:CLUSTER (?:SETSLOT|REPLICATE|FORGET)|PSYNC) [ -~]{1,100}$/i.test(
+    argv.slice(0, 6).join(' '),
+  );
+  const text = hasIds
+    ? shown
+        .slice(0, 6)
+        .map((word) => reading.named(word))
+        .join(' ')
+    : commandLine(shown);
+  return { type: 'command', text };
 }
 
 function reply(
