@@ -100,7 +100,7 @@ test('the frames of a failover are the paused page, and the vote is slow', () =>
 
 test('a figure that ends at the promotion names the loss', () => {
   const { alt } = figureOf(runOf(...lossy.slice(0, -1), 'run until=promoted'), { words: en });
-  expect(alt).toMatch(/^n4 is the new master\. \d+ acknowledged writes were lost\./);
+  expect(alt).toMatch(/^n4 is the new master\. .*\d+ acknowledged writes were lost\.$/);
 });
 
 test('a followed key has its chips, and a large world its bands', () => {

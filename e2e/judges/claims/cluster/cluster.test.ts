@@ -221,6 +221,11 @@ test.each<[lines: string, said: Situation, clause: string]>([
   [
     'cut n1 n4 | *; run for=3s',
     { type: 'failed', nodes: ['n1'], candidate: 'n4', busy: false },
+    'a replica knows',
+  ],
+  [
+    'cut n1 n4 | *; run for=3s',
+    { type: 'failed', nodes: ['n1'], candidate: 'n4', busy: false, unaware: ['n4'] },
     'a replica asks soon',
   ],
 ])('the judge rejects a false sentence after: %s', (lines, said, clause) => {
