@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/install.mjs';
 import { parseLesson } from '../../src/lessons/parse';
+import { answerOrder } from '../../src/lessons/shuffle';
 import { isMistake } from '../../src/runs/transcript';
 import { expect, openPage, test } from './fixtures';
 
@@ -25,7 +26,11 @@ for (const name of ['failover', 'slots', 'lost'])
         if (question)
           await page
             .getByRole('radio')
-            .nth(question.answers.findIndex(({ isRight }) => isRight))
+            .nth(
+              answerOrder(question.answers.length, { id: name, step: i + 1, seed: null }).findIndex(
+                (at) => question.answers[at]?.isRight,
+              ),
+            )
             .check();
         await press(does.label ?? '');
         if (question) await expect(page.getByText('You saw that coming.')).toBeVisible();

@@ -21,6 +21,7 @@ run for=1s
 
 ? n1 dies. Who takes over?
 - nobody {n4 replica}
+  why: A replica does not decide alone.
 - * n4, its replica {n4 master}
 
 \`\`\`do Kill n1 and see
@@ -83,13 +84,14 @@ test('by keyboard alone a student predicts, sees what happens, and reads on wher
 }) => {
   await openLesson(page, 2);
   await expect(button(page, 'Kill n1 and see')).toHaveCount(0); // first a prediction
-  await page.getByRole('radio').first().focus();
+  await page.getByRole('radio', { name: 'n4, its replica' }).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Tab');
   await expect(button(page, 'Kill n1 and see')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.locator('.answer')).toBeFocused();
   await expect(page.locator('.answer')).toContainText('The masters have elected it.');
+  await expect(page.locator('.answer')).toContainText(/another way.*does not decide alone/);
   await expect(marked(page)).toContainText('n4, its replica');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await page.keyboard.press('Tab');

@@ -51,6 +51,8 @@ export interface Answer {
   readonly name: string | null;
   readonly text: string;
   readonly isRight: boolean;
+  /** Why one might think so. A student who has chosen it reads this afterwards. */
+  readonly why?: string;
   /** Holds after the step if the answer is right, and must not if it is wrong. A wrong one may have none. */
   readonly fact: WrittenFact | null;
 }

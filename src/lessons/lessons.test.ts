@@ -7,6 +7,7 @@ import { checkLesson } from './check';
 import { builtInLessons } from './known';
 import type { Lesson } from './lesson';
 import { lessonNames } from './order';
+import { answerOrder } from './shuffle';
 
 const originals = [...builtInLessons('en')];
 
@@ -30,6 +31,32 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
 test.for(originals)('%s holds under seed 7', ([, lesson]) => {
   expect(checkLesson(lesson, 7)).toEqual([]);
 });
+
+const questionsIn = ({ parts }: Lesson) =>
+  parts
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ question }, i) => (question ? { step: i + 1, answers: question.answers } : []));
+
+test.for(languageCodes)('each wrong answer says why one might think so, in %s', (language) => {
+  const answers = [...builtInLessons(language).values()].flatMap(questionsIn).flatMap((each) => each.answers);
+  expect(answers.filter(({ isRight, why }) => !isRight && !why)).toEqual([]);
+});
+
+test.for([null, 1, 2, 12])(
+  'no place on the screen gives the right answer away, with the number %s',
+  (seed) => {
+    const places = originals.flatMap(([id, lesson]) =>
+      questionsIn(lesson).map(({ step, answers }) =>
+        answerOrder(answers.length, { id, step, seed }).findIndex((i) => answers[i]?.isRight),
+      ),
+    );
+    for (const place of [0, 1]) {
+      const share = places.filter((each) => each === place).length / places.length;
+      expect(share).toBeGreaterThan(0.2);
+      expect(share).toBeLessThan(0.55);
+    }
+  },
+);
 
 test.for(languageCodes)('the folder %s has the lessons of the course and no others', (language) => {
   const files = readdirSync(join(import.meta.dirname, language)).filter((file) => file.endsWith('.md'));

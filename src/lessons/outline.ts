@@ -20,6 +20,7 @@ const markers = [
   ['number', /^\d{1,2}[.)]\s+/],
   ['headline', /^headline\s*[:：]\s*/],
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
+  ['why', /^why:\s+/],
   ['hint', /^(?:hint|힌트)\s*[:：]\s*/i],
 ] as const;
 

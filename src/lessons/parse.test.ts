@@ -36,6 +36,14 @@ const contentOf = (text: string): unknown =>
 const START = '# Lost (5 minutes)\n\n```world\ncluster\n```\n\n';
 const QUESTION = '? What is lost?\n- * a write {lost > 0}\n- nothing {lost = 0}\n\n```do\nkill n1\n```\n';
 
+test('a why: line belongs to the answer above it, and is text elsewhere', () => {
+  const [step] =
+    lessonOf(`${START}why: it is late\n\n${QUESTION.replace('= 0}\n', '= 0}\n  why: OK sounds\n  safe.\n')}`)
+      .parts[0]?.steps ?? [];
+  expect(step?.text).toEqual(['why: it is late']);
+  expect(step?.question?.answers.map(({ why }) => why)).toEqual([undefined, 'OK sounds safe.']);
+});
+
 describe('a wrong lesson is refused with its place', () => {
   test.each<[what: string, text: string, place: string, message: string]>([
     ['nothing', '', '1:1', 'expected a title: # Acknowledged, then lost (8 minutes)'],

@@ -2,8 +2,9 @@
 import { isMistake, linesOf } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
-import { parseFact, plainFact } from './facts';
-import type { Answer, Block, Challenge, Lesson, Part, Question, Step, WrittenFact } from './lesson';
+import { answer, explain, writtenFact } from './answers';
+import type { OpenQuestion } from './answers';
+import type { Block, Challenge, Lesson, Part, Step, WrittenFact } from './lesson';
 import { definitionsIn } from './markdown';
 import { takeName } from './names';
 import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline';
@@ -12,7 +13,7 @@ import { scriptOfBlocks } from './script';
 
 type Open<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
 type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
-  question: (Omit<Question, 'answers'> & { readonly answers: Answer[] }) | null;
+  question: OpenQuestion | null;
   goal: WrittenFact[];
   hints: string[];
   solution: Block | null;
@@ -181,6 +182,9 @@ function readSegment(draft: Draft, segment: Segment): void {
       if (isAsking(draft) || (marker === 'bullet' && ANSWER.test(words)))
         return answer(stepOf(draft, 'an answer'), segment, draft.names.answers);
       break;
+    case 'why':
+      if (isAsking(draft)) return explain(stepOf(draft, 'why:').question, text, words);
+      break;
     case 'fence': {
       const [, , name = '', label = ''] = FENCE.exec(text.slice(0, begin)) ?? [];
       if (isBlockName(name.toLowerCase(), label)) return readBlock(draft, segment, name.toLowerCase(), label);
@@ -252,44 +256,6 @@ function ask(step: OpenStep, text: string): void {
   if (step.question) throw new Wrong(1, 'a step has one question; --- begins another step');
   if (step.does) throw new Wrong(1, 'a question comes before its do block');
   step.question = { text, answers: [] };
-}
-
-/** Editors turn the star into another bullet, or into a checkbox. */
-const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
-
-function answer({ question, does }: OpenStep, segment: Segment, names: Set<string>): void {
-  if (!question) throw new Wrong(1, 'expected a question before its answers: a line that begins with ?');
-  if (does) throw new Wrong(1, 'answers come before the do block');
-  const { begin } = segment;
-  const { text, name } = takeName(segment.text, names);
-  const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
-  const isRight = mark !== '';
-  const fact = /\{([^{}]*)\}$/.exec(text);
-  if (isRight && !fact)
-    throw new Wrong(text.length + 1, 'the right answer needs a fact that holds then, such as {lost > 0}');
-  if (isRight && question.answers.some((other) => other.isRight))
-    throw new Wrong(begin + 1, 'a question has one right answer');
-  const words = text.slice(begin + mark.length, fact?.index).replace(/^\[ \]\s+/, '');
-  question.answers.push({
-    name,
-    text: words.trimEnd(),
-    isRight,
-    fact: fact && writtenFact(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)),
-  });
-}
-
-/** `before` is how many characters come before the fact. */
-function writtenFact(
-  text: string,
-  before: number,
-  place: (column: number) => Pick<Mistake, 'line' | 'column'>,
-): WrittenFact {
-  try {
-    const begin = Math.max(text.search(/\S/), 0);
-    return { text: plainFact(text), fact: parseFact(text), ...place(before + begin + 1) };
-  } catch (wrong) {
-    throw wrong instanceof Wrong ? new Wrong(before + wrong.column, wrong.message) : wrong;
-  }
 }
 
 function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: string): void {

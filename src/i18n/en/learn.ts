@@ -23,7 +23,7 @@ export const learn: LearnTexts = {
   toEnd: 'Skip ahead',
   again: 'Watch again',
   right: 'You saw that coming.',
-  wrong: 'It went another way. Now you know.',
+  wrong: 'It went another way.',
   other: 'With this seed it came out differently. This is what usually happens:',
   marks: { right: 'This is what happened', yours: 'Your answer' },
   missed: (note, within) => `“${note}” did not happen within ${within}.`,

@@ -4,6 +4,8 @@ import type { ArticleTexts, Language } from '../../i18n';
 import { versionsOf } from '../../lessons/known';
 import { storedStep } from '../../lessons/places';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
+import { answerOrder } from '../../lessons/shuffle';
+import type { Place } from '../../lessons/shuffle';
 import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
 import type { Links, Markup } from '../../lessons/markdown';
 import { folderOf, framed, pathTo } from './frame';
@@ -103,7 +105,7 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
   return [
     '<div class="step">',
     blocksHtml(text, links),
-    question ? questionHtml(question, words, links) : '',
+    question ? questionHtml(question, { id: article.name, step, seed: null }, words, links) : '',
     does ? doBlockHtml(does, words, links) : '',
     figure ? figureOf(figure, article) : '',
     blocksHtml(because, links),
@@ -114,8 +116,10 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
     .join('\n');
 }
 
-function questionHtml({ text, answers }: Question, words: ArticleTexts, links: Links): string {
-  const items = answers.map((answer) => `<li>${lineHtml(answer.text, links)}</li>`).join('');
+function questionHtml({ text, answers }: Question, place: Place, words: ArticleTexts, links: Links): string {
+  const items = answerOrder(answers.length, place)
+    .map((i) => `<li>${lineHtml(answers[i]?.text ?? '', links)}</li>`)
+    .join('');
   const right = answers.find(({ isRight }) => isRight)?.text ?? '';
   return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${lineHtml(right, links)}</p>`)}`;
 }

@@ -2,6 +2,7 @@
 import { use, useMemo } from 'react';
 import { parseLines } from '../../../lessons/markdown';
 import type { Question as Asked } from '../../../lessons/lesson';
+import { answerOrder } from '../../../lessons/shuffle';
 import type { LessonPlace } from '../../store';
 import { Definitions, render } from './Prose';
 import { updateStepState } from './stepState';
@@ -17,6 +18,7 @@ interface Props {
 export function Question({ question, place, stepState: { chosen, phase, isOther } }: Props) {
   const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
+  const right = question.answers.findIndex(({ isRight }) => isRight);
   const definitions = use(Definitions);
   const [legend, ...labels] = useMemo(() => {
     const lines = [question, ...question.answers].map(({ text }) => text);
@@ -25,8 +27,8 @@ export function Question({ question, place, stepState: { chosen, phase, isOther 
   return (
     <fieldset className="question" disabled={phase !== 'asked'}>
       <legend>{legend}</legend>
-      {question.answers.map(({ isRight }, i) => (
-        <label key={i} data-right={isAnswered && isRight} data-chosen={chosen === i}>
+      {answerOrder(question.answers.length, place).map((i) => (
+        <label key={i} data-right={isAnswered && i === right} data-chosen={chosen === i}>
           <input
             type="radio"
             name="prediction"
@@ -35,8 +37,8 @@ export function Question({ question, place, stepState: { chosen, phase, isOther 
           />
           <span>
             {labels[i]}
-            {isAnswered && isRight && <small>✓ {texts.marks.right}</small>}
-            {isAnswered && !isRight && chosen === i && <small>{texts.marks.yours}</small>}
+            {isAnswered && i === right && <small>✓ {texts.marks.right}</small>}
+            {isAnswered && i !== right && chosen === i && <small>{texts.marks.yours}</small>}
           </span>
         </label>
       ))}

@@ -66,6 +66,7 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
     <div ref={answer} className="answer" tabIndex={-1}>
       {stepState.isOther && <p className="refused">{texts.other}</p>}
       {chosen && !stepState.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
+      {chosen?.why && !stepState.isOther && <Prose text={[chosen.why]} />}
       {showsMissed &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
