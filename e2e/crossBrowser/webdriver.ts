@@ -59,7 +59,11 @@ export class Session {
   }
 
   click(selector: string, name = ''): Promise<void> {
-    return this.#with(selector, name, (element) => this.send(`/element/${element[ELEMENT]}/click`, {}));
+    return this.#with(selector, name, async (element) => {
+      // WebKit's driver does not scroll a dialog by itself.
+      await this.evaluate((target: Element) => target.scrollIntoView({ block: 'center' }), element);
+      return this.send(`/element/${element[ELEMENT]}/click`, {});
+    });
   }
 
   type(selector: string, text: string): Promise<void> {

@@ -194,7 +194,11 @@ export class HashslotPlayer extends HTMLElement {
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
     if (!this.#isWanted) return;
     const source = this.#transcript(this.#texts);
-    if (!source) return this.#channel.hold(true);
+    if (!source) {
+      // Another file is on its way, so the failure of the last one is no answer.
+      if (this.#failure !== null) [this.#failure, this.#shown] = [null, ''];
+      return this.#channel.hold(true);
+    }
     const scene = 'packed' in source ? sceneOf(this, scheme, source.packed) : source;
     const before = this.#shown;
     this.#shown = JSON.stringify(scene);

@@ -77,7 +77,6 @@ export function Scene(props: Props) {
       data-narrow={view !== null || !hasCorner(layout ?? { width: firstWidth })}
     >
       {name}
-      {hasField && looks && !isSeen && <ViewSwitch />}
       <ErrorBoundary>
         <Sentence isEnd={isEnd} />
       </ErrorBoundary>
@@ -105,6 +104,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {acts === true && !isJudged && layout && <Progress layout={layout} />}
+      {hasField && looks && !isSeen && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} />}
     </div>
   );
