@@ -50,10 +50,13 @@ async function isFree(port: number): Promise<boolean> {
   return server !== null;
 }
 
+/** The bus is 10,000 higher. From 32768 on, an outgoing connection could take its port before the script starts that server. */
+const FIRST_PORT = 22_050;
+
 /** Eight free ports and their bus ports. `prefix` is all but their last digit. A lock on the port that ends in 9 holds them. */
 export async function claimPorts(): Promise<{ readonly prefix: string; release(): void }> {
   for (let tries = 0; tries < 1000; tries++) {
-    const first = 23_050 + 10 * (tries % 5);
+    const first = FIRST_PORT + 10 * (tries % 5);
     const lock = await listen(first + 9);
     const ports = Array.from({ length: 8 }, (_, i) => [first + i, first + i + 10_000]).flat();
     if (lock && (await Promise.all(ports.map(isFree))).every(Boolean))
@@ -61,7 +64,7 @@ export async function claimPorts(): Promise<{ readonly prefix: string; release()
     lock?.close();
     await sleep(100);
   }
-  throw new Error('no ports from 23050 to 23099 are free');
+  throw new Error('no ports from 22050 to 22099 are free');
 }
 
 const filesBelow = (folder: string): string[] =>
