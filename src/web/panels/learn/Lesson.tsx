@@ -17,10 +17,12 @@ import type { After } from './Next';
 import { Definitions, render } from './Prose';
 import { useStepState } from './stepState';
 import { Step } from './Step';
-import { useLesson, useStepHeadline } from './useLesson';
+import { useLesson, useStepScene } from './useLesson';
 import { useClicker } from './useClicker';
 import { builtInLessons } from '../../../lessons/known';
-import { toBytes } from '../../../runs/transcript/bytes';
+import { part } from '../../ui/part';
+
+const HandInStep = part(() => import('./class').then((parts) => parts.HandInStep));
 
 function afterOf(
   { id, step }: LessonPlace,
@@ -98,12 +100,10 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   const located = steps[place.step - 1];
   const title = useTitleFocus(place);
   const after = afterOf(place, steps, lessons);
-  const { phase } = useStepState(place);
+  const { phase, isReached, isShown } = useStepState(place);
   useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
-  useStepHeadline(located, place);
-  const key = located?.part.steps.slice(0, located.index + 1).findLast(({ follows }) => follows)?.follows;
-  useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
+  useStepScene(located, place);
   if (!located) return null;
   const asked = parseQuery(location.search).step;
   const versions = versionsFor(place.id, lesson);
@@ -127,6 +127,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
       <Definitions value={lesson.definitions}>
         <Step key={place.step} located={located} place={place} after={after} />
       </Definitions>
+      {isReached && !isShown && <HandInStep place={place} />}
       <Foot place={place} of={steps.length} isTask={located.step.challenge !== null} />
     </article>
   );
@@ -134,7 +135,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
 
 export function Lesson() {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const found = useLesson(place?.id ?? '');
+  const found = useLesson(place);
   if (!place || !found) return null;
   const { lesson } = found;
   return lesson && !isRefusal(lesson) ? <Shown lesson={lesson} place={place} /> : <Contents />;

@@ -2,7 +2,6 @@
 import { useEffect, useRef } from 'react';
 import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
-import { part } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
 import type { LocatedStep } from './lessons';
@@ -14,8 +13,6 @@ import { Question } from './Question';
 import { useStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useMissed } from './useLesson';
-
-const HandInStep = part(() => import('./class').then((parts) => parts.HandInStep));
 
 interface Props {
   readonly located: LocatedStep;
@@ -91,7 +88,6 @@ export function Step({ located, place, after }: Props) {
       {!challenge && !isAnswered && <Do located={located} place={place} stepState={stepState} />}
       {!challenge && isAnswered && <Answer located={located} place={place} stepState={stepState} />}
       {isOver && <Next place={place} after={after} stepState={stepState} />}
-      {challenge && stepState.isReached && !stepState.isShown && <HandInStep place={place} />}
     </>
   );
 }

@@ -6,16 +6,16 @@ import { Goal } from './Goal';
 import { stepsOf } from './lessons';
 import { backToTask } from './moves';
 import { useStepState } from './stepState';
-import { useLesson, useStepHeadline } from './useLesson';
+import { useLesson, useStepScene } from './useLesson';
 import { useWords } from '../../ui/words';
 
 function Shown({ place }: { readonly place: LessonPlace }) {
   const texts = useWords().learn;
   const stepState = useStepState(place);
-  const lesson = useLesson(place.id)?.lesson;
+  const lesson = useLesson(place)?.lesson;
   const located = lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined;
   const { isFree } = place;
-  useStepHeadline(located, place);
+  useStepScene(located, place);
   return (
     <aside className="task">
       {!isFree && located?.step.challenge && (

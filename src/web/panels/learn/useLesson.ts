@@ -1,11 +1,13 @@
 // A lesson in the page's language, and what its steps came to.
-import { useCallback, useLayoutEffect } from 'react';
+import { useCallback, useEffect, useLayoutEffect } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { stepHeadline } from '../../store/stepHeadline';
 import { useLater } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { isMistake } from '../../../runs/transcript';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
 import { findLesson } from './lessons';
 import type { LocatedStep } from './lessons';
@@ -18,7 +20,8 @@ interface Found {
 }
 
 /** Null until it is known. */
-export function useLesson(id: string): Found | null {
+export function useLesson(place: LessonPlace | null): Found | null {
+  const id = place?.id ?? '';
   const { language } = useWords();
   const find = useCallback(async () => ({ id, lesson: await findLesson(id, language) }), [id, language]);
   const found = useLater<Found>(find).value;
@@ -32,11 +35,13 @@ export function useMissed(located: LocatedStep, { seed }: LessonPlace): TimeRang
   return range && !isMistake(range) ? range.missed : [];
 }
 
-/** Puts the headline of the step above the scene, unless the person has left it to try something. */
-export function useStepHeadline(located: LocatedStep | undefined, { isFree }: LessonPlace): void {
+/** Sets up the scene for a step: the followed key, and the headline unless the person has left the step to try something. */
+export function useStepScene(located: LocatedStep | undefined, { isFree }: LessonPlace): void {
   const headline = isFree ? null : (located?.step.headline ?? null);
   useLayoutEffect(() => {
     stepHeadline.setState(headline, true);
     return () => stepHeadline.setState(null, true);
   }, [headline]);
+  const key = located?.part.steps.slice(0, located.index + 1).findLast(({ follows }) => follows)?.follows;
+  useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
 }

@@ -8,7 +8,7 @@ import { useLesson } from '../useLesson';
 import { HandIn } from './HandIn';
 
 export function HandInStep({ place }: { readonly place: LessonPlace }) {
-  const lesson = useLesson(place.id)?.lesson;
+  const lesson = useLesson(place)?.lesson;
   if (!lesson || isRefusal(lesson)) return null;
   const steps = stepsOf(lesson);
   const here = steps[place.step - 1];
