@@ -1,5 +1,6 @@
 // What Vite builds for browsers. Without a mode: the site, plain files that work under any sub-path. `player`: hashslot.js, the script
 // of <hashslot-player>. `single`: one self-contained page, which also runs from a disk and in a sandboxed frame.
+// `offline`: the service worker for the site that is in dist/.
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { UserConfig } from 'vite';
@@ -7,7 +8,9 @@ import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
 import { licences } from './scripts/vite/licences.ts';
 import { notStarted } from './scripts/vite/notStarted.ts';
+import { offerSingleFile, offline } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
+import { ASSET_MARK, SERVICE_WORKER } from './src/runs/share/siteFiles.ts';
 import { minimumVersions } from './src/web/player/support.ts';
 
 const target = Object.entries(minimumVersions).map(([browser, version]) => `${browser}${version}`);
@@ -17,10 +20,17 @@ const checks = { bundlerTimings: false }; // a slow computer is no reason for a 
 /** What both pages begin with is one file. By default it would be forty. */
 const shared = { name: 'shared', tags: ['$initial' as const], minShareCount: 2 };
 
+const asset = `assets/[name]-[hash].${ASSET_MARK}`;
+const names = {
+  entryFileNames: `${asset}.js`,
+  chunkFileNames: `${asset}.js`,
+  assetFileNames: `${asset}[extname]`,
+};
+
 const site = (): UserConfig => ({
   base: './',
   plugins: [react(), notStarted(), contentSecurityPolicy(sitePolicy), licences(), articles()],
-  worker: { rolldownOptions: { checks } },
+  worker: { rolldownOptions: { checks, output: names } },
   build: {
     target,
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload
@@ -28,7 +38,7 @@ const site = (): UserConfig => ({
     rolldownOptions: {
       input: ['index.html', 'embed.html'],
       checks,
-      output: { codeSplitting: { groups: [shared] } },
+      output: { ...names, codeSplitting: { groups: [shared] } },
     },
   },
 });
@@ -52,15 +62,31 @@ const player = (): UserConfig => ({
   },
 });
 
+const serviceWorker = (): UserConfig => ({
+  publicDir: false,
+  plugins: [offline()],
+  build: {
+    target,
+    emptyOutDir: false,
+    lib: {
+      entry: 'src/web/offline/serviceWorker.ts',
+      formats: ['iife'],
+      name: 'hashslot',
+      fileName: () => SERVICE_WORKER,
+    },
+    rolldownOptions: { checks, output: { minify: { codegen: { asciiOnly: true } } } },
+  },
+});
+
 /** build.mjs names the page. */
 const single = (): UserConfig => ({
   publicDir: false,
   resolve: { alias: [{ find: /\?worker$/, replacement: '?worker&inline' }] },
-  plugins: [react(), notStarted(), viteSingleFile(), contentSecurityPolicy(singlePolicy)],
+  plugins: [react(), notStarted(), viteSingleFile(), contentSecurityPolicy(singlePolicy), offerSingleFile()],
   worker: { rolldownOptions: { checks } },
   build: { target, outDir: 'dist/single', emptyOutDir: false, rolldownOptions: { checks } },
 });
 
-export default defineConfig(({ mode }) =>
-  mode === 'player' ? player() : mode === 'single' ? single() : site(),
-);
+const modes: Readonly<Record<string, () => UserConfig>> = { player, single, offline: serviceWorker };
+
+export default defineConfig(({ mode }) => (modes[mode] ?? site)());

@@ -23,6 +23,7 @@ export async function buildSite() {
   // `docusaurus serve` redirects each .html file, and drops the base path and the query on the way.
   copyFileSync(join(dist, 'embed.html'), join(dist, 'embed.htm'));
   await viteBuild({ mode: 'player' });
+  await viteBuild({ mode: 'offline' }); // last: it lists the other files
 }
 
 export async function buildSingleFiles() {

@@ -41,7 +41,7 @@ const publicFiles = [
 
 /** Outside the engine, a folder imports only those before it in this list. */
 const portable = ['analysis', 'runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
-const web = ['player', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
+const web = ['player', 'offline', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
   (name) => `web/${name}`,
 );
 const node = ['node/bridge', 'node/cli', 'api'];
@@ -207,6 +207,7 @@ describe('the house', () => {
     const programs = [
       ...languageCodes.map((code) => `src/i18n/${code}/index.ts`),
       'src/web/player/main.ts',
+      'src/web/offline/serviceWorker.ts',
       'src/node/cli/main.ts',
       'src/node/cli/bench/main.ts',
       'src/node/cli/bench/bridgeLoad.ts',

@@ -21,6 +21,8 @@ interface Watch {
    * provokes some takes them out: `complaints.splice(0)`.
    */
   complaints: string[];
+  /** Off by default: a service worker downloads the whole site, and answers requests that a test wants to count or refuse. */
+  hasServiceWorkers: boolean;
 }
 
 export const test = base.extend<Watch, Origins>({
@@ -42,6 +44,12 @@ export const test = base.extend<Watch, Origins>({
     },
     { scope: 'worker' },
   ],
+  hasServiceWorkers: [false, { option: true }],
+  context: async ({ context, hasServiceWorkers }, use) => {
+    // With Playwright's `serviceWorkers: 'block'`, the page would still ask its host for the script.
+    if (!hasServiceWorkers) await context.addInitScript('delete Navigator.prototype.serviceWorker');
+    await use(context);
+  },
   baseURL: async ({ site }, use) => use(site),
   complaints: [
     async ({ page, site, host }, use) => {

@@ -209,11 +209,9 @@ test('after a new deployment a reload is offered, and the run is not lost @long'
   await button(page, 'n1 강제 종료').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await button(page, '공유').click();
-  await expect(page.getByText('불러오지 못했습니다.')).toBeVisible();
+  await expect(page.getByText('공유 창을 불러오지 못했습니다.')).toBeVisible();
   await page.unroute('**/assets/**'); // the page that comes now names the new files
-  await button(page, /^새로고침/).click();
-  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
-  await page.locator('.kept button').first().click();
+  await Promise.all([page.waitForEvent('load'), button(page, /^새로고침/).click()]);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   complaints.splice(0);
 });

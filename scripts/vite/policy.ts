@@ -20,6 +20,7 @@ export const sitePolicy = (html: string): string[] => [
   `script-src 'self' ${hashes(html, script)}`,
   "style-src 'self'",
   "worker-src 'self'",
+  "manifest-src 'self'",
   "connect-src 'self'",
   "frame-src 'self'", // the preview of a figure
 ];

@@ -25,11 +25,45 @@ export interface Labels {
     readonly drawer: string;
     /** Said in the place of something that could not be loaded. */
     readonly missing: string;
+    readonly missingPiece: (piece: string) => string;
     /** Said in the place of something that has thrown; and the title, if that was a dialog. */
     readonly failed: string;
     readonly failedTitle: string;
     readonly tryAgain: string;
     readonly reload: string;
+  };
+  /** What is loaded on demand, as `missingPiece` names it. */
+  readonly pieces: Readonly<
+    Record<
+      | 'part'
+      | 'engine'
+      | 'language'
+      | 'lessons'
+      | 'yours'
+      | 'export'
+      | 'gif'
+      | 'share'
+      | 'glossary'
+      | 'keys'
+      | 'about'
+      | 'worlds'
+      | 'form'
+      | 'class'
+      | 'terminal'
+      | 'network'
+      | 'slots'
+      | 'writes'
+      | 'figures'
+      | 'compare',
+      string
+    >
+  >;
+  readonly offline: {
+    readonly status: Readonly<Record<'saving' | 'ready' | 'failed', string>>;
+    readonly update: string;
+    readonly updateNow: string;
+    readonly singleFile: string;
+    readonly singleFileHelp: string;
   };
   readonly tools: Readonly<
     Record<'terminal' | 'network' | 'slots' | 'writes' | 'figures' | 'compare', string>

@@ -1,4 +1,5 @@
 // The fixed texts of the page in Korean.
+import { josa } from '../josa';
 import type { Labels } from '../labels';
 
 export const labels: Labels = {
@@ -25,10 +26,44 @@ export const labels: Labels = {
     panelWidth: '패널 너비',
     drawer: '이벤트와 도구',
     missing: '불러오지 못했습니다.',
+    missingPiece: (piece) => `${josa(piece, '을/를')} 불러오지 못했습니다.`,
     failed: 'Hashslot 오류로 처리하지 못했습니다. 현재 실행은 그대로 유지됩니다.',
     failedTitle: '문제가 발생했습니다',
     tryAgain: '다시 시도',
     reload: '새로고침(실행 유지)',
+  },
+  pieces: {
+    part: '페이지 일부',
+    engine: '시뮬레이션',
+    language: '언어 파일',
+    lessons: '레슨',
+    yours: '내 클러스터 화면',
+    export: '내보내기 기능',
+    gif: 'GIF 인코더',
+    share: '공유 창',
+    glossary: '용어집',
+    keys: '단축키 목록',
+    about: '‘시뮬레이션 범위’ 창',
+    worlds: '시나리오 목록',
+    form: '시나리오 설정 창',
+    class: '제출 현황 표',
+    terminal: '터미널 도구',
+    network: '네트워크 도구',
+    slots: '슬롯 도구',
+    writes: '쓰기 내역 도구',
+    figures: '시간별 지표 도구',
+    compare: '비교 도구',
+  },
+  offline: {
+    status: {
+      saving: '오프라인용으로 저장 중…',
+      ready: '오프라인 사용 준비 완료',
+      failed: '오프라인용으로 저장하지 못함',
+    },
+    update: 'Hashslot 새 버전이 준비됐습니다.',
+    updateNow: '새 버전으로 업데이트',
+    singleFile: '단일 파일로 다운로드',
+    singleFileHelp: '네트워크 없이 열 수 있는 HTML 파일',
   },
   tools: {
     terminal: '터미널',

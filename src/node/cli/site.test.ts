@@ -44,6 +44,13 @@ test('a new version replaces its own files, and leaves all others', () => {
   expect(read(to)).toEqual({ ...second, ...others });
 });
 
+test('a copy has no service worker, and its page names neither a manifest nor the single file', () => {
+  const page = '<head>\n<link rel="manifest" href="./hashslot.webmanifest" data-whole-site />\n</head>';
+  const to = folderWith();
+  copySite(folderWith({ ...second, 'index.html': page, 'hashslot-sw.js': '1' }), to);
+  expect(read(to)).toEqual({ ...second, 'index.html': '<head>\n</head>' });
+});
+
 test.each(['embed.html', 'assets', 'hashslot-files.json'])('with a foreign %s, nothing is copied', (name) => {
   const to = folderWith({ [name]: 'mine' });
   expect(() => copySite(one, to)).toThrow(`${join(to, name)} was not written by hashslot site`);

@@ -3,13 +3,14 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { WHOLE_SITE } from '../../runs/share/siteFiles';
 import { builtSite } from './open';
 import { codeOf, UsageError } from './options';
 import type { Arguments } from './options';
 import { printable } from './output';
 
 const LIST = 'hashslot-files.json';
-/** A figure links to the whole page, so that comes along. */
+/** A figure links to the whole page, so that comes along. The service worker does not: the folder is somebody else's. */
 const OWN_NAME = /^(?:hashslot\.js|embed\.html?|index\.html|LICENSE|NOTICE|assets\/\w[\w.-]*)$/;
 
 type Hashes = ReadonlyMap<string, string>;
@@ -25,7 +26,7 @@ export function site({ files: [folder] }: Arguments): number {
 export function copySite(from: string, to: string): number {
   const names = [...readdirSync(from), ...readdirSync(join(from, 'assets')).map((name) => `assets/${name}`)];
   const contents = new Map(
-    names.filter((name) => OWN_NAME.test(name)).map((name) => [name, readFileSync(join(from, name))]),
+    names.filter((name) => OWN_NAME.test(name)).map((name) => [name, contentOf(from, name)]),
   );
   const fresh: Hashes = new Map([...contents].map(([name, content]) => [name, hashOf(content)]));
   try {
@@ -52,6 +53,14 @@ export function copySite(from: string, to: string): number {
     throw error instanceof UsageError ? error : new UsageError(`cannot write ${to}: ${codeOf(error)}`);
   }
   return fresh.size;
+}
+
+/** The page loses the tags that name files which are not copied. */
+function contentOf(folder: string, name: string): Buffer {
+  const content = readFileSync(join(folder, name));
+  if (name !== 'index.html') return content;
+  const lines = content.toString().split('\n');
+  return Buffer.from(lines.filter((line) => !line.includes(` ${WHOLE_SITE} `)).join('\n'));
 }
 
 const inTheWay = (path: string): UsageError =>

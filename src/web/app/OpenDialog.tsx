@@ -7,16 +7,17 @@ import { NoDialog } from '../ui/Missing';
 import { part } from '../ui/part';
 
 const explanations = () => import('../panels/help/Explanations');
-const dialog = (load: () => Promise<ComponentType>) => part(load, <NoDialog />, FailedDialog);
+const dialog = (name: DialogName, load: () => Promise<ComponentType>) =>
+  part(load, <NoDialog piece={name} />, FailedDialog);
 
 const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
-  glossary: dialog(() => explanations().then((help) => help.GlossaryDialog)),
-  keys: dialog(() => explanations().then((help) => help.KeysDialog)),
-  about: dialog(() => explanations().then((help) => help.AboutDialog)),
-  worlds: dialog(() => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
-  form: dialog(() => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
-  class: dialog(() => import('../panels/learn/class').then((parts) => parts.HandedDialog)),
-  share: dialog(() => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
+  glossary: dialog('glossary', () => explanations().then((help) => help.GlossaryDialog)),
+  keys: dialog('keys', () => explanations().then((help) => help.KeysDialog)),
+  about: dialog('about', () => explanations().then((help) => help.AboutDialog)),
+  worlds: dialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
+  form: dialog('form', () => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
+  class: dialog('class', () => import('../panels/learn/class').then((parts) => parts.HandedDialog)),
+  share: dialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
 };
 
 export function OpenDialog() {

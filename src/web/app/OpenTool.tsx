@@ -1,20 +1,26 @@
 // The tool in the place of the story, or a lesson. Each is loaded on demand.
-import type { Panel } from '../store';
+import type { ComponentType } from 'react';
+import type { Panel, Piece } from '../store';
+import { Missing } from '../ui/Missing';
 import { part } from '../ui/part';
 
 export type InPlace = Exclude<Panel, 'story' | 'details'>;
 
 const learn = () => import('../panels/learn');
+const named = (piece: Piece, load: () => Promise<ComponentType>) => part(load, <Missing piece={piece} />);
+
 const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
-  terminal: part(() => import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool)),
-  network: part(() => import('../panels/network/NetworkTool').then((parts) => parts.NetworkTool)),
-  slots: part(() => import('../panels/slots/SlotsTool').then((parts) => parts.SlotsTool)),
-  writes: part(() => import('../panels/writes/WritesTool').then((parts) => parts.WritesTool)),
-  figures: part(() => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
-  compare: part(() => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
-  yours: part(() => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTool)),
-  learn: part(() => learn().then((parts) => parts.Contents)),
-  lesson: part(() => learn().then((parts) => parts.Lesson)),
+  terminal: named('terminal', () =>
+    import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),
+  ),
+  network: named('network', () => import('../panels/network/NetworkTool').then((parts) => parts.NetworkTool)),
+  slots: named('slots', () => import('../panels/slots/SlotsTool').then((parts) => parts.SlotsTool)),
+  writes: named('writes', () => import('../panels/writes/WritesTool').then((parts) => parts.WritesTool)),
+  figures: named('figures', () => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
+  compare: named('compare', () => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
+  yours: named('yours', () => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTool)),
+  learn: named('lessons', () => learn().then((parts) => parts.Contents)),
+  lesson: named('lessons', () => learn().then((parts) => parts.Lesson)),
 };
 
 export function OpenTool({ tool }: { readonly tool: InPlace }) {

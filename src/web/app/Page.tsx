@@ -10,6 +10,7 @@ import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
+import { PageNotices } from './Offline';
 import type { Opened } from './open';
 import { Panel, useShownPanel } from './Panel';
 import { Scene } from '../panels/scene/Scene';
@@ -62,6 +63,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         {labels.page.skipToStory}
       </a>
       <Header />
+      <PageNotices />
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene fallen={fallen} name={comparing && <FrontName />} field={!presenting} />
         {comparing && <OtherScene />}

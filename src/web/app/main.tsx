@@ -1,10 +1,12 @@
 // Composition root of the page: makes the parts, connects them and mounts them. Holds no logic of its own.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
+import { startOffline } from '../store/offline';
 import { lessons } from '../ui/lessons';
 import { openFrom } from './open';
 import { Page } from './Page';
 
 lessons.load = () => import('../panels/learn');
+startOffline();
 const root = document.getElementById('root');
 void openFrom(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));

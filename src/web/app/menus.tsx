@@ -5,12 +5,13 @@ import { MAX_SEED } from '../../engine/config';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
-import { controls, later, sayMissing, tools, useStore } from '../store';
+import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
 import { useDialogs } from '../ui/dialogs';
 import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton, Yours } from './headButtons';
+import { OfflineMenu } from './Offline';
 import { lessons } from '../ui/lessons';
 import { isReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
@@ -131,7 +132,9 @@ function openSeed(seed: number): void {
   const { run, opened } = useStore.getState();
   if (opened?.world.lesson && lessons.load) {
     const query = { ...parseQuery(location.search), seed };
-    void later(lessons.load, sayMissing).then(({ follow }) => follow(query, location.hash.slice(1)));
+    void later(lessons.load, whenMissing('lessons')).then(({ follow }) =>
+      follow(query, location.hash.slice(1)),
+    );
     return;
   }
   const preset = presetNamed(run?.preset ?? '');
@@ -199,6 +202,7 @@ export function PageMenu() {
           </Item>
         ))}
       </ul>
+      <OfflineMenu />
     </>
   );
 }

@@ -5,7 +5,8 @@ import type { Catalogue } from '../../i18n';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
-import { atNextTry, controls, sayMissing, useStore } from '../store';
+import { atNextTry, controls, sayMissing, useStore, whenMissing } from '../store';
+import { takeHandedOver } from '../store/handOver';
 import { reviveWhenLost } from '../store/reviving';
 import { presentEntry, wasYours } from '../store/yoursKept';
 import { buffered } from '../../worker/remote';
@@ -16,6 +17,7 @@ import type { Arrival } from '../panels/share/opening';
 import { dress, isLink, isOtherAddress, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
 import { lessons } from '../ui/lessons';
+import { resume } from './resume';
 
 export interface Opened {
   readonly first: Catalogue;
@@ -44,11 +46,17 @@ export async function openFrom(
     // Without their names, two pasted clusters may have the same address.
     if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
+  const handed = takeHandedOver();
+  let isResumed = false;
+  const beginOrResume = (named: FirstRun): void => {
+    isResumed = handed !== null && resume(handed, named, begin);
+    if (!isResumed) begin(named);
+  };
   const arrival = isLink(hash) ? arriveAt(hash.slice(1), query) : null;
   const started = arrival
     ? null
     : startOf(query, panes)
-        .then(begin)
+        .then(beginOrResume)
         .then(() => showLessons(query));
   dress(query);
   followTheme();
@@ -59,17 +67,20 @@ export async function openFrom(
   if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
   if (arrived) {
     const { start, follow } = arrived;
-    begin(panes === 'one' ? { ...start, beside: null } : start);
-    follow();
+    beginOrResume(panes === 'one' ? { ...start, beside: null } : start);
+    if (!isResumed) follow();
   }
-  if (panes === 'two' && wasYours()) await Promise.resolve(started).then(showYours).catch(sayMissing);
+  if (panes === 'two' && wasYours())
+    await Promise.resolve(started)
+      .then(() => showYours(isResumed))
+      .catch(whenMissing('yours'));
   return { first, fallen: query.problems, refusal: null, query };
 }
 
 /** After a reload. The address has neither the names of a person's own cluster nor its verdict. */
-async function showYours(): Promise<void> {
+async function showYours(isInRun: boolean): Promise<void> {
   const { recall, showVerdict } = await import('../store/yours');
-  if (!recall()) return;
+  if (!recall() || isInRun) return;
   showVerdict();
   controls.show('yours');
 }
@@ -81,7 +92,7 @@ function showLessons({ lesson }: Query): void {
 
 /** A page without a run has nothing to lose: its next try is a reload. */
 function beginAgain(): void {
-  sayMissing();
+  sayMissing('engine');
   atNextTry(() => location.reload());
 }
 

@@ -9,6 +9,7 @@ import { Scene } from '../panels/scene/Scene';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
 import { useEnding } from '../store/ending';
+import { MissingNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
 import { useRunState } from '../ui/runStores';
@@ -49,7 +50,12 @@ function Layout({ fallen, query, search }: Props) {
       <Scene
         looks={false}
         fallen={fallen.filter(({ field }) => !checkedFields.some((checked) => checked === field))}
-        notices={<WrongAttributes search={search} />}
+        notices={
+          <>
+            <MissingNotice />
+            <WrongAttributes search={search} />
+          </>
+        }
         view={inPlaceOfRing[view]}
         acts={query.actions ?? (isWatched ? noActions : true)}
         field={query.field ?? (view === 'key' && !hasSlots)}

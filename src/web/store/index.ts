@@ -7,7 +7,18 @@
 //   frames.current() -> Latest | null
 //   front, beside                                        the stores of two compared runs; the names above are those of the front
 //   controls                                             all that a person can do: see the files that controls.ts names
-export type { Belief, Highlight, Live, Latest, Problem, RunInfo, Settings, Shared, State } from './state';
+export type {
+  Belief,
+  Highlight,
+  Live,
+  Latest,
+  Piece,
+  Problem,
+  RunInfo,
+  Settings,
+  Shared,
+  State,
+} from './state';
 export type {
   ClientView,
   NodeView,
@@ -43,7 +54,7 @@ export type {
   SlotMap,
   StreamTail,
 } from '../../engine';
-export { atNextTry, later, sayMissing } from './later';
+export { atNextTry, later, sayMissing, whenMissing } from './later';
 export type { Start } from './opening';
 export type { LessonPlace, Opening } from './session';
 export type { RunRecord } from './look';

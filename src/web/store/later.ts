@@ -1,6 +1,6 @@
 // Code and texts that are loaded when they are needed. What could not be loaded is asked for again at the next click, and when the
 // network is back: this is the one place that decides when. Boundary: ui/part.tsx shows what is missing.
-import type { Problem } from './state';
+import type { Piece, Problem } from './state';
 import { useStore } from './stores';
 
 const waiting = new Set<() => void>();
@@ -27,9 +27,12 @@ export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => t
   });
 
 /** For a piece without a place of its own: the page says until the next try that something is missing. */
-export function sayMissing(): true {
-  const said: Problem = { kind: 'missing' };
+export function sayMissing(piece?: Piece): true {
+  const said: Problem = { kind: 'missing', piece };
   useStore.setState(({ problem }) => ({ problem: problem ?? said }));
   atNextTry(() => useStore.setState(({ problem }) => ({ problem: problem === said ? null : problem })));
   return true;
 }
+
+/** As the second argument of `later`. */
+export const whenMissing = (piece: Piece) => (): true => sayMissing(piece);

@@ -169,7 +169,7 @@ function restartAs(change: (opening: Opening) => Opening): void {
   const isOwn = useStore.getState().compared !== null;
   useStore.setState({ playing: true });
   open(change(anew(first.opening)));
-  if (second && !isOwn) openBeside(change(second.opening));
+  if (second && !isOwn) openBeside(change(anew(second.opening)));
 }
 
 export function openBeside(opening: Opening): void {
@@ -178,7 +178,10 @@ export function openBeside(opening: Opening): void {
   session.beside = { run: ++session.runs, opening };
   beside.state.setState({ ...emptyRun, run: null, problem: null });
   useStore.setState({ comparing: true, opened: { world: session.front.opening, other: opening } });
-  const { seed, timeline, from } = opening;
-  send({ type: 'open', config, seed, timeline, from, beside: session.front.run }, session.beside);
+  const { seed, timeline, from, branches } = opening;
+  send(
+    { type: 'open', config, seed, timeline, from, ...(branches && { branches }), beside: session.front.run },
+    session.beside,
+  );
   tellFollowed(session.beside);
 }

@@ -1,5 +1,6 @@
 // What the page knows of the run, and what the person has chosen on the page. Types first; no logic.
 // Boundary: what changes with every frame (clock, offsets, messages) is in Latest and Live, not here.
+import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
@@ -19,6 +20,9 @@ import type { KeyView } from '../../worker/key/keyView';
 
 export type { RunInfo };
 
+/** What is loaded on demand, by the name that the page has for it. */
+export type Piece = keyof Labels['pieces'];
+
 export type Problem =
   | { readonly kind: 'config'; readonly error: ConfigError }
   /** The engine refused an action. */
@@ -28,7 +32,7 @@ export type Problem =
   /** A file that could not be opened, by its name. */
   | { readonly kind: 'file'; readonly name: string; readonly refusal: ShareRefusal }
   /** Code or texts that could not be loaded. */
-  | { readonly kind: 'missing' }
+  | { readonly kind: 'missing'; readonly piece?: Piece }
   /** The engine could not be started. */
   | { readonly kind: 'engine'; readonly text: string }
   /**

@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs';
+import { MissingNotice } from './Missing';
 import { useWords } from './words';
 
 interface Props {
@@ -35,6 +36,7 @@ export function DialogFrame({ title, wide = false, children }: Props) {
             ✕
           </button>
         </header>
+        <MissingNotice role="alert" />
         {children}
       </div>
     </dialog>

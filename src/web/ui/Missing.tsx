@@ -2,7 +2,9 @@
 // button. If the site answers all the same, a reload helps: its files have been replaced, or this browser never asks twice for a module.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { later, sayMissing } from '../store';
+import { later, sayMissing, useStore } from '../store';
+import type { Piece } from '../store';
+import { reloadWithRun } from '../store/handOver';
 import { useDialogs } from './dialogs';
 import { useWords } from './words';
 
@@ -23,27 +25,45 @@ export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode })
   }, []);
   if (!answers) return otherwise;
   return (
-    <button type="button" onClick={() => location.reload()}>
+    <button type="button" onClick={reloadWithRun}>
       {labels.page.reload}
     </button>
   );
 }
 
-export function Missing({ role = 'alert' }: { readonly role?: 'alert' | 'none' }) {
-  const { missing, tryAgain } = useWords().labels.page;
+interface MissingProps {
+  /** Not needed where the line stands in the very place of what is missing. */
+  readonly piece?: Piece;
+  readonly role?: 'alert' | 'none';
+}
+
+export function Missing({ piece, role = 'alert' }: MissingProps) {
+  const { page, pieces } = useWords().labels;
   return (
     <span className="missing" role={role}>
-      {missing} <Reload otherwise={<button type="button">{tryAgain}</button>} />
+      {piece ? page.missingPiece(pieces[piece]) : page.missing}{' '}
+      <Reload otherwise={<button type="button">{page.tryAgain}</button>} />
     </span>
   );
 }
 
-/** In the place of a dialog: lets the run play on, so that the next click opens the dialog. The scene shows the line. */
-export function NoDialog() {
+/** Tells of a piece that has no place of its own. */
+export function MissingNotice({ role = 'none' }: Pick<MissingProps, 'role'>) {
+  const problem = useStore((state) => state.problem);
+  if (problem?.kind !== 'missing') return null;
+  return (
+    <p className="notice missing-notice">
+      <Missing piece={problem.piece ?? 'part'} role={role} />
+    </p>
+  );
+}
+
+/** In the place of a dialog: lets the run play on, so that the next click opens the dialog. A notice tells of it. */
+export function NoDialog({ piece }: { readonly piece: Piece }) {
   const { close } = useDialogs();
   useEffect(() => {
-    sayMissing();
+    sayMissing(piece);
     close();
-  }, [close]);
+  }, [close, piece]);
   return null;
 }

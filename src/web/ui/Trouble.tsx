@@ -42,7 +42,7 @@ export function Problem() {
     case undefined:
       return null;
     case 'missing':
-      return null; // the scene shows it
+      return null; // MissingNotice shows it
     case 'file':
       return null; // share/ShareNotices shows it
     case 'config':

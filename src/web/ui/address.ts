@@ -2,7 +2,7 @@
 import { otherWorld } from '../../runs/share/compared';
 import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
 import type { Query } from '../../runs/share/query';
-import { controls, later, sayMissing, useStore } from '../store';
+import { controls, later, whenMissing, useStore } from '../store';
 import { lessons } from './lessons';
 import type { Opening, Start } from '../store';
 
@@ -36,7 +36,7 @@ export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: O
 export async function startOf(query: Query, panes: 'one' | 'two'): Promise<FirstRun> {
   const { scenario, deployment, compare, seed, speed, autoplay, t } = query;
   if (query.lesson !== null && lessons.load) {
-    const { begin } = await later(lessons.load, sayMissing);
+    const { begin } = await later(lessons.load, whenMissing('lessons'));
     const opening = await begin(query, '');
     if (opening && !('why' in opening))
       return { opening, playing: false, speed: speed ?? 1, director: speed === null };

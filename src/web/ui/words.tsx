@@ -28,7 +28,7 @@ export function LanguageProvider({
     if (language === words.language) return;
     let wanted = true;
     const load = () => loadCatalogue(language);
-    void later(load, () => wanted && sayMissing()).then((loaded) => wanted && setWords(loaded));
+    void later(load, () => wanted && sayMissing('language')).then((loaded) => wanted && setWords(loaded));
     return () => {
       wanted = false;
     };

@@ -6,7 +6,6 @@ import { hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
 import { Sentence } from '../story/Sentence';
 import { useRunState } from '../../ui/runStores';
-import { Missing } from '../../ui/Missing';
 import { AllowedActions } from '../act/AllowedActions';
 import { Growing } from '../gestures/Growing';
 import { Progress } from '../gestures/Progress';
@@ -63,7 +62,6 @@ export function Scene(props: Props) {
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
   const onPress = useCallback((name: string | null) => press((old) => (old === name ? null : name)), []);
-  const isMissing = useRunState(({ problem }) => problem?.kind === 'missing');
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
@@ -82,7 +80,6 @@ export function Scene(props: Props) {
       </ErrorBoundary>
       {/* There from the start, so that a screen reader announces what is added. */}
       <div className="trouble" role="status">
-        {isMissing && <Missing role="none" />}
         <Notices fallen={fallen} />
         {notices}
         <Problem />

@@ -61,7 +61,8 @@ function Gif({ figure, name, attempt }: GifProps) {
       <button type="button" onClick={() => (control ? setControl(null) : attempt(save))}>
         {control ? picture.cancel : picture.gif}
       </button>
-      {control && (isMissing ? <Missing /> : <progress value={share} aria-label={picture.making} />)}
+      {control &&
+        (isMissing ? <Missing piece="gif" /> : <progress value={share} aria-label={picture.making} />)}
     </>
   );
 }

@@ -4,7 +4,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { startEngine } from '../../../worker/start';
 import { replayWithoutNames } from '../../store/replay';
-import { later, sayMissing } from '../../store';
+import { later, whenMissing } from '../../store';
 import { useWords } from '../../ui/words';
 import type { Copying } from './copying';
 import { LinkPart } from './LinkPart';
@@ -20,7 +20,9 @@ async function linkedRun(
   present: SharedRun,
   isNamed: boolean,
 ): Promise<{ run: SharedRun; hasLoss: boolean }> {
-  const opening = await (await later(() => import('../../store/yoursStage'), sayMissing)).fatalOpening();
+  const opening = await (
+    await later(() => import('../../store/yoursStage'), whenMissing('yours'))
+  ).fatalOpening();
   const view = { ...present.view, selection: null, panels: ['yours'] };
   if (!opening) return { run: { ...present, view }, hasLoss: false };
   const { config, seed, timeline, from, setUp } = opening;
@@ -49,7 +51,7 @@ export function VerdictLink({ run, isNamed, copying }: Props) {
   const [linked, setLinked] = useState<Awaited<ReturnType<typeof linkedRun>> | null>(null);
   useEffect(() => attempt(() => linkedRun(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
   const save = async () => {
-    const { saveReport } = await later(() => import('../yourCluster/taking'), sayMissing);
+    const { saveReport } = await later(() => import('../yourCluster/taking'), whenMissing('export'));
     await saveReport('html', words, isNamed);
   };
   if (!linked) return <p>{texts.computing}</p>;

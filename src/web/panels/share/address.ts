@@ -8,7 +8,7 @@ import { isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/sh
 import type { SharedRun } from '../../../runs/share/run';
 import type { Remote } from '../../../worker/remote';
 import { startEngine } from '../../../worker/start';
-import { controls, later, sayMissing, useStore } from '../../store';
+import { controls, later, whenMissing, useStore } from '../../store';
 import type { LessonPlace, Opening, State } from '../../store';
 import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
 import { lessons } from '../../ui/lessons';
@@ -30,7 +30,7 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   const link = hash.slice(1);
   if (await followYours()) return;
   if (lessons.load && (query.lesson !== null || isLessonLink(link)))
-    if (await (await later(lessons.load, sayMissing)).follow(query, link)) return;
+    if (await (await later(lessons.load, whenMissing('lessons'))).follow(query, link)) return;
   const arrival = isLink(hash) ? await arrive(hash.slice(1), query) : null;
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
@@ -48,7 +48,7 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
 async function followYours(): Promise<boolean> {
   const entry = presentEntry();
   if (!entry) return false;
-  const { returnTo } = await later(() => import('../../store/yours'), sayMissing);
+  const { returnTo } = await later(() => import('../../store/yours'), whenMissing('yours'));
   if (presentEntry()?.yours !== entry.yours) return true; // the person has gone on meanwhile
   if (!returnTo(entry.yours)) return false;
   controls.show('yours');

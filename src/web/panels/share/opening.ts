@@ -11,7 +11,7 @@ import { RULES, isSameRun } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { hashNamedIn } from '../../../runs/share/storedHash';
-import { beside, controls, frames, later, sayMissing, useStore } from '../../store';
+import { beside, controls, frames, later, whenMissing, useStore } from '../../store';
 import type { Instant } from '../../../engine';
 import { copyRun, isMistake, parseTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
@@ -40,7 +40,7 @@ async function arriveAtLesson(
   query: Query,
   load: NonNullable<typeof lessons.load>,
 ): Promise<Arrival | ShareRefusal> {
-  const opening = await (await later(load, sayMissing)).begin(query, text);
+  const opening = await (await later(load, whenMissing('lessons'))).begin(query, text);
   if (!opening || isRefusal(opening)) return opening ?? { why: 'damaged' };
   const { speed } = query;
   const start = { opening, playing: false, speed: speed ?? 1, director: speed === null };
@@ -78,7 +78,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   if ('report' in detected) return openReport(detected.report);
   if ('lesson' in detected) {
     if (!lessons.load) return;
-    const refusal = await (await later(lessons.load, sayMissing)).open(detected.lesson);
+    const refusal = await (await later(lessons.load, whenMissing('lessons'))).open(detected.lesson);
     return refusal ? refuse(name, refusal) : undefined;
   }
   const { opening, beside: other, ...pace } = startOf(detected.run);
@@ -88,7 +88,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
 
 /** What cannot be read stands in the panel with the reason. */
 async function openReport(text: string): Promise<void> {
-  const { readMore, recall } = await later(() => import('../../store/yours'), sayMissing);
+  const { readMore, recall } = await later(() => import('../../store/yours'), whenMissing('yours'));
   recall();
   readMore(text);
   controls.show('yours');

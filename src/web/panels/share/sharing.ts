@@ -11,7 +11,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
-import { beside, controls, front, later, sayMissing, useStore } from '../../store';
+import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
 import { yoursEntries } from '../../store/yoursKept';
 import { toBytes } from '../../../runs/transcript/bytes';
@@ -64,7 +64,11 @@ export const saveRun = (run: SharedRun): void =>
 export async function saveCompose({ config }: SharedRun, words: Catalogue, hasNames: boolean): Promise<void> {
   const { opened } = useStore.getState();
   if (opened && yoursEntries.has(opened.world.timeline))
-    (await later(() => import('../yourCluster/taking'), sayMissing)).saveCompose(words, config, hasNames);
+    (await later(() => import('../yourCluster/taking'), whenMissing('export'))).saveCompose(
+      words,
+      config,
+      hasNames,
+    );
   else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(config).compose));
 }
 

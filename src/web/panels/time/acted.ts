@@ -1,6 +1,9 @@
 // Whether a person has done something in the open run: only then is it worth saving. Actions that came with a preset or
 // a link do not count.
-import type { State } from '../../store';
+import type { BranchList } from '../../store';
 
-export const hasActed = ({ branches: { all, given } }: Pick<State, 'branches'>): boolean =>
-  all.length > 1 || (all[0]?.own.length ?? 0) > given;
+export const hasActed = ({
+  branches: { all, given },
+}: {
+  readonly branches: Pick<BranchList, 'all' | 'given'>;
+}): boolean => all.length > 1 || (all[0]?.own.length ?? 0) > given;

@@ -7,6 +7,7 @@ import { presetNamed } from '../../../runs/share/presets';
 import { RULES, isSameRun } from '../../../runs/share/rules';
 import { controls, frames, homeOf, useStore } from '../../store';
 import type { State } from '../../store';
+import { keptRunOf } from '../../store/handOver';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
 import { discardText, keepText, keptTexts } from './storage';
@@ -33,13 +34,17 @@ export function discard(): void {
 }
 
 /** Null when no person has done anything, or when the engine threw: it would throw again. */
-function runOf({ run, branches, problem, opened }: State): KeptRun | null {
-  const { at, hash = null } = frames.current() ?? {};
-  if (homeOf(opened?.world) === 'lesson') return null; // its address begins the task again
-  if (!run || at === undefined || !hasActed({ branches }) || problem?.kind === 'panic') return null;
-  const { config, seed, preset } = run;
-  const { current, given, all } = branches;
-  return { rules: RULES, config, seed, preset, at, hash, current, given, branches: all };
+function runOf(state: State): KeptRun | null {
+  if (homeOf(state.opened?.world) === 'lesson') return null; // its address begins the task again
+  return hasActed(state) ? keptRunOf(state, frames) : null;
+}
+
+const start = { isWithSavedRun: false };
+
+/** The page has begun with this run, so it is not offered as well. */
+export function resumed(run: KeptRun): void {
+  start.isWithSavedRun = hasActed({ branches: { given: run.given, all: run.branches } });
+  if (run.rules !== RULES) compareHash(run);
 }
 
 /** Returns a function that stops saving. */
@@ -58,7 +63,7 @@ export function keepRuns(): () => void {
     if (kept.actedMs > OFFERED_FOR_MS && offer.getState()) offer.setState(null, true);
   }
 
-  offer.setState(findKept(), true);
+  offer.setState(start.isWithSavedRun ? null : findKept(), true);
   const timer = setInterval(pass, EVERY_MS);
   const onLeave = (): void => keep(runOf(useStore.getState()));
   addEventListener('pagehide', onLeave);

@@ -1,0 +1,90 @@
+// Makes the built site work offline and installable: writes the icons and the manifest, puts the version into index.html, and gives
+// the service worker its list of files. Boundary: it reads dist/, so the site and hashslot.js are built before.
+import { createHash } from 'node:crypto';
+import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { ASSET_MARK, SINGLE_FILE_META, VERSION_META, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
+import type { Build, Unhashed } from '../../src/web/offline/precache.ts';
+import { root } from '../install.mjs';
+import { icon } from './icon.ts';
+
+const MANIFEST = 'hashslot.webmanifest';
+
+const dist = join(root, 'dist');
+const read = (path: string): Buffer => readFileSync(join(dist, path));
+const hash = (content: Buffer | string) => createHash('sha256').update(content);
+
+const filesIn = (folder: string): string[] =>
+  readdirSync(join(dist, folder), { recursive: true, encoding: 'utf8' })
+    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+    .filter((path) => statSync(join(dist, path)).isFile())
+    .toSorted();
+
+function addToPage(...tags: readonly string[]): void {
+  const lines = tags.map((tag) => `  <${tag} ${WHOLE_SITE} />\n  `).join('');
+  writeFileSync(
+    join(dist, 'index.html'),
+    read('index.html').toString().replace('</head>', `${lines}</head>`),
+  );
+}
+
+function writeIcon(size: number): string {
+  const png = icon(size);
+  const path = `assets/icon${size}-${hash(png).digest('hex').slice(0, 8)}.${ASSET_MARK}.png`;
+  writeFileSync(join(dist, path), png);
+  return path;
+}
+
+function writeManifest(): void {
+  const icons = [192, 512].flatMap((size) => {
+    const src = writeIcon(size);
+    return ['any', 'maskable'].map((purpose) => ({
+      src,
+      sizes: `${size}x${size}`,
+      type: 'image/png',
+      purpose,
+    }));
+  });
+  // Without an `id`, the start address is the id, so each copy on an origin is an app of its own.
+  const app = { name: 'Hashslot', start_url: './', scope: './', display: 'standalone' };
+  const colours = { background_color: '#fbfaf7', theme_color: '#fbfaf7' };
+  writeFileSync(join(dist, MANIFEST), JSON.stringify({ ...app, ...colours, icons }));
+}
+
+/** The figure is known by the name of its script, and an article by its title. */
+function describe(path: string): Unhashed {
+  if (!/\.html?$/.test(path)) return { path, sha256: hash(read(path)).digest('base64') };
+  const [text] = /assets\/[^"]+\.js|[^<>]* · Hashslot(?=<\/title>)/.exec(read(path).toString()) ?? [];
+  if (!text) throw new Error(`${path} has nothing by which the service worker could know it`);
+  return { path, text };
+}
+
+function prepare(): Build {
+  writeManifest();
+  addToPage(
+    `link rel="manifest" href="./${MANIFEST}"`,
+    `link rel="apple-touch-icon" href="./${writeIcon(180)}"`,
+    'meta name="apple-mobile-web-app-title" content="Hashslot"',
+    'meta name="theme-color" content="#0f1318" media="(prefers-color-scheme: dark)"',
+  );
+  const assets = filesIn('assets');
+  const others = [MANIFEST, 'embed.html', 'embed.htm', 'hashslot.js', ...filesIn('learn')];
+  const contents = ['index.html', ...assets, ...others].map((path) => path + hash(read(path)).digest('hex'));
+  const version = hash(contents.join()).digest('hex').slice(0, 16);
+  addToPage(`meta name="${VERSION_META}" content="${version}"`);
+  return { version, assets, optional: others.map(describe) };
+}
+
+export const offline = (): Plugin => ({
+  name: 'hashslot:offline',
+  config: () => ({ define: { HASHSLOT_BUILD: JSON.stringify(prepare()) } }),
+});
+
+/** The site's menu offers the single file once it is built. The package has a copy of the site from before. */
+export const offerSingleFile = (): Plugin => ({
+  name: 'hashslot:offer-single-file',
+  writeBundle(_, bundle) {
+    if ('index.html' in bundle) addToPage(`meta name="${SINGLE_FILE_META}" content="./single/index.html"`);
+  },
+});

@@ -1,0 +1,14 @@
+// Names in the built site that the build, the page, the service worker and the command line agree on.
+
+/** A host turns offline use off by deleting this file. */
+export const SERVICE_WORKER = 'hashslot-sw.js';
+
+/** Each file in assets/ has this before its extension. So the service worker can tell our files, of any version, from a host's. */
+export const ASSET_MARK = 'hashslot';
+
+/** The `<meta>` elements of index.html that have the version of the build, and the address of the single file. */
+export const VERSION_META = 'hashslot-version';
+export const SINGLE_FILE_META = 'hashslot-single-file';
+
+/** An attribute of the tags in index.html that are true only where the whole site is published. Each has a line of its own. */
+export const WHOLE_SITE = 'data-whole-site';

@@ -1,0 +1,70 @@
+// What the page shows of offline use: a notice below the header, and the last lines of the menu.
+import { useState, useSyncExternalStore } from 'react';
+import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
+import { metaContent } from '../offline/register';
+import { useStore } from '../store';
+import { reloadWithRun } from '../store/handOver';
+import { useOffline } from '../store/offline';
+import { useDialogs } from '../ui/dialogs';
+import { MissingNotice } from '../ui/Missing';
+import { Notice } from '../ui/Notice';
+import { closePopover } from '../ui/popover';
+import { useWords } from '../ui/words';
+
+/** An update does not interrupt a talk, and stays in the menu when its notice is closed. */
+export function PageNotices() {
+  const { offline, page } = useWords().labels;
+  const hasUpdate = useOffline((state) => state.hasUpdate);
+  const isBusy = useStore(({ presenting, problem }) => presenting || problem?.kind === 'missing');
+  const hasDialog = useDialogs().current !== null;
+  const [isClosed, setClosed] = useState(false);
+  return (
+    <div className="page-notices" aria-live="polite">
+      {!hasDialog && <MissingNotice />}
+      {hasUpdate && !isClosed && !isBusy && (
+        <Notice text={offline.update} onClose={() => setClosed(true)}>
+          <button type="button" onClick={reloadWithRun}>
+            {page.reload}
+          </button>
+        </Notice>
+      )}
+    </div>
+  );
+}
+
+function watchNetwork(onChange: () => void): () => void {
+  const signs = ['online', 'offline'];
+  for (const sign of signs) addEventListener(sign, onChange);
+  return () => signs.forEach((sign) => removeEventListener(sign, onChange));
+}
+
+export function OfflineMenu() {
+  const { offline, page } = useWords().labels;
+  const { status, hasUpdate } = useOffline();
+  const isOnline = useSyncExternalStore(watchNetwork, () => navigator.onLine);
+  const singleFile = isOnline && metaContent(SINGLE_FILE_META);
+  if (!singleFile && !status) return null;
+  return (
+    <ul className="menu offline-menu">
+      {singleFile && (
+        <li>
+          <a
+            href={singleFile}
+            download="hashslot.html"
+            onClick={(event) => closePopover(event.currentTarget)}
+          >
+            {offline.singleFile} <small>{offline.singleFileHelp}</small>
+          </a>
+        </li>
+      )}
+      {hasUpdate && (
+        <li>
+          <button type="button" onClick={reloadWithRun}>
+            {offline.updateNow} <small>{page.reload}</small>
+          </button>
+        </li>
+      )}
+      {status && <li className="offline-status">{offline.status[status]}</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,77 @@
+// Downloads one version of the site into its cache. The page and its assets arrive whole, or the version does not count.
+// Boundary: runs in the service worker; scripts/vite/offline.ts writes the list.
+import { ASSET_MARK } from '../../runs/share/siteFiles';
+import { cacheName, cacheNames, isSaved } from './versions';
+
+/** A file without a hash in its name. Hosts add scripts to pages, so a page is known by a piece of its text. */
+export type Unhashed = { readonly path: string } & ({ readonly text: string } | { readonly sha256: string });
+
+export interface Build {
+  readonly version: string;
+  readonly assets: readonly string[];
+  /** The articles, the figure and the manifest. One that the host lacks, or has replaced with its own, is left out. */
+  readonly optional: readonly Unhashed[];
+}
+
+const AT_ONCE = 4; // leaves two of a browser's six connections to the page
+
+const asset = new RegExp(`^assets/[^/]+\\.${ASSET_MARK}\\.\\w+$`);
+export const isAsset = (path: string): boolean => asset.test(path);
+
+/** An asset has its hash in its name, so any version's copy will do. */
+export async function savedAsset(scope: string, path: string): Promise<Response | undefined> {
+  for (const name of await cacheNames(scope)) {
+    const response = await caches.match(scope + path, { cacheName: name });
+    if (response) return response;
+  }
+  return undefined;
+}
+
+/** Rejects if the version is not whole. The next call goes on where this one stopped. */
+export async function precache(scope: string, { version, assets, optional }: Build): Promise<void> {
+  if (await isSaved(scope, version)) return;
+  const cache = await caches.open(cacheName(scope, version));
+  const page = await download(scope, { path: 'index.html', text: version });
+  if (!page) throw new Error('index.html is of another version');
+  await inTurns(assets, async (path) => {
+    const response = (await savedAsset(scope, path)) ?? (await fetch(scope + path));
+    if (!response.ok || response.headers.get('content-type')?.includes('html'))
+      throw new Error(`${path} is missing`);
+    await cache.put(scope + path, plain(response, await response.arrayBuffer()));
+  });
+  await inTurns(optional, async (file) => {
+    const response = (await cache.match(scope + file.path)) ? null : await download(scope, file);
+    if (response) await cache.put(scope + file.path, response);
+  });
+  await cache.put(`${scope}index.html`, page);
+}
+
+async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  const queue = items.values();
+  const takeTurns = async (): Promise<void> => {
+    for (const item of queue) await work(item);
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, takeTurns));
+}
+
+/** Null if the host has no such file, or another one under its name. */
+async function download(scope: string, file: Unhashed): Promise<Response | null> {
+  const response = await fetch(scope + file.path, { cache: 'no-cache' });
+  if (response.status >= 500 || response.status === 429) throw new Error(`${file.path}: ${response.status}`);
+  const body = await response.arrayBuffer();
+  const isOurs =
+    'text' in file
+      ? new TextDecoder().decode(body).includes(file.text)
+      : (await sha256(body)) === file.sha256;
+  return response.ok && isOurs ? plain(response, body) : null;
+}
+
+const sha256 = async (body: ArrayBuffer): Promise<string> =>
+  btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', body))));
+
+/** Without a trace of how it was sent. A browser refuses to show a saved page that came by a redirect. */
+function plain(response: Response, body: ArrayBuffer): Response {
+  const headers = new Headers(response.headers);
+  for (const name of ['content-encoding', 'content-length', 'vary']) headers.delete(name);
+  return new Response(body, { headers });
+}

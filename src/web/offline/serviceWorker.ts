@@ -1,0 +1,78 @@
+// The service worker, built as hashslot-sw.js. Assets come from the cache. Pages come from the network, and from the cache if that
+// fails. A new version takes over at once, since the caches of older tabs stay. Boundary: it answers only for Hashslot's files.
+// It is not Workbox's precaching, which deletes the old version under open tabs, and saves whatever a host has at a listed address.
+import { isAsset, precache, savedAsset } from './precache';
+import type { Build } from './precache';
+import { cacheName, deleteUnused, isHosted, uninstall } from './versions';
+
+// TypeScript cannot have the types of a page and of a service worker in one program.
+interface Extendable {
+  waitUntil(work: Promise<unknown>): void;
+}
+interface Events {
+  install: Extendable;
+  activate: Extendable;
+  message: Extendable & MessageEvent<unknown>;
+  fetch: Extendable & { readonly request: Request; respondWith(response: Promise<Response>): void };
+}
+declare const self: {
+  readonly registration: ServiceWorkerRegistration;
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  addEventListener<Type extends keyof Events>(type: Type, listener: (event: Events[Type]) => void): void;
+};
+declare const HASHSLOT_BUILD: Build;
+
+/** A network that is up but leads nowhere gets this long. */
+const PATIENCE_MS = 3000;
+
+const build = HASHSLOT_BUILD;
+const { registration } = self;
+const { scope } = registration;
+const unhashed = new Set(['index.html', ...build.optional.map(({ path }) => path)]);
+
+self.addEventListener('install', (event) =>
+  event.waitUntil(precache(scope, build).then(() => self.skipWaiting())),
+);
+
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+
+// A tab tells its version, and is told this worker's.
+self.addEventListener('message', (event) => {
+  const reply = (): void => event.ports[0]?.postMessage(build.version);
+  event.waitUntil(tend(event.data === build.version).finally(reply));
+});
+
+async function tend(isSameVersion: boolean): Promise<void> {
+  if (isSameVersion) {
+    await precache(scope, build); // another script of the origin may have deleted the cache
+    await self.clients.claim(); // a forced reload goes past the worker
+  }
+  if (!registration.installing && !registration.waiting) await deleteUnused(scope, build.version);
+}
+
+self.addEventListener('fetch', (event) => {
+  const { request } = event;
+  if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
+  const path = request.url.slice(scope.length).replace(/[?#].*$/, '');
+  const file = path.replace(/(^|\/)$/, '$1index.html');
+  if (isAsset(path)) event.respondWith(savedAsset(scope, path).then((saved) => saved ?? fetch(request)));
+  else if (unhashed.has(file)) event.respondWith(networkFirst(request, file));
+  // If another site has taken Hashslot's place, there is no page left that could remove the worker.
+  if (file === 'index.html' && navigator.onLine) event.waitUntil(leaveIfGone());
+});
+
+async function leaveIfGone(): Promise<void> {
+  if ((await isHosted(scope)) === false) await uninstall(registration);
+}
+
+async function networkFirst(request: Request, file: string): Promise<Response> {
+  const saved = await caches.match(scope + file, { cacheName: cacheName(scope, build.version) });
+  if (!saved) return fetch(request);
+  const fresh = fetch(request, { cache: 'no-cache' }).then(
+    (response) => (response.status >= 500 ? saved : response),
+    () => saved,
+  );
+  if (location.hostname === 'localhost') return fresh; // a dev server may be slow to start
+  return Promise.race([fresh, new Promise<Response>((resolve) => setTimeout(resolve, PATIENCE_MS, saved))]);
+}
