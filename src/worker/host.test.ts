@@ -30,6 +30,12 @@ function connect(sliceNow: () => number = () => 0, engine: CreateSimulation = cr
   return { heard, send, tick, open };
 }
 
+test('a question about a run that is not open yet is answered, so that later answers keep their order', () => {
+  const { heard, send } = connect();
+  send({ type: 'look', question: { kind: 'facts', facts: [] } });
+  expect(heard).toEqual([{ type: 'seen', run: 1, answer: null }]);
+});
+
 describe('the host', () => {
   test('opens a run, goes to the instant that was asked for and starts the page from nothing', () => {
     const { heard, tick, open } = connect();

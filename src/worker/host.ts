@@ -42,6 +42,8 @@ export function createHost(options: HostOptions): Host {
           options.post({ type: 'traced', run: message.run, trace: trace(message.wanted) });
         else if (isJob(message)) options.post(runJob(message));
         else if (held) answer(holding, held, message);
+        // The page matches answers to questions by their order, so none may stay unanswered.
+        else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
       } catch (error) {
         holding.runs.delete(message.run);
         const broken = message.type === 'tick' ? held?.clock.moving.running : held?.side;
