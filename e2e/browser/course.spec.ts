@@ -1,53 +1,71 @@
-// Three lessons of the page, taken by clicks from the first step to the last.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { root } from '../../scripts/install.mjs';
-import { parseLesson } from '../../src/lessons/parse';
-import { answerOrder } from '../../src/lessons/shuffle';
-import { isMistake } from '../../src/runs/transcript';
-import { expect, openPage, test } from './fixtures';
+// Every lesson and case is done to its end, on a phone by touch and on a laptop by keyboard, from what the screen says.
+// The two take turns, to save time; with COURSE=whole in the environment, each does every lesson.
+import type { Page } from '@playwright/test';
+import { lessonNames } from '../../src/lessons/order';
+import { expect, openPage, seriousViolations, test } from './fixtures';
+import { byKeyboard, byTouch, takeLesson } from './student';
 
-for (const name of ['failover', 'slots', 'lost'])
-  test(`${name}, by clicks @long`, async ({ page }) => {
-    const lesson = parseLesson(readFileSync(join(root, `src/lessons/en/${name}.md`), 'utf8'));
-    if (isMistake(lesson)) throw new Error(lesson.message);
-    const press = (label: string) =>
-      page.locator('#panel').getByRole('button', { name: label, exact: true }).click();
-    const steps = lesson.parts.flatMap((part) => part.steps);
-    await openPage(page, `?lesson=${name}&speed=100`);
-    for (const [i, { question, does, challenge }] of steps.entries()) {
-      await expect(
-        page.getByRole('status').filter({ hasText: `Step ${i + 1} of ${steps.length}` }),
-      ).toHaveCount(1);
-      if (challenge) {
-        for (const _ of challenge.hints) await press('Give me a hint');
-        await press('Show one way');
-      } else if (does) {
-        if (question)
-          await page
-            .getByRole('radio')
-            .nth(
-              answerOrder(question.answers.length, { id: name, step: i + 1, seed: null }).findIndex(
-                (at) => question.answers[at]?.isRight,
-              ),
-            )
-            .check();
-        await press(does.label ?? '');
-        if (question) await expect(page.getByText('You saw that coming.')).toBeVisible();
-      }
-      if (i + 1 < steps.length) await press('Next');
-    }
-    await expect(page.getByText('That was the lesson.')).toBeVisible();
+const isWhole = process.env['COURSE'] === 'whole';
+const phone = { viewport: { width: 390, height: 720 }, hasTouch: true };
+const laptop = { viewport: { width: 1366, height: 768 } };
+
+for (const [way, device, press, query, praise] of [
+  ['by touch', phone, byTouch, 'lang=en', 'You did it.'],
+  ['by keyboard', laptop, byKeyboard, 'lang=ko&seed=12', '목표를 달성했습니다.'],
+] as const)
+  test.describe(way, () => {
+    test.use(device);
+    for (const name of lessonNames.filter((_, i) => isWhole || i % 2 === Number(press === byKeyboard)))
+      test(`${name} @long`, async ({ page }) => {
+        await openPage(page, `?lesson=${name}&speed=100&${query}`);
+        await takeLesson(page, press, () => expect(page.locator('.sentence .quiet')).toHaveText(''));
+        await expect(page.getByText(praise)).toBeInViewport();
+      });
   });
 
+async function send(page: Page, server: string, line: string): Promise<void> {
+  const select = page.getByLabel('Send to');
+  await select.selectOption(server);
+  await page.getByLabel('Line for Terminal').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+test.describe('on a phone', () => {
+  test.use(phone);
+
+  test('a task has its tools in sight, says when a try has failed, and begins again', async ({ page }) => {
+    await openPage(page, '?lesson=alone&step=task');
+    await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: 'Cut the power to n1' }).tap();
+    const failure = page.getByRole('alert');
+    await expect(failure).toContainText(
+      'cannot succeed any more. The goal was: no acknowledged write is lost.',
+    );
+    await expect(failure).toBeInViewport();
+    expect(await seriousViolations(page)).toEqual([]);
+    await failure.getByRole('button', { name: 'Start again' }).tap();
+    await expect(failure).toHaveCount(0);
+    await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
+  });
+});
+
+test('a case explains nothing until it is repaired, and the number chooses the server', async ({ page }) => {
+  await openPage(page, '?lesson=case-night&step=task&seed=8');
+  await expect(page.locator('.headline')).toHaveText('A third of the writes fail since the night');
+  expect(await page.locator('body').ariaSnapshot()).not.toMatch(/memory/i);
+  await send(page, 'n2', 'CONFIG GET maxmemory');
+  await expect(page.getByRole('log')).toContainText('$ redis-cli -p 7001 CONFIG GET maxmemory');
+  await expect(page.getByRole('log')).toContainText('"104857600"');
+  await send(page, 'n3', 'config set maxmemory 0');
+  await expect(page.getByText('You did it.')).toBeVisible();
+  await expect(page.locator('.headline')).not.toHaveText(/writes fail/);
+});
+
 test('the task of the replica is solved only when the clients are pointed at it @long', async ({ page }) => {
-  const n2 = page.locator('[data-node="n2"]');
   await openPage(page, '?lesson=replica&step=task');
   await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'dead');
-  await n2.click();
-  await page.getByRole('button', { name: 'Make n2 the master' }).click();
+  await send(page, 'n2', 'REPLICAOF NO ONE');
   await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/clients can write every key/]);
-  if ((await n2.getAttribute('aria-pressed')) !== 'true') await n2.click();
   await page.getByRole('button', { name: 'Point the clients at n2' }).click();
   await expect(page.getByText('You did it.')).toBeVisible();
 });

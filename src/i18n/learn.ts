@@ -26,6 +26,8 @@ export interface LearnTexts {
   /** What a step says of the prediction. */
   readonly right: string;
   readonly wrong: string;
+  /** The same for a question of knowledge, with its button. */
+  readonly knowledge: Readonly<Record<'check' | 'right' | 'wrong' | 'mark', string>>;
   /** In this run, no answer came true. */
   readonly other: string;
   readonly marks: Readonly<Record<'right' | 'yours', string>>;
@@ -42,6 +44,16 @@ export interface LearnTexts {
   readonly hint: string;
   readonly showOneWay: string;
   readonly oneWay: string;
+  /** The two kinds of step in a solution, and the button that plays it. */
+  readonly type: string;
+  readonly press: (button: string) => string;
+  readonly playSolution: string;
+  /** A fact of the goal can never hold again in this run. */
+  readonly failed: (fact: string) => string;
+  /** The terminal in a step: to whom a command goes. */
+  readonly sendTo: string;
+  readonly anyServer: string;
+  readonly example: string;
   readonly reached: string;
   /** In its place, while the goal no longer holds. */
   readonly reachedEarlier: string;

@@ -2,7 +2,7 @@
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
 import { parseFact, plainFact } from './facts';
-import type { Answer, Step, WrittenFact } from './lesson';
+import type { Answer, DeadEnd, Step, WrittenFact } from './lesson';
 import { takeName } from './names';
 import { positionOf } from './outline';
 import type { Segment } from './outline';
@@ -25,8 +25,6 @@ export function answer({ question, does }: Asking, segment: Segment, names: Set<
   const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
   const isRight = mark !== '';
   const fact = /\{([^{}]*)\}$/.exec(text);
-  if (isRight && !fact)
-    throw new Wrong(text.length + 1, 'the right answer needs a fact that holds then, such as {lost > 0}');
   if (isRight && question.answers.some((other) => other.isRight))
     throw new Wrong(begin + 1, 'a question has one right answer');
   const words = text.slice(begin + mark.length, fact?.index).replace(/^\[ \]\s+/, '');
@@ -44,6 +42,25 @@ export function explain(question: OpenQuestion | null, line: string, why: string
   if (last?.why !== undefined) throw new Wrong(1, 'an answer has one why:');
   if (last) question?.answers.splice(-1, 1, { ...last, why });
   else if (question) question.text += ` ${line}`;
+}
+
+/** Facts are on lines of their own, or with commas between them; a comma may also be in a number. */
+export const factsIn = (
+  text: string,
+  before: number,
+  place: (column: number) => Pick<Mistake, 'line' | 'column'>,
+): readonly WrittenFact[] =>
+  [...text.matchAll(/(?:[^,]|,(?=\d{3}))+/g)].flatMap((match) =>
+    match[0].trim() === '' ? [] : [writtenFact(match[0], before + match.index, place)],
+  );
+
+export function deadEnd(segment: Segment): DeadEnd {
+  const { text, begin } = segment;
+  const found = /\{([^{}]*)\}$/.exec(text);
+  const facts = found ? factsIn(found[1] ?? '', found.index + 1, (at) => positionOf(segment, at)) : [];
+  if (facts.length === 0)
+    throw new Wrong(text.length + 1, 'expected when it is shown, such as {masters < 2}');
+  return { text: text.slice(begin, found?.index).trimEnd(), facts };
 }
 
 /** `before` is how many characters come before the fact. */

@@ -6,6 +6,7 @@ import type { Note } from '../engine/record';
 import { isMistake, runTranscript } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import type { Lesson, Part, Step, WrittenFact } from './lesson';
+import { lessonFor } from './rotate';
 import { beginnings, lengthOf, lineOf, scriptOf } from './script';
 import type { Upto } from './script';
 
@@ -14,7 +15,8 @@ export interface Complaint extends Mistake {
 }
 
 /** What does not hold under this seed. */
-export function checkLesson({ parts }: Lesson, seed: number): readonly Complaint[] {
+export function checkLesson(lesson: Lesson, seed: number): readonly Complaint[] {
+  const { parts } = lessonFor(lesson, seed);
   const found = parts.flatMap((part) => runsOf(part).flatMap((steps) => checkSteps(part, steps, seed)));
   return found.map((mistake) => ({ ...mistake, seed }));
 }

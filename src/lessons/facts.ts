@@ -1,5 +1,5 @@
 // Reads a fact, such as `n1 dead` or `lost > 0`. Source: docs/lessons.md. Boundary: engine/insight/facts.ts says whether it holds.
-import { quantities, quantitiesOfServers, states } from '../engine/survey/facts';
+import { ANY_MASTER, quantities, quantitiesOfServers, states } from '../engine/survey/facts';
 import type { Comparison, Fact, State } from '../engine';
 import { isNoteType, parseInteger, parseTime } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
@@ -7,12 +7,13 @@ import type { Token } from '../runs/transcript/script';
 
 /** States that are said of something else, too, and how they are written. */
 const objects: Readonly<Partial<Record<State, RegExp>>> = {
-  replica: /^n[1-9]\d*$/,
+  replica: /^(?:n[1-9]\d*|[1-9]\d{3,4})$/,
   has: /^\S+$/,
   owns: /^\S+$/,
 };
 
-const PROCESS = /^[ns][1-9]\d*$/;
+/** The lab names a server by its port. */
+const PROCESS = /^(?:[ns][1-9]\d*|[1-9]\d{3,4})$/;
 const COMPARISON = /^(=|!=|<|>|<=|>=)$/;
 
 /** A comparison, or a word. Editors escape signs of Markdown and HTML. */
@@ -48,6 +49,7 @@ export function parseFact(text: string): Fact {
   const tokens = tokensOf(text);
   const [first, second] = tokens;
   if (!first) throw new Wrong(1, 'expected a fact such as n1 dead or lost > 0');
+  if (first.text === ANY_MASTER && second?.text === 'has') return stateOf(ANY_MASTER, 'has', tokens.slice(2));
   if (!PROCESS.test(first.text)) return countOf(null, tokens);
   if (!second) throw new Wrong(text.length + 1, `expected what ${first.text} is: ${states.join(', ')}`);
   return isState(second.text)

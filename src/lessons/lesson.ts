@@ -1,6 +1,7 @@
 // What a lesson is after reading: parts of steps, each with what is said, asked, done and wanted. Source: docs/lessons.md.
 // Boundary: types only. parse.ts reads it, and script.ts makes transcripts of it.
 import type { Fact } from '../engine';
+import type { Rotation } from './rotate';
 
 export interface Lesson {
   readonly title: string;
@@ -11,6 +12,8 @@ export interface Lesson {
   readonly summary: string;
   /** The lines that define links, such as `[spec]: https://…`. Any text of the lesson may use them. */
   readonly definitions: string;
+  /** Names that the student's seed exchanges. */
+  readonly rotation?: Rotation;
   /** Each begins again from its world. The first one has no title of its own. */
   readonly parts: readonly Part[];
 }
@@ -28,12 +31,19 @@ export interface Step {
   readonly name: string | null;
   /** The line on which it begins, from 1. */
   readonly line: number;
-  /** Stands above the scene while nothing happens there. */
+  /** Stands above the scene until the event begins. Without a question, news of the scene comes first. */
   readonly headline: string | null;
+  /** Stands there once the event is over. */
+  readonly outcome?: string;
   /** Passages of Markdown, as written. markdown.ts reads them. */
   readonly text: readonly string[];
   /** The key that the scene follows from this step to the end of its part, as text. */
   readonly follows?: string;
+  /** The event is shown as a sequence diagram. */
+  readonly isSequence?: boolean;
+  /** Nothing explains what is wrong, from this step to the end of its part. */
+  readonly hidesStory?: boolean;
+  /** Without `does`, it is one of knowledge. */
   readonly question: Question | null;
   readonly does: DoBlock | null;
   /** Passages that are shown once the scene has answered. */
@@ -53,7 +63,7 @@ export interface Answer {
   readonly isRight: boolean;
   /** Why one might think so. A student who has chosen it reads this afterwards. */
   readonly why?: string;
-  /** Holds after the step if the answer is right, and must not if it is wrong. A wrong one may have none. */
+  /** Holds after the step if the answer is right, and must not if it is wrong. It may have none. */
   readonly fact: WrittenFact | null;
 }
 
@@ -68,6 +78,15 @@ export interface Challenge {
   readonly hints: readonly string[];
   /** One way to reach it. There may be others. */
   readonly solution: Block;
+  /** Lines of a transcript that the student gets as buttons, besides those that the solution needs. */
+  readonly buttons?: readonly string[];
+  readonly deadEnds?: readonly DeadEnd[];
+}
+
+/** Tells a student to start again, while all of its facts hold. */
+export interface DeadEnd {
+  readonly text: string;
+  readonly facts: readonly WrittenFact[];
 }
 
 export interface WrittenFact {

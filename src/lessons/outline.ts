@@ -20,9 +20,18 @@ const markers = [
   ['number', /^\d{1,2}[.)]\s+/],
   ['headline', /^headline\s*[:：]\s*/],
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
+  ['view', /^view:\s+(?=(?:sequence|ring)$)/],
+  ['story', /^story:\s+(?=hidden$)/],
+  ['rotate', /^rotate:\s+(?=[ns]\d)/],
+  ['buttons', /^buttons:\s+(?=`)/],
+  ['stuck', /^stuck:\s+/],
   ['why', /^why:\s+/],
   ['hint', /^(?:hint|힌트)\s*[:：]\s*/i],
 ] as const;
+
+const oneLine: ReadonlySet<string> = new Set(
+  'blank rule title part name follow view story rotate'.split(' '),
+);
 
 /** A line with its marker, and the lines that continue it. */
 export interface Segment {
@@ -66,7 +75,7 @@ function markerOf(line = ''): Pick<Segment, 'marker' | 'begin'> {
 }
 
 function lastLine(marker: Segment['marker'], lines: readonly string[], start: number): number {
-  if (['blank', 'rule', 'title', 'part', 'name', 'headline', 'follow'].includes(marker)) return start;
+  if (oneLine.has(marker)) return start;
   if (marker === 'fence') return closingFence(lines, start);
   if (marker === 'comment') {
     for (let i = start; i < lines.length; i++) if (lines[i]?.includes('-->')) return i;

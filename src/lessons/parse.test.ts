@@ -44,6 +44,8 @@ test('a why: line belongs to the answer above it, and is text elsewhere', () => 
   expect(step?.question?.answers.map(({ why }) => why)).toEqual([undefined, 'OK sounds safe.']);
 });
 
+const TASK = '```goal\nn1 dead\n```\n```solution\nkill n1\n```';
+
 describe('a wrong lesson is refused with its place', () => {
   test.each<[what: string, text: string, place: string, message: string]>([
     ['nothing', '', '1:1', 'expected a title: # Acknowledged, then lost (8 minutes)'],
@@ -92,7 +94,22 @@ describe('a wrong lesson is refused with its place', () => {
       'the question of this step has no',
     ],
     ['two of them', `${START}? Why?\n- * a {lost = 0}\n- * b {lost = 1}`, '9:3', 'a question has one right'],
-    ['a right answer without a fact', `${START}? Why?\n- * so`, '8:7', 'the right answer needs a fact'],
+    ['a name that is rotated twice', `${START}rotate: n1 n2, n2 n3`, '7:16', 'expected each name once'],
+    ['lists of two lengths', `${START}rotate: n1 n2 n3, n4 n5`, '7:9', 'expected lists of the same length'],
+    [
+      'a wrong button',
+      `${START}buttons: \`kil n1\`
+${TASK}`,
+      '7:1',
+      'expected',
+    ],
+    [
+      'a wrong fact of a dead end',
+      `${START}stuck: Oh. {lots > 0}
+${TASK}`,
+      '7:13',
+      'expected a process',
+    ],
     [
       'a wrong fact',
       `${START}? Why?\n- * so {lots > 0}`,
@@ -101,10 +118,10 @@ describe('a wrong lesson is refused with its place', () => {
     ],
     ['one on the next line', `${START}? Why?\n- * so\n  it is {lost > x}`, '9:17', 'expected a number'],
     [
-      'a question without an event',
-      `${START}? Why?\n- * so {lost = 0}`,
+      'a question of knowledge in a task',
+      `${START}? Why?\n- * so\n${TASK}`,
       '7:1',
-      'the scene answers a question',
+      'a step has a question or a task',
     ],
     ['a goal without a solution', `${START}\`\`\`goal\nlost = 0\n\`\`\``, '7:1', 'a goal needs a solution'],
     ['a wrong goal', `${START}\`\`\`goal\nn1 dead, n4 king\n\`\`\``, '8:13', 'expected dead, frozen, up'],
@@ -174,6 +191,17 @@ describe('the same lesson, written or saved in another way', () => {
   });
 });
 
+test('a question of knowledge needs no fact and no event, and the text below it comes after the answer', () => {
+  const text = `${START}Before.\n\n? Why?\n- no\n  why: Hm.\n- * so\n\nBecause:\n\n- one\n- two`;
+  expect(lessonOf(text).parts[0]?.steps).toMatchObject([
+    {
+      text: ['Before.'],
+      question: { answers: [{ why: 'Hm.' }, { isRight: true, fact: null }] },
+      because: ['Because:\n\n- one\n- two'],
+    },
+  ]);
+});
+
 describe('docs/lessons.md', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
   test('its template is a lesson that holds', () => {
@@ -203,6 +231,9 @@ describe('whatever the text', () => {
       '}',
       '? ',
       '# ',
+      '\nrotate: n1 ',
+      '\nstuck: ',
+      '\nbuttons: `',
     ),
     fc.string({ unit: 'grapheme', maxLength: 8 }),
   );

@@ -1,49 +1,16 @@
 // Reads a lesson: Markdown with a few markers of its own. A wrong line is a Mistake with its number. Source: docs/lessons.md.
-import { isMistake, linesOf } from '../runs/transcript';
+import { linesOf } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
-import { answer, explain, writtenFact } from './answers';
-import type { OpenQuestion } from './answers';
-import type { Block, Challenge, Lesson, Part, Step, WrittenFact } from './lesson';
+import { answer, deadEnd, explain, factsIn } from './answers';
+import { COMMENT, finish } from './draft';
+import type { Draft, OpenPart, OpenStep, Passage } from './draft';
+import type { Block, Lesson, WrittenFact } from './lesson';
 import { definitionsIn } from './markdown';
 import { takeName } from './names';
 import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline';
 import type { Segment } from './outline';
-import { scriptOfBlocks } from './script';
-
-type Open<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
-type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
-  question: OpenQuestion | null;
-  goal: WrittenFact[];
-  hints: string[];
-  solution: Block | null;
-};
-interface OpenPart {
-  readonly title: string | null;
-  readonly line: number;
-  world: Block | null;
-  readonly steps: OpenStep[];
-}
-
-interface Draft {
-  title: string;
-  minutes: number;
-  version: number;
-  readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
-  readonly summary: string[];
-  readonly parts: OpenPart[];
-  /** The passages to which the next prose belongs. */
-  into: string[];
-  /** The passage that the previous segment left open: the last one of `into`. */
-  open: Passage | null;
-}
-
-interface Passage {
-  readonly into: string[];
-  /** Of its first line. */
-  readonly indent: number;
-  readonly nextLine: number;
-}
+import { parseRotation } from './rotate';
 
 /** Four hundred times as long as a long lesson. */
 export const LONGEST = 1_000_000;
@@ -69,9 +36,12 @@ export function parseLesson(text: string): Lesson | Mistake {
   };
   try {
     const lines = linesOf(text.replaceAll(NO_WIDTH, ' '));
-    for (const segment of segmentsOf(lines)) {
+    const segments = segmentsOf(lines);
+    const beforeEvents = segmentsBeforeEvents(segments);
+    for (const segment of segments) {
       const step = draft.parts.at(-1)?.steps.at(-1);
       if (step?.line === UNKNOWN && segment.marker !== 'comment') step.line = segment.line;
+      if (step) step.hasEvent ||= beforeEvents.has(segment);
       readWithPosition(draft, segment);
     }
     return finish(draft, definitionsIn(lines.join('\n')));
@@ -79,6 +49,18 @@ export function parseLesson(text: string): Lesson | Mistake {
     if (wrong instanceof WrongLine) return wrong.mistake;
     throw wrong;
   }
+}
+
+/** Those that a do block follows in the same step. */
+function segmentsBeforeEvents(segments: readonly Segment[]): ReadonlySet<Segment> {
+  let isBefore = false;
+  return new Set(
+    segments.toReversed().filter(({ marker, text }) => {
+      if (marker === 'rule' || marker === 'part') isBefore = false;
+      else if (marker === 'fence') isBefore ||= /^[`~]+\s*do\b/i.test(text);
+      return isBefore;
+    }),
+  );
 }
 
 function readWithPosition(draft: Draft, segment: Segment): void {
@@ -105,6 +87,9 @@ const emptyStep = (line: number): OpenStep => ({
   goal: [],
   hints: [],
   solution: null,
+  buttons: [],
+  deadEnds: [],
+  hasEvent: false,
 });
 
 function beginStep(draft: Draft, line: number): void {
@@ -128,8 +113,33 @@ function nameStep(draft: Draft, text: string): void {
 }
 
 function headStep(step: OpenStep, text: string): void {
-  if (step.headline !== null) throw new Wrong(1, 'a step has one headline; --- begins another step');
-  step.headline = text || null;
+  const field = step.does ? 'outcome' : 'headline';
+  if (step[field]) throw new Wrong(1, 'a step has one headline before its do block, and one after it');
+  if (text !== '') step[field] = text;
+}
+
+function readSetting(step: OpenStep, segment: Segment): void {
+  const { marker, line, text, begin } = segment;
+  const words = text.slice(begin);
+  if (marker === 'headline') headStep(step, words);
+  else if (marker === 'follow') step.follows = words.slice(1, -1);
+  else if (marker === 'view') step.isSequence = words === 'sequence';
+  else if (marker === 'story') step.hidesStory = true;
+  else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
+  else if (/^(?:`[^`]+`[\s,]*)+$/.test(words))
+    for (const [, action = ''] of words.matchAll(/`([^`]+)`/g)) step.buttons.push({ line, lines: [action] });
+  else throw new Wrong(begin + 1, 'expected lines of a transcript as code, such as `kill n1`, `heal`');
+}
+
+function readRotation(draft: Draft, words: string, begin: number): void {
+  if (draft.rotation) throw new Wrong(1, 'a lesson has one rotate:');
+  draft.rotation = parseRotation(words, begin);
+}
+
+function readHints(draft: Draft, { text, begin, line, lines }: Segment): void {
+  const { hints } = stepOf(draft, 'hint:');
+  for (const hint of text.slice(begin).split(/(?<!\s)\s+hint:\s*/i)) hints.push(hint);
+  draft.open = { into: hints, indent: indentOf(lines[0]), nextLine: line + lines.length };
 }
 
 function partOf({ parts }: Draft, marker: string): OpenPart {
@@ -145,7 +155,7 @@ function stepOf(draft: Draft, marker: string): OpenStep {
 }
 
 function readSegment(draft: Draft, segment: Segment): void {
-  const { marker, text, begin, line, lines } = segment;
+  const { marker, text, begin } = segment;
   const words = text.slice(begin);
   const { open } = draft;
   draft.open = null;
@@ -156,21 +166,23 @@ function readSegment(draft: Draft, segment: Segment): void {
       return beginPart(draft, segment);
     case 'name':
       return nameStep(draft, text);
+    case 'rotate':
+      return readRotation(draft, words, begin);
     case 'headline':
-      return headStep(stepOf(draft, 'headline:'), words);
     case 'follow':
-      stepOf(draft, 'follow:').follows = words.slice(1, -1);
-      return;
+    case 'view':
+    case 'story':
+    case 'buttons':
+      return readSetting(stepOf(draft, `${marker}:`), segment);
+    case 'stuck':
+      if (text.endsWith('}')) return readSetting(stepOf(draft, 'stuck:'), segment);
+      break;
     case 'rule':
       return beginStep(draft, UNKNOWN);
     case 'question':
       return ask(stepOf(draft, '?'), words);
-    case 'hint': {
-      const { hints } = stepOf(draft, 'hint:');
-      for (const hint of words.split(/(?<!\s)\s+hint:\s*/i)) hints.push(hint);
-      draft.open = { into: hints, indent: indentOf(lines[0]), nextLine: line + lines.length };
-      return;
-    }
+    case 'hint':
+      return readHints(draft, segment);
     case 'comment': {
       const rest = text.slice(text.indexOf('-->') + '-->'.length);
       if (rest === '') draft.open = open;
@@ -197,9 +209,6 @@ function readSegment(draft: Draft, segment: Segment): void {
   addProse(draft, segment, open);
 }
 
-/** Stays before the text that follows a comment on its line. Such a line alone makes no step. */
-const COMMENT = '<!---->';
-
 /** A list item that ends with a fact is a misplaced answer. A hash tag such as {user} is no fact. */
 const ANSWER = /\{\s*(?:[ns]\d+ |[\w-]+ *[=!<>])[^{}]*\}(?: \{#[\w-]+\})?$/;
 
@@ -207,6 +216,8 @@ const indentOf = (line = ''): number => line.length - line.trimStart().length;
 
 /** A blank line ends a hint. Other passages go on until the next marker. */
 function addProse(draft: Draft, { marker, line, lines }: Segment, open: Passage | null): void {
+  const step = draft.parts.at(-1)?.steps.at(-1);
+  if (step?.question?.answers.length && !step.hasEvent) draft.into = step.because; // below a question of knowledge
   const isAdjacent = open?.nextLine === line;
   const continued = isAdjacent || open?.into === draft.into ? open : null;
   const { into, indent } = continued ?? { into: draft.into, indent: indentOf(lines[0]) };
@@ -231,9 +242,9 @@ function isBlockName(name: string, label: string): boolean {
 const shortened = (word: string): readonly string[] =>
   Array.from({ length: word.length + 1 }, (_, i) => word.slice(0, i) + word.slice(i + 1));
 
-function isAsking({ parts }: Draft): boolean {
+function isAsking({ parts, into }: Draft): boolean {
   const step = parts.at(-1)?.steps.at(-1);
-  return step?.question != null && step.does === null;
+  return step?.question != null && into !== step.because;
 }
 
 /** A heading may end with # signs. */
@@ -288,65 +299,12 @@ function readWorld(draft: Draft, block: Block): void {
   beginStep(draft, UNKNOWN);
 }
 
-/** Facts are on lines of their own, or with commas between them; a comma may also be in a number. */
 function readGoal({ line, lines }: Block): readonly WrittenFact[] {
-  return lines.flatMap((text, i) =>
-    [...text.matchAll(/(?:[^,]|,(?=\d{3}))+/g)].flatMap((match) => {
-      if (match[0].trim() === '') return [];
-      try {
-        return [writtenFact(match[0], match.index, (column) => ({ line: line + i, column }))];
-      } catch (wrong) {
-        throw wrong instanceof Wrong ? new WrongLine(line + i, wrong.column, wrong.message) : wrong;
-      }
-    }),
-  );
-}
-
-function finish({ title, minutes, version, summary, parts }: Draft, definitions: string): Lesson {
-  if (title === '') throw wrongAt(1, 'expected a title: # Acknowledged, then lost (8 minutes)');
-  let world: Block | null = null;
-  const read: Part[] = [];
-  for (const part of parts) {
-    world = part.world ?? world;
-    if (world === null) throw wrongAt(part.line, 'expected a world: a block that begins with ```world');
-    read.push({ title: part.title, world, steps: part.steps.filter(hasContent).map(finishStep) });
-    if (part.world) check(part.world, []);
-  }
-  if (read.length === 0) throw wrongAt(1, 'expected a world: a block that begins with ```world');
-  for (const { does, challenge } of read.flatMap(({ steps }) => steps)) {
-    if (does) check(does);
-    if (challenge) check(challenge.solution);
-  }
-  return { title, minutes, version, summary: summary.join('\n\n'), definitions, parts: read };
-}
-
-const wrongAt = (line: number, message: string): WrongLine => new WrongLine(line, 1, message);
-
-const hasContent = ({ text, question, does, goal, hints, solution }: OpenStep): boolean =>
-  text.some((each) => !each.startsWith(COMMENT)) ||
-  goal.length + hints.length > 0 ||
-  question !== null ||
-  does !== null ||
-  solution !== null;
-
-function finishStep({ goal, hints, solution, ...step }: OpenStep): Step {
-  const { line, question, does } = step;
-  if (question && !question.answers.some(({ isRight }) => isRight))
-    throw wrongAt(line, 'the question of this step has no right answer: mark it with *');
-  if (question && !does)
-    throw wrongAt(line, 'the scene answers a question: this step needs a block that begins with ```do');
-  if (goal.length > 0 && !solution)
-    throw wrongAt(line, 'a goal needs a solution, which shows that it can be reached');
-  if (goal.length === 0 && (solution || hints.length > 0))
-    throw wrongAt(line, 'hints and a solution need a goal: a block that begins with ```goal');
-  const challenge: Challenge | null = solution && { goal, hints, solution };
-  return { ...step, challenge };
-}
-
-/** Any world: a line reads the same in each of them. */
-const SOME_WORLD: readonly Block[] = [{ line: 1, lines: ['cluster', ''] }];
-
-function check(block: Block, before = SOME_WORLD): void {
-  const script = scriptOfBlocks([...before, block]);
-  if (isMistake(script)) throw new WrongLine(script.line, script.column, script.message);
+  return lines.flatMap((text, i) => {
+    try {
+      return factsIn(text, 0, (column) => ({ line: line + i, column }));
+    } catch (wrong) {
+      throw wrong instanceof Wrong ? new WrongLine(line + i, wrong.column, wrong.message) : wrong;
+    }
+  });
 }

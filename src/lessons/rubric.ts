@@ -1,9 +1,12 @@
 // One version of a lesson without its words: what is needed to mark work and to find a stored place again.
 // Boundary: plain data. versions.jsonl has the rubric of every version of the built-in lessons.
 import type { Lesson } from './lesson';
+import { placesFor, rotate } from './rotate';
+import type { Rotation } from './rotate';
 
 export interface Rubric {
   readonly version: number;
+  readonly rotation?: Rotation;
   readonly parts: readonly RubricPart[];
 }
 
@@ -19,8 +22,9 @@ export interface RubricStep {
   readonly goal?: readonly string[];
 }
 
-export const rubricOf = ({ version, parts }: Lesson): Rubric => ({
+export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
   version,
+  ...(rotation && { rotation }),
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
     steps: steps.map(({ name, does, question, challenge }) => ({
@@ -33,6 +37,10 @@ export const rubricOf = ({ version, parts }: Lesson): Rubric => ({
     })),
   })),
 });
+
+/** A part as the student with this seed had it. */
+export const partFor = ({ rotation, parts }: Rubric, part: RubricPart, seed: number): RubricPart =>
+  rotation ? rotate(part, rotation, placesFor(seed, parts[0]?.world ?? [])) : part;
 
 export const stepsIn = (rubric: Rubric | undefined): readonly RubricStep[] =>
   rubric?.parts.flatMap(({ steps }) => steps) ?? [];

@@ -46,6 +46,7 @@ const takeover = (name: string): string => `node ${name} CLUSTER FAILOVER TAKEOV
 const FINISH = 'node n4 CLUSTER SETSLOT 2780 NODE <n4>';
 const FINISH_ALL = ['n4', 'n1', 'n2', 'n3'].map((name) => FINISH.replace('n4', name)).join('; ');
 const PROMOTE = 'node n2 REPLICAOF NO ONE; repoint n2';
+const ISOLATE = 'cut n1 | n2 n3 n4 n5 n6';
 const MOVE_SPARE = 'node n7 CLUSTER REPLICATE <n2>';
 
 test.each([
@@ -56,10 +57,13 @@ test.each([
   ['sentinels', 'restart n1; 3; node s3 SENTINEL FAILOVER mymaster; 15'],
   ['slots', 'client c1 MSET a 1 b 2 c 3; 1'],
   ['slots', 'client c1 SET foo 1; client c1 SET user:7 1; client c1 SET user:8 1; 1'],
-  ['moved', 'node n1 GET foo; 1'],
-  ['moved', 'kill n3; 12'],
+  ['moved', 'node n1 SET city a; node n1 SET name b; 1'],
+  ['gossip', 'node n1 CLUSTER FORGET <n4>; kill n4; 5'],
+  ['case-night', 'node n2 FLUSHALL; 2'],
+  ['case-change', 'node n3 CONFIG SET min-replicas-to-write 0; 2'],
   ['failover', 'node n1 CLUSTER RESET; 3'],
-  ['partition', 'kill n4; 10'],
+  ['partition', `${ISOLATE}; 10; heal; 8`],
+  ['partition', 'node n4 CLUSTER FAILOVER; 3'],
   ['majority', 'kill n1; kill n2; 12'],
   [
     'majority',
@@ -105,7 +109,6 @@ test.each([
     'node n2 REPLICAOF NO ONE; node n2 DEL user:0 user:1 user:2 user:3 user:4 user:5 user:6 user:7; repoint n2; 2',
   ],
   ['failover', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
-  ['partition', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
   ['spare', `node n2 FLUSHALL; ${MOVE_SPARE}; 8`],
   // A server has its role only in name.
   ['slots', 'client c1 SET user:7 1; client c1 MSET {user:8}:a 1 {user:8}:b 2 {user:8}:c 3; kill n1; 1'],
@@ -120,8 +123,6 @@ test.each([
   ['spare', `node n2 FLUSHALL; node n2 CLUSTER FLUSHSLOTS; ${MOVE_SPARE}; 5`],
   ['failover', `cut n1 | n4; ${takeover('n1')}; 10`],
   ['failover', `cut n1 n4 | n2 n3 n5 n6; ${takeover('n1')}; 5`],
-  ['partition', `cut n1 | n4; ${takeover('n1')}; 10`],
-  ['partition', `cut n1 n4 | n2 n3 n5 n6; ${takeover('n1')}; 5`],
   // The move is finished only in one server's table, or only half.
   ['growing', `cut n4 | n1 n2 n3; ${FINISH}; 5`],
   ['growing', `cut n4 | n1 n2 n3; ${FINISH_ALL}; 5`],
@@ -130,11 +131,6 @@ test.each([
   [
     'growing',
     `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
-  ],
-  ['moved', 'client c1 GET foo; client c1 GET user:7; client c1 GET user:8; 1'],
-  [
-    'moved',
-    'node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>; node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>; client c1 GET {foo}none; 1',
   ],
 ])('%s is never solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(false);
@@ -148,14 +144,17 @@ test.each([
   ['replica', `${PROMOTE}; 2; restart n1; 1; node n1 FLUSHALL; node n1 REPLICAOF 127.0.0.1 7001; 2`],
   ['spare', `${MOVE_SPARE}; 8`],
   ['replica', 'node n2 REPLICAOF NO ONE; node n2 SET test 1; node n2 DEL test; repoint n2; 2'],
-  ['moved', 'node n6 CLUSTER FAILOVER; 5'],
+  ['moved', 'node n6 CLUSTER FAILOVER; 5; client c1 SET city a; client c1 SET name b'],
+  ['gossip', 'operator del-node n1 n4; 3'],
+  ['case-night', 'node n2 CONFIG SET maxmemory 0; 1'],
+  ['case-outage', 'node n4 CLUSTER FAILOVER FORCE; 3'],
   ['spare', 'restart n5; 8'],
   ['spare', `cut n5 | n2; ${MOVE_SPARE}; 8`],
   ['spare', `cut n7 | n2; ${MOVE_SPARE}; 1; heal; 10`],
   ['growing', `${FINISH}; 3`],
   ['growing', `cut n4 | n1 n2 n3; ${FINISH}; 1; heal; 10`],
   ['failover', `${takeover('n1')}; 8`],
-  ['partition', 'kill n4; 25; restart n4; 10'],
+  ['partition', `node n1 CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 1; ${ISOLATE}; 10; heal; 8`],
   [
     'majority',
     'operator reshard n1 --cluster-from n1 --cluster-to n3 --cluster-slots 1000 --cluster-yes; 3; node n4 CLUSTER FAILOVER; node n5 CLUSTER FAILOVER; 4; kill n1; kill n2; 2',

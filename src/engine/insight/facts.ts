@@ -5,7 +5,7 @@ import { serverNamed } from '../checkers/world';
 import type { RunState } from '../kernel/state';
 import { ledgerOf } from '../survey/observers';
 import { survey } from '../survey/survey';
-import { UNSERVED_BY_MASTERS, compare, quantities } from '../survey/facts';
+import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, quantities } from '../survey/facts';
 import type { Fact, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
 import type { Looked } from './looked';
@@ -30,7 +30,11 @@ export function readFacts({ facts }: FactsQuestion, looked: Looked): SeenFacts {
     kind: 'facts',
     at: run.now,
     facts: facts.map((fact) => {
-      if (fact.kind === 'state') return { holds: isSo(fact, seen, looked), number: null };
+      if (fact.kind === 'state')
+        return {
+          holds: namesIn(fact, seen).some((name) => isSo({ ...fact, name }, seen, looked)),
+          number: null,
+        };
       const number = numberOf(fact, seen, looked);
       return { holds: number !== null && (fact.than === null || compare(number, fact.than)), number };
     }),
@@ -41,6 +45,9 @@ const isServer = (view: ServerView | SentinelView): view is ServerView => view.r
 const runs = ({ process }: ServerView): boolean => process !== 'dead';
 const isIn = (slot: number, ranges: readonly Range[]): boolean =>
   ranges.some(([first, last]) => first <= slot && slot <= last);
+
+const namesIn = ({ name }: Extract<Fact, { kind: 'state' }>, { nodes }: Survey): readonly string[] =>
+  name === ANY_MASTER ? nodes.filter(({ role }) => role === 'master').map((node) => node.name) : [name];
 
 function isSo(
   { name, state, of }: Extract<Fact, { kind: 'state' }>,
@@ -111,6 +118,8 @@ function numberOfServer(
       return sizeOf(server.slots);
     case 'replicas':
       return nodes.filter((one) => runs(one) && one.role === 'replica' && one.master === server.name).length;
+    case 'epoch':
+      return server.configEpoch;
     case 'synced':
       return countSynced(run, server, nodes);
     default:
@@ -146,6 +155,8 @@ function numberInRun(
     case 'masters':
     case 'replicas':
       return withRole(count.slice(0, -1));
+    case 'synced':
+      return nodes.filter((one) => one.role === 'master' && countSynced(run, one, nodes) > 0).length;
     case 'cut-off':
       return countCutOff(run, nodes);
     case 'unsettled':

@@ -16,6 +16,9 @@ export const states = [
 ] as const;
 export type State = (typeof states)[number];
 
+/** In the place of a name, before `has`: any master, so that a goal does not tell which. */
+export const ANY_MASTER = 'master';
+
 /** What can be counted: in the whole run, and of one server. Besides these, notes are counted by their type. */
 export const quantities = [
   'lost',
@@ -33,6 +36,7 @@ export const quantities = [
   'unserved',
   'unsettled',
   'cut-off',
+  'synced',
 ] as const;
 /** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */
 export const UNSERVED_BY_MASTERS = 'unserved-by-masters';
@@ -44,6 +48,8 @@ export const quantitiesOfServers = [
   'behind',
   'lag',
   'memory',
+  'knows',
+  'epoch',
 ] as const;
 export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];

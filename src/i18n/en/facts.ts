@@ -1,5 +1,6 @@
 // English: facts about a run, such as the goals of lessons.
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
+import { ANY_MASTER } from '../../engine/survey/facts';
 import { length, number } from './format';
 
 const states: Readonly<Record<State, (name: string, of: string | null) => string>> = {
@@ -10,29 +11,32 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
   replica: (name, of) => (of === null ? `${name} is a replica` : `${name} is a replica of ${of}`),
   suspected: (name) => `${name} is suspected`,
   failed: (name) => `${name} counts as failed`,
-  has: (name, key) => `${name} has the key ${key}`,
+  has: (name, key) => `${name === ANY_MASTER ? 'a master' : name} has the key ${key}`,
   owns: (name, slot) =>
     /^\d+$/.test(slot ?? '') ? `${name} owns slot ${slot}` : `${name} owns the slot of ${slot}`,
 };
 
 /** One, and several. */
-const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
-  lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
-  'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
-  deleted: ['command has removed data', 'commands have removed data'],
-  acknowledged: ['write is acknowledged', 'writes are acknowledged'],
-  requests: ['request was sent', 'requests were sent'],
-  errors: ['error was seen by clients', 'errors were seen by clients'],
-  redirects: ['request was redirected', 'requests were redirected'],
-  moved: ['MOVED was followed', 'MOVED replies were followed'],
-  stale: ['stale value was read', 'stale values were read'],
-  masters: ['master runs', 'masters run'],
-  replicas: ['replica runs', 'replicas run'],
-  unserved: ['slot is not served', 'slots are not served'],
-  unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
-  'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
-  unplugged: ['server has lost its power', 'servers have lost their power'],
-};
+const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged' | 'cut', readonly [string, string]>> =
+  {
+    lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
+    'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
+    deleted: ['command has removed data', 'commands have removed data'],
+    acknowledged: ['write is acknowledged', 'writes are acknowledged'],
+    requests: ['request was sent', 'requests were sent'],
+    errors: ['error was seen by clients', 'errors were seen by clients'],
+    redirects: ['request was redirected', 'requests were redirected'],
+    moved: ['MOVED was followed', 'MOVED replies were followed'],
+    stale: ['stale value was read', 'stale values were read'],
+    masters: ['master runs', 'masters run'],
+    replicas: ['replica runs', 'replicas run'],
+    unserved: ['slot is not served', 'slots are not served'],
+    unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
+    'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
+    cut: ['cut was made', 'cuts were made'],
+    synced: ['master has a replica that keeps up', 'masters have a replica that keeps up'],
+    unplugged: ['server has lost its power', 'servers have lost their power'],
+  };
 
 const bounds: Readonly<Record<Comparison, string>> = {
   '=': 'exactly',
@@ -72,6 +76,8 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
     isNone(than)
       ? `${name} has all of its master’s data`
       : `${name} is ${amounts[than.comparison]} ${number(than.number)} bytes behind`,
+  knows: (name, than) => `${name} knows ${counted(['node', 'nodes'], than)}, itself included`,
+  epoch: (name, than) => `the config epoch of ${name} is ${amounts[than.comparison]} ${than.number}`,
   memory: (name, than) => `${name} uses ${amounts[than.comparison]} ${number(than.number)} bytes`,
 };
 

@@ -1,5 +1,6 @@
 // Korean: facts about a run, such as the goals of lessons.
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
+import { ANY_MASTER } from '../../engine/survey/facts';
 import { josa } from '../josa';
 import { length, number } from './format';
 
@@ -11,7 +12,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
   replica: (name, of) => `${josa(name, '이/가')} ${of === null ? '' : `${of}의 `}레플리카`,
   suspected: (name) => `${name} 장애 의심`,
   failed: (name) => `${name} 장애 확정`,
-  has: (name, key) => `${name}에 ${key} 키가 있음`,
+  has: (name, key) => `${name === ANY_MASTER ? '마스터' : name}에 ${key} 키가 있음`,
   owns: (name, slot) =>
     /^\d+$/.test(slot ?? '')
       ? `${josa(name, '이/가')} 슬롯 ${slot} 담당`
@@ -19,23 +20,26 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 };
 
 /** What is counted, and in which unit. */
-const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged', readonly [string, string]>> = {
-  lost: ['유실된 쓰기', '개'],
-  'at-risk': ['유실될 수 있는 쓰기', '개'],
-  deleted: ['데이터를 없앤 명령', '개'],
-  acknowledged: ['OK 받은 쓰기', '개'],
-  requests: ['요청', '개'],
-  errors: ['클라이언트가 받은 오류', '개'],
-  redirects: ['리다이렉트', '회'],
-  moved: ['클라이언트가 따라간 MOVED', '회'],
-  stale: ['오래된 값 읽기', '회'],
-  masters: ['실행 중인 마스터', '대'],
-  replicas: ['실행 중인 레플리카', '대'],
-  unserved: ['서비스가 중단된 슬롯', '개'],
-  unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
-  'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
-  unplugged: ['전원 차단', '회'],
-};
+const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged' | 'cut', readonly [string, string]>> =
+  {
+    lost: ['유실된 쓰기', '개'],
+    'at-risk': ['유실될 수 있는 쓰기', '개'],
+    deleted: ['데이터를 없앤 명령', '개'],
+    acknowledged: ['OK 받은 쓰기', '개'],
+    requests: ['요청', '개'],
+    errors: ['클라이언트가 받은 오류', '개'],
+    redirects: ['리다이렉트', '회'],
+    moved: ['클라이언트가 따라간 MOVED', '회'],
+    stale: ['오래된 값 읽기', '회'],
+    masters: ['실행 중인 마스터', '대'],
+    replicas: ['실행 중인 레플리카', '대'],
+    unserved: ['서비스가 중단된 슬롯', '개'],
+    unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
+    'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
+    cut: ['네트워크 차단', '회'],
+    synced: ['정상 복제 중인 레플리카가 있는 마스터', '대'],
+    unplugged: ['전원 차단', '회'],
+  };
 
 const bounds: Readonly<Record<Comparison, (amount: string) => string>> = {
   '=': (amount) => amount,
@@ -72,6 +76,8 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
     isNone(than)
       ? `${name}에 마스터의 데이터가 모두 있음`
       : `${name}의 복제 지연 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
+  knows: (name, than) => `${name}의 노드 목록에 자신을 포함해 ${counted(['노드', '대'], than)}`,
+  epoch: (name, than) => `${name}의 config epoch ${bounds[than.comparison](String(than.number))}`,
   memory: (name, than) => `${name}의 메모리 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
 };
 

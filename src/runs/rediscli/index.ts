@@ -4,3 +4,4 @@ export type { Reply } from './reply';
 export { quoteArgument, represent, splitArguments } from '../../engine/quoting';
 export { screenText, showNotes } from './screen';
 export type { Screen, ScreenLine, Screens, Texts } from './screen';
+export { openingLine } from './openingLine';

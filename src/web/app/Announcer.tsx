@@ -4,7 +4,14 @@ import type { Chapter } from '../../scene/story/chapters';
 import { chapterText } from '../../scene/story/chapters/text';
 import { useChapters, useComing } from '../panels/story/useChapters';
 import { useStore } from '../store';
+import { useStepScene } from '../store/stepScene';
 import { useWords } from '../ui/words';
+
+/** A lesson asks what the story would tell. */
+function isStepSilent(): boolean {
+  const { isAsking, isStoryHidden } = useStepScene.getState();
+  return isAsking || isStoryHidden;
+}
 
 const EVERY_MS = 2500;
 const MOST_AT_ONCE = 3;
@@ -39,7 +46,7 @@ export function Announcer() {
         hindered,
       ];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');
-      if (!region.current || text === '') return;
+      if (!region.current || text === '' || isStepSilent()) return;
       state.said = performance.now();
       region.current.textContent = `${text}.`;
     };

@@ -6,6 +6,7 @@ import { controls, homeOf, useStore } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useDrawer } from '../store/drawer';
+import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { useKeys } from '../ui/keys';
@@ -43,6 +44,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
+  const hasTerminal = useStepScene((step) => step.hasTerminal);
   useKeys(
     useMemo(
       () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
@@ -54,6 +56,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       className="page"
       data-beside={panel}
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
+      data-typing={panel === 'terminal' || (panel === 'lesson' && hasTerminal)}
       data-drawer={isDrawerOpen}
       data-presenting={presenting}
       data-view={view}

@@ -74,6 +74,7 @@ const article: Article = {
   name: 'lost',
   lesson,
   figures: [figure],
+  solutions: [[], [], [{ text: 'Type:', lines: ['redis-cli -p 7000 SHUTDOWN'] }]],
   place: 2,
   count: 3,
   before: { name: 'moved', title: 'Moved' },

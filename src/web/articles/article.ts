@@ -21,6 +21,13 @@ export interface Figure extends Picture {
   /** The run as it is written after # in a link, and the instant at which the figure pauses, if it does. */
   readonly run: string;
   readonly until: string | null;
+  readonly follows?: string | null;
+}
+
+export interface SolutionStep {
+  readonly text: string;
+  /** What is to be typed. */
+  readonly lines: readonly string[];
 }
 
 interface Named {
@@ -35,6 +42,8 @@ export interface Article {
   readonly lesson: Lesson;
   /** Of the steps that change something. */
   readonly figures: readonly Figure[];
+  /** For each step, how its task is solved on the page. */
+  readonly solutions: readonly (readonly SolutionStep[])[];
   /** Its place among the lessons, from 1, and its neighbours. */
   readonly place: number;
   readonly count: number;
@@ -59,7 +68,7 @@ const linksOf = ({ language, name, lesson: { definitions } }: Article): Links =>
   root: pathTo(folderOf(language, name), ''),
 });
 
-const transcript = ({ lines }: Block): string =>
+const transcript = ({ lines }: Pick<Block, 'lines'>): string =>
   `<pre><code>${escapeHtml(lines.join('\n').trim())}</code></pre>`;
 const folded = (summary: string, content: string): string =>
   `<details><summary>${summary}</summary>${content}</details>`;
@@ -102,53 +111,55 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
   const words = article.texts;
   const links = linksOf(article);
   const figure = article.figures.find((each) => each.step === step);
+  const right = question?.answers.find(({ isRight }) => isRight)?.text ?? '';
+  const why = blocksHtml(because, links);
   return [
     '<div class="step">',
     blocksHtml(text, links),
-    question ? questionHtml(question, { id: article.name, step, seed: null }, words, links) : '',
+    question ? questionHtml(question, { id: article.name, step, seed: null }, links) : '',
+    question ? folded(words.answer, `<p>${lineHtml(right, links)}</p>${does ? '' : why}`) : '',
     does ? doBlockHtml(does, words, links) : '',
     figure ? figureOf(figure, article) : '',
-    blocksHtml(because, links),
-    challenge ? challengeHtml(challenge, lessonAddress(article, step), words, links) : '',
+    does ? why : '',
+    challenge ? challengeHtml(challenge, step, article) : '',
     '</div>',
   ]
     .filter((line) => line !== '')
     .join('\n');
 }
 
-function questionHtml({ text, answers }: Question, place: Place, words: ArticleTexts, links: Links): string {
+function questionHtml({ text, answers }: Question, place: Place, links: Links): string {
   const items = answerOrder(answers.length, place)
     .map((i) => `<li>${lineHtml(answers[i]?.text ?? '', links)}</li>`)
     .join('');
-  const right = answers.find(({ isRight }) => isRight)?.text ?? '';
-  return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>\n${folded(words.answer, `<p>${lineHtml(right, links)}</p>`)}`;
+  return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>`;
 }
 
 const doBlockHtml = (does: DoBlock, words: ArticleTexts, links: Links): string =>
   `<div class="done"><p>${lineHtml(does.label ?? words.goOn, links)}</p>${transcript(does)}</div>`;
 
-function challengeHtml(
-  { goal, hints, solution }: Challenge,
-  address: string,
-  words: ArticleTexts,
-  links: Links,
-): string {
+function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
+  const [words, links, address] = [article.texts, linksOf(article), lessonAddress(article, step)];
+  const moves = (article.solutions[step - 1] ?? []).map(
+    (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? transcript(move) : ''}</li>`,
+  );
   const facts = goal.map(({ text }) => `<li><code>${escapeHtml(text)}</code></li>`).join('');
   return [
     `<p class="question">${words.goal}</p>`,
     `<ul>${facts}</ul>`,
     ...hints.map((hint, i) => folded(words.hint(i + 1), blocksHtml([hint], links))),
-    folded(words.solution, transcript(solution)),
+    folded(words.solution, `<ol>${moves.join('')}</ol>`),
     `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
 }
 
 /** Everything is where the live figure has it, so that nothing moves when that comes. */
-function figureOf({ step, run, until, headline, line, seen }: Figure, article: Article): string {
+function figureOf({ step, run, until, follows, headline, line, seen }: Figure, article: Article): string {
   const { language } = article;
   const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;
-  return `<hashslot-player run="${run}"${end} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
+  const key = follows ? ` follow="${escapeHtml(follows)}"` : '';
+  return `<hashslot-player run="${run}"${end}${key} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
 <figcaption><b>${escapeHtml(headline)}</b> ${escapeHtml(line)}</figcaption>
 <picture>
 <source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />

@@ -5,6 +5,9 @@ import { watch } from '../../export/figure/watch';
 import type { Moment as Seen } from '../../export/figure/watch';
 import type { Part } from '../../lessons/lesson';
 import { beginnings, scriptOf } from '../../lessons/script';
+import { lengthsFrom, movesOf } from '../../lessons/solution';
+import type { Move } from '../../lessons/solution';
+import { toBytes } from '../../runs/transcript/bytes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import type { Mistake, Triple } from '../../runs/transcript';
 
@@ -12,6 +15,10 @@ export interface Moment extends Seen {
   /** The run up to here, and the instant at which the step began. */
   readonly triple: Triple;
   readonly from: Instant;
+  /** The key that the step follows. */
+  readonly follows: string | null;
+  /** The solution of the step's task. */
+  readonly moves: readonly Move[];
 }
 
 /** One for each step. */
@@ -22,16 +29,31 @@ export function momentsOf(part: Part): readonly Moment[] {
     end: instants[lines - 1] ?? triple.end,
     timeline: triple.timeline.slice(0, acted[lines - 1]),
   }));
-  const watcher = watch(triple, null);
+  const first = part.steps.findIndex(({ follows }) => follows !== undefined);
+  const key = part.steps[first]?.follows ?? null;
+  const watcher = watch(triple, key === null ? null : toBytes(key));
   function* look() {
     const moments: Moment[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
       const seen = yield* watcher.momentAt(step.end, step.timeline);
-      moments.push({ ...seen, triple: { ...triple, ...step }, from: steps[i]?.end ?? step.end });
+      moments.push({
+        ...seen,
+        ...(i < first ? { keyView: null, follows: null } : { follows: key }),
+        triple: { ...triple, ...step },
+        from: steps[i]?.end ?? step.end,
+        moves: movesAt(part, i, seen),
+      });
     }
     return moments;
   }
   return carryOut(look());
+}
+
+function movesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
+  const challenge = part.steps[index]?.challenge;
+  if (!challenge) return [];
+  const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));
+  return movesOf(part, challenge, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
 }
 
 function validate<T extends object>(result: T | Mistake): T {

@@ -1,7 +1,6 @@
 // A moment of a lesson as pictures and in words: what the page would show and say. Pure.
-import { inputFrom, seenIn } from '../../export/figure/moment';
+import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
-import { headlineOf } from '../../scene/story/headline';
 import { createStill } from '../../scene/draw/still';
 import type { Draw } from '../../scene/draw/still';
 import type { Moment } from './moments';
@@ -32,7 +31,7 @@ interface Drawing {
 }
 
 function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
-  const { headline, line } = headlineOf(moment.known, words);
+  const { headline, line } = saidAt(moment, words, false);
   const input = inputFrom(moment, words);
   const { svg, scene } = draw.wide(input, headline);
   return { headline, line, seen: seenIn(scene, input), wide: svg, narrow: draw.narrow(input, headline).svg };

@@ -4,12 +4,14 @@ import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
+import type { Move } from '../../lessons/solution';
+import { actionText } from '../panels/time/actionText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
-import type { Article, Figure } from './article';
+import type { Article, Figure, SolutionStep } from './article';
 import { contentsPage } from './contents';
 import { folderOf } from './frame';
 import type { Site } from './frame';
@@ -30,16 +32,26 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);
       const figures = await figuresOf(lesson, lived, words);
+      const solutions = lived.map(({ moves }) => moves.map((move) => solutionStep(move, words)));
       const neighbour = (place: number) => {
         const other = entries[place];
         return other ? { name: other.name, title: other.lesson.title } : null;
       };
       const place = { place: i + 1, count: entries.length, before: neighbour(i - 1), next: neighbour(i + 1) };
-      addArticle(files, { language, texts: words.articles, name, lesson, figures, ...place }, site);
+      addArticle(
+        files,
+        { language, texts: words.articles, name, lesson, figures, solutions, ...place },
+        site,
+      );
     }
   }
   return files;
 }
+
+const solutionStep = (move: Move, words: Catalogue): SolutionStep =>
+  move.type === 'type'
+    ? { text: words.learn.type, lines: move.lines }
+    : { text: words.learn.press(actionText(words, move.action)), lines: [] };
 
 function addArticle(files: Map<string, string>, article: Article, site: Site): void {
   const folder = folderOf(article.language, article.name);
@@ -53,7 +65,7 @@ function addArticle(files: Map<string, string>, article: Article, site: Site): v
 /** A figure begins so long before the first action, so that a reader sees it happen, µs. */
 const BEFORE = 500_000;
 
-/** One for each step in which something is done, and one for the world with which the lesson begins. */
+/** One for each step in which something is done, and one for the world with which the lesson begins. A figure would solve a case. */
 async function figuresOf(
   { parts }: Lesson,
   moments: readonly Moment[],
@@ -61,14 +73,17 @@ async function figuresOf(
 ): Promise<readonly Figure[]> {
   const steps = parts.flatMap((part) => {
     const paint = createPainter(words);
-    return part.steps.map(({ does }) => ({ does, paint }));
+    const isCase = part.steps.some(({ hidesStory }) => hidesStory);
+    return part.steps.map(({ does }) => ({ does, isCase, paint }));
   });
-  const shown = steps.flatMap(({ does, paint }, i) => (does || i === 0 ? [{ i, paint }] : []));
+  const shown = steps.flatMap(({ does, isCase, paint }, i) =>
+    !isCase && (does || i === 0) ? [{ i, paint }] : [],
+  );
   return Promise.all(
     shown.map(async ({ i, paint }) => {
       const moment = moments[i];
       if (!moment) throw new Error(`step ${i + 1} was not lived through`);
-      return { step: i + 1, ...paint(moment), ...(await liveOf(moment)) };
+      return { step: i + 1, follows: moment.follows, ...paint(moment), ...(await liveOf(moment)) };
     }),
   );
 }

@@ -1,4 +1,24 @@
-// The headline of the lesson's step that is shown, if it has one. The lesson sets it, and the sentence above the scene reads it.
-import { createStore } from 'zustand';
+// What the step of a lesson wants of the page around it. The lesson sets it; the sentence, the stage and the layout read it.
+import { create } from 'zustand';
 
-export const stepHeadline = createStore<string | null>(() => null);
+export interface StepScene {
+  readonly headline: string | null;
+  /** The run stands at the instant for which the headline was written. Otherwise news comes first. */
+  readonly isFixed: boolean;
+  /** A question is open, so the scene must not give the answer away. */
+  readonly isAsking: boolean;
+  /** The student is to find the cause, so nothing explains it. */
+  readonly isStoryHidden: boolean;
+  /** The step has a terminal, which needs room. */
+  readonly hasTerminal: boolean;
+}
+
+export const noStep: StepScene = {
+  headline: null,
+  isFixed: false,
+  isAsking: false,
+  isStoryHidden: false,
+  hasTerminal: false,
+};
+
+export const useStepScene = create<StepScene>()(() => noStep);

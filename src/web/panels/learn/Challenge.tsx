@@ -1,46 +1,69 @@
-// A task: its goal, hints when they are asked for, and one way to get there.
+// A task: its goal, its tools, hints when they are asked for, and one way to get there.
+import { useMemo } from 'react';
+import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
+import { actionsOf, buttonsOf } from '../../../lessons/solution';
 import type { LessonPlace } from '../../store';
+import { useWords } from '../../ui/words';
+import { Buttons } from './Buttons';
 import { Goal } from './Goal';
-import { showOneWay } from './moves';
+import { inSight } from './inSight';
+import type { LocatedStep } from './lessons';
+import { playSolution, showSolution } from './moves';
 import { Prose } from './Prose';
+import { Solution } from './Solution';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useWords } from '../../ui/words';
+import { StepTerminal } from './StepTerminal';
 
 interface Props {
+  readonly located: LocatedStep;
   readonly challenge: Wanted;
   readonly place: LessonPlace;
   readonly stepState: StepState;
 }
 
-export function Challenge({ challenge: { goal, hints, solution }, place, stepState }: Props) {
+/** One button, so that the focus stays: a hint, then the solution, then the solution played. */
+function Help({ challenge, place, stepState: { hints, isShown } }: Omit<Props, 'located'>) {
   const texts = useWords().learn;
-  const { isShown, isReached } = stepState;
-  const isMore = stepState.hints < hints.length;
+  const isMore = hints < challenge.hints.length;
+  const help = (): void => {
+    if (isMore) updateStepState(place, { hints: hints + 1 });
+    else void (isShown ? playSolution : showSolution)(place);
+  };
+  return (
+    <button type="button" className="soft" onClick={help}>
+      {isMore ? texts.hint : isShown ? texts.playSolution : texts.showOneWay}
+    </button>
+  );
+}
+
+export function Challenge(props: Props) {
+  const { located, challenge, place, stepState } = props;
+  const { part } = located;
+  const { buttons, follows } = useMemo(
+    () => ({
+      buttons: buttonsOf(part, challenge),
+      follows: actionsOf(part, challenge.solution).some(
+        (one) => one.type === 'command' && isClientName(one.id),
+      ),
+    }),
+    [part, challenge],
+  );
   return (
     <>
-      <Goal goal={goal} place={place} stepState={stepState} />
+      <Goal challenge={challenge} place={place} stepState={stepState} />
+      {buttons.length > 0 && <Buttons actions={buttons} />}
+      <StepTerminal follows={follows} />
       <div className="hints" aria-live="polite">
-        <Prose text={hints.slice(0, stepState.hints)} />
-        {isShown && (
-          <>
-            <h3>{texts.oneWay}</h3>
-            <pre>{solution.lines.join('\n').trim()}</pre>
-          </>
-        )}
+        {challenge.hints.slice(0, stepState.hints).map((hint) => (
+          <div key={hint} ref={inSight}>
+            <Prose text={[hint]} />
+          </div>
+        ))}
+        {stepState.isShown && <Solution {...props} />}
       </div>
-      {!isReached && !isShown && (
-        <button
-          type="button"
-          className="soft"
-          onClick={() =>
-            isMore ? updateStepState(place, { hints: stepState.hints + 1 }) : void showOneWay(place)
-          }
-        >
-          {isMore ? texts.hint : texts.showOneWay}
-        </button>
-      )}
+      {!stepState.isReached && <Help {...props} />}
     </>
   );
 }

@@ -1,69 +1,91 @@
-// What a task wants: facts about the run, each with a mark as soon as it holds.
-import { useEffect, useLayoutEffect, useRef } from 'react';
+// What a task wants: facts about the run, each with a mark as soon as it holds, and a word when a try has failed for good.
+import { useEffect, useLayoutEffect } from 'react';
 import type { Fact } from '../../../engine';
 import type { Challenge } from '../../../lessons/lesson';
-import { controls, useStore } from '../../store';
+import { isMissedForGood } from '../../../lessons/missed';
 import type { LessonPlace } from '../../store';
 import { useLook } from '../../ui/look';
-import { hasActed } from '../time/acted';
-import { done } from './moves';
+import { useWords } from '../../ui/words';
+import { inSight } from './inSight';
+import { done, goTo } from './moves';
+import { Prose } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useWords } from '../../ui/words';
+import { useFirstAct } from './useLesson';
 
 interface Props {
-  readonly goal: Challenge['goal'];
+  readonly challenge: Challenge;
   readonly place: LessonPlace;
   readonly stepState: StepState;
 }
 
-/** A lesson's panel has no counters, so its goal says how many writes are in the way. */
-const countsWrites = (fact: Fact): boolean =>
-  fact.kind === 'count' && (fact.count === 'lost' || fact.count === 'at-risk');
+const counts = (fact: Fact, ...names: readonly string[]): boolean =>
+  fact.kind === 'count' && names.includes(fact.count);
 
-/** Time stands still until the student does something. */
-function useFirstAct(): boolean {
-  const acted = useStore(hasActed);
-  const before = useRef(acted);
-  useEffect(() => {
-    if (acted && !before.current) controls.play();
-    before.current = acted;
-  }, [acted]);
-  return acted;
+/** These only rule out wrong repairs. They are listed when they are in the way. */
+const isGuard = (fact: Fact): boolean =>
+  fact.kind === 'count' && fact.than?.number === 0 && counts(fact, 'at-risk', 'deleted', 'cut-off');
+
+function Failure({ challenge: { goal, deadEnds = [] }, place }: Omit<Props, 'stepState'>) {
+  const texts = useWords().learn;
+  const all = [goal, ...deadEnds.map(({ facts }) => facts)].flat();
+  const seen = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
+  const missed = goal.find(({ fact }, i) => isMissedForGood(fact, seen?.[i]?.number ?? null));
+  const deadEnd = deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds));
+  if (!missed && !deadEnd) return null;
+  return (
+    <div className="failure" role="alert" ref={inSight}>
+      {missed && <p>{texts.failed(texts.fact(missed.fact))}</p>}
+      {deadEnd && <Prose text={[deadEnd.text]} />}
+      <button type="button" className="primary" onClick={() => void goTo(place)}>
+        {texts.startAgain}
+      </button>
+    </div>
+  );
 }
 
-export function Goal({ goal, place, stepState: { isReached, isShown, isOpen } }: Props) {
+export function Goal({ challenge, place, stepState: { isReached, phase, isOpen } }: Props) {
   const texts = useWords().learn;
+  const { goal } = challenge;
   const acted = useFirstAct();
   const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });
   const holds = goal.map((_, i) => seen?.facts[i]?.holds ?? false);
-  const isAll = seen !== null && holds.every(Boolean);
   const isSeen = seen !== null;
+  const isAll = isSeen && holds.every(Boolean);
+  const isPlayed = phase !== 'asked';
+  const isAllGuards = goal.every(({ fact }) => isGuard(fact));
   // Before the browser paints, so that no praise stands beside an open goal.
   useLayoutEffect(() => {
     if (isSeen && isOpen === isAll) updateStepState(place, { isOpen: !isAll });
   }, [isSeen, isAll, isOpen, place]);
   useEffect(() => {
-    if (isShown) return; // the student did not do it
+    if (isPlayed) return; // the student did not do it
     if (acted && isAll && !isReached) {
       updateStepState(place, { isReached: true });
       done(place);
     }
     if (!acted && isReached) updateStepState(place, { isReached: false }); // the task has begun again
-  }, [acted, isAll, isReached, isShown, place]);
+  }, [acted, isAll, isReached, isPlayed, place]);
   return (
     <section className="goal" aria-label={texts.goal}>
       <h3>{texts.goal}</h3>
       <ul>
-        {goal.map(({ fact }, i) => (
-          <li key={i} data-holds={holds[i]}>
-            {texts.fact(fact)}
-            {!holds[i] && countsWrites(fact) && isSeen && ` ${texts.now(seen.facts[i]?.number ?? 0)}`}{' '}
-            {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
-          </li>
-        ))}
+        {goal.map(
+          ({ fact }, i) =>
+            (isAllGuards || !isGuard(fact) || (isSeen && !holds[i])) && (
+              <li key={i} data-holds={holds[i]}>
+                {texts.fact(fact)}
+                {isSeen &&
+                  !holds[i] &&
+                  counts(fact, 'lost', 'at-risk') &&
+                  ` ${texts.now(seen.facts[i]?.number ?? 0)}`}{' '}
+                {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
+              </li>
+            ),
+        )}
       </ul>
-      {!acted && !isReached && !isShown && <p className="muted">{texts.still}</p>}
+      {!acted && !isReached && !isPlayed && <p className="muted">{texts.still}</p>}
+      {acted && !isReached && !isPlayed && <Failure challenge={challenge} place={place} />}
     </section>
   );
 }

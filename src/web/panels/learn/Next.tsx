@@ -1,6 +1,7 @@
 // The way on: to the next step, or from the last one to the next lesson.
 import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
+import { inSight } from './inSight';
 import { done, goTo, run } from './moves';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
@@ -27,12 +28,14 @@ interface Props {
   readonly place: LessonPlace;
   readonly after: After;
   readonly stepState: StepState;
+  /** The step has an event that can be watched again. */
+  readonly hasEvent: boolean;
 }
 
-export function Next({ place, after, stepState: { phase, isReached, isShown, isOpen } }: Props) {
+export function Next({ place, after, hasEvent, stepState: { phase, isReached, isOpen } }: Props) {
   const texts = useWords().learn;
   const isLast = after?.type !== 'step';
-  const isOwn = isReached && !isShown;
+  const isOwn = isReached && phase === 'asked';
   return (
     <>
       {(isOwn || isLast) && (
@@ -42,13 +45,13 @@ export function Next({ place, after, stepState: { phase, isReached, isShown, isO
             .join(' ')}
         </p>
       )}
-      <div className="lesson-acts">
+      <div className="lesson-acts" ref={isReached ? inSight : undefined}>
         {after && (
           <button type="button" className="primary" onClick={() => goOn(place, after)}>
             {after.type === 'step' ? texts.next : texts.nextLesson(after.title)}
           </button>
         )}
-        {phase === 'answered' && (
+        {phase === 'answered' && hasEvent && (
           <button type="button" className="soft" onClick={() => void run(place)}>
             {texts.again}
           </button>

@@ -13,9 +13,11 @@ interface Props {
   readonly question: Asked;
   readonly place: LessonPlace;
   readonly stepState: StepState;
+  /** No event answers it. */
+  readonly isKnowledge: boolean;
 }
 
-export function Question({ question, place, stepState: { chosen, phase, isOther } }: Props) {
+export function Question({ question, place, isKnowledge, stepState: { chosen, phase, isOther } }: Props) {
   const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
   const right = question.answers.findIndex(({ isRight }) => isRight);
@@ -37,7 +39,9 @@ export function Question({ question, place, stepState: { chosen, phase, isOther 
           />
           <span>
             {labels[i]}
-            {isAnswered && i === right && <small>✓ {texts.marks.right}</small>}
+            {isAnswered && i === right && (
+              <small>✓ {isKnowledge ? texts.knowledge.mark : texts.marks.right}</small>
+            )}
             {isAnswered && i !== right && chosen === i && <small>{texts.marks.yours}</small>}
           </span>
         </label>

@@ -4,15 +4,18 @@ import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
+import { inSight } from './inSight';
+import { hidesStory, types } from './lessons';
 import type { LocatedStep } from './lessons';
-import { run, toEnd } from './moves';
+import { check, run, toEnd } from './moves';
 import { Next } from './Next';
 import type { After } from './Next';
 import { Prose } from './Prose';
 import { Question } from './Question';
 import { useStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useMissed } from './useLesson';
+import { StepTerminal } from './StepTerminal';
+import { useFirstAct, useRange } from './useLesson';
 
 interface Props {
   readonly located: LocatedStep;
@@ -28,16 +31,16 @@ function Do({
 }: Omit<Props, 'after'> & { stepState: StepState }) {
   const texts = useWords().learn;
   const isPlaying = phase === 'playing';
-  if (!step.does || (step.question && chosen === null)) return null;
+  if (step.question ? chosen === null : !step.does) return null;
   return (
-    <div className="lesson-acts">
+    <div className="lesson-acts" ref={step.question ? inSight : undefined}>
       <button
         type="button"
         className="primary"
         aria-disabled={isPlaying}
-        onClick={() => isPlaying || void run(place)}
+        onClick={() => isPlaying || (step.does ? void run(place) : check(place))}
       >
-        {plainText(step.does.label ?? texts.run)}
+        {step.does ? plainText(step.does.label ?? texts.run) : texts.knowledge.check}
       </button>
       {isPlaying && (
         <button type="button" className="quiet" onClick={() => void toEnd(place)}>
@@ -51,7 +54,7 @@ function Do({
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
 function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
   const { length, learn: texts } = useWords();
-  const missed = useMissed(located, place);
+  const missed = useRange(located, place)?.missed ?? [];
   const showsMissed = !located.step.question || stepState.isOther; // else the lesson means it: nobody is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -62,7 +65,11 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
       {stepState.isOther && <p className="refused">{texts.other}</p>}
-      {chosen && !stepState.isOther && <p className="muted">{texts[chosen.isRight ? 'right' : 'wrong']}</p>}
+      {chosen && !stepState.isOther && (
+        <p className="muted">
+          {(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}
+        </p>
+      )}
       {chosen?.why && !stepState.isOther && <Prose text={[chosen.why]} />}
       {showsMissed &&
         missed.map(({ line, note, within }) => (
@@ -75,19 +82,30 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
   );
 }
 
+/** The student looks for the cause. */
+function Search() {
+  useFirstAct();
+  return <StepTerminal />;
+}
+
 export function Step({ located, place, after }: Props) {
   const stepState = useStepState(place);
   const { text, question, does, because, challenge } = located.step;
   const isAnswered = stepState.phase === 'answered';
-  const isOver = challenge ? stepState.isReached : !does || isAnswered;
+  const isOver = challenge ? stepState.isReached : (!does && !question) || isAnswered;
+  const isTyped = !challenge && stepState.phase !== 'asked' && types(located);
   return (
     <>
       <Prose text={challenge ? [...text, ...because] : text} />
-      {question && <Question question={question} place={place} stepState={stepState} />}
-      {challenge && <Challenge challenge={challenge} place={place} stepState={stepState} />}
+      {!challenge && !does && hidesStory(located) && <Search />}
+      {question && <Question question={question} place={place} stepState={stepState} isKnowledge={!does} />}
+      {isTyped && <StepTerminal isReadOnly />}
+      {challenge && <Challenge located={located} challenge={challenge} place={place} stepState={stepState} />}
       {!challenge && !isAnswered && <Do located={located} place={place} stepState={stepState} />}
       {!challenge && isAnswered && <Answer located={located} place={place} stepState={stepState} />}
-      {isOver && <Next place={place} after={after} stepState={stepState} />}
+      {isOver && (
+        <Next place={place} after={after} stepState={stepState} hasEvent={does !== null && !challenge} />
+      )}
     </>
   );
 }

@@ -1,4 +1,5 @@
 // The way back to a task, below a tool or the story: with its goal, while a student works on it.
+import { useMemo } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
@@ -13,15 +14,18 @@ function Shown({ place }: { readonly place: LessonPlace }) {
   const texts = useWords().learn;
   const stepState = useStepState(place);
   const lesson = useLesson(place)?.lesson;
-  const located = lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined;
+  const located = useMemo(
+    () => (lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined),
+    [lesson, place.step],
+  );
   const { isFree } = place;
   useStepScene(located, place);
   return (
     <aside className="task">
       {!isFree && located?.step.challenge && (
-        <Goal goal={located.step.challenge.goal} place={place} stepState={stepState} />
+        <Goal challenge={located.step.challenge} place={place} stepState={stepState} />
       )}
-      {!isFree && stepState.isReached && !stepState.isShown && (
+      {!isFree && stepState.isReached && stepState.phase === 'asked' && (
         <p className="over" role="status">
           {stepState.isOpen ? texts.reachedEarlier : texts.reached}
         </p>

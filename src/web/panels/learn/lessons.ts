@@ -3,8 +3,10 @@ import type { Language } from '../../../i18n';
 import { builtInLessons, versionsOf } from '../../../lessons/known';
 import type { Lesson, Part, Step } from '../../../lessons/lesson';
 import { parseLesson } from '../../../lessons/parse';
+import { lessonFor } from '../../../lessons/rotate';
 import { rubricOf } from '../../../lessons/rubric';
 import type { Rubric } from '../../../lessons/rubric';
+import { actionsOf } from '../../../lessons/solution';
 import { readLessonLink } from '../../../runs/share/codec';
 import { isLessonLink } from '../../../runs/share/query';
 import { wrongLine } from '../../../runs/share/detectFormat';
@@ -18,7 +20,16 @@ const ownLessons = new Map<string, Lesson>();
 export const remember = (link: string, lesson: Lesson): void => void ownLessons.set(link, lesson);
 
 /** Null when there is none of that name. */
-export async function findLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
+export async function findLesson(
+  id: string,
+  language: Language,
+  seed: number | null = null,
+): Promise<Lesson | ShareRefusal | null> {
+  const lesson = await writtenLesson(id, language);
+  return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
+}
+
+async function writtenLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
   if (!isLessonLink(id)) return builtInLessons(language).get(id) ?? null;
   const known = ownLessons.get(id);
   if (known) return known;
@@ -47,6 +58,17 @@ export interface LocatedStep {
   readonly index: number;
   readonly step: Step;
 }
+
+const upTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
+
+export const followedKey = (located: LocatedStep): string | undefined =>
+  upTo(located).findLast(({ follows }) => follows)?.follows;
+
+export const hidesStory = (located: LocatedStep): boolean => upTo(located).some((step) => step.hidesStory);
+
+/** Whether the step's own event is typed in a terminal. */
+export const types = ({ part, step: { does } }: LocatedStep): boolean =>
+  does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
 /** All steps of a lesson, one after the other. */
 export const stepsOf = ({ parts }: Lesson): readonly LocatedStep[] =>

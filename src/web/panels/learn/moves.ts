@@ -26,8 +26,9 @@ export const playbackError = createStore<Mistake | null>(() => null);
 
 export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
-export async function stepAt({ id, step }: LessonPlace): Promise<LocatedStep | null> {
-  const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
+export async function stepAt({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {
+  const language = languageFor(useStore.getState().settings.lang, navigator.languages);
+  const lesson = await findLesson(id, language, seed);
   return lesson && !isRefusal(lesson) ? (stepsOf(lesson)[step - 1] ?? null) : null;
 }
 
@@ -54,7 +55,7 @@ export async function goTo(place: LessonPlace): Promise<void> {
   const opening = await beginningOf(place);
   if (wanted.place !== place || !opening) return;
   waiting.cancel();
-  updateStepState(place, { phase: 'asked', isShown: false });
+  updateStepState(place, { phase: 'asked' });
   controls.replaceTimeline(opening);
   const next = await stepAt({ ...place, step: place.step + 1 });
   if (next) void rangeOf(next, place); // it will be needed soon
@@ -116,15 +117,26 @@ export const done = ({ id, step }: LessonPlace): void => {
   if (!isLessonLink(id)) markDone(id, step);
 };
 
-/** Plays one way to the goal, from where the task begins. */
-export async function showOneWay(place: LessonPlace): Promise<void> {
+/** A question of knowledge needs no event. */
+export function check(place: LessonPlace): void {
+  updateStepState(place, { phase: 'answered' });
+  done(place);
+}
+
+/** The solution is one for the state in which the task begins, so the task begins again. */
+export async function showSolution(place: LessonPlace): Promise<void> {
+  updateStepState(place, { isShown: true });
+  await goTo(place);
+}
+
+export async function playSolution(place: LessonPlace): Promise<void> {
   const located = await stepAt(place);
   const range = located && (await solutionOf(located, place));
   if (!range || isMistake(range)) return;
-  updateStepState(place, { isShown: true });
+  updateStepState(place, { phase: 'playing' });
   play(place, range);
   whenOver(range, place, () => {
-    updateStepState(place, { isReached: true });
+    updateStepState(place, { phase: 'answered', isReached: true });
     done(place);
   });
 }

@@ -3,6 +3,7 @@ import type { Config } from '../../../engine/config';
 import { beginnings, lineOf, scriptOf } from '../../../lessons/script';
 import type { Upto } from '../../../lessons/script';
 import type { Part } from '../../../lessons/lesson';
+import { lengthsFrom } from '../../../lessons/solution';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake, Script } from '../../../runs/transcript';
 import { later, sayMissing } from '../../store';
@@ -86,13 +87,19 @@ export async function rangeOf(
   return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
 }
 
+interface Solved extends TimeRange {
+  /** How long each line of the solution takes. */
+  readonly lengths: readonly number[];
+}
+
 /** One way to reach the goal of a step. */
 export async function solutionOf(
   { part, index }: LocatedStep,
   place: Pick<LessonPlace, 'seed'>,
-): Promise<TimeRange | Mistake> {
+): Promise<Solved | Mistake> {
   const played = await play(part, { steps: index + 1, solved: true, ...seedOf(place) });
   if (isMistake(played)) return played;
-  const begin = momentAfter(played, beginnings(part)[index + 1] ?? 0);
-  return { begin, end: momentAfter(played, Infinity), missed: played.missed };
+  const first = beginnings(part)[index + 1] ?? 0;
+  const [begin, end] = [momentAfter(played, first), momentAfter(played, Infinity)];
+  return { begin, end, missed: played.missed, lengths: lengthsFrom(played.instants, first) };
 }

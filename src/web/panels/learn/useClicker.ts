@@ -4,7 +4,7 @@ import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { isFree } from '../../ui/keys';
 import type { LocatedStep } from './lessons';
-import { goTo, run, toEnd } from './moves';
+import { check, goTo, run, toEnd } from './moves';
 import { goOn } from './Next';
 import type { After } from './Next';
 import { updateStepState, stepStateAt } from './stepState';
@@ -13,6 +13,7 @@ function forward(place: LessonPlace, { step }: LocatedStep, after: After): void 
   const { phase, hints } = stepStateAt(place);
   if (step.challenge && hints < step.challenge.hints.length) updateStepState(place, { hints: hints + 1 });
   else if (!step.challenge && step.does && phase === 'asked') void run(place);
+  else if (!step.challenge && step.question && phase === 'asked') check(place);
   else if (phase === 'playing') void toEnd(place);
   else goOn(place, after);
 }

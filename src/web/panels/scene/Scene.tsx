@@ -17,6 +17,7 @@ import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
 import { useStore } from '../../store';
+import { useStepScene } from '../../store/stepScene';
 import { KeyField } from '../key/KeyField';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -46,13 +47,15 @@ function useView({ view, looks = true }: Props): ReactNode {
   const isChosen = useStore(
     (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
   );
-  return view ?? (isChosen && looks ? <Sequence looks /> : null);
+  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  return view ?? (isChosen && looks && !isStoryHidden ? <Sequence looks /> : null);
 }
 
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const view = useView(props);
-  const acts = view ? false : (props.acts ?? true);
+  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   // Measured before the first layout, so that the ring does not shrink when the field gets a row.
   const [firstWidth, setFirstWidth] = useState(innerWidth);
@@ -101,7 +104,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {acts === true && !isJudged && layout && <Progress layout={layout} />}
-      {hasField && looks && !isSeen && <ViewSwitch />}
+      {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} />}
     </div>
   );

@@ -1,5 +1,5 @@
 // The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
 import { controls } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
@@ -10,6 +10,8 @@ import type { StageInput } from '../../../scene/diagram/stage';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { lookAt } from '../details/lookAt';
+import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
+import { useStepScene } from '../../store/stepScene';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 
 const calmer = matchMedia('(prefers-reduced-motion: reduce)');
@@ -45,7 +47,9 @@ export function Stage({ looks, onLayout, onPress }: Props) {
   const words = useWords();
   const stores = useRunStores();
   const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
-  const texts = slotted ? words.stage : words.slotless.stage;
+  const all = slotted ? words.stage : words.slotless.stage;
+  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const texts = useMemo(() => (isStoryHidden ? withoutDiagnosis(all) : all), [all, isStoryHidden]);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!place.current) return;

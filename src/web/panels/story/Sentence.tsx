@@ -1,8 +1,7 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
-import { useStore as useValue } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
-import { stepHeadline } from '../../store/stepHeadline';
+import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
@@ -24,9 +23,10 @@ function useHeadline(isEnd: boolean): Said | null {
   const now = useRunLive(({ at }) => justFrom(notes, at));
   const recent = useRunLive(({ at }) => recentFrom(notes, at));
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
-  const ofStep = useValue(stepHeadline);
+  const { headline: ofStep, isFixed, isAsking, isStoryHidden } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
+  if (isStoryHidden || isFixed) return { headline: ofStep ?? '', line: '' };
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
   const known = {
     run,
@@ -41,6 +41,7 @@ function useHeadline(isEnd: boolean): Said | null {
     recentFrom: recent,
   };
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep });
+  if (isAsking) return { ...say(known), line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
 }
 

@@ -39,6 +39,10 @@ interface Props {
   readonly name: string;
   /** A person has just opened it and is about to type. */
   readonly isNew: boolean;
+  /** It has no input. */
+  readonly isReadOnly?: boolean;
+  /** Stands in the input of an empty terminal. */
+  readonly placeholder?: string;
   readonly texts: TerminalTexts;
   readonly playing: boolean;
   /** The lines up to this key were cleared away. */
@@ -82,7 +86,7 @@ const showWindow = ({ currentTarget }: { readonly currentTarget: HTMLElement }):
 const hasSelection = (): boolean => (getSelection()?.toString() ?? '') !== '';
 
 export function TerminalScreen(props: Props) {
-  const { screen, name, texts, playing, clearedTo } = props;
+  const { screen, name, texts, playing, clearedTo, isReadOnly = false } = props;
   const { prompt } = screen;
   const lines = screen.lines.filter(({ key }) => key > clearedTo).slice(-SHOWN);
   const { log, onScroll } = useEnd(`${lines.at(-1)?.key} ${prompt}`);
@@ -109,6 +113,8 @@ export function TerminalScreen(props: Props) {
       <div
         className="terminal-window"
         ref={log}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- without an input, the keyboard needs it to scroll
+        tabIndex={isReadOnly ? 0 : undefined}
         onScroll={onScroll}
         onClick={() => !hasSelection() && entry.current?.control?.focus()}
       >
@@ -117,15 +123,17 @@ export function TerminalScreen(props: Props) {
             <OutputLine key={key} prompt={before} text={text} texts={texts} />
           ))}
         </div>
-        <label className="terminal-entry" ref={entry}>
-          <span className="unseen">{texts.line(name)}</span>
-          <span className="terminal-prompt">{prompt ?? ''}</span>
-          <Entry {...props} typeAll={typeAll} />
-        </label>
+        {!isReadOnly && (
+          <label className="terminal-entry" ref={entry}>
+            <span className="unseen">{texts.line(name)}</span>
+            <span className="terminal-prompt">{prompt ?? ''}</span>
+            <Entry {...props} typeAll={typeAll} />
+          </label>
+        )}
       </div>
       <p className="terminal-status" role="status" data-quiet={held !== undefined}>
         {skipped > 0 && <span>{texts.skipped(skipped)} </span>}
-        {isCatchingUp ? '' : status}
+        {isCatchingUp || isReadOnly ? '' : status}
       </p>
     </>
   );
@@ -133,7 +141,7 @@ export function TerminalScreen(props: Props) {
 
 type EntryProps = Props & { readonly typeAll: (lines: readonly string[], skipped?: number) => void };
 
-function Entry({ screen, isNew, typeAll, interrupt, clear }: EntryProps) {
+function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryProps) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (isNew) field.current?.focus();
@@ -175,7 +183,8 @@ function Entry({ screen, isNew, typeAll, interrupt, clear }: EntryProps) {
         autoCapitalize="off"
         autoCorrect="off"
         spellCheck={false}
-        aria-describedby="terminal-keys"
+        placeholder={screen.lines.length === 0 ? placeholder : undefined}
+        aria-describedby={placeholder === undefined ? 'terminal-keys' : undefined}
       />
       <span className="terminal-ghost" aria-hidden="true">
         <span>{line.text}</span>

@@ -16,6 +16,16 @@ const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
 export const helpAt = (prompt: string | null): CommandHelp =>
   prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers;
 
+const commands = new Set(
+  [ofServers, ofSentinels].flatMap(({ entries }) => entries.map(({ words }) => words[0])),
+);
+
+/** Whether a line begins with a command of Redis. In small letters, `echo` is the shell's. */
+export function isCommand(line: string): boolean {
+  const [first = ''] = line.trim().split(/\s/);
+  return first !== 'echo' && commands.has(first.toUpperCase());
+}
+
 const texts: Texts = { help: (topic, prompt) => helpLines(helpAt(prompt), topic), documented: withDocuments };
 
 export interface Seen {

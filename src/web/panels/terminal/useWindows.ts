@@ -1,12 +1,13 @@
 // The windows of the terminal tool: open sessions of the run, and one that waits for its first line.
 import { isClientName } from '../../../engine/names';
 import { useRef, useState } from 'react';
+import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useScreens } from './screens';
-import { namesOf, nextName, nextWindow, openingLine, openOf, targetsOf, usualTarget } from './windows';
+import { namesOf, nextName, nextWindow, openOf, targetsOf, usualTarget } from './windows';
 
 /** The process to which the next window connects; null: the best one at that moment. */
 interface Wish {

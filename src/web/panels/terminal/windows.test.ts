@@ -1,7 +1,8 @@
 // The process to which a terminal connects, and the names of its windows.
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../store';
-import { awaitsAnswer, namesOf, nextName, openingLine, targetsOf, unopened, usualTarget } from './windows';
+import { openingLine } from '../../../runs/rediscli';
+import { awaitsAnswer, namesOf, nextName, targetsOf, unopened, usualTarget } from './windows';
 
 const node = (name: string, role: string, process = 'up') =>
   ({ name, role, process, address: `127.0.0.1:${6999 + Number(name.slice(1))}` }) as unknown as NodeView;
@@ -19,9 +20,7 @@ describe('a terminal connects', () => {
   test('by a line that redis-cli takes', () => {
     expect(openingLine(first, false)).toBe('redis-cli -p 7000');
     expect(openingLine(first, true)).toBe('redis-cli -c -p 7000');
-    expect(openingLine({ name: 'n1', address: '10.0.0.1:6379' }, false)).toBe(
-      'redis-cli -h 10.0.0.1 -p 6379',
-    );
+    expect(openingLine({ address: '10.0.0.1:6379' }, false)).toBe('redis-cli -h 10.0.0.1 -p 6379');
   });
 });
 

@@ -1,5 +1,6 @@
 // The windows of the terminal tool, and the process to which the next one connects. A window that has not connected yet exists
 // only on the page: it looks like a session of redis-cli, but the run does not know it. Pure.
+import { openingLine } from '../../../runs/rediscli';
 import type { Screen } from '../../../runs/rediscli';
 import type { NodeView } from '../../store';
 import { isClientName } from '../../../engine/names';
@@ -23,14 +24,6 @@ export function usualTarget(nodes: readonly NodeView[], selected: string | null)
   const found =
     living.find(({ name }) => name === selected) ?? living.find(({ role }) => role === 'master') ?? living[0];
   return (found ?? nodes[0])?.name ?? CLIENT;
-}
-
-/** The line that opens a session with it. */
-export function openingLine({ address }: Target, follows: boolean): string {
-  const colon = address.lastIndexOf(':');
-  const ip = address.slice(0, colon);
-  const options = [...(follows ? ['-c'] : []), ...(ip === '127.0.0.1' ? [] : ['-h', ip])];
-  return ['redis-cli', ...options, '-p', address.slice(colon + 1)].join(' ');
 }
 
 /** The screen as it will look after the first line has opened the connection. */

@@ -33,6 +33,7 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'unplug':
     case 'freeze':
     case 'thaw':
+    case 'repoint':
       return named(words, action.type, action.id);
     case 'restart':
       return named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) + whereTo(action);

@@ -1,5 +1,6 @@
 // The nearest mark on the track in words, for the text above the pointer and for screen readers.
 import { useStore } from '../../store';
+import { useStepScene } from '../../store/stepScene';
 import { actionText, isGiven } from './actionText';
 import type { Speech } from './actionText';
 import { marksIn, xOf } from './view';
@@ -10,7 +11,7 @@ const NEAR_PX = 6;
 export function namesAt({ words, texts }: Speech, view: View, at: number, width: number): string {
   const { strip, branches } = useStore.getState();
   const x = xOf(view, at, width);
-  const names = marksIn(view, strip.marks, width)
+  const names = marksIn(view, useStepScene.getState().isStoryHidden ? [] : strip.marks, width)
     .filter((each) => Math.abs(each.x - x) <= NEAR_PX)
     .flatMap(({ mark: { says, at: when, who } }) => {
       const acts = strip.actions.filter((each) => each.at === when);

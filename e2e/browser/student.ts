@@ -1,0 +1,82 @@
+// A student who knows only what the screen says, and has only fingers or only a keyboard. Boundary: never reads a lesson's source.
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './fixtures';
+
+export type Press = (target: Locator) => Promise<void>;
+
+export const byTouch: Press = (target) => target.tap();
+
+const MOST_TABS = 80;
+
+/** Tab or Shift+Tab until the target has the focus. Enter presses a button, and Space chooses an answer. */
+export const byKeyboard: Press = async (target) => {
+  const { keyboard } = target.page();
+  for (let tabs = 0; tabs < MOST_TABS; tabs++) {
+    const { way, type } = await target.evaluate((element) => {
+      const focused = document.activeElement ?? document.body;
+      const isBefore = element.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_PRECEDING;
+      const key = isBefore ? 'Tab' : 'Shift+Tab';
+      return {
+        way: focused === element ? null : key,
+        type: element.matches('input') && element.getAttribute('type'),
+      };
+    });
+    if (way === null) return type === null ? undefined : keyboard.press(type === 'radio' ? 'Space' : 'Enter');
+    await keyboard.press(way);
+  }
+  throw new Error(`the keyboard does not reach ${target.toString()}`);
+};
+
+async function typeLines(page: Page, lines: readonly string[], press: Press): Promise<void> {
+  const entry = page.locator('.step-terminal .terminal-entry');
+  const typed = page.locator('.step-terminal [data-typed="true"]');
+  for (const line of lines) {
+    const before = await typed.count();
+    await press(entry.locator('input'));
+    await page.keyboard.insertText(line);
+    await page.keyboard.press('Enter');
+    await expect(typed).toHaveCount(before + 1);
+    await expect(entry.locator('.terminal-prompt')).not.toHaveText('');
+  }
+}
+
+/** Asks for all hints and the solution, and does what that says. */
+async function solve(page: Page, press: Press): Promise<void> {
+  const [help, solution, hints] = ['.lesson > .soft', '.solution', '.hints > *'].map((css) =>
+    page.locator(css),
+  );
+  if (!help || !solution || !hints) return;
+  while (!(await solution.isVisible())) {
+    const before = await hints.count();
+    await press(help);
+    await expect(hints).toHaveCount(before + 1);
+  }
+  for (const move of await solution.locator('li').all()) {
+    const [code] = await move.locator('pre').allInnerTexts();
+    const name = /“(.+)”/.exec(await move.innerText())?.[1] ?? '';
+    if (code !== undefined) await typeLines(page, code.split('\n'), press);
+    else {
+      const button = page.locator('#panel').getByRole('button', { name, exact: true });
+      await expect(button).toHaveAttribute('aria-disabled', 'false');
+      await press(button);
+    }
+  }
+}
+
+/** From the first step to the task, and through it. `onQuestion` looks at the page while a question is open. */
+export async function takeLesson(page: Page, press: Press, onQuestion: () => Promise<void>): Promise<void> {
+  const onward = page.locator('.lesson > .lesson-acts .primary');
+  const done = page.locator('.bars [data-done="true"]');
+  for (let step = 1; ; step++) {
+    await expect(done).toHaveCount(step);
+    if (await page.locator('.goal').isVisible()) return solve(page, press);
+    if (await page.locator('.question').isVisible()) {
+      await onQuestion();
+      await press(page.getByRole('radio').first());
+    }
+    await press(onward);
+    await expect(page.locator('.answer')).toBeVisible();
+    await expect(page.locator('.lesson .refused')).toHaveCount(0);
+    await press(onward);
+  }
+}

@@ -1,0 +1,118 @@
+// The solution of a task as a student does it: lines that can be typed in any terminal, and buttons. Source: docs/lessons.md.
+// Boundary: values; the caller knows the addresses and how long each line took.
+import { isClientName, withoutConnection } from '../engine/names';
+import type { Action } from '../engine/record';
+import { openingLine, quoteArgument } from '../runs/rediscli';
+import { isMistake, parseTranscript } from '../runs/transcript';
+import type { Statement } from '../runs/transcript';
+import { toText } from '../runs/transcript/bytes';
+import type { Block, Challenge, Part } from './lesson';
+
+export type Move =
+  | { readonly type: 'type'; readonly lines: readonly string[] }
+  | { readonly type: 'press'; readonly action: Action };
+
+export interface Server {
+  readonly name: string;
+  readonly address: string;
+  readonly role?: string;
+  readonly process?: string;
+}
+
+/** One for each line; null for a line that does nothing. */
+export function statementsOf(
+  { world }: Part,
+  { lines }: Pick<Block, 'lines'>,
+): readonly (Statement | null)[] {
+  const script = parseTranscript([...world.lines, ...lines].join('\n'));
+  const all = isMistake(script) ? [] : script.lines;
+  return lines.map(
+    (_, i) => all.find(({ number }) => number === world.lines.length + i + 1)?.statement ?? null,
+  );
+}
+
+const isTyped = ({ type }: Action): boolean => type === 'command' || type === 'operate' || type === 'type';
+
+export const actionsOf = (part: Part, block: Pick<Block, 'lines'>): readonly Action[] =>
+  statementsOf(part, block).flatMap((each) => (each && 'action' in each ? [each.action] : []));
+
+/** The author's buttons, and those that the solution needs. */
+export function buttonsOf(part: Part, { buttons = [], solution }: Challenge): readonly Action[] {
+  const actions = [
+    ...actionsOf(part, { lines: buttons }),
+    ...actionsOf(part, solution).filter((action) => !isTyped(action)),
+  ];
+  return [...new Map(actions.map((action) => [JSON.stringify(action), action])).values()];
+}
+
+/** `<n4>` stands for the id of n4. */
+export const withIds = (line: string, servers: readonly Server[]): string =>
+  line.replaceAll(/<([\w.-]+)>/g, (word, name) => {
+    const server = servers.find((one) => one.name === name);
+    return server ? `$(${openingLine(server)} CLUSTER MYID)` : word;
+  });
+
+function shellWord(bytes: string): string {
+  const text = toText(bytes) ?? quoteArgument(bytes);
+  return /^[\p{L}\p{N}_{}:./@=+%-]+$/u.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+}
+
+function linesOf(action: Action, servers: readonly Server[]): readonly string[] {
+  const named = (name: string) => servers.find((one) => one.name === name);
+  if (action.type === 'type') return [toText(action.line) ?? action.line];
+  if (action.type === 'operate') {
+    const words = action.argv.map((word, i) => {
+      const server = named(word);
+      if (!server) return shellWord(word);
+      return /^--cluster-(?:from|to|master-id)$/.test(action.argv[i - 1] ?? '')
+        ? `<${word}>`
+        : server.address;
+    });
+    return [withIds(`redis-cli --cluster ${words.join(' ')}`, servers), ...(action.answers ?? [])];
+  }
+  if (action.type !== 'command') return [];
+  const isClient = isClientName(action.id);
+  const master = servers.find(({ role, process }) => role === 'master' && process === 'up') ?? servers[0];
+  const server = isClient ? master : named(withoutConnection(action.id));
+  const isCluster = action.argv[0]?.toUpperCase() === 'CLUSTER';
+  const words = action.argv.map((word) =>
+    isCluster && named(word.slice(1, -1)) ? withIds(word, servers) : shellWord(word),
+  );
+  return server ? [`${openingLine(server, isClient)} ${words.join(' ')}`] : [];
+}
+
+/** An event comes a little earlier or later when a person does the same. */
+const MARGIN_S = 2;
+
+/** `lengths` says how long each line of the solution took, µs. */
+export function movesOf(
+  part: Part,
+  { solution }: Challenge,
+  lengths: readonly number[],
+  servers: readonly Server[],
+): readonly Move[] {
+  const moves: Move[] = [];
+  let seconds = 0;
+  const type = (lines: readonly string[]): void => {
+    const last = moves.at(-1);
+    if (last?.type === 'type') moves.splice(-1, 1, { ...last, lines: [...last.lines, ...lines] });
+    else moves.push({ type: 'type', lines });
+  };
+  for (const [i, statement] of statementsOf(part, solution).entries()) {
+    if (!statement) continue;
+    if (!('action' in statement)) {
+      seconds += (lengths[i] ?? 0) / 1e6 + (statement.type === 'runUntilNote' ? MARGIN_S : 0);
+      continue;
+    }
+    if (seconds > 0) type([`sleep ${Math.ceil(seconds)}`]);
+    seconds = 0;
+    const lines = linesOf(statement.action, servers);
+    if (lines.length > 0) type(lines);
+    else moves.push({ type: 'press', action: statement.action });
+  }
+  return moves;
+}
+
+/** How long each of the last lines of a transcript took, from the instants at which its lines had been carried out. */
+export const lengthsFrom = (instants: readonly number[], first: number): readonly number[] =>
+  instants.slice(first).map((at, i) => at - (instants[first + i - 1] ?? 0));
