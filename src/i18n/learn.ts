@@ -47,6 +47,7 @@ export interface LearnTexts {
   /** The two kinds of step in a solution, and the button that plays it. */
   readonly type: string;
   readonly press: (button: string) => string;
+  readonly cutLink: (one: string, other: string) => string;
   readonly playSolution: string;
   /** A fact of the goal can never hold again in this run. */
   readonly failed: (fact: string) => string;

@@ -40,6 +40,7 @@ export const learn: LearnTexts = {
   oneWay: 'One way, from the start',
   type: 'Type:',
   press: (button) => `Press “${button}”.`,
+  cutLink: (one, other) => `Cut the link between ${one} and ${other}`,
   playSolution: 'Do it for me',
   failed: (fact) => `This try cannot succeed any more. The goal was: ${fact}.`,
   sendTo: 'Send to',

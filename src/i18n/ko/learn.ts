@@ -40,6 +40,7 @@ export const learn: LearnTexts = {
   oneWay: '풀이 예시(처음 상태에서 시작)',
   type: '입력:',
   press: (button) => `“${button}” 버튼을 누르세요.`,
+  cutLink: (one, other) => `${one}–${other} 연결 차단`,
   playSolution: '자동으로 실행',
   failed: (fact) => `이번 시도로는 목표를 달성할 수 없습니다. 지키지 못한 조건: ${fact}.`,
   sendTo: '받는 서버',

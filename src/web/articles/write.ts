@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
 import type { Move } from '../../lessons/solution';
-import { actionText } from '../panels/time/actionText';
+import { buttonText } from '../panels/learn/buttonText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
@@ -32,7 +32,7 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);
       const figures = await figuresOf(lesson, lived, words);
-      const solutions = lived.map(({ moves }) => moves.map((move) => solutionStep(move, words)));
+      const solutions = lived.map((moment) => moment.moves.map((move) => solutionStep(move, moment, words)));
       const neighbour = (place: number) => {
         const other = entries[place];
         return other ? { name: other.name, title: other.lesson.title } : null;
@@ -48,10 +48,10 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
   return files;
 }
 
-const solutionStep = (move: Move, words: Catalogue): SolutionStep =>
+const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep =>
   move.type === 'type'
     ? { text: words.learn.type, lines: move.lines }
-    : { text: words.learn.press(actionText(words, move.action)), lines: [] };
+    : { text: words.learn.press(buttonText(words, move.action, nodes)), lines: [] };
 
 function addArticle(files: Map<string, string>, article: Article, site: Site): void {
   const folder = folderOf(article.language, article.name);

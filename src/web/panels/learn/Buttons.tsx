@@ -5,7 +5,7 @@ import { possible } from '../../../scene/offers/allowed';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { actionText } from '../time/actionText';
+import { buttonText } from './buttonText';
 
 export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
   const words = useWords();
@@ -21,7 +21,7 @@ export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
           aria-disabled={!now.includes(one)}
           onClick={() => now.includes(one) && controls.perform(one.action)}
         >
-          {actionText(words, one.action)}
+          {buttonText(words, one.action, context.nodes)}
         </button>
       ))}
     </div>

@@ -7,7 +7,7 @@ import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useLater } from '../../ui/part';
 import { useWords } from '../../ui/words';
-import { actionText } from '../time/actionText';
+import { buttonText } from './buttonText';
 import type { LocatedStep } from './lessons';
 import { solutionOf } from './playing';
 import { inSight } from './inSight';
@@ -35,7 +35,7 @@ export function Solution({ located, challenge, place: { seed } }: Props) {
                 <pre>{move.lines.join('\n')}</pre>
               </>
             ) : (
-              words.learn.press(actionText(words, move.action))
+              words.learn.press(buttonText(words, move.action, nodes))
             )}
           </li>
         ))}

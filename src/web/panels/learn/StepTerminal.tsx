@@ -1,5 +1,5 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
 import { openingLine } from '../../../runs/rediscli';
@@ -17,7 +17,8 @@ const ANY = '';
 function useTarget(follows: boolean) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
-  const [chosen, choose] = useState(() => (follows ? ANY : usualTarget(nodes, null)));
+  const [chosen, choose] = useState(follows ? ANY : null);
+  if (chosen === null && nodes.length > 0) choose(usualTarget(nodes, null));
   const [selected, setSelected] = useState(selection);
   if (selection !== selected) {
     setSelected(selection);
@@ -40,6 +41,7 @@ export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
   const playing = useRunState((state) => state.playing);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const { nodes, choose, chosen, prefix } = useTarget(follows);
+  const ownTexts = useMemo(() => ({ ...texts, still: '' }), [texts]); // the first line starts time
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
     screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
@@ -55,7 +57,7 @@ export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
           {isShell && !isLab && (
             <label>
               {learn.sendTo}{' '}
-              <select value={chosen} onChange={(event) => choose(event.target.value)}>
+              <select value={chosen ?? ANY} onChange={(event) => choose(event.target.value)}>
                 {follows && <option value={ANY}>{learn.anyServer}</option>}
                 {nodes.map(({ name, address }) => (
                   <option key={name} value={name}>
@@ -82,7 +84,7 @@ export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
         isNew={false}
         isReadOnly={isReadOnly}
         placeholder={learn.example}
-        texts={texts}
+        texts={ownTexts}
         playing={playing}
         clearedTo={cleared.generation === generation ? cleared.to : -1}
         clear={() => setCleared({ generation, to: screen.keys })}
