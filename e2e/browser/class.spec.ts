@@ -1,93 +1,130 @@
-// A teacher pastes what a class has handed in, and each run is replayed on the page.
+// A teacher gives out a lesson, students hand in their work, and the teacher pastes it into the page.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/install.mjs';
-import { create } from '../../src/engine';
-import { printHandedIn } from '../../src/lessons/handedIn';
-import { parseLesson } from '../../src/lessons/parse';
-import { scriptOf } from '../../src/lessons/script';
-import { RULES } from '../../src/runs/share/rules';
-import { isMistake, runTranscript } from '../../src/runs/transcript';
-import { expect, openPage, seriousViolations, test } from './fixtures';
+import type { Page } from '@playwright/test';
+import { printLessonLink } from '../../src/runs/share/codec';
+import { expect, node, openPage, seriousViolations, test } from './fixtures';
 
-/** What a student with this number hands in, with or without having solved the task. */
-async function linkOf(site: string, seed: number, solved: boolean): Promise<string> {
-  const lesson = parseLesson(readFileSync(join(root, 'src/lessons/en/lost.md'), 'utf8'));
-  const parts = isMistake(lesson) ? [] : lesson.parts;
-  const number = parts.findIndex(({ steps }) => steps.some(({ challenge }) => challenge)) + 1;
-  const part = parts[number - 1];
-  if (!part) throw new Error('lost.md has no task');
-  const script = scriptOf(part, { steps: part.steps.length, solved, seed });
-  if (isMistake(script)) throw new Error(script.message);
-  const finished = runTranscript(script, {
-    create: ({ config }, listener) => create(config, seed, { listener }),
-  });
-  if (isMistake(finished)) throw new Error(finished.message);
-  const { triple, hash } = finished;
-  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
-  const run = { ...triple, rules: RULES, at: triple.end, hash, view };
-  return (await printHandedIn(site, { version: 1, lesson: 'lost', part: number, said: [1] }, run)) ?? '';
+const data = (name: string): string => readFileSync(join(root, 'src/lessons/testdata', name), 'utf8');
+const LESSON = data('own-lesson.txt');
+const FAST = 'speed=100';
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+const rowsOf = (page: Page) => page.locator('.handed-rows tbody tr');
+
+async function answer(page: Page, text: string): Promise<void> {
+  await page.getByRole('radio', { name: text }).check();
+  await press(page, 'Kill n1 and see');
+  await expect(page.getByText('The masters have')).toBeVisible({ timeout: 30_000 });
 }
 
-test('pasted links become rows, one after the other, and the table can be copied', async ({
+async function solve(page: Page): Promise<void> {
+  await expect(page.getByRole('heading', { name: 'Your goal' })).toBeVisible();
+  await node(page, 'n1').click();
+  await press(page, /^Kill n1/);
+  await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
+}
+
+/** The link in the dialog, which is closed again. */
+async function handIn(page: Page, says: string): Promise<string> {
+  await press(page, 'Hand in');
+  await expect(page.getByRole('dialog')).toContainText(says);
+  const link = await page.getByRole('textbox', { name: 'Hand it in' }).inputValue();
+  await page.keyboard.press('Escape');
+  return link;
+}
+
+async function enterNumber(page: Page, number: string): Promise<void> {
+  await page.getByLabel('Your number').last().fill(number);
+  await page.keyboard.press('Enter');
+}
+
+test('work of an earlier release becomes rows, with who is missing, and the table can be copied', async ({
   page,
   context,
-  site,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const solved = await linkOf(site, 11, true);
+  const [ada = '', grace = ''] = data('class-rules-3.txt').match(/(?<=^(?:Ada|Grace) ).*/gm) ?? [];
   await openPage(page, '?class');
   const dialog = page.getByRole('dialog', { name: 'What your class has handed in' });
   await dialog
     .getByLabel('Links')
-    .fill(
-      `Ada\t${solved}\nGrace\t${await linkOf(site, 12, false)}\nLin\t${solved}\nMax\t${solved.slice(0, 150)}`,
-    );
-  const row = (number: number) => dialog.locator('tbody tr').nth(number - 1);
-  await expect(row(1)).toContainText('Ada');
-  await expect(row(1)).toContainText('reached');
-  await expect(row(2)).toContainText('not reached', { timeout: 40_000 });
-  await expect(row(3)).toContainText('the same run as row 1');
-  await expect(row(4)).toContainText('the link was cut short');
-  await expect(dialog).toContainText('4 of 4 checked');
+    .fill(`Ada\t${ada}\nGrace\t${grace}\nLin\t${ada}\nMax\t${ada.slice(0, 150)}`);
+  await expect(dialog).toContainText('4 of 4 checked', { timeout: 40_000 });
+  await dialog.getByText('Who is in the class').click();
+  await dialog.getByLabel('Names').fill('Ada, Grace, Lin, Max, Zoe');
+  await expect(rowsOf(page)).toContainText([
+    'Adareached',
+    'Gracenot reached',
+    'the same run as row 1',
+    'the link was cut short',
+    'Zoenothing handed in',
+  ]);
   expect(await seriousViolations(page)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Copy as table' }).click();
+  await press(page, 'Copy as table');
   await expect(dialog).toContainText('The table is on the clipboard');
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  expect(copied.split('\n')[1]).toMatch(/^1\tAda\treached\t1 of \d+\t\d+\t11\t$/);
+  expect(copied.split('\n')[1]).toMatch(/^1\tAda\treached\t2 of 3\t3\t\d+\t$/);
   await dialog.getByLabel('Links').fill('nothing');
   await expect(dialog).toContainText('There is no link in this text.');
 });
 
-test('a student hands in by names, and keeps the predictions when she enters her number @long', async ({
+test('an own lesson is shared, answered once, handed in unfinished and solved, and marked', async ({
   page,
 }) => {
-  await page.addInitScript(() => sessionStorage.setItem('hashslot.predictions', '{"sentinels 2 null":1}'));
-  const press = (name: string) => page.getByRole('button', { name }).first().click();
-  const solve = async () => {
-    await expect(page.getByText('Time stands still until you act.')).toBeVisible();
-    await page.locator('[data-node="s1"]').click();
-    await press('Bring s1 back');
-    await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
-  };
-  await openPage(page, '?lesson=sentinels&step=task&speed=100');
-  await solve();
-  await page.getByLabel('Your number').fill('12');
-  await page.getByLabel('Your number').press('Enter');
-  await expect(page).toHaveURL(/step=4&seed=12/);
-  await solve();
-  await press('Copy link for your teacher');
-  const link = await page.getByRole('textbox', { name: 'Hand it in' }).inputValue();
-  expect(link).toContain('?handed=sentinels.task&v=4&said=-.one.-#');
+  await openPage(page, `#${await printLessonLink(LESSON)}`);
+  await press(page, 'Share');
+  await page.getByLabel('Students must enter their number first').check();
+  const given = await page.getByLabel('Link to this lesson').inputValue();
+  await openPage(page, given.replace('?', `?${FAST}&`));
+  await expect(page.getByText('Enter the number that your teacher')).toBeVisible();
+  await expect(page.getByRole('radio')).toHaveCount(0);
+  await enterNumber(page, '2');
+  await page.getByRole('radio', { name: 'its replica' }).check(); // only touched
+  await answer(page, 'nobody');
+  const early = await handIn(page, 'The task is not solved yet.');
+  await page.evaluate(() => sessionStorage.clear()); // as in a new tab
+  await page.reload();
+  await answer(page, 'its replica');
+  await press(page, /^Next/);
+  await solve(page);
+  await press(page, 'Hand in');
+  await enterNumber(page, '3');
+  await page.getByRole('dialog').getByRole('button', { name: 'It is mine' }).click();
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('You did it.')).toBeVisible();
+  await page.locator('.lesson-foot').getByRole('button', { name: 'Back' }).click();
+  await expect(page.getByRole('radio')).toHaveCount(2);
+  const late = await handIn(page, 'You reached the goal of the task earlier.');
+
   await openPage(page, '?class');
-  await page.getByLabel('Links').fill(`Ada ${link}`);
-  await expect(page.getByRole('dialog').getByRole('cell')).toHaveText([
-    '1',
-    'Ada',
-    'reached',
-    '1 of 3',
-    '1',
-    '12',
-    '',
+  await page.getByLabel('Links').fill(`${early}\nAda\n${late}\nAda`);
+  await expect(rowsOf(page).first()).toContainText('cannot be judged without your own lesson');
+  await page.locator('.handed [type=file]').setInputFiles(join(root, 'src/lessons/testdata/own-lesson.txt'));
+  await expect(rowsOf(page)).toHaveText([
+    '1Adanot reached0 of 102unfinished: handed in at step 1 of 2',
+    '2Adareached0 of 113did the task without this number; began with number 2; another link of the student in row 1',
   ]);
+  await expect(page.locator('.handed-questions tbody')).toHaveText(/Who takes over\?0 of 10nobody.*\(1\)/);
+});
+
+test('a solution stays noted, and a new student inherits nothing @long', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);
+  await press(page, /hint/i);
+  await press(page, 'Show one way');
+  await expect(page.locator('.over')).toBeVisible({
+    timeout: 30_000,
+  });
+  expect(await handIn(page, 'The task is not solved yet.')).toContain('&left=2&seen=1');
+  await page.reload();
+  await solve(page);
+  expect(await handIn(page, 'you have looked at the solution')).toContain('&no=4&seen=1');
+  await press(page, 'Hand in');
+  await press(page, 'Begin as a new student');
+  expect(await seriousViolations(page)).toEqual([]);
+  await press(page, 'Erase and begin');
+  await expect(page.getByLabel('In a class?')).toBeVisible();
+  expect(await handIn(page, 'The task is not solved yet.')).toMatch(/&said=-&of=\w+&left=1&anew=1&by=/);
 });

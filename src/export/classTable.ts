@@ -1,15 +1,25 @@
-// What a class has handed in, as a table: for the page, a spreadsheet and the command line. Boundary: words come from i18n.
+// What a class has handed in, who is missing and how each question went, as tables: for the page, a spreadsheet and the command line.
+// Boundary: words come from i18n.
 import type { ClassTexts } from '../i18n';
+import type { Unlinked } from '../lessons/owners';
+import { matchOf, missingIn } from '../lessons/roster';
+import type { Roster, Student } from '../lessons/roster';
+import type { LessonTally } from '../lessons/tally';
 import type { Row } from '../lessons/verdict';
 import { toCsv } from '../runs/share/csv';
 
 export const columns = ['row', 'beside', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
 export type Cells = Readonly<Record<(typeof columns)[number], string>>;
+/** The first line has the headings. */
+export type Table = readonly (readonly string[])[];
 
-export function cellsOf({ row, beside, verdict }: Row, texts: ClassTexts): Cells {
-  const known = { row: String(row), beside };
-  if (verdict.kind !== 'judged')
-    return { ...known, goal: '', predictions: '', actions: '', seed: '', remarks: texts.unjudged(verdict) };
+const empty: Cells = { row: '', beside: '', goal: '', predictions: '', actions: '', seed: '', remarks: '' };
+
+export function cellsOf(row: Row, texts: ClassTexts, students: readonly Student[] = []): Cells {
+  const { verdict, number } = row;
+  const known = { ...empty, row: String(row.row), beside: row.beside, seed: String(number ?? '') };
+  const owner = ownerRemarks(row, texts, students);
+  if (verdict.kind !== 'judged') return { ...known, remarks: [...owner, texts.unjudged(verdict)].join('; ') };
   const { goal, predictions, actions, seed, remarks } = verdict;
   const right = predictions.filter((one) => one === 'right').length;
   return {
@@ -17,15 +27,75 @@ export function cellsOf({ row, beside, verdict }: Row, texts: ClassTexts): Cells
     goal: texts.goal[goal],
     predictions: predictions.length > 0 ? texts.predictions(right, predictions.length) : '',
     actions: String(actions),
-    seed: String(seed),
-    remarks: remarks.map(texts.remark).join('; '),
+    seed: row.by === undefined ? String(seed) : known.seed,
+    remarks: [...owner, ...remarks.map(texts.remark)].join('; '),
   };
 }
 
-export function printTable(rows: readonly Row[], texts: ClassTexts, separator: '\t' | ','): string {
-  const lines = [texts.columns, ...rows.map((row) => cellsOf(row, texts))];
-  return toCsv(
-    lines.map((cells) => columns.map((column) => cells[column])),
-    { separator, lineEnd: '\n' },
-  );
+function ownerRemarks(row: Row, { owner }: ClassTexts, students: readonly Student[]): readonly string[] {
+  const match = matchOf(row, students);
+  switch (match.kind) {
+    case 'found':
+      return match.by === 'number' ? [owner.byNumber(match.student.name)] : [];
+    case 'mixed':
+      return [owner.otherNumber(match.other.name)];
+    case 'several':
+      return [owner.several(match.students.map(({ name }) => name))];
+    case 'none':
+      return row.near ? [owner.unclear(row.near)] : students.length > 0 ? [owner.notListed] : [];
+  }
 }
+
+/** Whether the layout of the list leaves a link without its student. */
+export const isUnclear = (rows: readonly Row[], { students = [] }: Roster): boolean =>
+  rows.some((row) => row.near && matchOf(row, students).kind === 'none');
+
+/** A row for each listed student and each run of numbers without a link, and for each line of the list that has none. */
+export function missingCells(
+  rows: readonly Row[],
+  unlinked: readonly Unlinked[],
+  roster: Roster,
+  { owner }: ClassTexts,
+): readonly Cells[] {
+  const { students: listed = [] } = roster;
+  const { students, numbers } = missingIn(rows, roster);
+  const remarkIf = (isOpen: boolean) => (isOpen ? owner.maybeMissing : owner.missing);
+  const byName = remarkIf(rows.some((row) => !('student' in matchOf(row, listed))));
+  const byNumber = remarkIf(rows.some(({ number }) => number === null));
+  const unlisted = unlinked.filter(
+    ({ text }) => matchOf({ beside: text, number: null }, listed).kind === 'none',
+  );
+  return [
+    ...students.map(({ name, number }) => ({ beside: name, seed: String(number ?? ''), remarks: byName })),
+    ...unlisted.map(({ line, text }) => ({ beside: text, remarks: owner.unlinked(line) })),
+    ...numbers
+      .map(({ first, last }) => (first === last ? `${first}` : `${first}–${last}`))
+      .map((range) => ({ beside: owner.numbers(range), seed: range, remarks: byNumber })),
+  ].map((cells) => ({ ...empty, ...cells }));
+}
+
+export const tableOf = (lines: readonly Cells[], texts: ClassTexts): Table =>
+  [texts.columns, ...lines].map((cells) => columns.map((column) => cells[column]));
+
+export const titleOf = (
+  { title, version }: LessonTally,
+  all: readonly LessonTally[],
+  texts: ClassTexts,
+): string =>
+  all.filter((other) => other.title === title).length > 1 ? texts.tally.ofVersion(title, version) : title;
+
+export function questionTable(
+  { students, questions }: LessonTally,
+  { tally, predictions }: ClassTexts,
+): Table {
+  const lines = questions.map(({ question, right, unanswered, mostWrong, mostWrongCount }) => [
+    question,
+    predictions(right, students),
+    String(unanswered),
+    mostWrong.map((answer) => tally.chosen(answer, mostWrongCount)).join('; '),
+  ]);
+  return [[tally.question, tally.right, tally.unanswered, tally.mostWrong], ...lines];
+}
+
+export const printTable = (table: Table, separator: '\t' | ','): string =>
+  toCsv(table, { separator, lineEnd: '\n' });

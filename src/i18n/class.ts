@@ -1,33 +1,83 @@
-// The shape of a language's texts for classes: handing in a run, and the table of what a class has handed in.
+// The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
 import type { Judged, Remark, Verdict } from '../lessons/verdict';
 
 export type Unjudged = Exclude<Verdict, { readonly kind: 'judged' }>;
 
 export interface ClassTexts {
+  /** The number that the teacher has given to the student, and who is using this browser. */
+  readonly student: {
+    readonly number: string;
+    readonly offer: string;
+    readonly required: string;
+    readonly set: string;
+    readonly wrongNumber: (most: number) => string;
+    readonly is: (number: number) => string;
+    readonly firstCounts: string;
+    readonly otherNumber: (number: number) => string;
+    readonly mine: string;
+    readonly anew: string;
+    readonly anewWarning: string;
+    readonly erase: string;
+    readonly cancel: string;
+  };
   readonly handIn: {
+    readonly open: string;
     readonly heading: string;
+    readonly answered: (answered: number, all: number) => string;
+    /** `kept`: in an earlier run than the one on the page. */
+    readonly task: Readonly<Record<'reached' | 'kept' | 'open', string>>;
+    readonly seen: string;
+    readonly otherSeed: string;
     readonly copy: string;
     readonly copied: string;
+    readonly notCopied: string;
     readonly tooLong: string;
-    /** The number that the teacher has given to the student. */
-    readonly number: string;
-    readonly numberHelp: string;
-    readonly wrongNumber: (most: number) => string;
-    readonly begin: string;
   };
   readonly handed: {
     readonly title: string;
     readonly lead: string;
     readonly links: string;
+    readonly openFiles: string;
+    readonly list: string;
     readonly numbers: string;
     readonly numbersHelp: string;
     readonly wrongNumbers: string;
+    readonly names: string;
+    readonly namesHelp: string;
+    readonly own: string;
+    readonly ownField: string;
+    readonly ownFound: (title: string) => string;
+    readonly ownWrong: (line: number, message: string) => string;
+    readonly give: string;
+    readonly lesson: string;
     readonly none: string;
     readonly progress: (done: number, all: number) => string;
     readonly copy: string;
     readonly copied: string;
     readonly open: string;
     readonly failed: string;
+    readonly unclear: string;
+  };
+  /** Remarks on whose row it is. */
+  readonly owner: {
+    readonly unclear: (near: readonly string[]) => string;
+    readonly several: (names: readonly string[]) => string;
+    readonly byNumber: (name: string) => string;
+    readonly otherNumber: (name: string) => string;
+    readonly numbers: (range: string) => string;
+    readonly notListed: string;
+    readonly missing: string;
+    /** While some links have no known owner. */
+    readonly maybeMissing: string;
+    readonly unlinked: (line: number) => string;
+  };
+  readonly tally: {
+    readonly question: string;
+    readonly right: string;
+    readonly unanswered: string;
+    readonly mostWrong: string;
+    readonly ofVersion: (title: string, version: number) => string;
+    readonly chosen: (answer: string, students: number) => string;
   };
   readonly columns: {
     readonly row: string;

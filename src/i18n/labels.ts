@@ -49,6 +49,7 @@ export interface Labels {
       | 'worlds'
       | 'form'
       | 'class'
+      | 'handIn'
       | 'terminal'
       | 'network'
       | 'slots'

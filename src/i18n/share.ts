@@ -38,6 +38,15 @@ export interface ShareTexts {
     readonly tooLong: string;
     readonly plays: string;
   };
+  /** The link that opens a lesson at its first step. */
+  readonly lesson: {
+    readonly what: string;
+    readonly lesson: string;
+    readonly run: string;
+    readonly field: string;
+    readonly numbered: string;
+    readonly long: string;
+  };
   readonly file: {
     readonly heading: string;
     readonly save: string;

@@ -6,6 +6,7 @@ import { detectFormat } from '../runs/share/detectFormat';
 import { parseTranscript } from '../runs/transcript';
 import { parseLesson } from './parse';
 import { linksIn } from './pasted';
+import { readStudents } from './roster';
 
 const LENGTH = 300_000;
 const pieces = [
@@ -33,6 +34,7 @@ const readers: readonly (readonly [string, string, (text: string) => unknown])[]
   ['a transcript', 'cluster\n', parseTranscript],
   ['a lesson', lesson, parseLesson],
   ['the links of a class', 'Ada https://example.com/?handed=a.b#d1:', linksIn],
+  ['the names of a class', '1 Ada\n', readStudents],
 ];
 
 test.each(readers)('%s', async (_, beginning, reader) => {

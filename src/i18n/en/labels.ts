@@ -46,6 +46,7 @@ export const labels: Labels = {
     worlds: 'The list of scenarios',
     form: 'The form for your own scenario',
     class: 'The table of your class',
+    handIn: 'The link for your teacher',
     terminal: 'The Terminal tool',
     network: 'The Network tool',
     slots: 'The Slots tool',

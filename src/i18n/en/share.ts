@@ -70,6 +70,14 @@ export const share: ShareTexts = {
     tooLong: 'This run has too many actions for a link. Save it as a file.',
     plays: 'Play when opened',
   },
+  lesson: {
+    what: 'Link to',
+    lesson: 'The lesson',
+    run: 'This run, without the lesson',
+    field: 'Link to this lesson',
+    numbered: 'Students must enter their number first',
+    long: 'Some programs cut links of more than 8,000 characters. The Markdown file is safer.',
+  },
   file: {
     heading: 'File',
     save: 'Save as a file',

@@ -2,32 +2,84 @@
 import type { ClassTexts } from '../class';
 
 export const classTexts: ClassTexts = {
-  handIn: {
-    heading: '제출',
-    copy: '제출용 링크 복사',
-    copied: '링크를 클립보드에 복사했습니다. 실행 내용과 예측만 담기고 이름은 담기지 않습니다.',
-    tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 과제를 다시 시작하세요.',
+  student: {
     number: '내 번호',
-    numberHelp: '선생님에게 받은 번호가 있으면 그 번호로 과제를 다시 시작하세요.',
+    offer: '수업 중이라면 내 번호',
+    required: '선생님에게 받은 번호를 입력하세요.',
+    set: '확인',
     wrongNumber: (most) => `0부터 ${most}까지의 정수를 입력하세요.`,
-    begin: '다시 시작',
+    is: (number) => `내 번호는 ${number}번입니다.`,
+    firstCounts: '처음 낸 답으로 채점합니다.',
+    otherNumber: (number) => `이 브라우저에 ${number}번으로 학습한 기록이 있습니다.`,
+    mine: '내 기록으로 계속',
+    anew: '새 학생으로 시작',
+    anewWarning:
+      '이 브라우저에 저장된 모든 레슨의 답과 진도를 지웁니다. 기록을 지운 레슨의 제출 링크에는 새로 시작했다고 표시됩니다.',
+    erase: '지우고 시작',
+    cancel: '취소',
+  },
+  handIn: {
+    open: '제출',
+    heading: '제출',
+    answered: (answered, all) => `질문 ${all}개 중 ${answered}개에 답했습니다.`,
+    task: {
+      reached: '과제 목표를 달성했습니다.',
+      kept: '앞서 과제 목표를 달성했습니다. 링크에는 그때의 실행이 담깁니다.',
+      open: '과제를 아직 풀지 못했습니다. 지금까지 한 내용만 제출해도 됩니다.',
+    },
+    seen: '풀이를 봤다는 사실이 링크에 표시됩니다.',
+    otherSeed: '이 번호 없이 과제를 수행했다고 링크에 표시됩니다. 과제를 다시 풀면 표시가 없어집니다.',
+    copy: '제출용 링크 복사',
+    copied: '링크를 클립보드에 복사했습니다. 링크에는 이름이 없으니 이름과 함께 보내세요.',
+    notCopied: '브라우저가 복사를 허용하지 않았습니다. 링크를 선택해 직접 복사하세요.',
+    tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 과제를 다시 시작하세요.',
   },
   handed: {
     title: '제출된 과제 확인',
-    lead: '받은 링크를 모두 붙여 넣으세요. 링크 옆에 이름이 있어도 됩니다. 모든 실행은 이 브라우저에서 재현합니다.',
+    lead: '받은 목록, 채팅 내용, 설문 응답 표를 붙여 넣거나 파일을 끌어다 놓으세요. 모든 실행은 이 브라우저에서 재현합니다.',
     links: '링크',
+    openFiles: '목록·레슨 파일 열기',
+    list: '학생 명단',
     numbers: '나눠 준 번호',
     numbersHelp: '예: 1-30. 비워 두면 번호를 확인하지 않습니다.',
     wrongNumbers: '1-30처럼 숫자 두 개를 입력하세요.',
+    names: '이름',
+    namesHelp: '한 줄에 한 명씩 입력하세요. 번호는 생략해도 됩니다. 예: 12 김민수',
+    own: '직접 만든 레슨',
+    ownField: '레슨의 Markdown 또는 학생에게 나눠 준 링크',
+    ownFound: (title) => `직접 만든 레슨: ${title}`,
+    ownWrong: (line, message) => `레슨으로 읽을 수 없습니다. ${line}행: ${message}`,
+    give: '학생에게 나눠 줄 링크',
+    lesson: '레슨',
     none: '링크를 찾을 수 없습니다.',
     progress: (done, all) => `${all}개 중 ${done}개 확인`,
     copy: '표로 복사',
     copied: '표를 클립보드에 복사했습니다. 스프레드시트에 붙여 넣을 수 있습니다.',
     open: '이 실행 열기',
     failed: '실행을 재현하지 못했습니다. 페이지를 새로 고친 뒤 다시 시도하세요.',
+    unclear: '이 목록으로는 누구의 링크인지 알 수 없습니다. 이름을 링크와 같은 줄에 적어 주세요.',
+  },
+  owner: {
+    unclear: (near) => `제출자 불분명(주변 내용: ${near.join(' / ')})`,
+    several: (names) => `해당하는 학생이 여러 명(${names.join(' / ')})`,
+    byNumber: (name) => `${name}(번호로 확인)`,
+    otherNumber: (name) => `${name} 학생에게 준 번호`,
+    numbers: (range) => `(${range}번)`,
+    notListed: '명단에서 찾을 수 없음',
+    missing: '미제출',
+    maybeMissing: '링크 없음(제출자를 알 수 없는 행 확인 필요)',
+    unlinked: (line) => `${line}번째 줄에 제출 링크 없음`,
+  },
+  tally: {
+    question: '질문',
+    right: '정답',
+    unanswered: '무응답',
+    mostWrong: '가장 많이 고른 오답',
+    ofVersion: (title, version) => `${title}(버전 ${version})`,
+    chosen: (answer, students) => `${answer}(${students}명)`,
   },
   columns: {
-    row: '번호',
+    row: '행',
     beside: '링크 옆 내용',
     goal: '목표',
     predictions: '맞힌 예측',
@@ -43,7 +95,10 @@ export const classTexts: ClassTexts = {
         return verdict.refusal.why === 'cutShort' ? '링크가 중간에 잘림' : '링크 손상';
       case 'noLesson':
         return '레슨 과제가 아닌 실행';
+      case 'otherLesson':
+        return '이 레슨의 과제가 아님(학생에게 나눠 준 링크 필요)';
       case 'unknownLesson':
+        if (verdict.lesson === 'own') return '판정 불가(직접 만든 레슨 필요)';
         return `다른 레슨의 과제(${verdict.lesson}, ${verdict.part}${typeof verdict.part === 'number' ? '부' : ''})`;
       case 'unknownVersion':
         return `판정 불가(레슨 버전 ${verdict.version} 필요)`;
@@ -59,6 +114,24 @@ export const classTexts: ClassTexts = {
         return `${remark.row}행과 같은 실행`;
       case 'sameSeed':
         return `${remark.row}행과 같은 번호`;
+      case 'again':
+        return `${remark.row}행 학생의 추가 제출`;
+      case 'sameBrowser':
+        return `${remark.row}행과 같은 브라우저`;
+      case 'sameName':
+        return `${remark.row}행과 같은 이름`;
+      case 'solutionSeen':
+        return '풀이 열람';
+      case 'anew':
+        return '이전 기록을 지우고 새 학생으로 시작';
+      case 'otherSeed':
+        return '이 번호 없이 과제 수행';
+      case 'formerNumber':
+        return `처음 번호는 ${remark.number}번`;
+      case 'unfinished':
+        return `미완료(${remark.steps}단계 중 ${remark.step}단계에서 제출)`;
+      case 'noNumber':
+        return '번호 없음';
       case 'notOnList':
         return '나눠 주지 않은 번호';
       case 'otherTask':

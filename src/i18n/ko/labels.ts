@@ -47,6 +47,7 @@ export const labels: Labels = {
     worlds: '시나리오 목록',
     form: '시나리오 설정 창',
     class: '제출 현황 표',
+    handIn: '제출용 링크',
     terminal: '터미널 도구',
     network: '네트워크 도구',
     slots: '슬롯 도구',

@@ -65,6 +65,14 @@ export const share: ShareTexts = {
     tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 파일로 저장하세요.',
     plays: '열면 바로 재생',
   },
+  lesson: {
+    what: '링크 대상',
+    lesson: '레슨',
+    run: '레슨 없이 이 실행만',
+    field: '이 레슨의 링크',
+    numbered: '학생이 번호를 입력해야 시작',
+    long: '8,000자가 넘는 링크는 일부 프로그램에서 잘릴 수 있습니다. Markdown 파일로 공유하는 편이 안전합니다.',
+  },
   file: {
     heading: '파일',
     save: '파일로 저장',

@@ -1,5 +1,5 @@
 // Thirty links that a class has handed in: what each of them is, and that the command line and the page say the same.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
@@ -8,8 +8,9 @@ import type { ClassTexts } from '../../i18n';
 import { classTexts } from '../../i18n/en/class';
 import { classTexts as korean } from '../../i18n/ko/class';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { printHandedIn } from '../../lessons/handedIn';
+import { OWN, printHandedIn } from '../../lessons/handedIn';
 import type { Task } from '../../lessons/handedIn';
+import { fingerprintOf } from '../../lessons/fingerprint';
 import { parseLesson } from '../../lessons/parse';
 import { linksIn } from '../../lessons/pasted';
 import { engineOver } from '../../lessons/replay';
@@ -17,6 +18,7 @@ import { rubricOf } from '../../lessons/rubric';
 import { cellsOf } from '../../export/classTable';
 import { judge } from '../../lessons/verdict';
 import type { Row } from '../../lessons/verdict';
+import { printLessonLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
@@ -88,7 +90,7 @@ async function linkOf({
   if (isMistake(finished)) throw new Error(finished.message);
   const { triple, hash } = finished;
   const run = { ...triple, rules: RULES, at: triple.end, hash, view };
-  const task = { lesson: 'down', version: 1, part: 2, said: [1], ...more.task };
+  const task = { lesson: 'down', version: 1, part: 2, said: [1], number: seed, by: `b${seed}`, ...more.task };
   const link = (await printHandedIn(PAGE, task, more.change?.(run) ?? run)) ?? '';
   return more.task === null ? link.replace(/\?.*#/, '#') : link;
 }
@@ -112,9 +114,9 @@ const handed: readonly (readonly [name: string, student: Student, cells: string,
   ['row 4 with a new number', { seed: 20, does: careful(104) }, 'reached|1 of 1|2|20|the same run as row 4'],
   ['the number of row 5', { seed: 5, does: careful(333) }, 'reached|1 of 1|2|5|the same number as row 5'],
   ['an invented number', right(77), 'reached|1 of 1|2|77|this number was not given out'],
-  ['cut short', right(21), '||||the link was cut short', 60],
-  ['cut within its head', right(22), '||||the link was cut short', 5],
-  ['another lesson', { ...right(23), task: { lesson: 'lost' } }, '||||another lesson: lost, part 2'],
+  ['cut short', right(21), '|||21|the link was cut short', 60],
+  ['cut within its head', right(22), '|||22|the link was cut short', 5],
+  ['another lesson', { ...right(23), task: { lesson: 'lost' } }, '|||23|another lesson: lost, part 2'],
   [
     'another part',
     { ...right(24), task: { part: 1 } },
@@ -164,6 +166,7 @@ describe('thirty links of a class', async () => {
   writeFileSync(file, text);
   const argv = [file, '--lesson', lessonFile, '--numbers', '1..30'];
   const all = said();
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const code = await check(argumentsOf(commands.check, [...argv, '--json']));
   const rows = all.out
     .trimEnd()
@@ -204,7 +207,10 @@ describe('thirty links of a class', async () => {
     expect(table.out).toBe(
       'No.  Beside the link  Goal     Right predictions  Actions  Number  Remarks\n' +
         '1    Student 1        reached  1 of 1             2        1\n' +
-        '2    Student 2                                                     the link was cut short\n',
+        '2    Student 2                                             2       the link was cut short\n' +
+        '\nDown\n' +
+        'Question                           Right   No answer  Most chosen wrong answer\n' +
+        'n1 dies. What do the others know?  1 of 1  0\n',
     );
     const csv = said();
     await check(argumentsOf(commands.check, [few, '--lesson', lessonFile, '--csv']));
@@ -222,5 +228,112 @@ describe('thirty links of a class', async () => {
     };
     for await (const row of judge(linksIn(text), course)) found.push(row);
     expect(JSON.parse(JSON.stringify(found))).toEqual(rows);
+  });
+});
+
+function fileOf(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+/** What is printed for a list, on both streams. Columns are parted by |. */
+async function checked(list: string, ...options: readonly string[]) {
+  const all = said();
+  const errors = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  await check(argumentsOf(commands.check, [fileOf('list.txt', list), ...options]));
+  const lines = all.out.trimEnd().replaceAll(/ {2,}/g, '|').split('\n');
+  return { lines, warnings: errors.mock.calls.join('') };
+}
+
+function fingerprintIn(text: string): string {
+  const lesson = parseLesson(text);
+  if (isMistake(lesson)) throw new Error(lesson.message);
+  return fingerprintOf(lesson);
+}
+
+describe('a class with an own lesson', () => {
+  const fingerprint = fingerprintIn(LESSON);
+  const own = (seed: number, task: Partial<Task> = {}, does = careful(100 + seed)) =>
+    linkOf({ seed, does, task: { lesson: OWN, fingerprint, ...task } });
+  const OTHER = LESSON.replace('n1 up, n2 up', 'n2 up');
+
+  test('who is missing, what the links note, and which answer was the most chosen wrong one', async () => {
+    const list = [
+      `Ada ${await own(1, { said: [0], leftAt: 1, part: 1 }, '')}`,
+      `Ada ${await own(1, { said: [0], hasSeen: true })}`,
+      `${await own(7, { said: [0], number: 2, formerNumber: 9, isAnew: true })} 10:40`,
+      `Lin ${await own(4, { said: [null] })}`,
+    ].join('\n');
+    const names = fileOf('names.txt', 'No.,Name\n1,Ada\n2,Grace\n3,Lin\n4,Max\n');
+    const options = ['--lesson', lessonFile, '--numbers', '1..8', '--names', names];
+    expect((await checked(list.replace('\nhttps', '\n,https'), ...options)).lines.slice(1)).toEqual([
+      '1|Ada|not reached|0 of 1|0|1|unfinished: handed in at step 1 of 2',
+      '2|Ada|reached|0 of 1|2|1|looked at the solution; another link of the student in row 1',
+      '3|10:40|reached|0 of 1|2|2|Grace, by the number; did the task without this number; began with number 9; ' +
+        'began as a new student after earlier work in this browser',
+      '4|Lin|reached|0 of 1|2|4|this number was given to Max',
+      '|Max|4|nothing handed in',
+      '|(number 5–8)|5–8|nothing handed in',
+      '',
+      'Down',
+      'Question|Right|No answer|Most chosen wrong answer',
+      'n1 dies. What do the others know?|0 of 3|1|all of it (2)',
+    ]);
+    const json = await checked(list, ...options, '--json');
+    expect(json.lines.map((line) => JSON.parse(line) as Row)).toMatchObject(
+      [false, true, false, false].map((solutionSeen) => ({ verdict: { solutionSeen } })),
+    );
+    expect(json.warnings).toContain('Max: nothing handed in');
+    expect(JSON.parse((await checked(list, ...options, '--json', '--summary')).lines.join(''))).toMatchObject(
+      {
+        missing: { students: [{ name: 'Max', number: 4 }], numbers: [{ first: 5, last: 8 }] },
+        lessons: [{ students: 3, questions: [{ right: 0, mostWrong: ['all of it'], mostWrongCount: 2 }] }],
+      },
+    );
+  });
+
+  test('a student without a number is not the student whose number is the seed of the lesson', async () => {
+    const link = (await own(7)).replace('&no=7', '');
+    const { lines } = await checked(link, '--lesson', lessonFile, '--names', fileOf('seven.txt', '7 Ada'));
+    expect(lines.slice(1, 3)).toEqual([
+      '1|reached|1 of 1|2|not found in your list of names; no number',
+      '|Ada|7|no link found; see the rows whose student is unknown',
+    ]);
+  });
+
+  test('a list that can be read in two ways gets a message, and no names', async () => {
+    const list = `Week 3\n${await own(1)}\nAda\n${await own(2)}\nGrace`;
+    const { lines, warnings } = await checked(list, '--lesson', lessonFile);
+    expect(lines[2]).toBe('2|reached|1 of 1|2|2|unclear whose link this is (near Ada / Grace)');
+    expect(warnings).toContain('Put each name on the same line as its link.');
+  });
+
+  test('work is marked by its own lesson only, as a file or as a link', async () => {
+    const link = await own(1, {}, 'run for=1s');
+    const other = fileOf('other.md', OTHER);
+    expect((await checked(link, '--lesson', other)).lines[1]).toContain('not made with this lesson');
+    expect((await checked(link)).lines[1]).toContain('cannot be judged without your own lesson');
+    const given = `${PAGE}?numbered#${await printLessonLink(LESSON)}`;
+    expect((await checked(link, '--lesson', other, '--lesson', given)).lines[1]).toBe(
+      '1|not reached|1 of 1|0|1',
+    );
+  });
+
+  test('an older link is not marked by a lesson with another world, nor by one of two', async () => {
+    const data = join(import.meta.dirname, '../../lessons/testdata');
+    const link = readFileSync(join(data, 'handed-own.link.txt'), 'utf8');
+    const its = ['--lesson', join(data, 'own-lesson.txt')];
+    expect((await checked(link, ...its)).lines[1]).toBe('1|reached|1 of 1|1|7');
+    expect((await checked(link, '--lesson', lessonFile)).lines[1]).toContain('not made with this lesson');
+    expect((await checked(link, ...its, '--lesson', lessonFile)).lines[1]).toContain(
+      'not made with this lesson',
+    );
+  });
+
+  test('the fingerprint in released links stays, whatever happens to prose and line ends', () => {
+    expect(fingerprint).toBe('1w943et');
+    expect(
+      fingerprintIn(LESSON.replace('Get it back', 'Repair\n\nNew words.').replaceAll('\n', '\r\n')),
+    ).toBe(fingerprint);
   });
 });

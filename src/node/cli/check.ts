@@ -1,17 +1,30 @@
-// `hashslot check`: the links that a class has handed in, a row for each. Boundary: files and streams only; src/lessons finds the
-// links and judges the runs, as it does for the page.
+// `hashslot check`: the links that a class has handed in, a row for each; who is missing; how each question went.
+// Boundary: files and streams only; src/lessons finds the links and judges the runs, as it does for the page.
 import { basename } from 'node:path';
+import {
+  cellsOf,
+  isUnclear,
+  missingCells,
+  printTable,
+  questionTable,
+  tableOf,
+  titleOf,
+} from '../../export/classTable';
+import type { Table } from '../../export/classTable';
 import { classTexts as texts } from '../../i18n/en/class';
-import { OWN } from '../../lessons/handedIn';
-import { versionsOf } from '../../lessons/known';
-import { rubricOf } from '../../lessons/rubric';
-import { parseLesson } from '../../lessons/parse';
-import { linksIn } from '../../lessons/pasted';
+import { builtInLessons, versionsOf } from '../../lessons/known';
+import type { Lesson } from '../../lessons/lesson';
+import { ownLessonsIn } from '../../lessons/ownLessons';
+import { readList } from '../../lessons/pasted';
 import { engineOver } from '../../lessons/replay';
-import { cellsOf, columns, printTable } from '../../export/classTable';
-import type { Cells } from '../../export/classTable';
+import { missingIn, readStudents } from '../../lessons/roster';
+import type { Student } from '../../lessons/roster';
+import { rubricOf } from '../../lessons/rubric';
+import { tally } from '../../lessons/tally';
+import type { LessonTally } from '../../lessons/tally';
 import { judge } from '../../lessons/verdict';
 import type { Course, Row } from '../../lessons/verdict';
+import { isRefusal } from '../../runs/share/refusal';
 import { describeMistake, isMistake } from '../../runs/transcript';
 import { createOnPage } from '../../worker/onPage';
 import { textIn } from './input';
@@ -21,47 +34,86 @@ import type { Arguments } from './options';
 /** Nothing is drawn meanwhile, so a run may be replayed in one go. */
 const SLICE_MS = 60_000;
 
-export async function check({ files: [file = '-'], flags, values }: Arguments): Promise<number> {
-  if (flags.has('json') && flags.has('csv')) throw new UsageError('--json and --csv cannot be used together');
+export async function check({ files: [file = '-'], flags, values, lists }: Arguments): Promise<number> {
+  const [isJson, isCsv, isSummary] = ['json', 'csv', 'summary'].map((flag) => flags.has(flag));
+  if (isJson && isCsv) throw new UsageError('--json and --csv cannot be used together');
   const input = values.get('numbers');
   const numbers = input === undefined ? null : parseRange('numbers', input);
-  const versions = lessonsIn(values.get('lesson'));
+  const students = studentsIn(values.get('names'), values.get('encoding'));
+  const { builtIn, ...lessons } = await lessonsIn(lists.get('lesson') ?? []);
   const { name, text } = textIn(file, values.get('encoding'));
-  const links = linksIn(text);
+  const { links, unlinked } = readList(text);
   if (links.length === 0) throw new UsageError(`${name}: expected links to runs, as https://…#d1:…`);
-  const engine = engineOver(createOnPage(SLICE_MS));
+  const course = { engine: engineOver(createOnPage(SLICE_MS)), ...lessons, numbers, students };
   const rows: Row[] = [];
-  for await (const row of judge(links, { engine, versionsOf: versions, numbers })) {
+  for await (const row of judge(links, course)) {
     rows.push(row);
-    if (flags.has('json')) process.stdout.write(`${JSON.stringify(row)}\n`);
+    if (isJson && !isSummary) process.stdout.write(`${JSON.stringify(row)}\n`);
   }
-  if (flags.has('csv')) process.stdout.write(printTable(rows, texts, ','));
-  else if (!flags.has('json')) process.stdout.write(aligned(rows));
+  const handed = rows.map((row) => cellsOf(row, texts, students));
+  const missing = missingCells(rows, unlinked, course, texts);
+  const tallies = tally(rows, course, builtIn);
+  if (isJson && isSummary)
+    process.stdout.write(
+      `${JSON.stringify({ missing: missingIn(rows, course), unlinked, lessons: tallies })}\n`,
+    );
+  else if (isJson || (isCsv && !isSummary)) {
+    // Programs count on one row for each link.
+    if (isCsv) process.stdout.write(printTable(tableOf(handed, texts), ','));
+    for (const { beside, remarks } of missing) warn(name, `${beside}: ${remarks}`);
+  } else {
+    const print = isCsv ? (table: Table) => printTable(table, ',') : aligned;
+    const lines = isSummary ? missing : [...handed, ...missing];
+    const first = lines.length > 0 ? [print(tableOf(lines, texts))] : [];
+    process.stdout.write([...first, ...printQuestions(tallies, print)].join('\n'));
+  }
+  if (isUnclear(rows, course)) warn(name, texts.handed.unclear);
   return 0;
 }
 
-/** A lesson from a file replaces the built-in ones. Links name it by its file, or not at all. */
-function lessonsIn(file: string | undefined): Course['versionsOf'] {
-  if (file === undefined) return versionsOf;
-  const { name, text } = textIn(file);
-  const lesson = parseLesson(text);
-  if (isMistake(lesson)) throw new UsageError(`${name}: ${describeMistake(lesson)}`);
-  const names = [OWN, basename(file).replace(/\.[^.]*$/, '')];
-  return (wanted) => (names.includes(wanted) ? [rubricOf(lesson)] : []);
+const warn = (name: string, message: string): void => void process.stderr.write(`${name}: ${message}\n`);
+
+const printQuestions = (
+  tallies: readonly LessonTally[],
+  print: (table: Table) => string,
+): readonly string[] =>
+  tallies.map((each) => print([[titleOf(each, tallies, texts)]]) + print(questionTable(each, texts)));
+
+function studentsIn(file: string | undefined, encoding: string | undefined): readonly Student[] {
+  if (file === undefined) return [];
+  const { name, text } = textIn(file, encoding);
+  const students = readStudents(text);
+  if (students.length === 0) throw new UsageError(`${name}: expected one student a line, as 12 Ada Lovelace`);
+  return students;
 }
 
-function aligned(rows: readonly Row[]): string {
-  const lines: readonly Cells[] = [texts.columns, ...rows.map((row) => cellsOf(row, texts))];
-  const widths = columns.map((column) => Math.max(...lines.map((cells) => widthOf(cells[column]))));
-  return lines
-    .map((cells) =>
-      columns
-        .map((column, i) => padded(cells[column], widths[i] ?? 0))
-        .join('  ')
-        .trimEnd(),
-    )
-    .map((line) => `${line}\n`)
-    .join('');
+interface Lessons extends Pick<Course, 'versionsOf' | 'own'> {
+  readonly builtIn: ReadonlyMap<string, Lesson>;
+}
+
+/** Lessons from files replace the built-in ones. Links name them by their file, or by their fingerprint. */
+async function lessonsIn(files: readonly string[]): Promise<Lessons> {
+  if (files.length === 0) return { versionsOf, builtIn: builtInLessons('en') };
+  const named: (readonly [string, Lesson])[] = [];
+  for (const file of files) {
+    const { name, text } = /#l\d+:/.test(file) ? { name: '--lesson', text: file } : textIn(file);
+    const found = await ownLessonsIn(text);
+    if (isMistake(found)) throw new UsageError(`${name}: ${describeMistake(found)}`);
+    if (isRefusal(found))
+      throw new UsageError(`${name}: ${texts.unjudged({ kind: 'refused', refusal: found })}`);
+    named.push(...found.map(({ lesson }) => [basename(name).replace(/\.[^.]*$/, ''), lesson] as const));
+  }
+  return {
+    versionsOf: (wanted) => named.flatMap(([name, lesson]) => (name === wanted ? [rubricOf(lesson)] : [])),
+    own: named.map(([, lesson]) => lesson),
+    builtIn: new Map(named),
+  };
+}
+
+function aligned(table: Table): string {
+  const widths = (table[0] ?? []).map((_, i) => Math.max(...table.map((cells) => widthOf(cells[i] ?? ''))));
+  const lines = table.map((cells) => cells.map((cell, i) => padded(cell, widths[i] ?? 0)).join('  '));
+  return lines.map((line) => `${line.trimEnd()}\n`).join('');
 }
 
 /** Korean letters are two columns wide. */

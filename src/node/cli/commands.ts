@@ -76,8 +76,10 @@ export const commands = {
     help: 'Replays the runs that a class has handed in, and prints a row for each link in FILE.',
     files: 1,
     options: {
-      lesson: { value: 'FILE', help: 'judges by your own lesson' },
-      numbers: { value: 'A..B', help: 'points out runs whose number is outside this range' },
+      lesson: { value: 'FILE', repeats: true, help: 'judges by your own lesson: its Markdown, or its link' },
+      numbers: { value: 'A..B', help: 'the numbers that you gave out; shows which are missing' },
+      names: { value: 'FILE', help: 'your students, one a line; shows who is missing' },
+      summary: { help: 'prints only who is missing and how each question went' },
       json: { help: 'prints a JSON object for each link' },
       csv,
       encoding,

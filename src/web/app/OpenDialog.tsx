@@ -17,6 +17,7 @@ const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   worlds: dialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
   form: dialog('form', () => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
   class: dialog('class', () => import('../panels/learn/class').then((parts) => parts.HandedDialog)),
+  handIn: dialog('handIn', () => import('../panels/learn/class').then((parts) => parts.HandInDialog)),
   share: dialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
 };
 

@@ -20,9 +20,11 @@ import { Step } from './Step';
 import { useLesson, useStepScene } from './useLesson';
 import { useClicker } from './useClicker';
 import { builtInLessons } from '../../../lessons/known';
-import { part } from '../../ui/part';
+import { useDialogs } from '../../ui/dialogs';
+import { keepSolvedRuns } from './solvedRun';
+import { FirstCounts, Student } from './Student';
 
-const HandInStep = part(() => import('./class').then((parts) => parts.HandInStep));
+keepSolvedRuns(); // also while a tool has the place of the lesson
 
 function afterOf(
   { id, step }: LessonPlace,
@@ -65,7 +67,8 @@ function Foot({
   readonly of: number;
   readonly isTask: boolean;
 }) {
-  const texts = useWords().learn;
+  const { learn: texts, classTexts } = useWords();
+  const dialogs = useDialogs();
   const back = () =>
     place.step > 1 ? void goTo({ ...place, step: place.step - 1 }) : controls.show('learn');
   return (
@@ -76,6 +79,9 @@ function Foot({
       <span>{texts.step(place.step, of)}</span>
       <button type="button" className="quiet" onClick={() => (isTask ? void goTo(place) : tryFreely(place))}>
         {isTask ? texts.startAgain : texts.tryFreely}
+      </button>
+      <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
+        {classTexts.handIn.open}
       </button>
     </footer>
   );
@@ -100,7 +106,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   const located = steps[place.step - 1];
   const title = useTitleFocus(place);
   const after = afterOf(place, steps, lessons);
-  const { phase, isReached, isShown } = useStepState(place);
+  const { phase } = useStepState(place);
   useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
   useStepScene(located, place);
@@ -124,11 +130,13 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
           </p>
         )}
       {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
-      <Definitions value={lesson.definitions}>
-        <Step key={place.step} located={located} place={place} after={after} />
-      </Definitions>
-      {isReached && !isShown && <HandInStep place={place} />}
-      <Foot place={place} of={steps.length} isTask={located.step.challenge !== null} />
+      <Student place={place}>
+        <Definitions value={lesson.definitions}>
+          <Step key={place.step} located={located} place={place} after={after} />
+        </Definitions>
+        <FirstCounts place={place} />
+        <Foot place={place} of={steps.length} isTask={located.step.challenge !== null} />
+      </Student>
     </article>
   );
 }

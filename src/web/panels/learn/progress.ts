@@ -33,6 +33,15 @@ function load(): Progress {
 const progress = createStore<Progress>(() => load());
 export const useProgress = (): Progress => useStore(progress);
 
+export function eraseProgress(): void {
+  progress.setState({}, true);
+  try {
+    localStorage.removeItem(KEY);
+  } catch {
+    // Then nothing was stored.
+  }
+}
+
 /** Another tab may have got further in other lessons. */
 export function markDone(lesson: string, steps: number): void {
   const known = { ...progress.getState(), ...load() };

@@ -1,9 +1,10 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
-// keeps the predictions, since they are handed in.
+// keeps the chosen answers. Boundary: what is handed in outlives the visit, and goes to work.ts from here.
 import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/known';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
+import { noteAnswer, noteSolutionSeen, studentNow, work } from './work';
 
 export interface StepState {
   readonly phase: 'asked' | 'playing' | 'answered';
@@ -30,6 +31,8 @@ const fresh: StepState = {
 };
 
 const KEY = 'hashslot.predictions';
+/** The mark of the student whose predictions the tab has. Earlier releases did not write it. */
+const OWNER_KEY = 'hashslot.predictions.by';
 
 /** An entry as it is in today's version of its lesson; none if the step or the answer is gone. */
 function readEntry([key, answer]: [string, unknown]): readonly [string, StepState][] {
@@ -41,13 +44,9 @@ function readEntry([key, answer]: [string, unknown]): readonly [string, StepStat
   return chosen === null ? [] : [[`${id} ${step} ${seed}`, { ...fresh, chosen }]];
 }
 
-function printEntry(key: string, chosen: number): readonly [string, string | number] {
-  const [id = '', step, seed] = key.split(' ');
+function printEntry({ id, step, seed }: LessonPlace, chosen: number): readonly [string, string | number] {
   const versions = versionsOf(id);
-  return [
-    `${id} ${storedStep(versions, Number(step))} ${seed}`,
-    storedAnswer(versions, Number(step), chosen),
-  ];
+  return [`${id} ${storedStep(versions, step)} ${seed}`, storedAnswer(versions, step, chosen)];
 }
 
 /** The chosen answers, by lesson, step and seed. */
@@ -60,33 +59,72 @@ export function readPredictions(text: string | null): ReadonlyMap<string, StepSt
   }
 }
 
-function load(): ReadonlyMap<string, StepState> {
+function placeIn(key: string): LessonPlace {
+  const [id = '', step, seed] = key.split(' ');
+  return { id, step: Number(step), seed: seed === 'null' ? null : Number(seed), isFree: false };
+}
+
+/** The state of a step is the same under every number. */
+const keyOf = ({ id, step }: LessonPlace): string => `${id} ${step}`;
+
+interface Visited {
+  readonly place: LessonPlace;
+  readonly state: StepState;
+}
+
+/** An earlier release would have handed in the tab's predictions, so they become first answers. */
+function load(): ReadonlyMap<string, Visited> {
   try {
-    return readPredictions(sessionStorage.getItem(KEY));
+    const owner = sessionStorage.getItem(OWNER_KEY);
+    if (owner !== null && owner !== studentNow().by) return new Map();
+    const kept = [...readPredictions(sessionStorage.getItem(KEY))];
+    const visited = kept.map(([key, state]) => ({ place: placeIn(key), state }));
+    if (owner === null) for (const { place, state } of visited) noteAnswer(place, state.chosen);
+    return new Map(visited.map((each) => [keyOf(each.place), each]));
   } catch {
     return new Map();
   }
 }
 
-function keep(states: ReadonlyMap<string, StepState>): void {
-  const chosen = [...states].flatMap(([key, one]) =>
-    one.chosen === null ? [] : [printEntry(key, one.chosen)],
+function keep(visited: ReadonlyMap<string, Visited>): void {
+  const chosen = [...visited.values()].flatMap(({ place, state }) =>
+    state.chosen === null ? [] : [printEntry(place, state.chosen)],
   );
   try {
     sessionStorage.setItem(KEY, JSON.stringify(Object.fromEntries(chosen)));
+    sessionStorage.setItem(OWNER_KEY, studentNow().by);
   } catch {
-    // Then they count until the page is left.
+    // Then they stay until the page is left.
   }
 }
 
-const all = createStore<ReadonlyMap<string, StepState>>(() => load());
-const keyOf = ({ id, step, seed }: LessonPlace): string => `${id} ${step} ${seed}`;
+const all = createStore<ReadonlyMap<string, Visited>>(() => load());
 
-export const stepStateAt = (place: LessonPlace): StepState => all.getState().get(keyOf(place)) ?? fresh;
-export const useStepState = (place: LessonPlace): StepState => useStore(all).get(keyOf(place)) ?? fresh;
+work.subscribe((now, before) => {
+  if (now.by === before.by) return;
+  all.setState(new Map(), true); // a new student has begun, here or in another tab
+  keep(all.getState());
+});
+
+export const stepStateAt = (place: LessonPlace): StepState =>
+  all.getState().get(keyOf(place))?.state ?? fresh;
+export const useStepState = (place: LessonPlace): StepState =>
+  useStore(all).get(keyOf(place))?.state ?? fresh;
 
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
-  const states = new Map(all.getState()).set(keyOf(place), { ...stepStateAt(place), ...change });
-  all.setState(states, true);
-  if (change.chosen !== undefined) keep(states);
+  const state = { ...stepStateAt(place), ...change };
+  if (change.phase !== undefined && change.phase !== 'asked') noteAnswer(place, state.chosen);
+  if (change.isShown) noteSolutionSeen(place);
+  all.setState(new Map(all.getState()).set(keyOf(place), { place, state }), true);
+  if (change.chosen !== undefined) keep(all.getState());
+}
+
+const isSolved = ({ isReached, isOpen, isShown }: StepState): boolean => isReached && !isOpen && !isShown;
+
+/** Calls back whenever the student has made the goal of a task hold. */
+export function onSolved(listener: (place: LessonPlace) => void): void {
+  all.subscribe((now, before) => {
+    for (const [key, { place, state }] of now)
+      if (isSolved(state) && !isSolved(before.get(key)?.state ?? fresh)) listener(place);
+  });
 }

@@ -2,16 +2,18 @@
 import { useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
+import { isLessonLink } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
 import { Outcome, useCopying } from './copying';
 import type { Copying } from './copying';
+import { LessonLink } from './LessonLink';
 import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
-import { Part } from './controls';
+import { Choice, Part } from './controls';
 import { EmbedPart } from './EmbedPart';
 import { PicturePart } from './PicturePart';
 import { Preview } from './Preview';
@@ -100,6 +102,28 @@ function TextPart({
   );
 }
 
+/** In a lesson, the link leads to the lesson, unless the person has left a built-in one to try something. */
+function Links(parts: PartProps) {
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const [isLesson, setLesson] = useState(place !== null && (isLessonLink(place.id) || !place.isFree));
+  const { what, lesson, run } = parts.texts.lesson;
+  if (!place) return <LinkPart {...parts} />;
+  return (
+    <>
+      <Choice
+        legend={what}
+        options={[
+          [true, lesson],
+          [false, run],
+        ]}
+        value={isLesson}
+        onChange={setLesson}
+      />
+      {isLesson ? <LessonLink id={place.id} copying={parts.copying} /> : <LinkPart {...parts} />}
+    </>
+  );
+}
+
 interface WaysProps extends PartProps {
   readonly isNamed: boolean;
   readonly isJudged: boolean;
@@ -113,7 +137,7 @@ function Ways({ isNamed, isJudged, ...parts }: WaysProps) {
   return (
     <>
       <Preview now={run.at} figures={figures} choices={choices} choose={choose} />
-      {isJudged ? <VerdictLink run={run} isNamed={isNamed} copying={copying} /> : <LinkPart {...parts} />}
+      {isJudged ? <VerdictLink run={run} isNamed={isNamed} copying={copying} /> : <Links {...parts} />}
       <Outcome copying={copying} texts={texts} />
       <PicturePart run={run} figures={figures} choices={choices} choose={choose} copying={copying} />
       <EmbedPart run={run} still={figures.still} choices={choices} copying={copying} />

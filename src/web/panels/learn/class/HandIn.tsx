@@ -1,90 +1,96 @@
-// What a student hands in: a link with the run as it is now and the predictions. It has no name in it, and goes to no server.
-import { useState } from 'react';
-import type { FormEvent } from 'react';
-import { MAX_SEED } from '../../../../engine/config';
-import type { ClassTexts } from '../../../../i18n';
-import { printHandedIn } from '../../../../lessons/handedIn';
-import type { Task } from '../../../../lessons/handedIn';
-import { RULES } from '../../../../runs/share/rules';
-import { controls } from '../../../store';
+// Where a student hands in, on any step: what the link will say, the number, and the link. It has no name, and goes to no server.
+import { useCallback, useState } from 'react';
+import { useStore as useValue } from 'zustand';
+import { handedInAddress } from '../../../../lessons/handedIn';
+import type { Lesson } from '../../../../lessons/lesson';
+import { isRefusal } from '../../../../runs/share/refusal';
+import { controls, useStore } from '../../../store';
+import type { LessonPlace } from '../../../store';
 import { copy } from '../../../ui/clipboard';
-import { typedNumber } from '../../../ui/typedNumber';
+import { DialogFrame } from '../../../ui/DialogFrame';
+import { useDialogs } from '../../../ui/dialogs';
+import { useLater } from '../../../ui/part';
 import { useWords } from '../../../ui/words';
+import { stepsOf } from '../lessons';
+import { runNow } from '../solvedRun';
+import { useStepState } from '../stepState';
+import { NewStudent, NumberForm, WhoseWork, useOtherNumber } from '../Student';
+import { useLesson } from '../useLesson';
+import { work } from '../work';
+import { submissionOf } from './submission';
+import type { Submission } from './submission';
 
-interface Props extends Task {
-  /** The number that the teacher has given out. It is the seed of the run; null until it is known. */
-  readonly number: number | null;
-  /** Starts the task again with this number. */
-  readonly begin: (number: number) => void;
-}
-
-/** Null when the run is too large for a link, or when there is none. */
-async function linkTo(task: Task): Promise<string | null> {
-  const record = await controls.record();
-  if (!record) return null;
-  const { config, seed, timeline, end: at } = record.triple;
-  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
-  const done = timeline.filter((action) => action.at <= at);
-  const run = { rules: RULES, config, seed, timeline: done, at, hash: record.hash, view };
-  return printHandedIn(location.href, task, run);
-}
-
-function YourNumber({ texts, begin }: { readonly texts: ClassTexts['handIn'] } & Pick<Props, 'begin'>) {
-  const [typed, setTyped] = useState('');
-  const [isWrong, setWrong] = useState(false);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    const number = typedNumber(typed);
-    const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
-    setWrong(!isSeed);
-    if (isSeed) begin(number);
-  };
+function Summary({ submission: { task, run, goal } }: { readonly submission: Submission }) {
+  const { handIn: texts, student } = useWords().classTexts;
+  const answered = task.said.filter((answer) => answer !== null).length;
+  const isOtherSeed = task.leftAt === undefined && task.number !== undefined && task.number !== run.seed;
   return (
-    <form onSubmit={submit}>
-      <p className="muted">{texts.numberHelp}</p>
-      <label>
-        {texts.number}{' '}
-        <input
-          inputMode="numeric"
-          autoComplete="off"
-          size={6}
-          value={typed}
-          aria-invalid={isWrong}
-          onChange={(event) => setTyped(event.target.value)}
-        />
-      </label>
-      <button type="submit" disabled={typed.trim() === ''}>
-        {texts.begin}
-      </button>
-      {isWrong && (
-        <p className="refused" role="alert">
-          {texts.wrongNumber(MAX_SEED)}
-        </p>
+    <ul>
+      {task.said.length > 0 && (
+        <li>{`${texts.answered(answered, task.said.length)} ${student.firstCounts}`}</li>
       )}
-    </form>
+      {goal && <li>{texts.task[goal]}</li>}
+      {task.hasSeen && <li>{texts.seen}</li>}
+      {isOtherSeed && <li>{texts.otherSeed}</li>}
+    </ul>
   );
 }
 
-export function HandIn({ number, begin, ...task }: Props) {
+function Link({ address }: { readonly address: string }) {
   const texts = useWords().classTexts.handIn;
-  /** Undefined until the link has been asked for. */
-  const [link, setLink] = useState<string | null>();
-  const [isCopied, setCopied] = useState(false);
-  const handIn = async () => {
-    const made = await linkTo(task);
-    setCopied(made !== null && (await copy(made)));
-    setLink(made);
-  };
+  const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
+  const copyLink = async () => setLast({ address, isCopied: await copy(address) });
   return (
-    <section className="hand-in" aria-label={texts.heading}>
-      <button type="button" onClick={() => void handIn()}>
+    <>
+      <input readOnly aria-label={texts.heading} value={address} onFocus={(event) => event.target.select()} />
+      <button type="button" className="primary" onClick={() => void copyLink()}>
         {texts.copy}
       </button>
-      <p role="status">{link === null ? texts.tooLong : isCopied && texts.copied}</p>
-      {link && (
-        <input readOnly aria-label={texts.heading} value={link} onFocus={(event) => event.target.select()} />
+      <p role="status">{last?.address === address && (last.isCopied ? texts.copied : texts.notCopied)}</p>
+    </>
+  );
+}
+
+function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
+  const { handIn: texts, student } = useWords().classTexts;
+  const { close } = useDialogs();
+  const { isShown } = useStepState(place);
+  const all = useValue(work);
+  const other = useOtherNumber(place);
+  const find = useCallback(async () => {
+    await controls.arrival();
+    return { place, now: await runNow(stepsOf(lesson)[place.step - 1]?.step.challenge?.goal ?? []) };
+  }, [lesson, place]);
+  const found = useLater(find).value;
+  const now = found?.place === place ? found.now : null;
+  const submission = now && submissionOf({ lesson, place, work: all, now, isShown });
+  const link = submission?.run.link;
+  return (
+    <div className="hand-in">
+      <NumberForm place={place} label={student.number} />
+      {other !== null && <WhoseWork place={place} number={other} onBegun={close} />}
+      {other === null && submission && (
+        <>
+          <Summary submission={submission} />
+          {link ? (
+            <Link address={handedInAddress(location.href, submission.task, link)} />
+          ) : (
+            <p className="refused">{texts.tooLong}</p>
+          )}
+          <NewStudent place={{ ...place, seed: null }} onBegun={close} />
+        </>
       )}
-      {number === null && <YourNumber texts={texts} begin={begin} />}
-    </section>
+    </div>
+  );
+}
+
+export function HandInDialog() {
+  const texts = useWords().classTexts.handIn;
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const lesson = useLesson(place)?.lesson;
+  return (
+    <DialogFrame title={texts.heading}>
+      {place && lesson && !isRefusal(lesson) && <HandIn lesson={lesson} place={place} />}
+    </DialogFrame>
   );
 }

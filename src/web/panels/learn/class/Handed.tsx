@@ -1,141 +1,113 @@
 // Where a teacher pastes the links of a class, and sees what has become of each task. Address: ?class
-import { useId, useMemo, useState } from 'react';
-import type { ClassTexts } from '../../../../i18n';
-import { linksIn } from '../../../../lessons/pasted';
-import { cellsOf, columns, printTable } from '../../../../export/classTable';
-import type { Row } from '../../../../lessons/verdict';
-import { copy } from '../../../ui/clipboard';
+import { useCallback, useMemo, useState } from 'react';
+import { tableOfExport } from '../../../../lessons/chats';
+import { readList } from '../../../../lessons/pasted';
+import { readStudents } from '../../../../lessons/roster';
+import type { ShareRefusal } from '../../../../runs/share/refusal';
 import { DialogFrame } from '../../../ui/DialogFrame';
-import { useVerdicts } from './judging';
 import { useWords } from '../../../ui/words';
+import { Part } from '../../share/controls';
+import { ClassList, Field, GiveLesson, OwnStatus, numbersIn } from './Fields';
+import { readBrought, useDroppedFiles, useOwnLessons } from './inputs';
+import { useVerdicts } from './judging';
+import { Results } from './Results';
 
-interface TableProps {
-  readonly rows: readonly Row[];
-  readonly texts: ClassTexts;
+interface FilesProps {
+  readonly setList: (change: (before: string) => string) => void;
+  readonly setLesson: (text: string) => void;
 }
 
-/** The number of a row opens its run in a tab of its own. */
-function Table({ rows, texts }: TableProps) {
+/** A list is added to the links that are there. */
+function Files({ setList, setLesson }: FilesProps) {
+  const { classTexts, share } = useWords();
+  const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
+  const take = useCallback(
+    (files: readonly File[]) => {
+      setRefused(null);
+      const readAll = async () => {
+        for (const file of files) {
+          const brought = await readBrought(file);
+          if ('why' in brought) setRefused([file.name, brought]);
+          else if ('lesson' in brought) setLesson(brought.lesson);
+          else setList((before) => `${before}\n\n${listText(brought.list)}`.trimStart());
+        }
+      };
+      void readAll();
+    },
+    [setList, setLesson],
+  );
+  useDroppedFiles(take);
   return (
-    <div className="handed-table" role="region" aria-label={texts.handed.title}>
-      <table>
-        <thead>
-          <tr>
-            {columns.map((column) => (
-              <th key={column} scope="col">
-                {texts.columns[column]}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => {
-            const cells = cellsOf(row, texts);
-            const isReached = row.verdict.kind === 'judged' && row.verdict.reached === true;
-            return (
-              <tr key={row.row} data-goal={isReached ? 'reached' : 'open'}>
-                <td>
-                  {row.verdict.kind === 'refused' ? (
-                    cells.row
-                  ) : (
-                    <a
-                      href={`${location.pathname}#${row.link}`}
-                      target="_blank"
-                      rel="noreferrer"
-                      aria-label={`${cells.row}: ${texts.handed.open}`}
-                    >
-                      {cells.row}
-                    </a>
-                  )}
-                </td>
-                {columns.slice(1).map((column) => (
-                  <td key={column}>{cells[column]}</td>
-                ))}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-    </div>
+    <>
+      <label className="file-button">
+        <input
+          type="file"
+          multiple
+          className="unseen"
+          onChange={({ target }) => {
+            take([...(target.files ?? [])]);
+            target.value = ''; // so that the same file can be chosen again
+          }}
+        />
+        <span>{classTexts.handed.openFiles}</span>
+      </label>
+      {refused && <p className="refused" role="alert">{`${refused[0]}: ${share.why(refused[1])}`}</p>}
+    </>
   );
 }
 
-function CopyTable({ rows, texts }: TableProps) {
-  const [isCopied, setCopied] = useState(false);
-  const copyAll = async () => setCopied(await copy(printTable(rows, texts, '\t')));
-  return (
-    <div className="handed-bar">
-      <button type="button" onClick={() => void copyAll()}>
-        {texts.handed.copy}
-      </button>
-      <p role="status">{isCopied && texts.handed.copied}</p>
-    </div>
-  );
-}
+/** Slack exports a file for each day, and two of them in a row would be no JSON. */
+const listText = (text: string): string => tableOfExport(text) ?? text;
 
-/** Null for nothing; undefined for what is no pair of numbers. */
-function numbersIn(text: string) {
-  const [, first = '', last = ''] = /^(\d{1,9})\s*(?:\.\.|[-–~])\s*(\d{1,9})$/.exec(text.trim()) ?? [];
-  if (text.trim() === '') return null;
-  return last !== '' && Number(first) <= Number(last)
-    ? { first: Number(first), last: Number(last) }
-    : undefined;
-}
-
-function Judged({ texts }: { readonly texts: ClassTexts }) {
+function Judged() {
+  const { handed } = useWords().classTexts;
   const [text, setText] = useState('');
-  const [rangeText, setRangeText] = useState('');
-  const links = useMemo(() => linksIn(text), [text]);
-  const numbers = useMemo(() => numbersIn(rangeText), [rangeText]);
-  const { rows, hasFailed } = useVerdicts(links, numbers ?? null);
-  const help = useId();
-  const { handed } = texts;
+  const [range, setRange] = useState('');
+  const [names, setNames] = useState('');
+  const [lessonText, setLessonText] = useState('');
+  const list = useMemo(() => readList(text), [text]);
+  const roster = useMemo(
+    () => ({ numbers: numbersIn(range) ?? null, students: readStudents(names) }),
+    [range, names],
+  );
+  const own = useOwnLessons(lessonText);
+  const { rows, hasFailed } = useVerdicts(list.links, own.lessons);
+  const count = list.links.length;
   return (
     <div className="handed">
       <p>{handed.lead}</p>
-      <label>
-        {handed.links}
-        <textarea
-          rows={5}
-          value={text}
-          spellCheck={false}
-          onChange={(event) => setText(event.target.value)}
-        />
-      </label>
+      <Field label={handed.links} text={[text, setText]} rows={5} />
       <div className="handed-bar">
-        <label>
-          {handed.numbers}
-          <input
-            size={10}
-            autoComplete="off"
-            value={rangeText}
-            aria-describedby={help}
-            aria-invalid={numbers === undefined}
-            onChange={(event) => setRangeText(event.target.value)}
-          />
-        </label>
-        <p id={help} className={numbers === undefined ? 'refused' : 'muted'}>
-          {numbers === undefined ? handed.wrongNumbers : handed.numbersHelp}
-        </p>
+        <Files setList={setText} setLesson={setLessonText} />
+        <OwnStatus own={own} />
       </div>
+      <ClassList range={[range, setRange]} names={[names, setNames]} />
+      <Part heading={handed.own}>
+        <Field
+          label={handed.ownField}
+          text={[lessonText, setLessonText]}
+          rows={4}
+          isWrong={own.wrong !== null}
+        />
+      </Part>
+      <GiveLesson own={own} />
       <p role="status">
         {hasFailed
           ? handed.failed
-          : links.length > 0
-            ? handed.progress(rows.length, links.length)
+          : count > 0
+            ? handed.progress(rows.length, count)
             : text.trim() !== '' && handed.none}
       </p>
-      {rows.length > 0 && <Table rows={rows} texts={texts} />}
-      {rows.length > 0 && <CopyTable rows={rows} texts={texts} />}
+      {rows.length > 0 && <Results rows={rows} list={list} roster={roster} own={own.lessons} />}
     </div>
   );
 }
 
 export function HandedDialog() {
-  const texts = useWords().classTexts;
+  const { title } = useWords().classTexts.handed;
   return (
-    <DialogFrame wide title={texts.handed.title}>
-      <Judged texts={texts} />
+    <DialogFrame wide title={title}>
+      <Judged />
     </DialogFrame>
   );
 }

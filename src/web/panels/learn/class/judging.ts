@@ -1,11 +1,12 @@
 // Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
 import { useEffect, useState } from 'react';
 import { versionsOf } from '../../../../lessons/known';
+import type { Lesson } from '../../../../lessons/lesson';
 import type { Pasted } from '../../../../lessons/pasted';
 import { engineOver } from '../../../../lessons/replay';
 import type { Engine } from '../../../../lessons/replay';
 import { judge } from '../../../../lessons/verdict';
-import type { Course, Row } from '../../../../lessons/verdict';
+import type { Row } from '../../../../lessons/verdict';
 import { startEngine } from '../../../../worker/start';
 
 export interface Judging {
@@ -13,8 +14,8 @@ export interface Judging {
   readonly hasFailed: boolean;
 }
 
-/** The rows come one after the other. Other links begin anew. */
-export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']): Judging {
+/** The rows come one after the other. Other links or lessons begin anew. */
+export function useVerdicts(links: readonly Pasted[], own: readonly Lesson[]): Judging {
   const [judging, setJudging] = useState<Judging>({ rows: [], hasFailed: false });
   useEffect(() => {
     const held: { engine: Engine | null; isOver: boolean } = { engine: null, isOver: false };
@@ -24,7 +25,7 @@ export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']
       const engine = engineOver(await startEngine());
       held.engine = engine;
       if (!held.isOver)
-        for await (const row of judge(links, { engine, versionsOf, numbers })) {
+        for await (const row of judge(links, { engine, versionsOf, own, numbers: null })) {
           if (held.isOver) return;
           setJudging(({ rows }) => ({ rows: [...rows, row], hasFailed: false }));
         }
@@ -35,6 +36,6 @@ export function useVerdicts(links: readonly Pasted[], numbers: Course['numbers']
       held.isOver = true;
       held.engine?.close();
     };
-  }, [links, numbers]);
+  }, [links, own]);
   return judging;
 }

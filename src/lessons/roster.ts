@@ -1,0 +1,108 @@
+// The teacher's list of numbers and names: which student a row belongs to, and who has handed in nothing. Source: docs/class.md.
+// Boundary: a row that fits two students belongs to neither.
+import { linesOf } from '../runs/transcript';
+import { firstEntry, nameWordsIn, wordsOf } from './beside';
+
+export interface Student {
+  readonly name: string;
+  readonly number: number | null;
+}
+
+export interface NumberRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface Roster {
+  /** The numbers that were given out. */
+  readonly numbers: NumberRange | null;
+  readonly students?: readonly Student[];
+}
+
+const MAIL_ADDRESS = /(?<![^\s,;])[^\s,;@]+@[^\s,;]+/;
+const NUMBER = /(?<![\p{L}\d@.-])(\d{1,9})(?:번|\.0+|[.)])?(?![\p{L}\d@-])/gu;
+
+/** One student a line, with or without a number. A single line has commas between its students. */
+export function readStudents(text: string): readonly Student[] {
+  const all = linesOf(text.normalize('NFKC')).filter((line) => line.trim() !== '' && !line.startsWith('```'));
+  const lines = all.slice(firstEntry(all));
+  const cells = lines.length === 1 ? (lines[0] ?? '').split(/[,;]/) : [];
+  const isOneLine = cells.length > 0 && cells.every((cell) => nameWordsIn(cell).length > 0);
+  return (isOneLine ? cells : lines).flatMap((whole) => {
+    const line = whole.replace(MAIL_ADDRESS, ' ');
+    const numbers = [...line.matchAll(NUMBER)];
+    const isNumbered = numbers.length === 1; // of two, either may be the one that was given out
+    const name = wordsOf(isNumbered ? line.replaceAll(NUMBER, ' ') : line);
+    return nameWordsIn(name).length > 0
+      ? [{ name, number: isNumbered ? Number(numbers[0]?.[1]) : null }]
+      : [];
+  });
+}
+
+/** What a row says about its student. */
+interface Signed {
+  readonly beside: string;
+  readonly number: number | null;
+}
+
+export type Match =
+  | { readonly kind: 'found'; readonly student: Student; readonly by: 'name' | 'number' }
+  /** The name is one student's, and the number is another's. */
+  | { readonly kind: 'mixed'; readonly student: Student; readonly other: Student }
+  | { readonly kind: 'several'; readonly students: readonly Student[] }
+  | { readonly kind: 'none' };
+
+/** Names match as whole words in any order. "Ada King" is not also "Ada". */
+function namedIn(beside: string, students: readonly Student[]): readonly Student[] {
+  const words = nameWordsIn(beside);
+  const found = students
+    .map((student) => ({ student, own: nameWordsIn(student.name) }))
+    .filter(({ own }) => own.every((word) => words.includes(word)));
+  const isPart = (own: readonly string[]) =>
+    found.some((other) => other.own.length > own.length && own.every((word) => other.own.includes(word)));
+  return found.filter(({ own }) => !isPart(own)).map(({ student }) => student);
+}
+
+export function matchOf({ beside, number }: Signed, students: readonly Student[]): Match {
+  const named = namedIn(beside, students);
+  const numbered = students.filter((student) => number !== null && student.number === number);
+  const both = named.filter((student) => numbered.includes(student));
+  const candidates = [both, named, numbered].find((some) => some.length > 0) ?? [];
+  const [student] = candidates;
+  if (!student) return { kind: 'none' };
+  if (candidates.length > 1) return { kind: 'several', students: candidates };
+  const [other] = numbered;
+  if (other && !numbered.includes(student)) return { kind: 'mixed', student, other };
+  return { kind: 'found', student, by: named.length > 0 ? 'name' : 'number' };
+}
+
+export function isGivenOut(number: number | null, { numbers, students = [] }: Roster): boolean {
+  const listed = students.flatMap((student) => student.number ?? []);
+  if (!numbers && listed.length === 0) return true;
+  if (number === null) return false;
+  return listed.includes(number) || (numbers !== null && number >= numbers.first && number <= numbers.last);
+}
+
+export interface Missing {
+  readonly students: readonly Student[];
+  /** Numbers that no link has, and no listed student. */
+  readonly numbers: readonly NumberRange[];
+}
+
+export function missingIn(rows: readonly Signed[], { numbers, students = [] }: Roster): Missing {
+  const present = new Set(
+    rows.map((row) => matchOf(row, students)).flatMap((match) => ('student' in match ? [match.student] : [])),
+  );
+  const { first, last } = numbers ?? { first: 1, last: 0 };
+  const taken = [...rows, ...students]
+    .flatMap(({ number }) => (number !== null && number >= first && number <= last ? [number] : []))
+    .toSorted((a, b) => a - b);
+  const gaps = [...taken, last + 1].map((next, i) => ({
+    first: (taken[i - 1] ?? first - 1) + 1,
+    last: next - 1,
+  }));
+  return {
+    students: students.filter((student) => !present.has(student)),
+    numbers: gaps.filter((gap) => gap.first <= gap.last),
+  };
+}

@@ -1,0 +1,184 @@
+// Who does the lesson: the student's number, and a new student at a shared browser. A number changes nothing that was done.
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { FormEvent, ReactNode } from 'react';
+import { useStore as useValue } from 'zustand';
+import { MAX_SEED } from '../../../engine/config';
+import { NUMBERED } from '../../../lessons/handedIn';
+import { controls, useStore } from '../../store';
+import type { LessonPlace } from '../../store';
+import { typedNumber } from '../../ui/typedNumber';
+import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
+import { goTo } from './moves';
+import { firstOf } from './Next';
+import { eraseProgress } from './progress';
+import { stepStateAt, useStepState } from './stepState';
+import { claimWork, eraseWork, firstAnswer, numberOf, work } from './work';
+
+interface Props {
+  readonly place: LessonPlace;
+}
+
+/** A run in which something has happened stays on the page. The next one has the number as its seed. */
+function setNumber(place: LessonPlace, seed: number): void {
+  const { phase, isShown } = stepStateAt(place);
+  if (numberOf(work.getState()) === null) claimWork(seed);
+  if (phase !== 'asked' || isShown || hasActed(useStore.getState())) controls.nameLesson({ ...place, seed });
+  else void goTo({ ...place, seed });
+}
+
+export function NumberForm({ place, label }: Props & { readonly label: string }) {
+  const texts = useWords().classTexts.student;
+  const [typed, setTyped] = useState(String(place.seed ?? ''));
+  const [isWrong, setWrong] = useState(false);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const number = typedNumber(typed.replace(/번\s*$/, ''));
+    const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
+    setWrong(!isSeed);
+    if (isSeed) setNumber(place, number);
+  };
+  return (
+    <form className="student-number" onSubmit={submit}>
+      <label>
+        {label}
+        <input
+          inputMode="numeric"
+          autoComplete="off"
+          value={typed}
+          aria-invalid={isWrong}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      </label>
+      <button type="submit" disabled={typed.trim() === '' || typedNumber(typed) === place.seed}>
+        {texts.set}
+      </button>
+      {isWrong && (
+        <p className="refused" role="alert">
+          {texts.wrongNumber(MAX_SEED)}
+        </p>
+      )}
+    </form>
+  );
+}
+
+/** `place` has the number of the new student. */
+export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
+  const texts = useWords().classTexts.student;
+  const [isAsked, setAsked] = useState(false);
+  const begin = () => {
+    eraseWork(place.seed);
+    eraseProgress();
+    onBegun?.();
+    void goTo(firstOf(place.id, place.seed));
+  };
+  return (
+    <div className="student-anew">
+      <p role="alert">{isAsked && texts.anewWarning}</p>
+      <button type="button" className="soft" onClick={() => setAsked(!isAsked)}>
+        {isAsked ? texts.cancel : texts.anew}
+      </button>
+      {isAsked && (
+        <button type="button" onClick={begin}>
+          {texts.erase}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The number under which the work in this browser was done, if the student has another one. */
+export function useOtherNumber({ seed }: LessonPlace): number | null {
+  const number = useValue(work, numberOf);
+  return seed !== null && number !== seed ? number : null;
+}
+
+export function WhoseWork({
+  place,
+  number,
+  onBegun,
+}: Props & { readonly number: number; readonly onBegun?: () => void }) {
+  const texts = useWords().classTexts.student;
+  return (
+    <div className="student-whose">
+      <p role="status">{texts.otherNumber(number)}</p>
+      <button type="button" className="soft" onClick={() => claimWork(place.seed)}>
+        {texts.mine}
+      </button>
+      <NewStudent place={place} {...(onBegun && { onBegun })} />
+    </div>
+  );
+}
+
+/** The field or button that had the focus is gone: reading goes on at the title. */
+function useRefocus(shown: string): void {
+  const before = useRef(shown);
+  useEffect(() => {
+    if (before.current !== shown && document.activeElement === document.body)
+      document.querySelector<HTMLElement>('#tool-name')?.focus();
+    before.current = shown;
+  }, [shown]);
+}
+
+/** It goes below the step where it would push the first answer or the goal out of sight. */
+function FirstLine({ children }: { readonly children: ReactNode }) {
+  const line = useRef<HTMLDivElement>(null);
+  const [isBelow, setBelow] = useState(false);
+  useLayoutEffect(() => {
+    const panel = line.current?.closest('.panel');
+    const first = panel?.querySelector('.question input, .goal li');
+    if (!panel || !first) return;
+    setBelow(first.getBoundingClientRect().bottom + panel.scrollTop > panel.getBoundingClientRect().bottom);
+  }, []);
+  return (
+    <div ref={line} className="student-line" data-below={isBelow}>
+      {children}
+    </div>
+  );
+}
+
+/** Offers the number on the first step. Where the teacher's link insists on one, the step waits for it. */
+export function Student({ place, children }: Props & { readonly children: ReactNode }) {
+  const texts = useWords().classTexts.student;
+  const other = useOtherNumber(place);
+  const isPresenting = useStore(({ presenting }) => presenting);
+  useRefocus(`${place.seed} ${other}`);
+  if (isPresenting) return children;
+  if (place.seed === null && new URLSearchParams(location.search).has(NUMBERED))
+    return (
+      <>
+        <p>{texts.required}</p>
+        <NumberForm place={place} label={texts.number} />
+      </>
+    );
+  return (
+    <>
+      {other !== null && <WhoseWork place={place} number={other} />}
+      {other === null && place.step === 1 && (
+        <FirstLine key={place.id}>
+          {place.seed === null ? (
+            <NumberForm place={place} label={texts.offer} />
+          ) : (
+            <p>{`${texts.is(place.seed)} ${texts.firstCounts}`}</p>
+          )}
+        </FirstLine>
+      )}
+      {children}
+    </>
+  );
+}
+
+/** For a student with a number who chooses again. */
+export function FirstCounts({ place }: Props) {
+  const texts = useWords().classTexts.student;
+  const { chosen } = useStepState(place);
+  const first = firstAnswer(useValue(work), place);
+  const isChanged = place.seed !== null && chosen !== null && first !== undefined && first !== chosen;
+  return (
+    isChanged && (
+      <p className="muted" role="status">
+        {texts.firstCounts}
+      </p>
+    )
+  );
+}

@@ -1,0 +1,114 @@
+// The folded parts of the teacher's dialog: the list of the class, an own lesson, and the link to give out.
+import { useId, useState } from 'react';
+import { builtInLessons } from '../../../../lessons/known';
+import { plainText } from '../../../../lessons/markdown';
+import type { NumberRange } from '../../../../lessons/roster';
+import { isMistake } from '../../../../runs/transcript';
+import { useWords } from '../../../ui/words';
+import { Part } from '../../share/controls';
+import { Outcome, useCopying } from '../../share/copying';
+import { LessonLink } from '../../share/LessonLink';
+import type { Own } from './inputs';
+
+export type Text = readonly [value: string, set: (value: string) => void];
+
+interface FieldProps {
+  readonly label: string;
+  readonly text: Text;
+  /** Without them, the field has one line. */
+  readonly rows?: number;
+  readonly help?: string;
+  readonly isWrong?: boolean;
+}
+
+export function Field({ label, text: [value, set], rows, help, isWrong = false }: FieldProps) {
+  const id = useId();
+  const shared = {
+    id,
+    value,
+    spellCheck: false,
+    'aria-invalid': isWrong,
+    'aria-describedby': help && `${id}-help`,
+  };
+  return (
+    <div className="handed-field">
+      <label htmlFor={id}>{label}</label>
+      {rows ? (
+        <textarea {...shared} rows={rows} onChange={(event) => set(event.target.value)} />
+      ) : (
+        <input {...shared} size={10} autoComplete="off" onChange={(event) => set(event.target.value)} />
+      )}
+      {help && (
+        <p id={`${id}-help`} className={isWrong ? 'refused' : 'muted'}>
+          {help}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Null for nothing; undefined for what is no pair of numbers. */
+export function numbersIn(text: string): NumberRange | null | undefined {
+  const plain = text.normalize('NFKC').trim();
+  const [, first = '', last = ''] = /^(\d{1,9})\s*(?:\.{2,3}|[-–~])\s*(\d{1,9})$/.exec(plain) ?? [];
+  if (plain === '') return null;
+  return last !== '' && Number(first) <= Number(last)
+    ? { first: Number(first), last: Number(last) }
+    : undefined;
+}
+
+export function ClassList({ range, names }: { readonly range: Text; readonly names: Text }) {
+  const { handed } = useWords().classTexts;
+  const isWrong = numbersIn(range[0]) === undefined;
+  return (
+    <Part heading={handed.list}>
+      <Field
+        label={handed.numbers}
+        text={range}
+        isWrong={isWrong}
+        help={isWrong ? handed.wrongNumbers : handed.numbersHelp}
+      />
+      <Field label={handed.names} text={names} rows={4} help={handed.namesHelp} />
+    </Part>
+  );
+}
+
+/** Which lessons were read, or why none was. It is outside the fold, since a dropped file changes it. */
+export function OwnStatus({ own: { lessons, wrong } }: { readonly own: Own }) {
+  const { classTexts, share } = useWords();
+  const { ownFound, ownWrong } = classTexts.handed;
+  const why = wrong && (isMistake(wrong) ? ownWrong(wrong.line, wrong.message) : share.why(wrong));
+  return (
+    <p role="status" className={wrong ? 'refused' : 'muted'}>
+      {why ?? lessons.map(({ title }) => ownFound(plainText(title))).join(' · ')}
+    </p>
+  );
+}
+
+export function GiveLesson({ own }: { readonly own: Own }) {
+  const { classTexts, share, language } = useWords();
+  const copying = useCopying();
+  const id = useId();
+  const [wanted, setWanted] = useState('');
+  const all = [
+    ...own.lessons.flatMap((lesson, i) => (own.links[i] ? [[own.links[i], lesson] as const] : [])),
+    ...builtInLessons(language),
+  ];
+  const [chosen = ''] = all.find(([name]) => name === wanted) ?? all[0] ?? [];
+  return (
+    <Part heading={classTexts.handed.give}>
+      <div className="handed-field">
+        <label htmlFor={id}>{classTexts.handed.lesson}</label>
+        <select id={id} value={chosen} onChange={(event) => setWanted(event.target.value)}>
+          {all.map(([name, { title }], i) => (
+            <option key={i} value={name}>
+              {plainText(title)}
+            </option>
+          ))}
+        </select>
+      </div>
+      <LessonLink id={chosen} copying={copying} />
+      <Outcome copying={copying} texts={share} />
+    </Part>
+  );
+}

@@ -1,0 +1,147 @@
+// The tables of a class: a row for each link and each missing student, and how each question went.
+import { useMemo, useState } from 'react';
+import {
+  cellsOf,
+  columns,
+  isUnclear,
+  missingCells,
+  printTable,
+  questionTable,
+  tableOf,
+  titleOf,
+} from '../../../../export/classTable';
+import type { Cells, Table } from '../../../../export/classTable';
+import { builtInLessons, versionsOf } from '../../../../lessons/known';
+import type { Lesson } from '../../../../lessons/lesson';
+import type { PastedList } from '../../../../lessons/pasted';
+import type { Roster } from '../../../../lessons/roster';
+import { tally } from '../../../../lessons/tally';
+import { checkNumber } from '../../../../lessons/verdict';
+import type { Row } from '../../../../lessons/verdict';
+import { copy } from '../../../ui/clipboard';
+import { useWords } from '../../../ui/words';
+
+const Head = ({ names }: { readonly names: readonly string[] }) => (
+  <thead>
+    <tr>
+      {names.map((name) => (
+        <th key={name} scope="col">
+          {name}
+        </th>
+      ))}
+    </tr>
+  </thead>
+);
+
+/** The number of a row opens its run in a tab of its own. A missing student has no `row`. */
+function Line({ cells, row }: { readonly cells: Cells; readonly row: Row | undefined }) {
+  const { open } = useWords().classTexts.handed;
+  const isReached = row?.verdict.kind === 'judged' && row.verdict.reached === true;
+  return (
+    <tr data-goal={row ? (isReached ? 'reached' : 'open') : 'missing'}>
+      <td>
+        {!row || row.verdict.kind === 'refused' ? (
+          cells.row
+        ) : (
+          <a
+            href={`${location.pathname}#${row.link}`}
+            target="_blank"
+            rel="noreferrer"
+            aria-label={`${cells.row}: ${open}`}
+          >
+            {cells.row}
+          </a>
+        )}
+      </td>
+      {columns.slice(1).map((column) => (
+        <td key={column}>{cells[column]}</td>
+      ))}
+    </tr>
+  );
+}
+
+function Questions({
+  title,
+  table: [names = [], ...lines],
+}: {
+  readonly title: string;
+  readonly table: Table;
+}) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a phone it scrolls, also by keyboard
+    <div className="handed-table handed-questions" role="region" aria-label={title} tabIndex={0}>
+      <table>
+        <caption>{title}</caption>
+        <Head names={names} />
+        <tbody>
+          {lines.map((cells, i) => (
+            <tr key={i}>
+              {cells.map((cell, j) => (
+                <td key={j}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function CopyTable({ table }: { readonly table: Table }) {
+  const { handed } = useWords().classTexts;
+  const [copied, setCopied] = useState<string | null>(null);
+  const text = printTable(table, '\t');
+  const copyAll = async () => setCopied((await copy(text)) ? text : null);
+  return (
+    <div className="handed-bar">
+      <button type="button" onClick={() => void copyAll()}>
+        {handed.copy}
+      </button>
+      <p role="status">{copied === text && handed.copied}</p>
+    </div>
+  );
+}
+
+interface Props {
+  readonly rows: readonly Row[];
+  readonly list: PastedList;
+  readonly roster: Roster;
+  readonly own: readonly Lesson[];
+}
+
+/** Who is missing, and the questions, come when all links are checked. */
+export function Results({ rows, list, roster, own }: Props) {
+  const { classTexts: texts, language } = useWords();
+  const isDone = rows.length === list.links.length;
+  const lines = [
+    ...rows.map((row) => cellsOf(checkNumber(row, roster), texts, roster.students)),
+    ...(isDone ? missingCells(rows, list.unlinked, roster, texts) : []),
+  ];
+  const tallies = useMemo(
+    () => (isDone ? tally(rows, { versionsOf, own }, builtInLessons(language)) : []),
+    [isDone, rows, own, language],
+  );
+  return (
+    <>
+      {isUnclear(rows, roster) && (
+        <p className="refused" role="alert">
+          {texts.handed.unclear}
+        </p>
+      )}
+      <div className="handed-table handed-rows" role="region" aria-label={texts.handed.title}>
+        <table>
+          <Head names={columns.map((column) => texts.columns[column])} />
+          <tbody>
+            {lines.map((cells, i) => (
+              <Line key={i} cells={cells} row={rows[i]} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <CopyTable table={tableOf(lines, texts)} />
+      {tallies.map((each, i) => (
+        <Questions key={i} title={titleOf(each, tallies, texts)} table={questionTable(each, texts)} />
+      ))}
+    </>
+  );
+}

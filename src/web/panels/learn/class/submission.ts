@@ -1,0 +1,61 @@
+// What goes into a student's link, from any step: the first answers, and the best run of a task. Source: docs/class.md.
+import { fingerprintOf } from '../../../../lessons/fingerprint';
+import type { Task } from '../../../../lessons/handedIn';
+import type { Lesson } from '../../../../lessons/lesson';
+import { isLessonLink } from '../../../../runs/share/query';
+import type { LessonPlace } from '../../../store';
+import { stepsOf } from '../lessons';
+import type { RunNow } from '../solvedRun';
+import { firstAnswer, wasErased, workAt } from '../work';
+import type { Work } from '../work';
+
+export interface Submission {
+  readonly task: Task;
+  readonly run: Pick<RunNow, 'link' | 'seed'>;
+  /** Null in a lesson without a task. */
+  readonly goal: 'reached' | 'kept' | 'open' | null;
+}
+
+interface Situation {
+  readonly lesson: Lesson;
+  readonly place: LessonPlace;
+  readonly work: Work;
+  readonly now: RunNow;
+  /** The run on the page is the lesson's solution. */
+  readonly isShown: boolean;
+}
+
+/** On a task it is that task's run. Elsewhere it is that of the last task that was solved. */
+export function submissionOf({ lesson, place, work, now, isShown }: Situation): Submission {
+  const steps = stepsOf(lesson).map((located, i) => {
+    const at = { id: place.id, step: i + 1 };
+    const { solved, ...rest } = workAt(work, at);
+    const kept = solved?.version === lesson.version ? solved : undefined;
+    return { ...located, ...rest, kept, chosen: firstAnswer(work, at) ?? null };
+  });
+  const here = steps[place.step - 1];
+  const allTasks = steps.filter(({ step }) => step.challenge);
+  const tasks = here?.step.challenge ? [here] : allTasks;
+  const isAttempt = Boolean(here?.step.challenge) && !isShown && !place.isFree;
+  const isReached = isAttempt && now.holds;
+  const solved = isReached && now.link !== null ? undefined : tasks.findLast(({ kept }) => kept);
+  const named = solved ?? here;
+  const formerNumber = steps.find(({ number }) => number !== undefined && number !== place.seed)?.number;
+  const task: Task = {
+    lesson: place.id,
+    version: lesson.version,
+    part: named?.step.name ?? lesson.parts.findIndex((part) => part === named?.part) + 1,
+    said: steps.flatMap(({ step: { question }, chosen }) =>
+      question ? [question.answers[chosen ?? -1]?.name ?? chosen] : [],
+    ),
+    by: work.by,
+    hasSeen: (solved ? [solved] : tasks).some(({ hasSeen }) => hasSeen),
+    isAnew: wasErased(work, place.id),
+    ...(isLessonLink(place.id) && { fingerprint: fingerprintOf(lesson) }),
+    ...(place.seed !== null && { number: place.seed }),
+    ...(formerNumber !== undefined && { formerNumber }),
+    ...(!solved && !isAttempt && { leftAt: place.step }),
+  };
+  const goal = solved ? 'kept' : isReached ? 'reached' : 'open';
+  return { task, run: solved?.kept ?? now, goal: allTasks.length > 0 ? goal : null };
+}

@@ -1,0 +1,58 @@
+// The run on the page as it is handed in. One that reaches its goal is kept, so that leaving the task does not lose it.
+import { languageFor } from '../../../i18n';
+import type { Challenge } from '../../../lessons/lesson';
+import { printLink } from '../../../runs/share/codec';
+import { isRefusal } from '../../../runs/share/refusal';
+import { RULES } from '../../../runs/share/rules';
+import { controls, front, useStore } from '../../store';
+import type { LessonPlace } from '../../store';
+import { findLesson, stepsOf } from './lessons';
+import { goTo, placeNow } from './moves';
+import { firstOf } from './Next';
+import { onSolved } from './stepState';
+import { noteSolved, work } from './work';
+
+export interface RunNow {
+  /** Null when the run is too large for a link. */
+  readonly link: string | null;
+  readonly seed: number;
+  readonly holds: boolean;
+}
+
+/** The worker gets both questions at once, so the run and its facts are of the same instant. */
+export async function runNow(goal: Challenge['goal']): Promise<RunNow | null> {
+  const facts = goal.map(({ fact }) => fact);
+  const [record, seen] = await Promise.all([
+    controls.record(),
+    controls.look(front, { kind: 'facts', facts }),
+  ]);
+  if (!record) return null;
+  const { config, seed, timeline, end: at } = record.triple;
+  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
+  const done = timeline.filter((action) => action.at <= at);
+  const link = await printLink({ rules: RULES, config, seed, timeline: done, at, hash: record.hash, view });
+  return { link, seed, holds: seen?.facts.every(({ holds }) => holds) ?? false };
+}
+
+async function keep(place: LessonPlace): Promise<void> {
+  const lesson = await findLesson(
+    place.id,
+    languageFor(useStore.getState().settings.lang, navigator.languages),
+  );
+  if (!lesson || isRefusal(lesson)) return;
+  const goal = stepsOf(lesson)[place.step - 1]?.step.challenge?.goal;
+  const run = goal && (await runNow(goal));
+  if (run?.link && run.holds) noteSolved(place, { link: run.link, seed: run.seed, version: lesson.version });
+}
+
+/** When a new student begins, in any tab, the run on the page is still the last one's: it is left, and not kept. */
+export function keepSolvedRuns(): void {
+  let isLeaving = false;
+  work.subscribe(({ by, number, erased }, before) => {
+    const place = placeNow();
+    if (by === before.by || erased.length === 0 || !place) return;
+    isLeaving = true;
+    void goTo(firstOf(place.id, number)).finally(() => (isLeaving = false));
+  });
+  onSolved((place) => isLeaving || void keep(place));
+}

@@ -1,0 +1,42 @@
+// The link that a teacher gives to a class: it opens a lesson at its first step, and contains an own lesson whole.
+import { useState } from 'react';
+import { lessonAddress } from '../../../lessons/handedIn';
+import { limits } from '../../../runs/share/refusal';
+import { isLocal } from '../../../runs/share/snippet';
+import { useWords } from '../../ui/words';
+import type { Copying } from './copying';
+
+export function LessonLink({ id, copying }: { readonly id: string; readonly copying: Copying }) {
+  const { link, lesson, local } = useWords().share;
+  const [isNumbered, setNumbered] = useState(false);
+  const address = lessonAddress(location.href, id, isNumbered);
+  return (
+    <section className="share-part" aria-label={link.heading}>
+      <div className="share-link">
+        <input
+          type="text"
+          readOnly
+          aria-label={lesson.field}
+          value={address}
+          onFocus={(event) => event.target.select()}
+        />
+        <button type="button" className="primary" onClick={() => void copying.copyText(address, link.copied)}>
+          {link.copy}
+        </button>
+      </div>
+      <div className="share-about">
+        <label>
+          <input
+            type="checkbox"
+            checked={isNumbered}
+            onChange={(event) => setNumbered(event.target.checked)}
+          />
+          {lesson.numbered}
+        </label>
+        <span className="muted">{link.length(address.length)}</span>
+      </div>
+      {isLocal(location.href) && <p className="share-warning">{local}</p>}
+      {address.length > limits.comfortable && <p className="notice">{lesson.long}</p>}
+    </section>
+  );
+}
