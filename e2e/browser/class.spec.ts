@@ -20,7 +20,7 @@ async function answer(page: Page, text: string): Promise<void> {
 }
 
 async function solve(page: Page): Promise<void> {
-  await expect(page.getByRole('heading', { name: 'Your goal' })).toBeVisible();
+  await expect(page.locator('.goal')).toBeVisible();
   await node(page, 'n1').click();
   await press(page, /^Kill n1/);
   await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
@@ -114,6 +114,7 @@ test('a solution stays noted, and a new student inherits nothing @long', async (
   await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);
   await press(page, /hint/i);
   await press(page, 'Show one way');
+  await page.locator('.hints + button').filter({ hasNotText: 'Show one way' }).click(); // plays it
   await expect(page.locator('.over')).toBeVisible({
     timeout: 30_000,
   });

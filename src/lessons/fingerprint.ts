@@ -3,8 +3,8 @@
 import { crc32 } from '../runs/share/crc32';
 import type { Lesson } from './lesson';
 
-/** Of the worlds, events, questions, answers and goals. Other text, and all white space, may change. */
-export function fingerprintOf({ parts }: Lesson): string {
+/** Of the worlds, events, questions, answers and goals. Other text, and all white space, may change. The lesson is as written, not rotated. */
+export function fingerprintOf({ parts, rotation = [] }: Lesson): string {
   const texts = parts.flatMap(({ world, steps }) => [
     world.lines.join(''),
     ...steps.flatMap(({ does, question, challenge }) => [
@@ -14,6 +14,6 @@ export function fingerprintOf({ parts }: Lesson): string {
       challenge?.goal.map(({ text }) => text).join(',') ?? '',
     ]),
   ]);
-  const text = texts.join('|').normalize('NFC').replaceAll(/\s+/g, '');
+  const text = [...texts, ...rotation.map(String)].join('|').normalize('NFC').replaceAll(/\s+/g, '');
   return crc32(new TextEncoder().encode(text)).toString(36);
 }

@@ -16,7 +16,7 @@ import type { Pasted } from './pasted';
 import type { Engine } from './replay';
 import { isGivenOut } from './roster';
 import type { Roster } from './roster';
-import { rubricOf, stepsIn } from './rubric';
+import { partFor, rubricOf, stepsIn } from './rubric';
 import type { Rubric, RubricPart } from './rubric';
 
 export type Verdict =
@@ -244,7 +244,12 @@ async function playTask(
   engine: Engine,
 ): Promise<Played> {
   if (task.leftAt === undefined)
-    return play(part, typeof task.part === 'string' ? task.part : null, run, engine);
+    return play(
+      partFor(rubric, part, run.seed),
+      typeof task.part === 'string' ? task.part : null,
+      run,
+      engine,
+    );
   return { goal: stepsIn(rubric).some(({ goal }) => goal) ? 'missed' : 'none', own: [], remarks: [] };
 }
 

@@ -319,6 +319,18 @@ describe('a class with an own lesson', () => {
     );
   });
 
+  test('where the number chooses the server, the goal is that of the student', async () => {
+    const text = LESSON.replace('```world', 'rotate: n1 n2 n3\n\n```world');
+    const task = { lesson: OWN, fingerprint: fingerprintIn(text) };
+    const link = await linkOf({
+      seed: 8,
+      beginning: BEGINNING.replace('n1', 'n2'),
+      does: 'restart n2',
+      task,
+    });
+    expect((await checked(link, '--lesson', fileOf('case.md', text))).lines[1]).toBe('1|reached|1 of 1|1|8');
+  });
+
   test('an older link is not marked by a lesson with another world, nor by one of two', async () => {
     const data = join(import.meta.dirname, '../../lessons/testdata');
     const link = readFileSync(join(data, 'handed-own.link.txt'), 'utf8');

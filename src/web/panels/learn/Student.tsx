@@ -13,22 +13,27 @@ import { goTo } from './moves';
 import { firstOf } from './Next';
 import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
+import { useLesson } from './useLesson';
 import { claimWork, eraseWork, firstAnswer, numberOf, work } from './work';
 
 interface Props {
   readonly place: LessonPlace;
 }
 
-/** A run in which something has happened stays on the page. The next one has the number as its seed. */
-function setNumber(place: LessonPlace, seed: number): void {
-  const { phase, isShown } = stepStateAt(place);
+/**
+ * A run in which something has happened stays on the page, and the next one has the number as its seed. Where the number chooses the
+ * servers, the texts would not fit that run, so the step begins again. A solved run is kept in any case.
+ */
+function setNumber(place: LessonPlace, seed: number, isRotated: boolean): void {
   if (numberOf(work.getState()) === null) claimWork(seed);
-  if (phase !== 'asked' || isShown || hasActed(useStore.getState())) controls.nameLesson({ ...place, seed });
+  const hasBegun = stepStateAt(place).phase !== 'asked' || hasActed(useStore.getState());
+  if (hasBegun && !isRotated) controls.nameLesson({ ...place, seed });
   else void goTo({ ...place, seed });
 }
 
 export function NumberForm({ place, label }: Props & { readonly label: string }) {
   const texts = useWords().classTexts.student;
+  const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
   const [isWrong, setWrong] = useState(false);
   const submit = (event: FormEvent) => {
@@ -36,7 +41,7 @@ export function NumberForm({ place, label }: Props & { readonly label: string })
     const number = typedNumber(typed.replace(/번\s*$/, ''));
     const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
     setWrong(!isSeed);
-    if (isSeed) setNumber(place, number);
+    if (isSeed) setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
     <form className="student-number" onSubmit={submit}>

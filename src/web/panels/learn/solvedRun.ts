@@ -38,6 +38,7 @@ async function keep(place: LessonPlace): Promise<void> {
   const lesson = await findLesson(
     place.id,
     languageFor(useStore.getState().settings.lang, navigator.languages),
+    place.seed,
   );
   if (!lesson || isRefusal(lesson)) return;
   const goal = stepsOf(lesson)[place.step - 1]?.step.challenge?.goal;

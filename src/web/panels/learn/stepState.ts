@@ -119,12 +119,13 @@ export function updateStepState(place: LessonPlace, change: Partial<StepState>):
   if (change.chosen !== undefined) keep(all.getState());
 }
 
-const isSolved = ({ isReached, isOpen, isShown }: StepState): boolean => isReached && !isOpen && !isShown;
+const isSolved = ({ isReached, isOpen }: StepState): boolean => isReached && !isOpen;
 
-/** Calls back whenever the student has made the goal of a task hold. */
+/** Calls back whenever the student has made the goal of a task hold. A task whose solution is played is not 'asked'. */
 export function onSolved(listener: (place: LessonPlace) => void): void {
   all.subscribe((now, before) => {
     for (const [key, { place, state }] of now)
-      if (isSolved(state) && !isSolved(before.get(key)?.state ?? fresh)) listener(place);
+      if (state.phase === 'asked' && isSolved(state) && !isSolved(before.get(key)?.state ?? fresh))
+        listener(place);
   });
 }

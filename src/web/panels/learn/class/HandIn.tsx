@@ -3,6 +3,7 @@ import { useCallback, useState } from 'react';
 import { useStore as useValue } from 'zustand';
 import { handedInAddress } from '../../../../lessons/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
+import { lessonFor } from '../../../../lessons/rotate';
 import { isRefusal } from '../../../../runs/share/refusal';
 import { controls, useStore } from '../../../store';
 import type { LessonPlace } from '../../../store';
@@ -54,16 +55,19 @@ function Link({ address }: { readonly address: string }) {
 function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
   const { handIn: texts, student } = useWords().classTexts;
   const { close } = useDialogs();
-  const { isShown } = useStepState(place);
+  const { phase } = useStepState(place);
   const all = useValue(work);
   const other = useOtherNumber(place);
   const find = useCallback(async () => {
     await controls.arrival();
-    return { place, now: await runNow(stepsOf(lesson)[place.step - 1]?.step.challenge?.goal ?? []) };
+    return {
+      place,
+      now: await runNow(stepsOf(lessonFor(lesson, place.seed))[place.step - 1]?.step.challenge?.goal ?? []),
+    };
   }, [lesson, place]);
   const found = useLater(find).value;
   const now = found?.place === place ? found.now : null;
-  const submission = now && submissionOf({ lesson, place, work: all, now, isShown });
+  const submission = now && submissionOf({ lesson, place, work: all, now, isPlayed: phase !== 'asked' });
   const link = submission?.run.link;
   return (
     <div className="hand-in">
@@ -87,7 +91,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
 export function HandInDialog() {
   const texts = useWords().classTexts.handIn;
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const lesson = useLesson(place)?.lesson;
+  const lesson = useLesson(place && { ...place, seed: null })?.lesson;
   return (
     <DialogFrame title={texts.heading}>
       {place && lesson && !isRefusal(lesson) && <HandIn lesson={lesson} place={place} />}

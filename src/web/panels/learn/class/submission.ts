@@ -17,16 +17,17 @@ export interface Submission {
 }
 
 interface Situation {
+  /** As written, not rotated. */
   readonly lesson: Lesson;
   readonly place: LessonPlace;
   readonly work: Work;
   readonly now: RunNow;
   /** The run on the page is the lesson's solution. */
-  readonly isShown: boolean;
+  readonly isPlayed: boolean;
 }
 
 /** On a task it is that task's run. Elsewhere it is that of the last task that was solved. */
-export function submissionOf({ lesson, place, work, now, isShown }: Situation): Submission {
+export function submissionOf({ lesson, place, work, now, isPlayed }: Situation): Submission {
   const steps = stepsOf(lesson).map((located, i) => {
     const at = { id: place.id, step: i + 1 };
     const { solved, ...rest } = workAt(work, at);
@@ -36,7 +37,7 @@ export function submissionOf({ lesson, place, work, now, isShown }: Situation): 
   const here = steps[place.step - 1];
   const allTasks = steps.filter(({ step }) => step.challenge);
   const tasks = here?.step.challenge ? [here] : allTasks;
-  const isAttempt = Boolean(here?.step.challenge) && !isShown && !place.isFree;
+  const isAttempt = Boolean(here?.step.challenge) && !isPlayed && !place.isFree;
   const isReached = isAttempt && now.holds;
   const solved = isReached && now.link !== null ? undefined : tasks.findLast(({ kept }) => kept);
   const named = solved ?? here;
