@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inBackground } from './background.mjs';
 import { findOrInstallChromium, howToInstall } from './chromium.mjs';
 import { ensureInstalled, root } from './install.mjs';
 import {
@@ -49,11 +50,49 @@ function readTally(file, count) {
   }
 }
 
-/** @param {string} project */
-function vitest(project) {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const code = node(['node_modules/vitest/vitest.mjs', 'run', '--project', project, ...reporters]);
+/**
+ * @param {string} file for the report
+ * @param {string[]} args
+ */
+const vitestArgs = (file, ...args) => [
+  'node_modules/vitest/vitest.mjs',
+  'run',
+  ...args,
+  '--reporter=default',
+  '--reporter=json',
+  `--outputFile.json=${file}`,
+];
+
+/** @param {string[]} args */
+function vitest(...args) {
+  const code = node(vitestArgs(report, ...args));
   return verdict(readTally(report, fromVitest), code);
+}
+
+/** Long tests that need no server, no browser and no real time. */
+const sweeps = ['e2e/judges/', 'src/lessons/'];
+const sweepsReport = join(reports, `sweeps-${process.pid}.json`);
+
+/**
+ * Steps that only compute begin early, with a step that leaves a core idle. Their results come in their turn.
+ * @type {Record<string, { with: string, args: string[], end?: ReturnType<typeof inBackground> }>}
+ */
+const early = {
+  format: {
+    with: 'types',
+    args: ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'],
+  },
+  sweeps: { with: 'oracle', args: vitestArgs(sweepsReport, '--project=long', ...sweeps) },
+};
+
+/** @param {string} name of an early step, which may not have begun */
+const exitCodeOf = async (name) => (early[name]?.end ?? (() => node(early[name]?.args ?? [])))();
+
+async function sweep() {
+  const code = await exitCodeOf('sweeps');
+  const tally = readTally(sweepsReport, fromVitest);
+  rmSync(sweepsReport, { force: true });
+  return verdict(tally, code);
 }
 
 /** @param {string[]} args */
@@ -92,10 +131,9 @@ const quick = {
   types: () =>
     sum(['.', 'src/engine'].map((project) => check('node_modules/typescript/bin/tsc', '-p', project))),
   lint: () => check('node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'),
-  format: () =>
-    check('node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'),
   build,
-  unit: () => vitest('unit'),
+  format: async () => ((await exitCodeOf('format')) === 0 ? onePassed : oneFailed),
+  unit: () => vitest('--project=unit'),
   recordings: () => oracle('--recorded'),
   browser: () => playwright('--grep-invert'),
 };
@@ -109,7 +147,8 @@ const long = {
   build,
   oracle: () => (findRedis() ? oracle('--live') : skip(NEEDS_REDIS)),
   bridge: () => (isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX)),
-  integration: () => vitest('long'),
+  sweeps: sweep,
+  integration: () => vitest('--project=long', ...sweeps.map((folder) => `--exclude=${folder}**`)),
   browser: () => playwright('--grep'),
 };
 
@@ -148,8 +187,15 @@ async function runSteps(args) {
   mkdirSync(reports, { recursive: true });
   rmSync(totalFile(size), { force: true });
   const tallies = [];
-  for (const [name, step] of Object.entries(steps))
-    if (names.length === 0 || names.includes(name)) tallies.push(await runStep(name, step));
+  const chosen = new Map(
+    Object.entries(steps).filter(([name]) => names.length === 0 || names.includes(name)),
+  );
+  for (const [name, step] of chosen) {
+    for (const [later, job] of Object.entries(early))
+      if (job.with === name && chosen.has(later))
+        job.end = inBackground(job.args, join(reports, `${later}-${process.pid}.log`));
+    tallies.push(await runStep(name, step));
+  }
   writeFileSync(totalFile(size), JSON.stringify(sum(tallies)));
   return sum(tallies);
 }
