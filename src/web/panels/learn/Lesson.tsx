@@ -10,7 +10,7 @@ import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
-import { stepsOf, versionsFor } from './lessons';
+import { hidesStory, stepsOf, versionsFor } from './lessons';
 import type { LocatedStep } from './lessons';
 import { goTo, isWanted, playbackError, tryFreely } from './moves';
 import type { After } from './Next';
@@ -135,7 +135,11 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
           <Step key={place.step} located={located} place={place} after={after} />
         </Definitions>
         <FirstCounts place={place} />
-        <Foot place={place} of={steps.length} isTask={located.step.challenge !== null} />
+        <Foot
+          place={place}
+          of={steps.length}
+          isTask={located.step.challenge !== null || hidesStory(located)}
+        />
       </Student>
     </article>
   );
