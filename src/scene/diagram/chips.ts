@@ -18,6 +18,8 @@ type Parts = Pick<Scene, 'nodes' | 'tags' | 'walls' | 'links' | 'data'>;
 const MOST_CHIPS = 12;
 /** On a stage up to this width, px, the field for keys is not in its corner. */
 const NARROW = 560;
+/** A chip that does not name its server is so many times further from any other. */
+const CLEARLY = 1.6;
 const GAP = 3;
 const DIRECTIONS = 16;
 
@@ -77,7 +79,7 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
   });
   const isOwn = (box: Box): boolean =>
     [...layout.seats.values()].every(
-      (seat) => seat.name === node.name || gapTo(box, seat) > gapTo(box, node),
+      (seat) => seat.name === node.name || gapTo(box, seat) > CLEARLY * gapTo(box, node),
     );
   const near = (size: Size) => [7, 16, 26].flatMap((away) => around(node, size, away, drawn));
   const far = (size: Size) => [8, 24, 44, 70, 100].flatMap((away) => around(node, size, away, drawn));

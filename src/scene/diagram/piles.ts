@@ -131,6 +131,7 @@ function shapeOf(
   for (const search of [
     { reach: near, suits: isOwn },
     { reach: 2 * near, suits: isOwn },
+    { reach: near },
     { reach: 2 * near },
     { reach: 4 * near },
   ])

@@ -4,16 +4,15 @@ import type { KeyView } from '../../worker/key/keyView';
 import type { Chip, StageKey } from '../diagram/stage';
 import { cutTo, keyText, valueText } from './text';
 
-function chipsOf({ key, copies }: KeyView, words: Catalogue): Chip[] {
+function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
-    const [sign, end] = [differs ? '≠ ' : '', ttl === null ? '' : ` TTL ${ttl}`];
+    const sign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
+    const end = `${ttl === null ? '' : ` TTL ${ttl}`}${sign}${differs && master ? ` ${master}` : ''}`;
     const text = (most?: number): string => (value ? valueText(value, most) : '(nil)');
     return {
       node,
-      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5)].map(
-        (wording) => sign + wording,
-      ),
+      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5) + sign],
       value: text(),
       differs: differs !== null,
       isEmpty: value === null,

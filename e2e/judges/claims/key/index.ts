@@ -149,7 +149,8 @@ function chipChecks(view: KeyView, truth: Truth): Checks {
     const differs = !!master && (found.text !== master.text || found.expiresAt !== master.expiresAt);
     const ttl = found.msLeft === null ? '' : ` TTL ${Math.floor((found.msLeft + 500) / 1000)}`;
     return (
-      text !== `${differs ? '≠ ' : ''}${view.key} ${found.text ?? '(nil)'}${ttl}` ||
+      text !==
+        `${view.key} ${found.text ?? '(nil)'}${ttl}${differs ? ` ≠ ${view.master ?? ''}`.trimEnd() : ''}` ||
       !spoken.includes(found.text ?? 'no key') ||
       spoken.includes('not as') !== differs
     );
