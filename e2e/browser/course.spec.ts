@@ -51,14 +51,14 @@ test.describe('on a phone', () => {
 
 test('a case explains nothing until it is repaired, and the number chooses the server', async ({ page }) => {
   await openPage(page, '?lesson=case-night&step=task&seed=8');
-  await expect(page.locator('.headline')).toHaveText('A third of the writes fail since the night');
+  await expect(page.locator('.headline')).toHaveText('Repair the cluster');
   expect(await page.locator('body').ariaSnapshot()).not.toMatch(/memory/i);
   await send(page, 'n2', 'CONFIG GET maxmemory');
   await expect(page.getByRole('log')).toContainText('$ redis-cli -p 7001 CONFIG GET maxmemory');
   await expect(page.getByRole('log')).toContainText('"104857600"');
   await send(page, 'n3', 'config set maxmemory 0');
   await expect(page.getByText('You did it.')).toBeVisible();
-  await expect(page.locator('.headline')).not.toHaveText(/writes fail/);
+  await expect(page.locator('.headline')).not.toHaveText('Repair the cluster');
 });
 
 test('the task of the replica is solved only when the clients are pointed at it @long', async ({ page }) => {

@@ -53,8 +53,10 @@ async function solve(page: Page, press: Press): Promise<void> {
   }
   for (const move of await solution.locator('li').all()) {
     const [code] = await move.locator('pre').allInnerTexts();
-    const name = /“(.+)”/.exec(await move.innerText())?.[1] ?? '';
-    if (code !== undefined) await typeLines(page, code.split('\n'), press);
+    const name = /“(.+)”/.exec(await move.innerText())?.[1];
+    if (code !== undefined) await typeLines(page, code.trim().split('\n'), press);
+    else if (name === undefined)
+      await expect(page.locator('.headline')).toContainText(/new master|새 마스터/);
     else {
       const button = page.locator('#panel').getByRole('button', { name, exact: true });
       await expect(button).toHaveAttribute('aria-disabled', 'false');

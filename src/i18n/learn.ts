@@ -30,6 +30,8 @@ export interface LearnTexts {
   readonly knowledge: Readonly<Record<'check' | 'right' | 'wrong' | 'mark', string>>;
   /** In this run, no answer came true. */
   readonly other: string;
+  /** Before the answer that the student has chosen. */
+  readonly chosen: string;
   readonly marks: Readonly<Record<'right' | 'yours', string>>;
   /** A note until which time passed did not come. `within` is a length of time. */
   readonly missed: (note: string, within: string) => string;
@@ -43,9 +45,13 @@ export interface LearnTexts {
   readonly still: string;
   readonly hint: string;
   readonly showOneWay: string;
+  /** The same when the student would lose a try. */
+  readonly restartAndShow: string;
   readonly oneWay: string;
-  /** The two kinds of step in a solution, and the button that plays it. */
+  /** The steps in a solution, and the button that plays it. */
   readonly type: string;
+  readonly typeAndWait: string;
+  readonly awaitFailover: string;
   readonly press: (button: string) => string;
   readonly cutLink: (one: string, other: string) => string;
   readonly playSolution: string;
@@ -55,6 +61,11 @@ export interface LearnTexts {
   readonly sendTo: string;
   readonly anyServer: string;
   readonly example: string;
+  /** After the name of a server that does not run. */
+  readonly stopped: Readonly<Record<'dead' | 'frozen', string>>;
+  /** A server runs in the foreground of the step's terminal. */
+  readonly held: (server: string) => string;
+  readonly skip: (seconds: number) => string;
   readonly reached: string;
   /** In its place, while the goal no longer holds. */
   readonly reachedEarlier: string;

@@ -34,12 +34,14 @@ function shownSolution(lesson: Lesson, seed: number): readonly Move[] {
 
 /** A student needs a second for each line, and waits until `sleep` is over. */
 const asStudent = (move: Move): readonly string[] =>
-  move.type === 'press'
-    ? [printTimed({ at: 0 as Instant, action: move.action }).replace(/^\S+ /, ''), 'run for=1s']
-    : move.lines.flatMap((line) => [
-        `$ ${line}`,
-        `run for=${1 + Number(/^sleep (\d+)/.exec(line)?.[1] ?? 0)}s`,
-      ]);
+  move.type === 'await'
+    ? ['run until=promoted within=60s']
+    : move.type === 'press'
+      ? [printTimed({ at: 0 as Instant, action: move.action }).replace(/^\S+ /, ''), 'run for=1s']
+      : move.lines.flatMap((line) => [
+          `$ ${line}`,
+          `run for=${1 + Number(/^sleep (\d+)/.exec(line)?.[1] ?? 0)}s`,
+        ]);
 
 test.for([...lessons].map(([name, lesson], i) => ({ name, lesson, seed: 20 + i })))(
   'the shown solution of $name reaches the goal, with the number $seed',

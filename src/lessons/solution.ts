@@ -9,6 +9,8 @@ import { toText } from '../runs/transcript/bytes';
 import type { Block, Challenge, Part } from './lesson';
 
 export type Move =
+  /** Until a replica has become master. */
+  | { readonly type: 'await' }
   | { readonly type: 'type'; readonly lines: readonly string[] }
   | { readonly type: 'press'; readonly action: Action };
 
@@ -92,7 +94,7 @@ export function movesOf(
   servers: readonly Server[],
 ): readonly Move[] {
   const moves: Move[] = [];
-  let seconds = 0;
+  let [seconds, isFailover] = [0, false];
   const type = (lines: readonly string[]): void => {
     const last = moves.at(-1);
     if (last?.type === 'type') moves.splice(-1, 1, { ...last, lines: [...last.lines, ...lines] });
@@ -102,10 +104,13 @@ export function movesOf(
     if (!statement) continue;
     if (!('action' in statement)) {
       seconds += (lengths[i] ?? 0) / 1e6 + (statement.type === 'runUntilNote' ? MARGIN_S : 0);
+      isFailover ||=
+        statement.type === 'runUntilNote' && /^(?:promoted|\+switch-master)$/.test(statement.note);
       continue;
     }
-    if (seconds > 0) type([`sleep ${Math.ceil(seconds)}`]);
-    seconds = 0;
+    if (isFailover) moves.push({ type: 'await' });
+    else if (seconds > 0) type([`sleep ${Math.ceil(seconds)}`]);
+    [seconds, isFailover] = [0, false];
     const lines = linesOf(statement.action, servers);
     if (lines.length > 0) type(lines);
     else moves.push({ type: 'press', action: statement.action });

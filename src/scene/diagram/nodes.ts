@@ -220,7 +220,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
-    condition: conditionOf(node),
+    condition: input.hidesConditions ? null : conditionOf(node),
     ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
     cutOff,
     selected: input.selection === name,

@@ -58,6 +58,8 @@ export interface StageInput {
   readonly disputed: readonly string[];
   /** A loss that is only thought of. The client gives way to it. */
   readonly whatIf?: WhatIf | null;
+  /** A student is to find the fault, so no node has a sign for its condition. */
+  readonly hidesConditions?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
   readonly settings: StageSettings;

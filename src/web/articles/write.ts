@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
 import type { Move } from '../../lessons/solution';
-import { buttonText } from '../panels/learn/buttonText';
+import { moveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
@@ -48,10 +48,10 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
   return files;
 }
 
-const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep =>
-  move.type === 'type'
-    ? { text: words.learn.type, lines: move.lines }
-    : { text: words.learn.press(buttonText(words, move.action, nodes)), lines: [] };
+const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep => ({
+  text: moveText(words, move, nodes),
+  lines: move.type === 'type' ? move.lines : [],
+});
 
 function addArticle(files: Map<string, string>, article: Article, site: Site): void {
   const folder = folderOf(article.language, article.name);

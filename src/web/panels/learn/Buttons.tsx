@@ -5,7 +5,7 @@ import { possible } from '../../../scene/offers/allowed';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { buttonText } from './buttonText';
+import { buttonText } from './moveText';
 
 export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
   const words = useWords();

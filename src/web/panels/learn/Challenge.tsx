@@ -3,8 +3,10 @@ import { useMemo } from 'react';
 import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
 import { actionsOf, buttonsOf } from '../../../lessons/solution';
+import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
 import { Buttons } from './Buttons';
 import { Goal } from './Goal';
 import { inSight } from './inSight';
@@ -26,6 +28,7 @@ interface Props {
 /** One button, so that the focus stays: a hint, then the solution, then the solution played. */
 function Help({ challenge, place, stepState: { hints, isShown } }: Omit<Props, 'located'>) {
   const texts = useWords().learn;
+  const acted = useStore(hasActed);
   const isMore = hints < challenge.hints.length;
   const help = (): void => {
     if (isMore) updateStepState(place, { hints: hints + 1 });
@@ -33,7 +36,7 @@ function Help({ challenge, place, stepState: { hints, isShown } }: Omit<Props, '
   };
   return (
     <button type="button" className="soft" onClick={help}>
-      {isMore ? texts.hint : isShown ? texts.playSolution : texts.showOneWay}
+      {isMore ? texts.hint : isShown ? texts.playSolution : acted ? texts.restartAndShow : texts.showOneWay}
     </button>
   );
 }

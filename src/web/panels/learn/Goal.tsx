@@ -22,7 +22,7 @@ interface Props {
 const counts = (fact: Fact, ...names: readonly string[]): boolean =>
   fact.kind === 'count' && names.includes(fact.count);
 
-/** These only rule out wrong repairs. They are listed when they are in the way. */
+/** These only rule out wrong repairs. They are listed when nothing else is in the way. */
 const isGuard = (fact: Fact): boolean =>
   fact.kind === 'count' && fact.than?.number === 0 && counts(fact, 'at-risk', 'deleted', 'cut-off');
 
@@ -53,6 +53,7 @@ export function Goal({ challenge, place, stepState: { isReached, phase, isOpen }
   const isSeen = seen !== null;
   const isAll = isSeen && holds.every(Boolean);
   const isPlayed = phase !== 'asked';
+  const isRest = isSeen && goal.every(({ fact }, i) => holds[i] || isGuard(fact));
   const isAllGuards = goal.every(({ fact }) => isGuard(fact));
   // Before the browser paints, so that no praise stands beside an open goal.
   useLayoutEffect(() => {
@@ -72,7 +73,7 @@ export function Goal({ challenge, place, stepState: { isReached, phase, isOpen }
       <ul>
         {goal.map(
           ({ fact }, i) =>
-            (isAllGuards || !isGuard(fact) || (isSeen && !holds[i])) && (
+            (isAllGuards || !isGuard(fact) || (isRest && !holds[i])) && (
               <li key={i} data-holds={holds[i]}>
                 {texts.fact(fact)}
                 {isSeen &&

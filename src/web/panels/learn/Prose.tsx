@@ -13,13 +13,30 @@ export const Definitions = createContext('');
 
 /** A link opens beside the lesson, so the run is not lost. */
 const newTab = { target: '_blank', rel: 'noreferrer' };
-const withoutTerms = new Set(['a', 'code', 'strong']);
+const withoutTerms = new Set(['a', 'strong']);
+
+/** A line would otherwise break after the hyphens of an option, and nobody could tell how to type it. */
+export const withWholeOptions = (code: string): ReactNode =>
+  code.split(/(--[\w-]{1,24})/).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <span key={i} className="option">
+        {part}
+      </span>
+    ),
+  );
 
 export function render(nodes: readonly Markup[], mark?: (text: string) => Text): ReactNode {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return mark ? <Words key={key} text={mark(node)} /> : node;
     const { tag, attributes, children } = node;
-    const content = tag === 'br' ? null : render(children, withoutTerms.has(tag) ? undefined : mark);
+    const content =
+      tag === 'br'
+        ? null
+        : tag === 'code'
+          ? children.map((child) => (typeof child === 'string' ? withWholeOptions(child) : null))
+          : render(children, withoutTerms.has(tag) ? undefined : mark);
     return createElement(tag, { key, ...attributes, ...(tag === 'a' && newTab) }, content);
   });
 }

@@ -7,9 +7,10 @@ import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useLater } from '../../ui/part';
 import { useWords } from '../../ui/words';
-import { buttonText } from './buttonText';
+import { moveText } from './moveText';
 import type { LocatedStep } from './lessons';
 import { solutionOf } from './playing';
+import { withWholeOptions } from './Prose';
 import { inSight } from './inSight';
 
 interface Props {
@@ -29,13 +30,15 @@ export function Solution({ located, challenge, place: { seed } }: Props) {
       <ol>
         {movesOf(located.part, challenge, solved.lengths, nodes).map((move, i) => (
           <li key={i}>
-            {move.type === 'type' ? (
-              <>
-                {words.learn.type}
-                <pre>{move.lines.join('\n')}</pre>
-              </>
-            ) : (
-              words.learn.press(buttonText(words, move.action, nodes))
+            {moveText(words, move, nodes)}
+            {move.type === 'type' && (
+              <pre>
+                {move.lines.map((line, at) => (
+                  <span key={at} className="command">
+                    {withWholeOptions(line)}
+                  </span>
+                ))}
+              </pre>
             )}
           </li>
         ))}

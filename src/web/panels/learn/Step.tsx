@@ -67,7 +67,8 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
       {stepState.isOther && <p className="refused">{texts.other}</p>}
       {chosen && !stepState.isOther && (
         <p className="muted">
-          {(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}
+          {texts.chosen} “{plainText(chosen.text)}”{' '}
+          <b>{(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}</b>
         </p>
       )}
       {chosen?.why && !stepState.isOther && <Prose text={[chosen.why]} />}

@@ -1,31 +1,77 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
 import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { controls } from '../../store';
+import { controls, frames, useStore } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { isCommand, useScreens } from '../terminal/screens';
 import { TerminalScreen } from '../terminal/TerminalScreen';
 import { nextWindow, usualTarget } from '../terminal/windows';
+import { hasActed } from '../time/acted';
+import { inSight } from './inSight';
 
 /** In the place of a server's name: redis-cli follows redirects. */
 const ANY = '';
+const SKIPPED_S = 5;
 
+/** Until the student chooses a server or sends a command, it is one that runs. */
 function useTarget(follows: boolean) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
-  const [chosen, choose] = useState(follows ? ANY : null);
-  if (chosen === null && nodes.length > 0) choose(usualTarget(nodes, null));
+  const [wish, choose] = useState(follows ? ANY : null);
   const [selected, setSelected] = useState(selection);
   if (selection !== selected) {
     setSelected(selection);
-    if (nodes.some(({ name }) => name === selection)) choose(selection ?? chosen);
+    if (nodes.some(({ name }) => name === selection)) choose(selection);
   }
+  const chosen = wish ?? usualTarget(nodes, null);
   const server = nodes.find(({ name }) => name === (chosen === ANY ? usualTarget(nodes, null) : chosen));
-  return { nodes, choose, chosen, prefix: server && openingLine(server, chosen === ANY) };
+  return { nodes, follows, choose, chosen, server };
+}
+
+function SendTo({ nodes, follows, chosen, choose }: ReturnType<typeof useTarget>) {
+  const { learn } = useWords();
+  return (
+    <label>
+      {learn.sendTo}{' '}
+      <select value={chosen} onChange={(event) => choose(event.target.value)}>
+        {follows && <option value={ANY}>{learn.anyServer}</option>}
+        {nodes.map(({ name, address, process }) => (
+          <option key={name} value={name}>
+            {name} · {process === 'up' ? address.slice(address.lastIndexOf(':') + 1) : learn.stopped[process]}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Where little happens, the run plays slowly. */
+function Skip() {
+  const { learn } = useWords();
+  const skip = (): void => {
+    controls.seek((frames.current()?.at ?? 0) + SKIPPED_S * 1e6);
+    controls.play();
+  };
+  return (
+    useStore(hasActed) && (
+      <button type="button" className="quiet" onClick={skip}>
+        {learn.skip(SKIPPED_S)}
+      </button>
+    )
+  );
+}
+
+/** The answer to a line, and any remark on it, come into sight. */
+function useEndInSight(lines: number) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (box.current?.contains(document.activeElement)) inSight(box.current);
+  }, [lines]);
+  return box;
 }
 
 interface Props {
@@ -36,60 +82,49 @@ interface Props {
 }
 
 export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
-  const { labels, learn, terminal: texts } = useWords();
+  const { labels, learn, terminal } = useWords();
+  const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
   const playing = useRunState((state) => state.playing);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
-  const { nodes, choose, chosen, prefix } = useTarget(follows);
-  const ownTexts = useMemo(() => ({ ...texts, still: '' }), [texts]); // the first line starts time
+  const target = useTarget(follows);
+  const asked = useRef<string>(undefined);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
     screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
+  const box = useEndInSight(screen.keys);
   const isShell = screen.prompt === '$ ' || screen.prompt === null;
+  const interrupt = (): void => controls.interrupt(screen.name);
   const type = (text: string): void => {
-    const line = isShell && !isLab && prefix && isCommand(text) ? `${prefix} ${text.trim()}` : text;
+    const { nodes, chosen, server } = target;
+    const to = isShell && !isLab && isCommand(text) ? server : undefined;
+    const isInVain = nodes.some(({ name, process }) => name === asked.current && process !== 'up');
+    if (screen.prompt === null && isInVain) interrupt(); // a machine without power never refuses the connection
+    asked.current = to?.name;
+    target.choose(chosen);
+    const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;
     controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
   return (
-    <div className="step-terminal" data-read-only={isReadOnly}>
+    <div className="step-terminal" ref={box}>
       {!isReadOnly && (
         <div className="terminal-head">
-          {isShell && !isLab && (
-            <label>
-              {learn.sendTo}{' '}
-              <select value={chosen ?? ANY} onChange={(event) => choose(event.target.value)}>
-                {follows && <option value={ANY}>{learn.anyServer}</option>}
-                {nodes.map(({ name, address }) => (
-                  <option key={name} value={name}>
-                    {name} · {address.slice(address.lastIndexOf(':') + 1)}
-                  </option>
-                ))}
-              </select>
-            </label>
-          )}
+          {isShell && !isLab && <SendTo {...target} />}
           {screen.prompt !== '$ ' && (
-            <button
-              type="button"
-              className="quiet terminal-more"
-              onClick={() => controls.interrupt(screen.name)}
-            >
+            <button type="button" className="quiet" onClick={interrupt}>
               {texts.interrupt}
             </button>
           )}
+          <Skip />
         </div>
       )}
       <TerminalScreen
-        screen={screen}
+        {...{ screen, texts, playing, isReadOnly, type, interrupt }}
         name={labels.tools.terminal}
         isNew={false}
-        isReadOnly={isReadOnly}
         placeholder={learn.example}
-        texts={ownTexts}
-        playing={playing}
         clearedTo={cleared.generation === generation ? cleared.to : -1}
         clear={() => setCleared({ generation, to: screen.keys })}
-        type={type}
-        interrupt={() => controls.interrupt(screen.name)}
       />
     </div>
   );

@@ -33,7 +33,8 @@ function inputFrom(
     reducedMotion: isReduced(now.settings.motion),
   });
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
-  return { ...input, key: stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words) };
+  const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
+  return { ...input, key, hidesConditions: useStepScene.getState().isStoryHidden };
 }
 
 interface Props {

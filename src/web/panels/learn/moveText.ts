@@ -1,6 +1,7 @@
-// The name of a task's button. A cut has the words of the page's own offers, where they fit. Pure.
+// The words of a task's buttons, and of the steps of its solution. A cut has the words of the page's own offers, where they fit. Pure.
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
+import type { Move } from '../../../lessons/solution';
 import { actionText } from '../time/actionText';
 
 export function buttonText(words: Catalogue, action: Action, nodes: readonly { name: string }[]): string {
@@ -14,4 +15,11 @@ export function buttonText(words: Catalogue, action: Action, nodes: readonly { n
       : words.offers.names.healLink({ who, whom, amount: 0 });
   const isFromAll = nodes.every(({ name }) => name === who || to.includes(name));
   return actionText(words, isFromAll ? { ...action, to: ['*'] } : action);
+}
+
+export function moveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
+  const { learn } = words;
+  if (move.type === 'await') return learn.awaitFailover;
+  if (move.type === 'press') return learn.press(buttonText(words, move.action, nodes));
+  return move.lines.at(-1)?.startsWith('sleep ') ? learn.typeAndWait : learn.type;
 }
