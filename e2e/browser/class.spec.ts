@@ -101,6 +101,7 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await openPage(page, '?class');
   await page.getByLabel('Links').fill(`${early}\nAda\n${late}\nAda`);
   await expect(rowsOf(page).first()).toContainText('cannot be judged without your own lesson');
+  await page.reload(); // the links stay
   await page.locator('.handed [type=file]').setInputFiles(join(root, 'src/lessons/testdata/own-lesson.txt'));
   await expect(rowsOf(page)).toHaveText([
     '1Adanot reached0 of 102unfinished: handed in at step 1 of 2',
@@ -128,4 +129,9 @@ test('a solution stays noted, and a new student inherits nothing @long', async (
   await press(page, 'Erase and begin');
   await expect(page.getByLabel('In a class?')).toBeVisible();
   expect(await handIn(page, 'The task is not solved yet.')).toMatch(/&said=-&of=\w+&left=1&anew=1&by=/);
+
+  await answer(page, 'nobody'); // without a number; then a student with one takes the tablet
+  await openPage(page, `?seed=9#${await printLessonLink(LESSON)}`);
+  await expect(page.getByText('work that was done without a number')).toBeVisible();
+  await expect(page.getByRole('radio')).toHaveCount(0);
 });

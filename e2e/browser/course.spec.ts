@@ -77,3 +77,17 @@ test('the step about reading from a replica ends on the old value', async ({ pag
   await expect(page.getByText('n2 still returns')).toBeVisible();
   await expect(page.locator('.hs-pill')).toHaveText('"old"');
 });
+
+test('the time before the fault does not solve a case, and acting there does not count', async ({ page }) => {
+  await openPage(page, '?lesson=case-outage&step=task');
+  await send(page, 'n2', 'PING');
+  await expect(page.getByRole('log')).toContainText('PONG');
+  await page.locator('.strip').press('Home');
+  await expect(page.locator('.goal [data-holds="false"]')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Hand in' }).click();
+  await expect(page.getByRole('dialog')).toContainText('not solved yet');
+  await page.keyboard.press('Escape');
+  await send(page, 'n2', 'PING');
+  await expect(page.getByRole('alert')).toContainText('before the task began');
+  await expect(page.locator('.over')).toHaveCount(0);
+});

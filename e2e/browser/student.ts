@@ -51,12 +51,13 @@ async function solve(page: Page, press: Press): Promise<void> {
     await press(help);
     await expect(hints).toHaveCount(before + 1);
   }
+  const masters = page.locator('[data-node][data-role="master"]'); // a replaced one is among them
+  const count = await masters.count();
   for (const move of await solution.locator('li').all()) {
     const [code] = await move.locator('pre').allInnerTexts();
     const name = /“(.+)”/.exec(await move.innerText())?.[1];
     if (code !== undefined) await typeLines(page, code.trim().split('\n'), press);
-    else if (name === undefined)
-      await expect(page.locator('.headline')).toContainText(/new master|새 마스터/);
+    else if (name === undefined) await expect(masters.nth(count)).toBeVisible();
     else {
       const button = page.locator('#panel').getByRole('button', { name, exact: true });
       await expect(button).toHaveAttribute('aria-disabled', 'false');
@@ -67,7 +68,7 @@ async function solve(page: Page, press: Press): Promise<void> {
 
 /** From the first step to the task, and through it. `onQuestion` looks at the page while a question is open. */
 export async function takeLesson(page: Page, press: Press, onQuestion: () => Promise<void>): Promise<void> {
-  const onward = page.locator('.lesson > .lesson-acts .primary');
+  const onward = page.locator('.lesson-acts .primary');
   const done = page.locator('.bars [data-done="true"]');
   for (let step = 1; ; step++) {
     await expect(done).toHaveCount(step);

@@ -14,6 +14,7 @@ export interface ClassTexts {
     readonly is: (number: number) => string;
     readonly firstCounts: string;
     readonly otherNumber: (number: number) => string;
+    readonly noNumber: string;
     readonly mine: string;
     readonly anew: string;
     readonly anewWarning: string;

@@ -57,6 +57,10 @@ export interface LearnTexts {
   readonly playSolution: string;
   /** A fact of the goal can never hold again in this run. */
   readonly failed: (fact: string) => string;
+  /** The student has acted before the task began. */
+  readonly astray: string;
+  /** In the place of praise, after the solution was played. */
+  readonly played: string;
   /** The terminal in a step: to whom a command goes. */
   readonly sendTo: string;
   readonly anyServer: string;

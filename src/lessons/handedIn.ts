@@ -36,10 +36,13 @@ export const NUMBERED = 'numbered';
 const NAME = /^[a-z][a-z0-9_-]{0,40}$/i;
 const MOST_QUESTIONS = 99;
 
-/** The address of the page at which a class begins a lesson. `id` is its name, or its link. */
+/** The address of the page at which a class begins a lesson. `id` is its name, or its link. A language in `page` stays. */
 export function lessonAddress(page: string, id: string, isNumbered: boolean): string {
   const isOwn = isLessonLink(id);
-  const query = [...(isOwn ? [] : [`lesson=${id}`]), ...(isNumbered ? [NUMBERED] : [])].join('&');
+  const language = /(?<=[?&])lang=[\w-]+/.exec(page.split('#')[0] ?? '') ?? [];
+  const query = [...(isOwn ? [] : [`lesson=${id}`]), ...language, ...(isNumbered ? [NUMBERED] : [])].join(
+    '&',
+  );
   return `${page.split(/[?#]/)[0]}${query && `?${query}`}${isOwn ? `#${id}` : ''}`;
 }
 

@@ -7,6 +7,16 @@ export type Rotation = readonly (readonly string[])[];
 
 const NAME = /\b[ns][1-9]\d*\b/g;
 
+/** Korean particles, as they are after a consonant and after a vowel. */
+const particles = ['이 가', '을 를', '은 는', '과 와', '으로 로'].map((pair) => pair.split(' '));
+const WITH_PARTICLE = new RegExp(`(${NAME.source})(?:(${particles.flat().join('|')})(?![가-힣]))?`, 'g');
+
+/** A name ends in a digit, which is read in Korean. */
+function particleAfter(name: string, particle: string): string {
+  const [closed = '', open = ''] = particles.find((pair) => pair.includes(particle)) ?? [];
+  return (open === '로' ? /[036]$/ : /[013678]$/).test(name) ? closed : open;
+}
+
 /** `begin` is how many characters of the line come before the text. */
 export function parseRotation(text: string, begin: number): Rotation {
   const lists = text.split(',').map((list) => list.trim().split(/\s+/));
@@ -32,7 +42,10 @@ export function rotate<T>(data: T, rotation: Rotation, places: number): T {
   );
   function revive(this: object, key: string, value: unknown): unknown {
     if (typeof value !== 'string' || (key === 'name' && !('kind' in this))) return value;
-    return value.replaceAll(NAME, (name) => next.get(name) ?? name);
+    return value.replaceAll(WITH_PARTICLE, (word, name: string, particle = '') => {
+      const other = next.get(name);
+      return other === undefined ? word : other + particleAfter(other, particle);
+    });
   }
   return JSON.parse(JSON.stringify(data), revive) as T;
 }

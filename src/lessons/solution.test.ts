@@ -8,7 +8,7 @@ import { builtInLessons } from './known';
 import type { Lesson } from './lesson';
 import { isMissedForGood } from './missed';
 import { parseFact } from './facts';
-import { lessonFor } from './rotate';
+import { lessonFor, rotate } from './rotate';
 import { beginnings, scriptOf } from './script';
 import { lengthsFrom, movesOf } from './solution';
 import type { Move } from './solution';
@@ -102,6 +102,10 @@ test('neighbours in a class get different servers in a case, and the stored name
   const faulty = [1, 2, 3, 4].map((seed) => taskOf(lessonFor(lesson, seed)).challenge.solution.lines[0]);
   expect(faulty.map((line) => line?.split(' ')[1])).toEqual(['n2', 'n3', 'n1', 'n2']);
   expect(lessonFor(lesson, null)).toEqual(lesson);
+});
+
+test('Korean particles follow the rotated name', () => {
+  expect(rotate('n1과 n2가 n3으로, n1이다', [['n1', 'n2', 'n3']], 1)).toBe('n2와 n3이 n1로, n2이다');
 });
 
 test.for([

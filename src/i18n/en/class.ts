@@ -11,6 +11,7 @@ export const classTexts: ClassTexts = {
     is: (number) => `Your number is ${number}.`,
     firstCounts: 'Your first answer is the one that counts.',
     otherNumber: (number) => `This browser has work that was done with number ${number}.`,
+    noNumber: 'This browser has work that was done without a number.',
     mine: 'It is mine',
     anew: 'Begin as a new student',
     anewWarning:

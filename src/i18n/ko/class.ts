@@ -11,6 +11,7 @@ export const classTexts: ClassTexts = {
     is: (number) => `내 번호는 ${number}번입니다.`,
     firstCounts: '처음 낸 답으로 채점합니다.',
     otherNumber: (number) => `이 브라우저에 ${number}번으로 학습한 기록이 있습니다.`,
+    noNumber: '이 브라우저에 번호 없이 푼 기록이 있습니다.',
     mine: '내 기록으로 계속',
     anew: '새 학생으로 시작',
     anewWarning:

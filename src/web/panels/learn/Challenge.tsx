@@ -42,7 +42,7 @@ function Help({ challenge, place, stepState: { hints, isShown } }: Omit<Props, '
 }
 
 export function Challenge(props: Props) {
-  const { located, challenge, place, stepState } = props;
+  const { located, challenge, stepState } = props;
   const { part } = located;
   const { buttons, follows } = useMemo(
     () => ({
@@ -55,7 +55,7 @@ export function Challenge(props: Props) {
   );
   return (
     <>
-      <Goal challenge={challenge} place={place} stepState={stepState} />
+      <Goal {...props} />
       {buttons.length > 0 && <Buttons actions={buttons} />}
       <StepTerminal follows={follows} />
       <div className="hints" aria-live="polite">

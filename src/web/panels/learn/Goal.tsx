@@ -3,17 +3,21 @@ import { useEffect, useLayoutEffect } from 'react';
 import type { Fact } from '../../../engine';
 import type { Challenge } from '../../../lessons/lesson';
 import { isMissedForGood } from '../../../lessons/missed';
+import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
 import { inSight } from './inSight';
+import type { LocatedStep } from './lessons';
 import { done, goTo } from './moves';
+import { leadsTo } from './playing';
 import { Prose } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useFirstAct } from './useLesson';
+import { useFirstAct, useRange } from './useLesson';
 
 interface Props {
+  readonly located: LocatedStep;
   readonly challenge: Challenge;
   readonly place: LessonPlace;
   readonly stepState: StepState;
@@ -26,15 +30,20 @@ const counts = (fact: Fact, ...names: readonly string[]): boolean =>
 const isGuard = (fact: Fact): boolean =>
   fact.kind === 'count' && fact.than?.number === 0 && counts(fact, 'at-risk', 'deleted', 'cut-off');
 
-function Failure({ challenge: { goal, deadEnds = [] }, place }: Omit<Props, 'stepState'>) {
+function Failure({
+  challenge: { goal, deadEnds = [] },
+  place,
+  isAstray,
+}: Props & { readonly isAstray: boolean }) {
   const texts = useWords().learn;
   const all = [goal, ...deadEnds.map(({ facts }) => facts)].flat();
   const seen = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
   const missed = goal.find(({ fact }, i) => isMissedForGood(fact, seen?.[i]?.number ?? null));
   const deadEnd = deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds));
-  if (!missed && !deadEnd) return null;
+  if (!missed && !deadEnd && !isAstray) return null;
   return (
     <div className="failure" role="alert" ref={inSight}>
+      {isAstray && <p>{texts.astray}</p>}
       {missed && <p>{texts.failed(texts.fact(missed.fact))}</p>}
       {deadEnd && <Prose text={[deadEnd.text]} />}
       <button type="button" className="primary" onClick={() => void goTo(place)}>
@@ -44,14 +53,20 @@ function Failure({ challenge: { goal, deadEnds = [] }, place }: Omit<Props, 'ste
   );
 }
 
-export function Goal({ challenge, place, stepState: { isReached, phase, isOpen } }: Props) {
+export function Goal(props: Props) {
+  const { located, challenge, place } = props;
+  const { isReached, phase, isOpen } = props.stepState;
   const texts = useWords().learn;
   const { goal } = challenge;
   const acted = useFirstAct();
   const seen = useLook({ kind: 'facts', facts: goal.map(({ fact }) => fact) });
   const holds = goal.map((_, i) => seen?.facts[i]?.holds ?? false);
   const isSeen = seen !== null;
-  const isAll = isSeen && holds.every(Boolean);
+  // Before the fault, the goal of a repair holds, too.
+  const start = useRange(located, place)?.end;
+  const actions = useStore(({ strip }) => strip.actions);
+  const isAstray = start !== undefined && !leadsTo(start, actions);
+  const isAll = isSeen && seen.at >= (start?.from ?? Infinity) && !isAstray && holds.every(Boolean);
   const isPlayed = phase !== 'asked';
   const isRest = isSeen && goal.every(({ fact }, i) => holds[i] || isGuard(fact));
   const isAllGuards = goal.every(({ fact }) => isGuard(fact));
@@ -86,7 +101,7 @@ export function Goal({ challenge, place, stepState: { isReached, phase, isOpen }
         )}
       </ul>
       {!acted && !isReached && !isPlayed && <p className="muted">{texts.still}</p>}
-      {acted && !isReached && !isPlayed && <Failure challenge={challenge} place={place} />}
+      {acted && !isReached && !isPlayed && <Failure {...props} isAstray={isAstray} />}
     </section>
   );
 }

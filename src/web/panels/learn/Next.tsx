@@ -1,7 +1,6 @@
 // The way on: to the next step, or from the last one to the next lesson.
 import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
-import { inSight } from './inSight';
 import { done, goTo, run } from './moves';
 import type { StepState } from './stepState';
 import { useWords } from '../../ui/words';
@@ -36,16 +35,15 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
   const texts = useWords().learn;
   const isLast = after?.type !== 'step';
   const isOwn = isReached && phase === 'asked';
+  const praise = isOpen ? texts.reachedEarlier : texts.reached;
   return (
-    <>
-      {(isOwn || isLast) && (
+    <div className="onward">
+      {(isReached || isLast) && (
         <p className="over" role="status">
-          {[isOwn && (isOpen ? texts.reachedEarlier : texts.reached), isLast && texts.over]
-            .filter(Boolean)
-            .join(' ')}
+          {[isReached && (isOwn ? praise : texts.played), isLast && texts.over].filter(Boolean).join(' ')}
         </p>
       )}
-      <div className="lesson-acts" ref={isReached ? inSight : undefined}>
+      <div className="lesson-acts">
         {after && (
           <button type="button" className="primary" onClick={() => goOn(place, after)}>
             {after.type === 'step' ? texts.next : texts.nextLesson(after.title)}
@@ -62,6 +60,6 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
           </button>
         )}
       </div>
-    </>
+    </div>
   );
 }

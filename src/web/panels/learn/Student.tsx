@@ -25,23 +25,31 @@ interface Props {
  * servers, the texts would not fit that run, so the step begins again. A solved run is kept in any case.
  */
 function setNumber(place: LessonPlace, seed: number, isRotated: boolean): void {
-  if (numberOf(work.getState()) === null) claimWork(seed);
   const hasBegun = stepStateAt(place).phase !== 'asked' || hasActed(useStore.getState());
   if (hasBegun && !isRotated) controls.nameLesson({ ...place, seed });
   else void goTo({ ...place, seed });
 }
 
-export function NumberForm({ place, label }: Props & { readonly label: string }) {
+interface NumberProps extends Props {
+  readonly label: string;
+  /** The student is handing in, so work without a number is hers. */
+  readonly isOwnWork?: boolean;
+}
+
+export function NumberForm({ place, label, isOwnWork = false }: NumberProps) {
   const texts = useWords().classTexts.student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
   const [isWrong, setWrong] = useState(false);
   const submit = (event: FormEvent) => {
     event.preventDefault();
+    if (typed.trim() === '' || typedNumber(typed) === place.seed) return;
     const number = typedNumber(typed.replace(/번\s*$/, ''));
     const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
     setWrong(!isSeed);
-    if (isSeed) setNumber(place, number, lesson != null && 'rotation' in lesson);
+    if (!isSeed) return;
+    if (isOwnWork && numberOf(work.getState()) === null) claimWork(number);
+    setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
     <form className="student-number" onSubmit={submit}>
@@ -53,6 +61,7 @@ export function NumberForm({ place, label }: Props & { readonly label: string })
           value={typed}
           aria-invalid={isWrong}
           onChange={(event) => setTyped(event.target.value)}
+          onBlur={submit}
         />
       </label>
       <button type="submit" disabled={typed.trim() === '' || typedNumber(typed) === place.seed}>
@@ -93,8 +102,8 @@ export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () =
 }
 
 /** The number under which the work in this browser was done, if the student has another one. */
-export function useOtherNumber({ seed }: LessonPlace): number | null {
-  const number = useValue(work, numberOf);
+export function useOtherNumber({ seed }: LessonPlace): number | 'none' | null {
+  const number = useValue(work, (all) => (Object.keys(all.steps).length > 0 ? (all.number ?? 'none') : null));
   return seed !== null && number !== seed ? number : null;
 }
 
@@ -102,11 +111,11 @@ export function WhoseWork({
   place,
   number,
   onBegun,
-}: Props & { readonly number: number; readonly onBegun?: () => void }) {
+}: Props & { readonly number: number | 'none'; readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
   return (
     <div className="student-whose">
-      <p role="status">{texts.otherNumber(number)}</p>
+      <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number)}</p>
       <button type="button" className="soft" onClick={() => claimWork(place.seed)}>
         {texts.mine}
       </button>
@@ -142,7 +151,7 @@ function FirstLine({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Offers the number on the first step. Where the teacher's link insists on one, the step waits for it. */
+/** Offers the number on the first step. Where the teacher's link insists on one, the step waits for it, as it does until it is clear whose work this is. */
 export function Student({ place, children }: Props & { readonly children: ReactNode }) {
   const texts = useWords().classTexts.student;
   const other = useOtherNumber(place);
@@ -156,10 +165,10 @@ export function Student({ place, children }: Props & { readonly children: ReactN
         <NumberForm place={place} label={texts.number} />
       </>
     );
+  if (other !== null) return <WhoseWork place={place} number={other} />;
   return (
     <>
-      {other !== null && <WhoseWork place={place} number={other} />}
-      {other === null && place.step === 1 && (
+      {place.step === 1 && (
         <FirstLine key={place.id}>
           {place.seed === null ? (
             <NumberForm place={place} label={texts.offer} />

@@ -23,7 +23,7 @@ function Shown({ place }: { readonly place: LessonPlace }) {
   return (
     <aside className="task">
       {!isFree && located?.step.challenge && (
-        <Goal challenge={located.step.challenge} place={place} stepState={stepState} />
+        <Goal located={located} challenge={located.step.challenge} place={place} stepState={stepState} />
       )}
       {!isFree && stepState.isReached && stepState.phase === 'asked' && (
         <p className="over" role="status">

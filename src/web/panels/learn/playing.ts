@@ -66,6 +66,13 @@ function momentAfter({ triple, instants, acted }: Played, lines: number): Moment
   };
 }
 
+/** Whether a run has all actions that lead to a moment. After a rewind, it may have gone another way. */
+export const leadsTo = ({ timeline }: Moment, actions: Moment['timeline']): boolean =>
+  timeline.every(
+    (each, i) =>
+      each.at === actions[i]?.at && JSON.stringify(each.action) === JSON.stringify(actions[i].action),
+  );
+
 export interface TimeRange {
   readonly begin: Moment;
   readonly end: Moment;

@@ -1,14 +1,16 @@
 // The run on the page as it is handed in. One that reaches its goal is kept, so that leaving the task does not lose it.
 import { languageFor } from '../../../i18n';
-import type { Challenge } from '../../../lessons/lesson';
 import { printLink } from '../../../runs/share/codec';
 import { isRefusal } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
+import { isMistake } from '../../../runs/transcript';
 import { controls, front, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { findLesson, stepsOf } from './lessons';
+import type { LocatedStep } from './lessons';
 import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
+import { leadsTo, rangeOf } from './playing';
 import { onSolved } from './stepState';
 import { noteSolved, work } from './work';
 
@@ -20,8 +22,8 @@ export interface RunNow {
 }
 
 /** The worker gets both questions at once, so the run and its facts are of the same instant. */
-export async function runNow(goal: Challenge['goal']): Promise<RunNow | null> {
-  const facts = goal.map(({ fact }) => fact);
+export async function runNow(located: LocatedStep | undefined): Promise<RunNow | null> {
+  const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
   const [record, seen] = await Promise.all([
     controls.record(),
     controls.look(front, { kind: 'facts', facts }),
@@ -31,7 +33,10 @@ export async function runNow(goal: Challenge['goal']): Promise<RunNow | null> {
   const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
   const done = timeline.filter((action) => action.at <= at);
   const link = await printLink({ rules: RULES, config, seed, timeline: done, at, hash: record.hash, view });
-  return { link, seed, holds: seen?.facts.every(({ holds }) => holds) ?? false };
+  const range = located && (await rangeOf(located, { seed }));
+  const isInTask =
+    range !== undefined && !isMistake(range) && at >= range.end.from && leadsTo(range.end, done);
+  return { link, seed, holds: isInTask && (seen?.facts.every(({ holds }) => holds) ?? false) };
 }
 
 async function keep(place: LessonPlace): Promise<void> {
@@ -41,8 +46,8 @@ async function keep(place: LessonPlace): Promise<void> {
     place.seed,
   );
   if (!lesson || isRefusal(lesson)) return;
-  const goal = stepsOf(lesson)[place.step - 1]?.step.challenge?.goal;
-  const run = goal && (await runNow(goal));
+  const located = stepsOf(lesson)[place.step - 1];
+  const run = located?.step.challenge && (await runNow(located));
   if (run?.link && run.holds) noteSolved(place, { link: run.link, seed: run.seed, version: lesson.version });
 }
 

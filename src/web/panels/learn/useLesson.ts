@@ -35,8 +35,16 @@ export function useLesson(place: LessonPlace | null): Found | null {
   return found?.id === id ? found : null;
 }
 
+/** A number that was entered in the middle of a step is not the seed of its run. */
+const seedOnPage = ({ seed }: LessonPlace, onPage: number | undefined): number | null =>
+  seed === null ? null : (onPage ?? seed);
+
 /** Null until it is known, or if the step cannot be played. */
-export function useRange(located: LocatedStep | undefined, { seed }: LessonPlace): TimeRange | null {
+export function useRange(located: LocatedStep | undefined, place: LessonPlace): TimeRange | null {
+  const seed = seedOnPage(
+    place,
+    useStore(({ opened }) => opened?.world.seed),
+  );
   const find = useCallback(async () => (located ? rangeOf(located, { seed }) : null), [located, seed]);
   const range = useLater(find).value;
   return range && !isMistake(range) ? range : null;

@@ -62,7 +62,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
     await controls.arrival();
     return {
       place,
-      now: await runNow(stepsOf(lessonFor(lesson, place.seed))[place.step - 1]?.step.challenge?.goal ?? []),
+      now: await runNow(stepsOf(lessonFor(lesson, place.seed))[place.step - 1]),
     };
   }, [lesson, place]);
   const found = useLater(find).value;
@@ -71,7 +71,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
   const link = submission?.run.link;
   return (
     <div className="hand-in">
-      <NumberForm place={place} label={student.number} />
+      <NumberForm place={place} label={student.number} isOwnWork />
       {other !== null && <WhoseWork place={place} number={other} onBegun={close} />}
       {other === null && submission && (
         <>

@@ -8,7 +8,7 @@ import { DialogFrame } from '../../../ui/DialogFrame';
 import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';
 import { ClassList, Field, GiveLesson, OwnStatus, numbersIn } from './Fields';
-import { readBrought, useDroppedFiles, useOwnLessons } from './inputs';
+import { readBrought, useDroppedFiles, useKeptText, useOwnLessons } from './inputs';
 import { useVerdicts } from './judging';
 import { Results } from './Results';
 
@@ -61,10 +61,10 @@ const listText = (text: string): string => tableOfExport(text) ?? text;
 
 function Judged() {
   const { handed } = useWords().classTexts;
-  const [text, setText] = useState('');
-  const [range, setRange] = useState('');
-  const [names, setNames] = useState('');
-  const [lessonText, setLessonText] = useState('');
+  const [text, setText] = useKeptText('links');
+  const [range, setRange] = useKeptText('numbers');
+  const [names, setNames] = useKeptText('names');
+  const [lessonText, setLessonText] = useKeptText('lesson');
   const list = useMemo(() => readList(text), [text]);
   const roster = useMemo(
     () => ({ numbers: numbersIn(range) ?? null, students: readStudents(names) }),

@@ -1,5 +1,5 @@
 // What a teacher brings to the table of a class, besides pasted links: own lessons, and files that are dropped or chosen.
-import { useCallback, useEffect } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import type { Lesson } from '../../../../lessons/lesson';
 import { ownLessonsIn } from '../../../../lessons/ownLessons';
 import { linksIn } from '../../../../lessons/pasted';
@@ -11,6 +11,32 @@ import { isMistake, isNotText, readText } from '../../../../runs/transcript';
 import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
 import { useLater } from '../../../ui/part';
+
+/** For a storage that is full or forbidden. */
+const typedTexts = new Map<string, string>();
+
+/** A field of the table. It outlives the dialog and a reload, but not the tab: it has the names of students. */
+export function useKeptText(name: string) {
+  const key = `hashslot.class.${name}`;
+  const state = useState(() => {
+    try {
+      return typedTexts.get(key) ?? sessionStorage.getItem(key) ?? '';
+    } catch {
+      return '';
+    }
+  });
+  const [text] = state;
+  useEffect(() => {
+    typedTexts.set(key, text);
+    try {
+      sessionStorage.removeItem(key);
+      sessionStorage.setItem(key, text);
+    } catch {
+      // Then it stays until the page is left.
+    }
+  }, [key, text]);
+  return state;
+}
 
 export interface Own {
   readonly lessons: readonly Lesson[];
