@@ -8,8 +8,8 @@ const USUALLY_MS = 250;
 
 /** Changes when the answer may have: with time, an action, another run. */
 function momentOf({ live, state }: RunStores): string {
-  const { run, strip } = state.getState();
-  return `${run?.number} ${live.getState().at} ${strip.actions.length}`;
+  const { run, strip, isJumping } = state.getState();
+  return `${run?.number} ${live.getState().at} ${strip.actions.length} ${isJumping}`;
 }
 
 /**
@@ -23,8 +23,9 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
     let wanted = true;
     let asking = false;
     let moment = '';
+    let jumps = 0;
     const look = async () => {
-      const now = momentOf(stores);
+      const now = `${jumps} ${momentOf(stores)}`;
       if (asking || now === moment) return;
       asking = true;
       const answer = await controls.look(stores, JSON.parse(asked) as Q);
@@ -34,10 +35,13 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
       setSeen({ asked, answer });
     };
     if (asked === 'null') return;
+    // On its way to an instant the worker answers for an earlier one, also if the page stood there before.
+    const stop = stores.frames.subscribe(({ reset }) => void (jumps += Number(reset)));
     void look();
     const timer = setInterval(() => void look(), everyMs);
     return () => {
       wanted = false;
+      stop();
       clearInterval(timer);
     };
   }, [stores, asked, everyMs]);
