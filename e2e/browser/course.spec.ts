@@ -78,6 +78,14 @@ test('the step about reading from a replica ends on the old value', async ({ pag
   await expect(page.locator('.hs-pill')).toHaveText('"old"');
 });
 
+test('a task that begins where the step before it ended shows its goal as it stands', async ({ page }) => {
+  await openPage(page, '?lesson=growing&step=ask&speed=100');
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'Read it twice' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/owns the slot/, /half moved/]);
+});
+
 test('the time before the fault does not solve a case, and acting there does not count', async ({ page }) => {
   await openPage(page, '?lesson=case-outage&step=task');
   await send(page, 'n2', 'PING');

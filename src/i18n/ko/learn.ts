@@ -33,7 +33,7 @@ export const learn: LearnTexts = {
     `이 부분은 실행할 수 없습니다. ${line}번째 줄, ${column}번째 글자: ${expected}`,
   goal: '목표',
   holds: '달성',
-  notYet: '아직',
+  notYet: '미달성',
   now: (count) => `(현재 ${number(count)}개)`,
   still: '조작을 시작하면 시간이 흐릅니다.',
   hint: '힌트 보기',

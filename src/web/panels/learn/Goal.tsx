@@ -42,7 +42,7 @@ function Failure({
   const deadEnd = deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds));
   if (!missed && !deadEnd && !isAstray) return null;
   return (
-    <div className="failure" role="alert" ref={inSight}>
+    <div className="failure" role="alert" key={`${missed?.text} ${deadEnd?.text}`} ref={inSight}>
       {isAstray && <p>{texts.astray}</p>}
       {missed && <p>{texts.failed(texts.fact(missed.fact))}</p>}
       {deadEnd && <Prose text={[deadEnd.text]} />}

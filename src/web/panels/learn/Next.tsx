@@ -3,6 +3,7 @@ import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
 import { done, goTo, run } from './moves';
 import type { StepState } from './stepState';
+import { isByKeyboard } from '../../ui/focus';
 import { useWords } from '../../ui/words';
 
 /** Null after the last lesson. */
@@ -23,6 +24,11 @@ export function goOn(place: LessonPlace, after: After): void {
   else if (after) void goTo(firstOf(after.id, place.seed));
 }
 
+/** The button that was pressed may have gone with the task. */
+function takeLostFocus(box: HTMLElement | null): void {
+  if (isByKeyboard() && document.activeElement === document.body) box?.querySelector('button')?.focus();
+}
+
 interface Props {
   readonly place: LessonPlace;
   readonly after: After;
@@ -37,7 +43,7 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
   const isOwn = isReached && phase === 'asked';
   const praise = isOpen ? texts.reachedEarlier : texts.reached;
   return (
-    <div className="onward">
+    <div className="onward" ref={isReached ? takeLostFocus : undefined}>
       {(isReached || isLast) && (
         <p className="over" role="status">
           {[isReached && (isOwn ? praise : texts.played), isLast && texts.over].filter(Boolean).join(' ')}

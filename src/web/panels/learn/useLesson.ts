@@ -82,7 +82,13 @@ function sceneOf(
   if (isCase) return { ...noStep, hasTerminal, ...(!isReached && { headline, isStoryHidden: true }) };
   if (phase === 'asked' || !does || challenge) {
     const isAsking = phase === 'asked' && question !== null && isInPlace;
-    return { ...noStep, hasTerminal, headline, isAsking, isFixed: isAsking && headline !== null };
+    return {
+      ...noStep,
+      hasTerminal,
+      headline: isReached ? null : headline,
+      isAsking,
+      isFixed: isAsking && headline !== null,
+    };
   }
   const isFixed = phase === 'answered' && !isOther && isInPlace && outcome !== null;
   return { ...noStep, hasTerminal, headline: isFixed ? outcome : null, isFixed };
