@@ -55,3 +55,14 @@ for (const lang of ['en', 'ko']) {
     await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);
   });
 }
+
+for (const address of ['?autoplay=no', '?lesson=failover'])
+  test(`the open drawer is higher, and leaves Play and the nodes in reach: ${address}`, async ({ page }) => {
+    await openPage(page, address);
+    const height = async () => (await page.locator('.panels').boundingBox())?.height ?? 0;
+    const closed = await height();
+    await page.locator('.grip').click();
+    await expect.poll(height).toBeGreaterThan(closed + 80);
+    await page.locator('.play').click({ trial: true });
+    await page.locator('[data-node="n2"]').click({ trial: true });
+  });
