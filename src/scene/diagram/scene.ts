@@ -20,6 +20,7 @@ import { tagShapes } from './tags';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
 import { wallsOf } from './walls';
+import { zoneShapes } from './zones';
 import { keyShapes } from './chips';
 
 interface SceneRequest {
@@ -92,6 +93,7 @@ export function scene(request: SceneRequest): Scene {
   const shapes: Omit<Scene, 'chips' | 'pin'> = {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
+    zones: zoneShapes(input, layout),
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),

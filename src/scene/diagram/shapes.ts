@@ -211,9 +211,17 @@ export interface CentreShape {
   readonly tone: Tone;
 }
 
+/** A thick line behind the nodes of a zone. */
+export interface ZoneShape {
+  readonly zone: string;
+  readonly points: readonly Point[];
+  readonly width: number;
+}
+
 export interface Scene {
   readonly layout: Layout;
   readonly segments: readonly SegmentShape[];
+  readonly zones: readonly ZoneShape[];
   readonly spokes: readonly SpokeShape[];
   readonly links: readonly LinkShape[];
   /** The link between the ends of the selected link. */

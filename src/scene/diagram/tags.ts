@@ -1,4 +1,4 @@
-// Where the listed servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
+// Where the servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
 import { boxAround, overlaps, polar, touchesCircle } from './geometry';
@@ -35,7 +35,7 @@ function choicesOf(
   const shared = sharedHosts(nodes);
   const all = nodes.map(({ name, zone, host }) => ({
     name,
-    zone: isSaid || host === null || zone === null ? null : zoneName(zone),
+    zone: isSaid || (host === null && detail !== 'labels') || zone === null ? null : zoneName(zone),
     host: host !== null && shared.has(host) ? host : null,
   }));
   const zones = marksOf([...new Set(all.flatMap(({ zone }) => zone ?? []))], LONGEST);
@@ -153,7 +153,8 @@ function inFocus(all: readonly Placed[], { whatIf, selection }: StageInput): rea
 }
 
 export function tagShapes(input: StageInput, drawn: Drawn): readonly TagShape[] {
-  if (drawn.layout.detail === 'bands' || input.nodes.every(({ host }) => host === null)) return [];
+  if (drawn.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
+    return [];
   const lost = new Set(input.whatIf?.names);
   const choices = choicesOf(input, drawn.layout);
   for (const choice of choices.flatMap((all) =>

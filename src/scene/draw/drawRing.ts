@@ -5,7 +5,7 @@ import type { Brush, Layer } from './brush';
 import { pathThrough, polar, ringNumbers, ringSlice } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import type { Scene, SegmentShape, SpokeShape } from '../diagram/shapes';
+import type { Scene, SegmentShape, SpokeShape, ZoneShape } from '../diagram/shapes';
 import { fade } from './tween';
 import type { TypeScale } from '../diagram/type';
 
@@ -95,6 +95,18 @@ export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
       group.select('.hs-strokes').attr('d', failing && strokes(span.from, span.to, failing));
     },
   );
+}
+
+// ── Zones ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export function drawZones(layer: Layer, { zones }: Scene): void {
+  layer
+    .selectAll<SVGPathElement, ZoneShape>('path')
+    .data(zones, ({ zone }) => zone)
+    .join('path')
+    .attr('class', 'hs-zone')
+    .attr('stroke-width', ({ width }) => width)
+    .attr('d', ({ points }) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`);
 }
 
 // ── Spokes ─────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -4,6 +4,7 @@ import type { Layer } from './brush';
 
 const below = [
   ...([
+    'zones',
     'ground',
     'spokes',
     'segments',
