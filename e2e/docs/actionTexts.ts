@@ -133,7 +133,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   command: {
     meaning:
-      'Sends a Redis command. `client` uses a client that follows redirects. In a cluster it sends a command without a key, such as WAIT, to any master. `node` sends it straight to a server or sentinel. The answer is the note `reply`. In the CLUSTER commands of a transcript, `<n2>` means the node ID of n2. `node` keeps its connection, like an open redis-cli, so a command right after a power cut and a restart is lost. The page avoids that with `reuse=no`.',
+      'Sends a Redis command. `client` uses a client that follows redirects. In a cluster it sends a command without a key to any master, and WAIT to the node of its last write. `node` sends it straight to a server or sentinel. The answer is the note `reply`. In the CLUSTER commands of a transcript, `<n2>` means the node ID of n2. `node` keeps its connection, like an open redis-cli, so a command right after a power cut and a restart is lost. The page avoids that with `reuse=no`.',
     example: ['node n4 CLUSTER REPLICATE <n2>', 'node n1#2 PING wait=no', 'client c1 SET foo bar'],
     fields: {
       id: 'a client, a server or a sentinel; `n1#2` is a second connection to n1',

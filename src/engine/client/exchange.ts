@@ -16,7 +16,7 @@ import { ASKING_ANSWER, askingRequest, learnNode, linkAt, randomNode, readAddres
 import type { ClientNote } from './notes';
 import { say, sayTrouble, tell } from './said';
 import { findMaster, leaveMaster } from './sentinels';
-import { TRANSACTION, nodeAt, sessionFor, waitsForTransaction } from './sessions';
+import { TRANSACTION, isWait, nodeAt, sessionFor, waitsForTransaction } from './sessions';
 import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
 import { exchangeOf, forgetExchange } from './state';
 import type { ClientState, Exchange } from './state';
@@ -98,10 +98,11 @@ export function ask(
   if (!transmit(client, exchange.node, number, request, out)) forgetExchange(client, number);
 }
 
-/** C22. Asks the node that serves the slot by the client's table. */
+/** C22. Asks the node that serves the slot by the client's table. WAIT goes where the last write went. */
 export function askByTable(client: ClientState, exchange: Exchange, out: Outbox): void {
   if (client.group !== null) return askGroup(client, client.group, exchange, out);
-  ask(client, exchange, nodeFor(client, exchange.slot, out), out);
+  const isAfterWrite = exchange.slot < 0 && client.wroteAt >= 0 && isWait(exchange);
+  ask(client, exchange, isAfterWrite ? client.wroteAt : nodeFor(client, exchange.slot, out), out);
 }
 
 /** C74, C75. While no master is known, the command waits and is tried again soon. */
@@ -168,6 +169,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
   if (aside.write && reply.type !== 'error') {
     client.writesAcknowledged += 1;
     client.wroteInTransaction = exchange.purpose === 'transaction';
+    client.wroteAt = nodeAt(client, exchange.node);
     const { key, offset } = aside.write;
     tell({ type: 'writeAcknowledged', by: link.name, key, offset, causes }, out);
   }

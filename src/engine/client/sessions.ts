@@ -30,11 +30,13 @@ export function sessionFor(client: ClientState, purpose: Purpose, node: number, 
   }
 }
 
+export const isWait = ({ request }: Exchange): boolean => request.argv[0]?.toUpperCase() === 'WAIT';
+
 /** C65. WAIT counts the writes of its own connection only. */
-export const waitsForTransaction = (client: ClientState, { request }: Exchange, node: number): boolean =>
+export const waitsForTransaction = (client: ClientState, exchange: Exchange, node: number): boolean =>
   client.wroteInTransaction &&
   client.transaction === null &&
-  request.argv[0]?.toUpperCase() === 'WAIT' &&
+  isWait(exchange) &&
   isOpen(client, TRANSACTION) &&
   nodeAt(client, TRANSACTION) === node;
 

@@ -129,6 +129,8 @@ export interface ClientState {
   writesAcknowledged: number;
   /** C65. Its last write was made in a transaction. */
   wroteInTransaction: boolean;
+  /** C22. The node that has acknowledged its last write, or -1. */
+  wroteAt: number;
   /** For the ledger: when the command was sent that this input has answered, and the writes that have failed with this input. */
   answeredFrom: Instant;
   readonly failed: FailedWrite[];
@@ -201,6 +203,7 @@ export function createClient({
     writesSent: 0,
     writesAcknowledged: 0,
     wroteInTransaction: false,
+    wroteAt: -1,
     answeredFrom: ZERO,
     failed: [],
   };

@@ -58,6 +58,12 @@ export function replicasOf(table: PeerTable, master: number): number[] {
   return found;
 }
 
+/** S12. In the order in which this node saw them come to their master. */
+export const replicasInOrder = (table: PeerTable, master: number): number[] => [
+  ...replicasOf(table, master).filter((id) => !table.followers.has(id)),
+  ...[...table.followers].flatMap(([id, followed]) => (followed === master ? [id] : [])),
+];
+
 /** S24. Whether any master has a replica. Only then may replicas move to a master that gets its first slot. */
 export function mastersHaveReplicas(table: PeerTable): boolean {
   let found = false;

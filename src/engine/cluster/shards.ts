@@ -9,7 +9,7 @@ import type { NodeState } from './cluster';
 import { CLOCK_BASE_MS } from './cluster';
 import { peerAddress } from './links';
 import { nodeLine } from './reports';
-import { replicasOf } from './roles';
+import { replicasInOrder } from './roles';
 import { NOBODY, eachRange, eachRun, slotsOf } from './slots';
 import { hostnameOf } from './hostnames';
 import { FAIL, LINKED, NO_CONNECTION, REPLICA, eachNode, hasFlag, isMaster } from './table';
@@ -24,7 +24,7 @@ export function slotsReply(node: NodeState, texts: Texts): Reply {
   const items: Reply[] = [];
   eachRun(ownership, (first, last, owner) => {
     if (owner === NOBODY) return;
-    const nodes = [owner, ...replicasOf(table, owner).filter((id) => isOfUse(node, id))];
+    const nodes = [owner, ...replicasInOrder(table, owner).filter((id) => isOfUse(node, id))];
     items.push(array([integer(first), integer(last), ...nodes.map((id) => nodeReply(node, id, texts))]));
   });
   return array(items);
@@ -59,7 +59,7 @@ export function shardsReply(node: NodeState, texts: Texts): Reply {
     if (!isMaster(table, master)) return;
     const bounds: Reply[] = [];
     eachRange(slotsOf(ownership, master), (first, last) => void bounds.push(integer(first), integer(last)));
-    const nodes = [master, ...replicasOf(table, master)].map((id) => memberReply(node, id, texts));
+    const nodes = [master, ...replicasInOrder(table, master)].map((id) => memberReply(node, id, texts));
     shards.push(
       map([
         [bulk('slots'), array(bounds)],
@@ -114,4 +114,4 @@ export function linksReply({ cluster: { table }, server }: NodeState, texts: Tex
 
 /** The replicas of a master as CLUSTER NODES describes them. */
 export const nodeLines = (node: NodeState, master: number, texts: Texts): string[] =>
-  replicasOf(node.cluster.table, master).map((id) => nodeLine(node, id, texts));
+  replicasInOrder(node.cluster.table, master).map((id) => nodeLine(node, id, texts));

@@ -104,6 +104,8 @@ export interface PeerTable extends Columns {
   handshakes: Map<number, Handshake>;
   /** By row of a master that has lost its last working replica: since when this node has seen that. */
   orphanedAt: Map<number, number>;
+  /** The master of each row that has got one since the table was made, the latest last. */
+  followers: Map<number, number>;
   /** null when something that it counts has changed. */
   replicaCount: ReplicaCount | null;
 }
@@ -139,6 +141,7 @@ export function createTable(members: Members, addresses: AddressBook, desk = cre
     failedAt: new Map(),
     handshakes: noEntries(),
     orphanedAt: new Map(),
+    followers: new Map(),
     replicaCount: null,
   };
 }
@@ -180,6 +183,8 @@ export function clearFlag(table: PeerTable, id: number, flag: number): void {
 /** Sets the master that a row copies, 0 if that is unknown. */
 export function setMaster(table: PeerTable, id: number, master: number): void {
   table.master[id] = master;
+  table.followers.delete(id);
+  if (master !== 0) table.followers.set(id, master);
   table.replicaCount = null;
 }
 

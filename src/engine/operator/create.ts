@@ -57,7 +57,7 @@ function interleaved(nodes: readonly FoundNode[]): FoundNode[] {
 
 function* plan(found: readonly FoundNode[], count: number, replicas: number): Program<FoundNode[]> {
   const order = interleaved(found);
-  const plan = new Map(found.map((node) => [node.id, node]));
+  const plan = new Map(found.map((node) => [node, node])); // not by id: a node may be named twice
   const masters = order.slice(0, count);
   const share = Math.fround(SLOTS / count);
   let first = 0;
@@ -66,15 +66,15 @@ function* plan(found: readonly FoundNode[], count: number, replicas: number): Pr
     const last =
       i === count - 1 ? SLOTS - 1 : Math.max(first, roundAway(Math.fround(Math.fround(cursor + share) - 1)));
     yield* say(`Master[${i}] -> Slots ${first} - ${last}\n`);
-    plan.set(master.id, { ...master, slots: [[first, last]] });
+    plan.set(master, { ...master, slots: [[first, last]] });
     first = last + 1;
     cursor = Math.fround(cursor + share);
   }
   const [next, ...rest] = order.slice(count);
   const unused = next === undefined ? [] : [...rest, next]; // one place on: often better for the hosts already
   for (const [master, replica] of yield* deal(masters, unused, replicas))
-    plan.set(replica.id, { ...replica, replicates: master.id });
-  const dealt = found.map(({ id }) => plan.get(id) as FoundNode);
+    plan.set(replica, { ...replica, replicates: master.id });
+  const dealt = found.map((node) => plan.get(node) as FoundNode);
   return yield* run('improveAffinity', dealt);
 }
 

@@ -70,7 +70,7 @@ function cronForPersistence(server: ServerState, out: Outbox): void {
   const { persistence } = server;
   if (persistence.rewriteScheduled && !hasChild(server)) rewriteInBackground(server, out);
   if (hasChild(server)) return checkChild(server, out);
-  if (server.dirty > 0 && isSaveDue(server, out.now)) saveInBackground(server, out);
+  if (isSaveDue(server, out.now)) saveInBackground(server, out);
   rewriteIfGrown(server, out);
 }
 

@@ -3,6 +3,7 @@
 // Boundary: keyspace/changes.ts calls this; blocking.ts serves the clients.
 import type { ConnectionId } from '../../kernel/process';
 import { databaseAt, findEntry } from '../keyspace/dataset';
+import type { Entry } from '../keyspace/dataset';
 import type { Connected, ServerState } from '../state';
 import type { WatchedKey } from './shapes';
 
@@ -33,15 +34,22 @@ export function touchEveryKey(server: ServerState, db: number): void {
       if (watch.db === db && isThere(server, watch)) overtake(server, watch, true);
 }
 
-/** C40. Called before two databases change places. Watched keys that exist in either count as changed. */
-export function touchSwappedKeys(server: ServerState, a: number, b: number): void {
+/** C40. Called before two databases change places. A watched key has changed if it is alive before or after. */
+export function touchSwappedKeys(
+  server: ServerState,
+  a: number,
+  b: number,
+  hasExpired: (entry: Entry) => boolean,
+): void {
   if (server.watched.size === 0) return;
-  for (const { watching } of server.clients.values())
-    for (const watch of watching) {
+  for (const client of server.clients.values())
+    for (const watch of client.watching) {
       const { db, key } = watch;
-      const other = db === a ? b : db === b ? a : null;
-      if (other !== null && (isThere(server, watch) || isThere(server, { db: other, key })))
-        overtake(server, watch, true);
+      if (db !== a && db !== b) continue;
+      const next = findEntry(databaseAt(server.dataset, db === a ? b : a), key);
+      const wasAlive = !watch.gone && isThere(server, watch);
+      if (wasAlive || (next !== null && !hasExpired(next))) overtakeClient(server, client);
+      else watch.gone = next !== null;
     }
 }
 

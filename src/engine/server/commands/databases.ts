@@ -1,6 +1,7 @@
 // Commands on whole databases. A node of a cluster has database 0 only. Source: SPEC K1, K2; db.c.
 import { databaseOf, dropKeys, swapDatabases, swapsOf } from '../keyspace/changes';
 import { keysIn } from '../keyspace/dataset';
+import { hasRunOut, unixTimeMs } from '../keyspace/expiry';
 import { SYNTAX_ERROR } from '../render';
 import { resetRdb } from '../persistence/child';
 import { OK, error, integer } from '../reply';
@@ -38,7 +39,7 @@ function swapdb(call: ServerCall): Reply {
   const second = readRange(b, -INT_MAX, INT_MAX, 'ERR invalid second DB index');
   if (typeof second !== 'number') return second;
   if (!isDatabase(server, first) || !isDatabase(server, second)) return OUT_OF_RANGE;
-  swapDatabases(server, first, second);
+  swapDatabases(server, first, second, (entry) => hasRunOut(entry, unixTimeMs(server, call.out.now)));
   call.hasSwapped = first !== second;
   if (call.hasSwapped) for (const change of swapsOf(server, first, second)) call.changes.push(change);
   propagateChange(call);

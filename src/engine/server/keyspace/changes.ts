@@ -79,9 +79,14 @@ export const flushesOf = (before: Dataset, { dataset }: ServerState): Change[] =
   );
 
 /** Exchanges the keys of two databases. Source: dbSwapDatabases. */
-export function swapDatabases(server: ServerState, a: number, b: number): void {
+export function swapDatabases(
+  server: ServerState,
+  a: number,
+  b: number,
+  hasExpired: (entry: Entry) => boolean,
+): void {
   if (a === b) return;
-  touchSwappedKeys(server, a, b);
+  touchSwappedKeys(server, a, b, hasExpired);
   const { databases } = server.dataset;
   [databases[a], databases[b]] = [databaseAt(server.dataset, b), databaseAt(server.dataset, a)];
   for (const db of [a, b]) touchAwaitedKeys(server, db);

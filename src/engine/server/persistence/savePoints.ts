@@ -10,8 +10,10 @@ export function isSaveDue(
   now: Instant,
 ): boolean {
   if (persistence.savePoints.save !== parameters.save) persistence.savePoints = read(parameters.save);
-  const elapsed = unixTime({ startTimeMs }, now) - persistence.lastSave;
-  return persistence.savePoints.points.some(({ seconds, changes }) => dirty >= changes && elapsed > seconds);
+  return persistence.savePoints.points.some(
+    ({ seconds, changes }) =>
+      dirty >= changes && unixTime({ startTimeMs }, now) - persistence.lastSave > seconds,
+  );
 }
 
 function read(save: string): SavePoints {
