@@ -50,49 +50,11 @@ function readTally(file, count) {
   }
 }
 
-/**
- * @param {string} file for the report
- * @param {string[]} args
- */
-const vitestArgs = (file, ...args) => [
-  'node_modules/vitest/vitest.mjs',
-  'run',
-  ...args,
-  '--reporter=default',
-  '--reporter=json',
-  `--outputFile.json=${file}`,
-];
-
-/** @param {string[]} args */
-function vitest(...args) {
-  const code = node(vitestArgs(report, ...args));
+/** @param {string} project */
+function vitest(project) {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const code = node(['node_modules/vitest/vitest.mjs', 'run', '--project', project, ...reporters]);
   return verdict(readTally(report, fromVitest), code);
-}
-
-/** Long tests that need no server, no browser and no real time. */
-const sweeps = ['e2e/judges/', 'src/lessons/'];
-const sweepsReport = join(reports, `sweeps-${process.pid}.json`);
-
-/**
- * Steps that only compute begin early, with a step that leaves a core idle. Their results come in their turn.
- * @type {Record<string, { with: string, args: string[], end?: ReturnType<typeof inBackground> }>}
- */
-const early = {
-  format: {
-    with: 'types',
-    args: ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'],
-  },
-  sweeps: { with: 'oracle', args: vitestArgs(sweepsReport, '--project=long', ...sweeps) },
-};
-
-/** @param {string} name of an early step, which may not have begun */
-const exitCodeOf = async (name) => (early[name]?.end ?? (() => node(early[name]?.args ?? [])))();
-
-async function sweep() {
-  const code = await exitCodeOf('sweeps');
-  const tally = readTally(sweepsReport, fromVitest);
-  rmSync(sweepsReport, { force: true });
-  return verdict(tally, code);
 }
 
 /** @param {string[]} args */
@@ -126,14 +88,19 @@ async function playwright(which) {
   return verdict(readTally(report, fromPlaywright), code);
 }
 
+const prettier = ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'];
+
+/** Waits for the format check, which begins beside the steps before it. */
+let formatted = async () => node(prettier);
+
 /** @type {Steps} */
 const quick = {
   types: () =>
     sum(['.', 'src/engine'].map((project) => check('node_modules/typescript/bin/tsc', '-p', project))),
   lint: () => check('node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'),
   build,
-  format: async () => ((await exitCodeOf('format')) === 0 ? onePassed : oneFailed),
-  unit: () => vitest('--project=unit'),
+  format: async () => ((await formatted()) === 0 ? onePassed : oneFailed),
+  unit: () => vitest('unit'),
   recordings: () => oracle('--recorded'),
   browser: () => playwright('--grep-invert'),
 };
@@ -147,8 +114,7 @@ const long = {
   build,
   oracle: () => (findRedis() ? oracle('--live') : skip(NEEDS_REDIS)),
   bridge: () => (isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX)),
-  sweeps: sweep,
-  integration: () => vitest('--project=long', ...sweeps.map((folder) => `--exclude=${folder}**`)),
+  integration: () => vitest('long'),
   browser: () => playwright('--grep'),
 };
 
@@ -186,16 +152,11 @@ async function runSteps(args) {
   ensureInstalled();
   mkdirSync(reports, { recursive: true });
   rmSync(totalFile(size), { force: true });
+  if (size === 'quick' && names.length === 0)
+    formatted = inBackground(prettier, join(reports, `format-${process.pid}.log`));
   const tallies = [];
-  const chosen = new Map(
-    Object.entries(steps).filter(([name]) => names.length === 0 || names.includes(name)),
-  );
-  for (const [name, step] of chosen) {
-    for (const [later, job] of Object.entries(early))
-      if (job.with === name && chosen.has(later))
-        job.end = inBackground(job.args, join(reports, `${later}-${process.pid}.log`));
-    tallies.push(await runStep(name, step));
-  }
+  for (const [name, step] of Object.entries(steps))
+    if (names.length === 0 || names.includes(name)) tallies.push(await runStep(name, step));
   writeFileSync(totalFile(size), JSON.stringify(sum(tallies)));
   return sum(tallies);
 }
