@@ -2,6 +2,10 @@
 import { expect, test } from 'vitest';
 import { figureOf, isTooMuch, movingFigureOf } from '../../../src/export/figure';
 import type { FigureRun } from '../../../src/export/figure';
+import { inputFrom } from '../../../src/export/figure/moment';
+import { watch } from '../../../src/export/figure/watch';
+import { carryOut } from '../../../src/export/figure/work';
+import { stageInputOf } from '../../../src/web/store/stageInput';
 import { clock } from '../../../src/i18n';
 import type { Catalogue } from '../../../src/i18n';
 import { catalogue as en } from '../../../src/i18n/en';
@@ -44,8 +48,21 @@ function expectAsOn(page: Page, svg: string, words: Catalogue, isEnd = true): vo
   expect(svg).not.toMatch(/NaN|undefined|var\(/);
 }
 
+/** The page and a figure draw with the same functions, so they must give them the same input. */
+function expectSameStage({ stores }: Page, run: FigureRun): void {
+  const latest = stores.frames.current();
+  if (!latest) throw new Error('no frame has come');
+  const viewing = { texts: en.stage, generation: 1, reducedMotion: true };
+  const { at, deployment, nodes, ring, cuts, data } = stageInputOf(stores.state.getState(), latest, viewing);
+  const ofFigure = inputFrom(carryOut(watch(run, null).momentAt(run.at)), en);
+  expect(ofFigure).toMatchObject({ at, deployment, ring, cuts, data });
+  const states = (all: typeof nodes) =>
+    all.map(({ name, role, process, state }) => [name, role, process, state]);
+  expect(states(ofFigure.nodes)).toEqual(states(nodes));
+}
+
 test.each([1, 2, 3, 4, 5, 6, 100_001, 200_001, 300_001])(
-  'a still has the words of the page, seed %i',
+  'a still has the words and the stage of the page, seed %i',
   (seed) => {
     const random = randomRun(seed);
     while (random.step(Infinity));
@@ -58,6 +75,7 @@ test.each([1, 2, 3, 4, 5, 6, 100_001, 200_001, 300_001])(
     const figure = figureOf({ ...triple, at: page.picture().at }, { words });
     expectAsOn(page, figure.svg, words);
     expect(figure.hash).toBe(page.hash());
+    expectSameStage(page, { ...triple, at: page.picture().at });
   },
 );
 
@@ -96,6 +114,11 @@ test('the frames of a failover are the paused page, and the vote is slow', () =>
   const vote = votes[0];
   const drawnIn = (svg = '') => /<g transform="translate\(0,\d+\)">(.*)<\/g>/.exec(svg)?.[1];
   expect(drawnIn(vote?.svg())).toBe(drawnIn(figureOf(run, { words: en, at: vote?.at }).svg));
+});
+
+test('a figure with a cut and writes at risk has the stage of the page', () => {
+  const run = runOf(...lossy.slice(0, -1), 'run for=1s');
+  expectSameStage(openPage(run, run.at), run);
 });
 
 test('a figure that ends at the promotion names the loss', () => {
