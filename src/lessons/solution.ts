@@ -22,10 +22,7 @@ export interface Server {
 }
 
 /** One for each line; null for a line that does nothing. */
-export function statementsOf(
-  { world }: Part,
-  { lines }: Pick<Block, 'lines'>,
-): readonly (Statement | null)[] {
+function statementsOf({ world }: Part, { lines }: Pick<Block, 'lines'>): readonly (Statement | null)[] {
   const script = parseTranscript([...world.lines, ...lines].join('\n'));
   const all = isMistake(script) ? [] : script.lines;
   return lines.map(

@@ -17,7 +17,8 @@ import type { After } from './Next';
 import { Definitions, render } from './Prose';
 import { useStepState } from './stepState';
 import { Step } from './Step';
-import { useLesson, useStepScene } from './useLesson';
+import { useLesson } from './useLesson';
+import { useSceneSetup } from './useSceneSetup';
 import { useClicker } from './useClicker';
 import { builtInLessons } from '../../../lessons/known';
 import { useDialogs } from '../../ui/dialogs';
@@ -109,7 +110,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   const { phase } = useStepState(place);
   useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
-  useStepScene(located, place);
+  useSceneSetup(located, place);
   if (!located) return null;
   const asked = parseQuery(location.search).step;
   const versions = versionsFor(place.id, lesson);

@@ -5,7 +5,7 @@ import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
 import { inSight } from './inSight';
-import { hidesStory, types } from './lessons';
+import { hidesStory, usesTerminal } from './lessons';
 import type { LocatedStep } from './lessons';
 import { check, run, toEnd } from './moves';
 import { Next } from './Next';
@@ -94,7 +94,7 @@ export function Step({ located, place, after }: Props) {
   const { text, question, does, because, challenge } = located.step;
   const isAnswered = stepState.phase === 'answered';
   const isOver = challenge ? stepState.isReached : (!does && !question) || isAnswered;
-  const isTyped = !challenge && stepState.phase !== 'asked' && types(located);
+  const isTyped = !challenge && stepState.phase !== 'asked' && usesTerminal(located);
   return (
     <>
       <Prose text={challenge ? [...text, ...because] : text} />

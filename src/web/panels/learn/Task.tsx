@@ -7,7 +7,8 @@ import { Goal } from './Goal';
 import { stepsOf } from './lessons';
 import { backToTask } from './moves';
 import { useStepState } from './stepState';
-import { useLesson, useStepScene } from './useLesson';
+import { useLesson } from './useLesson';
+import { useSceneSetup } from './useSceneSetup';
 import { useWords } from '../../ui/words';
 
 function Shown({ place }: { readonly place: LessonPlace }) {
@@ -19,7 +20,7 @@ function Shown({ place }: { readonly place: LessonPlace }) {
     [lesson, place.step],
   );
   const { isFree } = place;
-  useStepScene(located, place);
+  useSceneSetup(located, place);
   return (
     <aside className="task">
       {!isFree && located?.step.challenge && (

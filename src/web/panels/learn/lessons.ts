@@ -67,7 +67,7 @@ export const followedKey = (located: LocatedStep): string | undefined =>
 export const hidesStory = (located: LocatedStep): boolean => upTo(located).some((step) => step.hidesStory);
 
 /** Whether the step's own event is typed in a terminal. */
-export const types = ({ part, step: { does } }: LocatedStep): boolean =>
+export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
 /** All steps of a lesson, one after the other. */
