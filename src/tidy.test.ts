@@ -1,144 +1,15 @@
 // The architecture as a test: who may import whom, forbidden names, sizes, dead files, rules without a test.
-// Source: the import table below; ARCHITECTURE.md explains it. Each check is shown to fail first.
+// Source: scripts/importTable.ts; ARCHITECTURE.md explains it. Each check is shown to fail first.
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { pureFolders, table } from '../scripts/importTable';
 import * as tidy from '../scripts/tidy';
 import type { Source } from '../scripts/tidy';
 import { languageCodes } from './runs/share/languages';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
-
-// ── The table ──────────────────────────────────────────────────────────────────────────────────────────────────
-
-const base = ['engine/kernel', 'engine/config', 'engine/names', 'engine/servers', 'engine/actions/ranges'];
-const onServer = [...base, 'engine/server'];
-const processes = [
-  ...onServer,
-  'engine/cluster',
-  'engine/sentinel',
-  'engine/client',
-  'engine/operator',
-  'engine/terminal',
-  'engine/machine',
-];
-const inWorld = [...processes, 'engine/world', 'engine/checkers'];
-/** Files of the engine that others may import without the rest of it. */
-const publicFiles = [
-  'engine',
-  'engine/record',
-  'engine/config',
-  'engine/names',
-  'engine/servers',
-  'engine/actions/notes',
-  'engine/actions/fields',
-  'engine/actions/ranges',
-  'engine/actions/refusals',
-  'engine/survey/facts',
-  'engine/survey/view',
-];
-
-/** Outside the engine, a folder imports only those before it in this list. */
-const portable = ['analysis', 'runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
-const web = ['player', 'offline', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
-  (name) => `web/${name}`,
-);
-const node = ['node/bridge', 'node/cli', 'api'];
-
-const inOrder = (names: readonly string[]) =>
-  Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
-
-const viewParts = ['type:engine/survey/relationsView', 'type:engine/survey/dataView'];
-
-/** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
-const folders: Readonly<Record<string, readonly string[]>> = {
-  'engine/kernel': [],
-  'engine/config': ['engine/kernel', 'engine/names', 'engine/servers', 'engine/actions/ranges'],
-  'engine/names': [],
-  'engine/servers': ['engine/names', 'type:engine/actions/ranges'],
-  'engine/actions/ranges': [],
-  'engine/server': base,
-  'engine/cluster': onServer,
-  'engine/sentinel': onServer,
-  'engine/client': onServer,
-  'engine/operator': onServer,
-  'engine/machine': onServer,
-  'engine/terminal': [...onServer, 'engine/operator', 'engine/machine'],
-  'engine/record': [...processes, 'type:engine/actions/fields', 'type:engine/checkers'],
-  'engine/checkers': [...processes, 'type:engine/record'],
-  'engine/survey/facts': [],
-  'engine/survey/relationsView': [],
-  'engine/survey/dataView': [],
-  'engine/survey/view': ['type:engine/checkers', ...viewParts],
-  'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
-  'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],
-  'engine/actions/fields': ['engine/actions/ranges'],
-  'engine/actions/refusals': [],
-  'engine/actions': [...inWorld, 'engine/record', 'engine/actions/fields', 'type:engine/actions/refusals'],
-  'engine/availability': [...inWorld, 'type:engine/survey/view'],
-  'engine/survey': [
-    ...inWorld,
-    'engine/availability',
-    'type:engine/record',
-    'engine/actions',
-    'engine/survey/facts',
-    'type:engine/survey/view',
-  ],
-  'engine/insight': [
-    ...inWorld,
-    'engine/actions',
-    'engine/actions/notes',
-    'engine/survey',
-    'engine/survey/facts',
-    'type:engine/survey/view',
-    'type:engine/record',
-    'engine',
-  ],
-  engine: [
-    ...inWorld,
-    'engine/record',
-    'engine/actions',
-    'engine/actions/fields',
-    'engine/actions/refusals',
-    'engine/survey',
-    'type:engine/survey/facts',
-    'type:engine/survey/view',
-    'engine/insight',
-  ],
-  ...inOrder([...portable, ...web]),
-  ...inOrder([...portable, ...node]),
-  'web/player': ['type:i18n'], // it runs in other people's pages
-};
-
-/** Package -> the folders that may import it. The engine is in none of these lists. */
-const packages: Readonly<Record<string, readonly string[]>> = {
-  react: ['web/ui', 'web/panels', 'web/app', 'web/embed'],
-  'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed'],
-  d3: ['scene', 'export', 'web/view'],
-  zustand: ['web/store', 'web/panels'],
-  'mdast-util-from-markdown': ['lessons'],
-  mdast: ['lessons'],
-  gifenc: ['web/panels'],
-  sirv: ['node/cli'],
-  'node:': node,
-};
-
-const pureFolders = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
-
-/** The entry of a file in the table: its folder under src, a folder of the engine, or the file itself. */
-function folderOf(path: string): string {
-  const alone = path.slice('src/'.length, -'.ts'.length);
-  if (alone in folders) return alone;
-  const [, top = '', second = '', ...rest] = path.split('/');
-  return ['engine', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
-    ? `${top}/${second}`
-    : top;
-}
-
-const table = { folders, packages, folderOf };
-
-// ── The sources ────────────────────────────────────────────────────────────────────────────────────────────────
 
 function filesIn(folder: string, ending: RegExp): string[] {
   if (!existsSync(join(root, folder))) return [];
@@ -168,6 +39,11 @@ describe('the house', () => {
   });
   test('engine and timeline use no clock, randomness, timer, DOM or async', () => {
     expect(pure.flatMap(tidy.impurities)).toEqual([]);
+  });
+  test('only the table of traits knows how versions differ', () => {
+    const comparing = /(?:[!=]== |case |startsWith\()'(?:(?:redis|valkey)-\d|valkey'|Valkey')/;
+    const others = sources.filter(({ path }) => !path.startsWith('src/engine/versions/'));
+    expect(others.filter(({ text }) => comparing.test(text)).map(({ path }) => path)).toEqual([]);
   });
   test('engine and timeline keep no state between runs', () => {
     expect(pure.flatMap(tidy.mutableState)).toEqual([]);

@@ -41,6 +41,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
       ip: 'its new address',
       port: 'its new port',
       bus: 'its new bus port',
+      version: 'starts another version on the same files',
     },
   },
   freeze: {
@@ -119,7 +120,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     meaning:
       'Starts an empty server under the next free name. The others do not know it until a command such as CLUSTER MEET or REPLICAOF connects them.',
     example: ['add'],
-    fields: {},
+    fields: { version: 'its version, if it is not that of the world' },
   },
   workload: {
     meaning: 'Changes the [workload](settings.md#clients), or starts one.',

@@ -25,7 +25,7 @@ const reply = OK;
 const actions = {
   killed: ['n1', {}],
   unplugged: ['n1', {}],
-  restarted: ['n1', { disk: 'empty', address }],
+  restarted: ['n1', { disk: 'empty', address, version: 'valkey-9.1' }],
   frozen: ['n1', {}],
   thawed: ['n1', {}],
   cut: ['-', { from: ['n1'], to: ['n2', 'n3'], oneWay: false }],
@@ -36,7 +36,7 @@ const actions = {
   diskStalled: ['n1', { stall: 3_000_000 }],
   tampered: ['-', { how: 'delay', kind: 'ping', from: 'n1', to: 'n2', delay: 1_000_000 }],
   chaosChanged: ['-', { rate: 6, may: ['kill', 'restart'] }],
-  added: ['7000', { deployment: 'new' }],
+  added: ['7000', { deployment: 'new', version: 'valkey-9.1' }],
   workloadChanged: ['w1', { rate: 100, keys, reads: 0.8, distribution: 'zipf' }],
   command: ['c1', { argv }],
 } as const;

@@ -14,6 +14,7 @@ type Description = readonly [topic: (typeof topics)[number], meaning: string, un
 const distributions = entries(labels.distributions).map(([name, text]) => `${code(name)} (${text})`);
 
 const descriptions: Readonly<Record<Name, Description>> = {
+  version: ['servers', 'the version of every server and sentinel that has none of its own'],
   masters: ['servers', 'number of masters'],
   replicas: ['servers', 'replicas of each master'],
   zones: ['servers', 'number of zones (`z1`, `z2` …) over which servers and sentinels are spread; 0: none'],
@@ -115,6 +116,7 @@ const serverParts: Readonly<
   epoch: ['`epoch=`', 'the config epoch of a cluster master', 'its position in the list, from 1'],
   host: ['`host=`', 'its machine, for the picture and for [verdicts](your-cluster.md)', 'its IP address'],
   zone: ['`zone=`', 'its zone; actions refer to `zone=a` as `zone-a`', 'none'],
+  version: ['`version=`', 'its version', 'the setting `version`'],
   unlinked: [
     '`unlinked=`',
     'the seconds for which a replica has been without its master at the start, or `never` if it has not synced yet. It connects as soon as it can.',

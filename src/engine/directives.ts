@@ -10,6 +10,7 @@ import {
   wouldEvict,
 } from './server/config/parameters';
 import { isIdle, readUnsimulated, unsimulatedNames } from './server/config/unsimulated';
+import { canShareCluster } from './versions';
 
 /** Whether redis.conf has a parameter of that name. */
 export const isParameter = (name: string): boolean =>
@@ -47,9 +48,14 @@ export function wrongDirective(parameters: Config['parameters']): ConfigError | 
     : null;
 }
 
+const MIXED_PRODUCTS = 'Redis 8 and Valkey in one cluster';
+
 /** X3. The same for all servers of a world, and for what one line alone does not show. */
-export function wrongInWorld({ deployment, parameters, servers }: Config): ConfigError | null {
+export function wrongInWorld({ deployment, version, parameters, servers }: Config): ConfigError | null {
   const isCluster = deployment === 'cluster';
+  const members = [...new Set(servers.map((server) => server.version ?? version))];
+  if (isCluster && !canShareCluster(members))
+    return { field: 'version', value: members.join(','), allowed: notSimulated(MIXED_PRODUCTS).objection };
   for (const own of [{}, ...servers.map((server) => server.parameters)]) {
     const lines = { ...parameters, ...own };
     const wrong = wrongDirective(lines) ?? withoutCertificate(lines);

@@ -1,5 +1,5 @@
 // The engine's public surface: everything outside src/engine imports from here (and types from record, view and config).
-export { allowed, configFields, isConfigError, MAX_NODES, MAX_SEED, parseConfig } from './config';
+export { allowed, configFields, isConfigError, MAX_NODES, MAX_SEED, parseConfig, versionOf } from './config';
 export type { Config, ConfigError } from './config';
 export type { Distribution } from './client/distribution';
 export { chaosActions } from './actions/fields';
@@ -23,6 +23,8 @@ export { answer } from './insight';
 export type * from './insight';
 export { seededShare } from './kernel/random';
 export { isIdleDirective, isParameter, isPlainDirective, wrongDirective, wrongInWorld } from './directives';
+export { DEFAULT_VERSION, canShareCluster, isVersion, traitsOf, versionName, versions } from './versions';
+export type { Traits, Version } from './versions';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
 export { crc16, hashedPart, keySlot } from './server/keyspace/slot';

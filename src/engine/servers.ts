@@ -2,6 +2,8 @@
 // Boundary: checks the list by itself. config.ts joins it with the other fields, world/ builds it.
 import type { ConfigError } from './actions/ranges';
 import { hasSeat, isSentinelName } from './names';
+import { isVersion, versions } from './versions';
+import type { Version } from './versions';
 
 export interface PlacedServer {
   readonly name: string;
@@ -22,6 +24,8 @@ export interface PlacedServer {
   readonly unlinked?: number | 'never';
   /** A `maxmemory`, in bytes, that data from before time 0 has used up. */
   readonly full?: number;
+  /** Without it, the world's. */
+  readonly version?: Version;
   /** Lines of redis.conf that only this server has. */
   readonly parameters: Readonly<Record<string, string>>;
 }
@@ -92,22 +96,28 @@ function complete(given: unknown, before: readonly PlacedServer[], usual: Usual)
     return wrong(name, 'host', host, 'letters, digits, _ . and -');
   if (!others.every(([, value]) => typeof value === 'string'))
     return wrong(name, 'parameters', parameters, 'names and texts of redis.conf');
-  const past = pastOf(given, name);
-  if ('field' in past) return past;
-  return { name, ip, port, bus: busPort, master, slots, epoch, zone, host, parameters, ...past };
+  const optional = optionalOf(given, name);
+  if ('field' in optional) return optional;
+  return { name, ip, port, bus: busPort, master, slots, epoch, zone, host, parameters, ...optional };
 }
 
 const MOST_UNLINKED = 1_000_000_000;
 
-type Past = Pick<PlacedServer, 'unlinked' | 'full'>;
+type Optional = Pick<PlacedServer, 'unlinked' | 'full' | 'version'>;
 
 /** Only what is given, so that a list without it stays the same. */
-function pastOf({ unlinked, full }: Past, name: string): Past | ConfigError {
+function optionalOf({ unlinked, full, version }: Optional, name: string): Optional | ConfigError {
+  if (version !== undefined && !isVersion(version))
+    return wrong(name, 'version', version, versions.join(' or '));
   if (unlinked !== undefined && unlinked !== 'never' && !isWhole(unlinked, 0, MOST_UNLINKED))
     return wrong(name, 'unlinked', unlinked, `0 to ${MOST_UNLINKED} seconds, or never`);
   if (full !== undefined && !isWhole(full, 1, Number.MAX_SAFE_INTEGER))
     return wrong(name, 'full', full, '1 or more bytes');
-  return { ...(unlinked !== undefined && { unlinked }), ...(full !== undefined && { full }) };
+  return {
+    ...(unlinked !== undefined && { unlinked }),
+    ...(full !== undefined && { full }),
+    ...(version !== undefined && { version }),
+  };
 }
 
 const isRange = (range: unknown): boolean =>

@@ -218,7 +218,7 @@ const contextOf = (run: RunState, loop: Loop, config: Config, actor: Actor | nul
   actor,
   clientFor: (id) => clientFor(run, loop, config, id),
   workload: () => workloadFor(run, loop, config),
-  addNode: () => addNode(run, config),
+  addNode: (version) => addNode(run, config, version),
   membersOf: (zone) => membersOf(run, config, zone),
   namesOf: (side, other) => namesOf(run, config, side, other),
 });

@@ -23,7 +23,7 @@ import { machineOf } from '../machine/state';
 import { hasServer } from '../world/build';
 import { addInLab, restartInLab } from './lab/byHand';
 import { BESIDE_WORKLOAD, isZoneName } from '../names';
-import { hasAddress, restart, whyNotThere } from './restart';
+import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
 import { indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
@@ -137,14 +137,20 @@ function nonsense(process: ProcessRecord, verb: ProcessVerb): Refusal {
 }
 
 /** Starts an empty node that has met no other node. Commands make it join a cluster and give it a role. */
-function addNode(context: Context): Refusal {
+function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Refusal {
   const { run, loop, addNode: make } = context;
   const machine = machineOf(run);
   if (machine) return addInLab(context, machine);
   if (run.processes.filter(({ kind }) => isServer(kind)).length >= MAX_NODES)
     return refuse('tooManyNodes', String(MAX_NODES));
-  const index = make();
-  const cause = noteAction(context, processAtIndex(run, index).name, { type: 'added' });
+  const { version = context.config.version } = action;
+  const refusal = whyNotVersion(run, version);
+  if (refusal) return refusal;
+  const index = make(version);
+  const cause = noteAction(context, processAtIndex(run, index).name, {
+    type: 'added',
+    ...(action.version && { version }),
+  });
   loop.give(index, { type: 'boot', cause });
   return null;
 }

@@ -6,6 +6,7 @@ import type { NoteNumber } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import type { ActionNote } from '../record';
 import type { ActionRefusal, RefusalReason } from './refusals';
+import type { Version } from '../versions';
 
 /** What an action can use. `clientFor` and `workload` create the client if it does not exist yet. */
 export interface Context {
@@ -17,7 +18,7 @@ export interface Context {
   clientFor(id: string): number | null;
   workload(): number;
   /** Makes the next node and returns its index. */
-  addNode(): number;
+  addNode(version: Version): number;
   /** The processes of a zone, and a side of a cut with every process by its name. */
   membersOf(zone: string): readonly string[];
   namesOf(side: readonly string[], other: readonly string[]): readonly string[];

@@ -2,6 +2,7 @@
 // the lines and JSON of transcripts, the checks, the refusals and the ranges of forms. Boundary: act.ts carries actions out.
 import { MINUTE, commandTime, count, distributions, elementsPerMs, share, time } from './ranges';
 import type { Quantity } from './ranges';
+import { versions } from '../versions';
 
 /** What chaos may do. */
 export const chaosActions = ['kill', 'restart', 'cut', 'heal', 'freeze', 'thaw', 'link', 'failover'] as const;
@@ -43,6 +44,7 @@ const end = { kind: 'process', of: 'nscw' } as const;
 const side = { kind: 'side' } as const;
 const argv = { kind: 'argv' } as const;
 const no = { kind: 'no' } as const;
+const version = may({ kind: 'word', words: versions });
 /** Without a cluster-port, the bus port is 10000 higher. */
 const port = count(1, 55_535);
 const connection = { socket: bare(count(1, 2 ** 30)) } as const;
@@ -53,7 +55,7 @@ export const actionTable = {
   unplug: { takes: member, note: 'unplugged' },
   /**
    * With disk=no the disk is empty: the data is lost, and a cluster node loses nodes.conf and so its identity (SPEC D13).
-   * With ip, port or bus the process comes back at that address.
+   * With ip, port or bus the process comes back at that address. With version it comes back as that one: an upgrade.
    */
   restart: {
     takes: {
@@ -62,6 +64,7 @@ export const actionTable = {
       ip: may({ kind: 'address' }),
       port: may(port),
       bus: may(count(1, 65_535)),
+      version,
     },
     note: 'restarted',
   },
@@ -106,8 +109,8 @@ export const actionTable = {
     takes: { rate: count(0, 600), may: may({ kind: 'words', words: chaosActions }) },
     note: 'chaosChanged',
   },
-  /** Adds an empty node that no other node knows. It gets the next free name. */
-  add: { takes: {}, note: 'added' },
+  /** Adds an empty node that no other node knows. It gets the next free name, and the world's version unless one is given. */
+  add: { takes: { version }, note: 'added' },
   workload: {
     takes: {
       rate: may({ kind: 'number', min: 0 }),

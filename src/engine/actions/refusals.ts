@@ -25,6 +25,7 @@ export type RefusalReason =
   | 'noBus'
   | 'noServer'
   | 'keepsPort'
+  | 'mixedProducts'
   | 'cannotStart';
 
 export interface ActionRefusal {
@@ -62,6 +63,7 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
   noServer: () => 'there is no server yet',
   keepsPort: (about) =>
     `${about} keeps its address: in the lab, redis-server starts a server on another port`,
+  mixedProducts: () => 'Redis 8 and Valkey in one cluster are not simulated',
   cannotStart: (about) => `the server does not start: ${about}`,
 };
 

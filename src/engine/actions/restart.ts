@@ -13,6 +13,10 @@ import type { Action } from '../record';
 import { noteAction, refuse } from './context';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
+import { installVersion } from '../server';
+import type { ServerProcess } from '../server';
+import { canShareCluster } from '../versions';
+import type { Version } from '../versions';
 
 type Restart = Extract<Action, { readonly type: 'restart' }>;
 type Addresses = Readonly<Record<Port, Address>>;
@@ -39,7 +43,9 @@ const isUsual = (client: Address, bus: Address): boolean => bus.port === client.
 /** N19. The address must be one, and no other process may have it. */
 export function whyNotThere(run: RunState, index: number, action: Restart): Refusal {
   const process = processAtIndex(run, index);
-  const { ip } = action;
+  const { ip, version } = action;
+  const mixed = version ? whyNotVersion(run, version, index) : null;
+  if (mixed) return mixed;
   if (ip !== undefined && !accepts(IP, ip)) return { why: 'outOfRange', about: 'ip', allowed: allowed(IP) };
   if (action.bus !== undefined && process.kind !== 'node') return refuse('noBus', process.name);
   const addresses = addressesFor(process, action);
@@ -48,6 +54,13 @@ export function whyNotThere(run: RunState, index: number, action: Restart): Refu
     return refuse('addressTaken', endpoint(addresses.bus));
   const taken = ports.find((port) => holderOf(run, index, addresses[port]) !== null);
   return taken === undefined ? null : refuse('addressTaken', endpoint(addresses[taken]));
+}
+
+/** U3. `but` is the process that gets the version. */
+export function whyNotVersion(run: RunState, version: Version, but = -1): Refusal {
+  const nodes = run.processes.filter(({ kind }, index) => kind === 'node' && index !== but);
+  const others = nodes.map(({ state }) => (state as ServerProcess).server.version);
+  return canShareCluster([...others, version]) ? null : refuse('mixedProducts', '');
 }
 
 export function restart(context: Context, index: number, action: Restart): void {
@@ -59,10 +72,14 @@ export function restart(context: Context, index: number, action: Restart): void 
   const isElsewhere = moveTo(run, index, addresses, portsOf(process));
   const address = isUsual(client, bus) ? endpoint(client) : `${endpoint(client)}@${bus.port}`;
   const empty = action.disk === false;
+  const { server } = process.state as Partial<ServerProcess>;
+  const version = server && action.version !== server.version ? action.version : undefined;
+  if (server && version) installVersion(server, version);
   const cause = noteAction(context, name, {
     type: 'restarted',
     ...(empty && { disk: 'empty' as const }),
     ...(isElsewhere && { address }),
+    ...(version && { version }),
   });
   if (isElsewhere)
     for (const { kind, state } of run.processes)

@@ -73,7 +73,15 @@ export function wipeNode({ server }: NodeState, { addresses, intern, random }: W
   const { parameters } = server.configFile;
   const cronPhase = milliseconds(1);
   const startTime = startTimeMs / 1000;
-  const fresh = freshNode({ ...addresses, parameters, startTime, cronPhase, intern, random });
+  const fresh = freshNode({
+    ...addresses,
+    version: server.version,
+    parameters,
+    startTime,
+    cronPhase,
+    intern,
+    random,
+  });
   fresh.server.serviceTime = serviceTime;
   return fresh;
 }

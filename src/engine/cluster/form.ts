@@ -29,6 +29,7 @@ import {
   setFlag,
   setPong,
 } from './table';
+import type { Version } from '../versions';
 
 /** A node and its part in the cluster. */
 export interface Placed {
@@ -40,6 +41,7 @@ export interface Placed {
   /** The config epoch of a master. */
   readonly epoch: number;
   readonly unlinked?: number | 'never';
+  readonly version?: Version;
   readonly parameters: Parameters;
 }
 
@@ -76,20 +78,21 @@ interface Dealing {
   readonly replicas: number;
   /** Config epochs 1, 2, 3 … in the order of the nodes as redis-cli hands them out, or 0 for all nodes. */
   readonly epochs: 'assigned' | 'zero';
+  readonly version?: Version;
   readonly parameters: Parameters;
 }
 
 /** S14. Masters first, then the replicas of the first master, and so on: as redis-cli deals roles and slots. */
 export function deal(
   places: readonly Pick<Placed, 'client' | 'bus'>[],
-  { masters, replicas, epochs, parameters }: Dealing,
+  { masters, replicas, epochs, version, parameters }: Dealing,
 ): Placed[] {
   const { firsts } = dealSlots(places.slice(0, masters).map((_, index) => index));
   return places.map((place, index) => {
     const master = index < masters ? null : Math.floor((index - masters) / replicas);
     const slots =
       master === null ? [[firsts[index] as number, (firsts[index + 1] ?? SLOTS) - 1] as const] : [];
-    return { ...place, master, slots, epoch: epochs === 'zero' ? 0 : index + 1, parameters };
+    return { ...place, master, slots, epoch: epochs === 'zero' ? 0 : index + 1, version, parameters };
   });
 }
 
@@ -249,12 +252,13 @@ function ownBelief({ parameters, random }: FormOptions, id: number, common: Peer
 
 function serverOf(options: FormOptions, index: number): ServerState {
   const { nodes, startTime } = options;
-  const { client, master, parameters } = nodes[index] as Placed;
+  const { client, master, version, parameters } = nodes[index] as Placed;
   const above = master === null ? null : nodes[master];
   return settledServer({
     runId: drawId(options.random),
     replid: drawId(options.random),
     address: client,
+    version,
     parameters,
     offset: FIRST_OFFSET,
     cronPhase: microseconds(options.random(1_000_000)),

@@ -10,10 +10,12 @@ import { saveConf } from './conf';
 import { addressText } from './links';
 import { UNOWNED } from './slots';
 import { KNOWN, MASTER, MYSELF, createTable } from './table';
+import type { Version } from '../versions';
 
 interface FreshOptions {
   readonly client: Address;
   readonly bus: Address;
+  readonly version?: Version;
   readonly parameters: Parameters;
   /** Seconds since 1970 at virtual 0. */
   readonly startTime: number;

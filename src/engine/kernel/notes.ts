@@ -14,9 +14,14 @@ type DoneNote = Done &
   (
     | { readonly type: 'killed' | 'unplugged' | 'frozen' | 'thawed' }
     /** `address` is there if it is not the old one. */
-    | { readonly type: 'restarted'; readonly disk?: 'empty'; readonly address?: string }
+    | {
+        readonly type: 'restarted';
+        readonly disk?: 'empty';
+        readonly address?: string;
+        readonly version?: string;
+      }
     /** A new process, whose name the note carries. In the lab it may begin a new deployment. */
-    | { readonly type: 'added'; readonly deployment?: 'new' }
+    | { readonly type: 'added'; readonly deployment?: 'new'; readonly version?: string }
     | {
         readonly type: 'cut';
         readonly from: readonly string[];

@@ -11,10 +11,13 @@ import { HELLO_CHANNEL, clientName, linkOf } from './links';
 import { setDownAfter } from './readConf';
 import { createSentinel } from './state';
 import type { AnyInstance, Link, Master, Replica, SentinelProcess } from './state';
+import type { Version } from '../versions';
 
 export interface SentinelOptions extends Omit<FirstConf, 'port' | 'master'> {
   /** Where the sentinels listen. */
   readonly addresses: readonly Address[];
+  /** The version of a sentinel, by index. */
+  readonly versionOf?: (sentinel: number) => Version;
   /** The servers, the master first. */
   readonly servers: readonly ServerState[];
   /** Seconds since 1970 at virtual 0. */
@@ -31,7 +34,7 @@ const settledParameters: Parameters = { ...defaultParameters, save: '' };
 
 export function formSentinels(options: SentinelOptions): SentinelProcess[] {
   const { addresses, startTime, random } = options;
-  const processes = addresses.map((address): SentinelProcess => {
+  const processes = addresses.map((address, index): SentinelProcess => {
     const [runId, replid] = [drawId(random), drawId(random)];
     const cronPhase = milliseconds(random(100));
     const parameters = settledParameters;
@@ -39,6 +42,7 @@ export function formSentinels(options: SentinelOptions): SentinelProcess[] {
       runId,
       replid,
       address,
+      version: options.versionOf?.(index),
       parameters,
       startTime,
       offset: 0,

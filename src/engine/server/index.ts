@@ -6,6 +6,7 @@ export {
   attachClient,
   attachMaster,
   attachReplica,
+  installVersion,
   leaveUnlinked,
   crashServer,
   wipeDisk,

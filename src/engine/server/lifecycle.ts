@@ -23,11 +23,14 @@ import { createStream } from './resp';
 import type { MasterLink, ServerState } from './state';
 import { countGoodReplicas, createAttachedReplica } from './replication/attached';
 import { PING } from './replication/stream';
+import { DEFAULT_VERSION } from '../versions';
+import type { Version } from '../versions';
 
 export interface ServerOptions {
   readonly runId: string;
   readonly replid: string;
   readonly address: Address;
+  readonly version?: Version;
   readonly parameters: Readonly<Parameters>;
   /** Bytes of the replication stream that the shard has produced so far. */
   readonly offset: number;
@@ -56,6 +59,7 @@ const ticksOf = ({ cronPhase }: Pick<ServerOptions, 'cronPhase'>): number => Mat
 export const settledServer = (options: ServerOptions): ServerState => ({
   master: options.master === null ? null : settledLink(options.master),
   persistence: createPersistence(options.disk ?? EMPTY_DISK, options.startTime ?? DEFAULT_START_TIME),
+  version: options.version ?? DEFAULT_VERSION,
   hasNewBlock: false,
   blocking: createBlocking(),
   pauses: noEntries(),
@@ -214,18 +218,23 @@ export const freshServer = (options: FreshServerOptions): ServerState =>
 
 /** R2. A crash leaves the configuration file and what persistence has written to the disk. */
 export function crashServer(server: ServerState, now: Instant, how: Ending): ServerState {
-  const { address, serviceTime, startTimeMs } = server;
+  const { address, version, serviceTime, startTimeMs } = server;
   const { parameters } = server.configFile;
   const disk = how === 'process' ? diskAfterKill(server, now) : diskAfterOutage(server, now);
   const startTime = startTimeMs / 1000;
   const cronPhase = milliseconds(1); // initServer sets the first cron one millisecond ahead
-  const fresh = freshServer({ address, parameters, cronPhase, startTime, serviceTime, disk });
+  const fresh = freshServer({ address, version, parameters, cronPhase, startTime, serviceTime, disk });
   fresh.configFile = server.configFile;
   if (server.earlierBytes) fresh.earlierBytes = server.earlierBytes;
   fresh.digits = new Map(server.configFile.digits);
   fresh.persistence.stalledUntil = server.persistence.stalledUntil;
   const master = masterIn(parameters);
   return master === null ? fresh : { ...fresh, master: createLink(master, now, NO_NOTE) };
+}
+
+/** U2. A server that has ended starts as another version, with the same files. */
+export function installVersion(server: ServerState, version: Version): void {
+  server.version = version;
 }
 
 /** D13. Empties the disk of a server that has ended: no dump.rdb and no append-only file. */

@@ -25,6 +25,7 @@ import type {
   Transaction,
   WatchedKey,
 } from './clients/shapes';
+import type { Version } from '../versions';
 
 /** A connection on the client port, as the server keeps it. Source: struct client. */
 export interface Connected {
@@ -176,6 +177,8 @@ interface Launched {
 
 export interface ServerState {
   launched?: Launched;
+  /** It changes only between two lives. */
+  version: Version;
   /** The parameters at the moment, and those of the configuration file, which the next start reads. */
   parameters: Parameters;
   configFile: {

@@ -27,6 +27,7 @@ import { defaultParameters, isObjection, readParameter } from '../server';
 import type { Parameters } from '../server';
 import { copiesOfFirst, formReplication, freshStandalone } from './standalone';
 import type { StandaloneState } from './standalone';
+import type { Version } from '../versions';
 
 const IP = '127.0.0.1'; // of clients
 const BUS_OFFSET = 10_000; // the bus port when cluster-port is 0
@@ -118,6 +119,7 @@ export const serviceTimeOf = (config: Config) =>
 interface Common {
   /** Of every server that has no lines of its own. */
   readonly parameters: Parameters;
+  readonly version: Version;
   readonly startTime: number;
   random(below: number): number;
   connect(link: Connect): ConnectionId;
@@ -135,6 +137,7 @@ function formServers(
   const nodes = addresses(0, count);
   const common = {
     parameters: parametersOf(config),
+    version: config.version,
     startTime: config['start-time'],
     random,
     connect: (link: Connect) => alreadyOpen(run, link) as ConnectionId,
@@ -146,11 +149,12 @@ function formServers(
       servers: copiesOfFirst(
         nodes.map(({ client }) => client),
         common.parameters,
+        common.version,
       ),
     });
   const epochs = config['config-epochs'];
   const names = (text: string): number => intern(run, text);
-  const dealt = deal(nodes, { epochs, masters, replicas, parameters: common.parameters });
+  const dealt = deal(nodes, { ...common, epochs, masters, replicas });
   const apart = config.formed ? addresses(count, spares) : addresses(0, count + spares);
   return [
     ...(config.formed ? formCluster({ ...common, nodes: dealt, intern: names }) : []),
@@ -175,6 +179,7 @@ function formListed(config: Config, run: RunState, common: Common): readonly (No
     slots: server.slots,
     epoch: server.epoch,
     unlinked: server.unlinked,
+    version: server.version ?? config.version,
     parameters: {
       ...parametersOf(config, server.parameters),
       ...(server.full && { maxmemory: server.full }),
@@ -197,12 +202,12 @@ function freeAddress(run: RunState, config: Config, number: number): Record<Port
 }
 
 /** Adds the next server: in a cluster, a node that has met no other node; elsewhere, a server that copies no master. */
-export function addNode(run: RunState, config: Config): number {
+export function addNode(run: RunState, config: Config, version: Version): number {
   const number = run.processes.filter(({ kind }) => isServer(kind)).length;
   const place = freeAddress(run, config, number);
   const isNode = config.deployment === 'cluster';
   const listens: readonly Port[] = isNode ? ['client', 'bus'] : ['client'];
-  const options = { parameters: parametersOf(config), startTime: config['start-time'] };
+  const options = { version, parameters: parametersOf(config), startTime: config['start-time'] };
   const index = run.processes.length;
   const random = (below: number): number => drawBelow(streamOf(run, index, 'id'), below);
   const kind = isNode ? 'node' : 'server';

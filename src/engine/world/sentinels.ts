@@ -1,5 +1,5 @@
 // The sentinels of a world: placed beside the servers that they watch, and what an observer sees of them.
-import { SENTINEL_PORT } from '../config';
+import { SENTINEL_PORT, versionOf } from '../config';
 import type { Config } from '../config';
 import { serversOf } from '../checkers/world';
 import { alreadyOpen } from '../kernel/network';
@@ -29,6 +29,7 @@ export function addSentinels(run: RunState, config: Config, random: (below: numb
   const first = run.processes.length;
   const states = formSentinels({
     addresses: Array.from({ length: config.sentinels }, (_, index) => addressesOf(config, index).client),
+    versionOf: (index) => versionOf(config, nameOf(index)),
     servers: servers.map(({ server }) => server),
     quorum: config.quorum,
     downAfter: config['down-after-milliseconds'],

@@ -23,6 +23,7 @@ import { error } from '../server/reply';
 import { withoutCluster } from '../server/deployment';
 import type { Deployment } from '../server/deployment';
 import type { ServerProcess } from '../server/state';
+import type { Version } from '../versions';
 
 export interface StandaloneState extends ServerProcess {
   readonly kind: 'server';
@@ -60,6 +61,7 @@ export interface PlacedCopy {
   /** The index of the server that it copies, or null for a master. */
   readonly master: number | null;
   readonly unlinked?: number | 'never';
+  readonly version?: Version;
   readonly parameters: Parameters;
 }
 
@@ -83,8 +85,12 @@ export const freshStandalone = (options: FreshServerOptions): StandaloneState =>
 const FIRST_OFFSET = 14;
 
 /** The first server is the master; the others copy it. */
-export const copiesOfFirst = (addresses: readonly Address[], parameters: Parameters): PlacedCopy[] =>
-  addresses.map((address, index) => ({ address, parameters, master: index === 0 ? null : 0 }));
+export const copiesOfFirst = (
+  addresses: readonly Address[],
+  parameters: Parameters,
+  version?: Version,
+): PlacedCopy[] =>
+  addresses.map((address, index) => ({ address, version, parameters, master: index === 0 ? null : 0 }));
 
 /** R14. Masters and their replicas, settled: the first `ping` is sent and acknowledged. A master without any has no history yet. */
 export function formReplication(options: ReplicationOptions): StandaloneState[] {
@@ -110,13 +116,14 @@ function firstAbove(servers: readonly PlacedCopy[], index: number): number {
 
 function settled(options: ReplicationOptions, index: number): StandaloneState {
   const { servers, startTime, random } = options;
-  const { address, master, parameters } = servers[index] as PlacedCopy;
+  const { address, master, version, parameters } = servers[index] as PlacedCopy;
   const alone = master === null && servers.every((other) => other.master !== index);
   const above = master === null ? null : (servers[master] as PlacedCopy).address;
   const server = settledServer({
     runId: drawId(options.random),
     replid: drawId(options.random),
     address,
+    version,
     parameters: above === null ? parameters : { ...parameters, replicaof: `${above.ip} ${above.port}` },
     offset: alone ? 0 : FIRST_OFFSET,
     cronPhase: microseconds(random(1_000_000)),

@@ -4,6 +4,7 @@
 
 export const base: Readonly<Record<string, unknown>> = {
   deployment: 'cluster',
+  version: 'redis-7.0',
   masters: 3,
   replicas: 1,
   formed: true,

@@ -22,7 +22,7 @@ const declared: {
   killed: { by: 'word' },
   unplugged: { by: 'word' },
   exited: { how: 'word' },
-  restarted: { disk: 'word', address: 'word', by: 'word' },
+  restarted: { disk: 'word', address: 'word', version: 'word', by: 'word' },
   frozen: { by: 'word' },
   thawed: { by: 'word' },
   cut: { from: 'list', to: 'list', oneWay: 'flag', by: 'word' },
@@ -62,7 +62,7 @@ const declared: {
   clusterDown: { why: 'word' },
   clusterUp: {},
 
-  added: { deployment: 'word', by: 'word' },
+  added: { deployment: 'word', version: 'word', by: 'word' },
   meetStarted: { address: 'word' },
   met: { with: 'word' },
   handshakeFailed: { address: 'word' },

@@ -110,7 +110,7 @@ describe('the world', () => {
     expect(printWorld(parseWorld(tokensOf(line)))).toBe(line);
   });
   test.each([
-    ['cluster master=3', 'line 1, column 9: expected one of seed, masters,'],
+    ['cluster master=3', 'line 1, column 9: expected one of seed, version, masters,'],
     ['cluster cluster-port=9000', 'line 1, column 9: cluster-port: 9000 is not simulated: the world says'],
     ['cluster tls-port=7443', 'line 1, column 9: tls-port=7443: No tls-cert-file configured!'],
     [
@@ -201,7 +201,7 @@ describe('lines', () => {
     ['node n1#1 PING', 'expected a process such as n1 or s1, not n1#1'],
     ['client c1#2 PING', 'expected a process such as c1, not c1#2'],
     ['node n1 wait=no "a', 'line 2, column 9: expected balanced quotes'],
-    ['add n7', 'line 2, column 5: expected the end of the line, not n7'],
+    ['add n7', 'line 2, column 5: expected name=value with one of version, not n7'],
     ['run', 'line 2, column 4: expected for=2s, until=6s or until=promoted within=60s'],
     ['run 2s', 'expected for=2s, until=6s or until=promoted within=60s, not 2s'],
     [

@@ -7,7 +7,7 @@ import { tokensOf, Wrong } from './script';
 import type { Mistake, Token } from './script';
 
 const BUS_OFFSET = 10_000;
-const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full'];
+const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full', 'version'];
 
 /** `tokens` are the words behind `server`. */
 export function parseServer([first, ...tokens]: readonly Token[], end: number): GivenServer {
@@ -38,7 +38,7 @@ function readPlace({ text, column }: Token): Pick<PlacedServer, 'ip' | 'port'> {
 
 function readValue(name: string, value: string, column: number): unknown {
   if (name === 'slots') return readSlots(value, column);
-  if (name === 'master' || name === 'zone' || name === 'host') return value;
+  if (name === 'master' || name === 'zone' || name === 'host' || name === 'version') return value;
   if (name === 'unlinked' && value === 'never') return value;
   const number = parseInteger(value);
   if (number === null) throw new Wrong(column, `${name}: expected a whole number, not ${value}`);
@@ -66,13 +66,15 @@ export function readServer(text: string): GivenServer | Mistake {
 }
 
 export function printServer(server: PlacedServer): string {
-  const { name, ip, port, bus, master, slots, epoch, zone, host, unlinked, full, parameters } = server;
+  const { name, ip, port, bus, master, slots, epoch, zone, host, unlinked, full, version, parameters } =
+    server;
   const ranges = slots.map(([first, last]) => (first === last ? first : `${first}-${last}`));
   return [
     'server',
     name,
     ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`,
     ...(bus === port + BUS_OFFSET ? [] : [`bus=${bus}`]),
+    ...(version === undefined ? [] : [`version=${version}`]),
     ...(zone === null ? [] : [`zone=${zone}`]),
     ...(host === null ? [] : [`host=${host}`]),
     ...(master === null ? [] : [`master=${master}`]),

@@ -1,0 +1,16 @@
+// The versions of the server that are simulated. Boundary: traits.ts says how they differ; nothing else compares them.
+
+export const versions = ['redis-7.0', 'redis-8.8', 'valkey-9.1'] as const;
+export type Version = (typeof versions)[number];
+
+/** Of a run that names none. */
+export const DEFAULT_VERSION: Version = 'redis-7.0';
+
+export const isVersion = (text: unknown): text is Version => versions.some((version) => version === text);
+
+/** A row of the table of traits: the value for each version. */
+export const row = <const T>(redis70: T, redis88: T, valkey91: T): Readonly<Record<Version, T>> => ({
+  'redis-7.0': redis70,
+  'redis-8.8': redis88,
+  'valkey-9.1': valkey91,
+});

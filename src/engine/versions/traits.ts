@@ -1,0 +1,38 @@
+// The table of traits: how the versions differ, each difference named after its behaviour. Source: real servers (e2e/redis).
+// Boundary: a process reads only its own traits. What it needs to know of another one travels in a message.
+import { electionTraits } from './election';
+import { identityTraits } from './identity';
+import { membershipTraits } from './membership';
+import { migrationTraits } from './migration';
+import { versions } from './names';
+import type { Version } from './names';
+import { replicationTraits } from './replication';
+
+const table = {
+  ...identityTraits,
+  ...electionTraits,
+  ...membershipTraits,
+  ...migrationTraits,
+  ...replicationTraits,
+} as const;
+
+export type Traits = { readonly [Name in keyof typeof table]: (typeof table)[Name][Version] };
+
+const columnOf = (version: Version): Traits =>
+  Object.fromEntries(Object.entries(table).map(([name, values]) => [name, values[version]])) as Traits;
+
+const columns = Object.fromEntries(versions.map((version) => [version, columnOf(version)])) as Readonly<
+  Record<Version, Traits>
+>;
+
+export const traitsOf = ({ version }: { readonly version: Version }): Traits => columns[version];
+
+/** For people: Valkey 9.1. */
+export function versionName(version: Version): string {
+  const { product, release } = columns[version];
+  return `${product} ${release.replace(/\.\d+$/, '')}`;
+}
+
+/** Whether servers of these versions are simulated in one cluster. */
+export const canShareCluster = (members: readonly Version[]): boolean =>
+  new Set(members.flatMap((version) => columns[version].busDialect ?? [])).size <= 1;
