@@ -1,5 +1,7 @@
-// Finds the real redis-server for the long tests, and installs one for continuous integration.
+// Finds the real servers for the long tests, and installs them for continuous integration.
 import { spawnSync } from 'node:child_process';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
 import { aptInstall, mayInstall } from './apt.mjs';
 
 export const isLinux = process.platform === 'linux';
@@ -18,4 +20,44 @@ export function installRedis() {
   if (findRedis() || !mayInstall()) return;
   aptInstall(['redis-server']);
   spawnSync('service', ['redis-server', 'stop'], { stdio: 'ignore' });
+}
+
+/** Each is found by its variable, or in a folder of its own, where conda-forge's package is installed. */
+const newerServers = {
+  'redis-8.8': { variable: 'REDIS_8_SERVER', program: 'redis-server', number: '8.8' },
+  'valkey-9.1': { variable: 'VALKEY_SERVER', program: 'valkey-server', number: '9.1' },
+};
+
+/** @param {string} version */
+const folderOf = (version) => join(homedir(), '.cache', 'hashslot', version);
+
+/**
+ * The program of a simulated version, or null.
+ * @param {'redis-7.0' | keyof typeof newerServers} version
+ */
+export function findServer(version) {
+  if (version === 'redis-7.0') return findRedis();
+  const { variable, program, number } = newerServers[version];
+  const path = process.env[variable] ?? join(folderOf(version), 'bin', program);
+  const { status, stdout } = spawnSync(path, ['--version'], { encoding: 'utf8' });
+  return isLinux && status === 0 && stdout.includes(` v=${number}.`) ? path : null;
+}
+
+/** Without micromamba nothing is installed, and the tests of these versions are skipped. */
+export function installNewerServers() {
+  for (const version of /** @type {const} */ (['redis-8.8', 'valkey-9.1'])) {
+    if (!isLinux || findServer(version)) continue;
+    const { program, number } = newerServers[version];
+    const words = [
+      'create',
+      '-y',
+      '-q',
+      '-p',
+      folderOf(version),
+      '-c',
+      'conda-forge',
+      `${program}=${number}`,
+    ];
+    spawnSync('micromamba', words, { stdio: 'inherit' });
+  }
 }

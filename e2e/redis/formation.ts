@@ -2,6 +2,7 @@
 // the replication stream behind them. Source: SPEC S14; nodes.conf is written as a cluster's nodes would have saved it.
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { traitsOf } from '../../src/engine';
 import { formatReply } from '../../src/runs/rediscli';
 import type { Reply } from '../../src/runs/rediscli';
 import { openConnection } from './connection';
@@ -96,6 +97,8 @@ function slotsOf({ masters }: Setting, index: number): string {
   return `${first}-${last}`;
 }
 
+const shardIdOf = (masterId: string): string => [...masterId].toReversed().join('');
+
 function nodesConf(setting: Setting, ipOf: (index: number) => string, self: number): string {
   const formed = setting.masters * (1 + setting.replicas);
   const alone = !setting.formed || self >= formed;
@@ -103,12 +106,15 @@ function nodesConf(setting: Setting, ipOf: (index: number) => string, self: numb
     if (alone ? index !== self : index >= formed) return [];
     const address = `${alone ? '' : ipOf(index)}:${7000 + index}@${17000 + index}`;
     const master = alone ? null : masterOf(setting, index);
+    const shard = traitsOf(setting).shardIds
+      ? `,,shard-id=${shardIdOf(setting.ids[master ?? index] ?? '')}`
+      : '';
     const epoch = alone ? 0 : (master ?? index) + 1;
     const flags = `${index === self ? 'myself,' : ''}${master === null ? 'master' : 'slave'}`;
     const above = master === null ? '-' : setting.ids[master];
     const slots = alone || master !== null ? '' : ` ${slotsOf(setting, index)}`;
     const pong = index === self ? 0 : 1; // anything but zero becomes the time of loading
-    return [`${id} ${address} ${flags} ${above} 0 ${pong} ${epoch} connected${slots}`];
+    return [`${id} ${address}${shard} ${flags} ${above} 0 ${pong} ${epoch} connected${slots}`];
   });
   return `${lines.join('\n')}\nvars currentEpoch ${alone ? 0 : formed} lastVoteEpoch 0\n`;
 }

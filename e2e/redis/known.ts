@@ -1,8 +1,10 @@
 // What is known to differ from a real server: scenarios whose commands the engine is still to learn, and single replies that
 // stay different for a reason. An entry that no longer holds fails the run, so that both lists only shrink.
+import { row } from '../../src/engine/versions';
+import type { Version } from '../../src/engine';
 
 /** Scenarios by name. Take one out when `npm run oracle -- NAME` says that nothing differs. */
-export const awaited: readonly string[] = [];
+const awaited: readonly string[] = [];
 
 /** Why replies differ and stay so. Each has a text in every language of the page, which the compiler asks for. */
 export type Reason = 'notObeyed' | 'writableReplica' | 'publishedToOneself' | 'farInstants';
@@ -23,3 +25,7 @@ export const differences: readonly Difference[] = [
   ...all('writableReplica', 'replica-writes', 'node n2 DBSIZE'),
   ...all('publishedToOneself', 'odd-resp3', 'node n1#3 EXEC'),
 ];
+
+const differencesOn = row<readonly Difference[]>(differences, differences, differences);
+
+export const knownOn = (version: Version) => ({ awaited, differences: differencesOn[version] });

@@ -10,12 +10,13 @@
 // Boundary: prints and counts; the rest has files of its own.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DEFAULT_VERSION } from '../../src/engine';
+import type { Version } from '../../src/engine';
 import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
-import { compareBlocks } from './compare';
 import { summaryOf, withSummary, withTiming } from './summary';
-import { awaited, differences } from './known';
+import { differences, knownOn } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
 import type { Options, Random } from './options';
@@ -27,11 +28,13 @@ import { unordered } from './orders';
 import { judge, printResult, printSum, unlisted } from './result';
 import type { Result } from './result';
 import { masks } from './rules';
-import { readScenarios, recordScenario, scenarioNames, scenarioOf, unknownScenarios } from './scenario';
+import { readScenarios, recordScenario, scenarioOf, unknownScenarios } from './scenario';
 import type { Scenario } from './scenario';
-import { findRedis } from './server';
+import { findServer } from './server';
 import { runOnEngine } from './simulated';
 import { printTiming, timeBoth } from './timing';
+import { namesOn, recordChanges, scenariosOn, withVersion } from './versions/scenarios';
+import { compareOn } from './versions/scope';
 import type { Story } from './replies';
 
 const folder = join(process.cwd(), 'e2e/redis/recordings');
@@ -43,7 +46,9 @@ const WALKS_AT_ONCE = 24; // and walks even more
 
 async function main(options: Options): Promise<number> {
   const { names, flags } = options;
-  const unknown = unknownScenarios(names, scenarioNames(folder));
+  const { version } = options;
+  const isDefault = version === DEFAULT_VERSION;
+  const unknown = unknownScenarios(names, namesOn(folder, version));
   if (unknown !== null) {
     process.stderr.write(`oracle: ${unknown}`);
     return 2;
@@ -52,17 +57,17 @@ async function main(options: Options): Promise<number> {
     writeSummary();
     return 0;
   }
-  const program = flags.has('--recorded') ? null : findRedis();
+  const program = flags.has('--recorded') ? null : findServer(version);
   const { random, timing } = options;
   const needed = flags.has('--live') || flags.has('--record') || random !== null || timing !== null;
   if (program === null && needed) {
-    process.stderr.write('oracle: there is no redis-server 7.0 here\n');
+    process.stderr.write(`oracle: there is no server of ${version} here\n`);
     return 2;
   }
   if (timing !== null) return time(program, timing, flags.has('--record'));
-  if (flags.has('--record')) refreshMatrix(folder, names);
+  if (flags.has('--record') && isDefault) refreshMatrix(folder, names);
   const began = Date.now();
-  const scenarios = random ? atRandom(random) : readScenarios(folder, names);
+  const scenarios = random ? atRandom(random, version) : scenariosOn(folder, version, names);
   if (flags.has('--bridge')) return overBridge(scenarios, options, began);
   // The engine first: while it computes, no real server's time may be measured.
   const told = scenarios.map((scenario) => ({ scenario, engine: runOnEngine(scenario.text) }));
@@ -75,9 +80,9 @@ async function main(options: Options): Promise<number> {
   const results = program === null ? first : await repeat(told, first, how);
   print(results, options);
   if (random) printFailed(scenarios, results);
-  console.log(printSum(results, program === null ? 'recorded' : 'live', secondsSince(began)));
-  if (flags.has('--record')) writeSummary();
-  const isStale = program === null && names.length === 0 && !hasSummary(results);
+  console.log(printSum(results, program === null ? 'recorded' : 'live', secondsSince(began), version));
+  if (flags.has('--record') && isDefault) writeSummary();
+  const isStale = program === null && isDefault && names.length === 0 && !hasSummary(results);
   if (isStale)
     console.log(
       'summary.json and docs/simulated.md have other figures: npm run oracle -- --figures writes them',
@@ -95,11 +100,11 @@ async function time(program: string | null, count: number, record: boolean): Pro
   return printTiming(timing) ? 0 : 1;
 }
 
-const atRandom = ({ count, seed: first, of }: Random): Scenario[] =>
+const atRandom = ({ count, seed: first, of }: Random, version: Version): Scenario[] =>
   Array.from({ length: count }, (_, index) => {
     const seed = first + index;
     const text = of === 'requests' ? randomScenario(seed) : walkScenario(of, seed);
-    return scenarioOf(`${of} at random, seed ${seed}`, 'nowhere', text);
+    return scenarioOf(`${of} at random, seed ${seed}`, 'nowhere', withVersion(text, version));
   });
 
 const OTHER_CHANCES = [1_000_000, 2_000_000];
@@ -144,16 +149,18 @@ async function overBridge(scenarios: readonly Scenario[], options: Options, bega
   const results: Result[] = [];
   // A busy machine makes waits longer than the scenario says: what failed is told once more, alone.
   for (const [index, result] of first.entries()) {
-    const doubted = result.verdict === 'failed' ? unlisted(result.name, result, differences) : [];
+    const doubted =
+      result.verdict === 'failed' ? unlisted(result.name, result, knownOn(options.version).differences) : [];
     if (doubted.length === 0) results.push(result);
     else results.push({ ...(await carryOutBridged(scenarios[index] as Scenario)), doubted });
   }
   print(results, options);
-  console.log(printSum(results, 'bridge', secondsSince(began)));
+  console.log(printSum(results, 'bridge', secondsSince(began), options.version));
   return report(results, options);
 }
 
-async function carryOutBridged({ name, setting, world, lines, recorded }: Scenario): Promise<Result> {
+async function carryOutBridged(scenario: Scenario): Promise<Result> {
+  const { name, setting, world, lines, recorded } = scenario;
   const operates = lines.some(
     ({ statement }) => statement?.type === 'act' && statement.action.type === 'operate',
   );
@@ -163,7 +170,7 @@ async function carryOutBridged({ name, setting, world, lines, recorded }: Scenar
   }
   try {
     const story = await runOnBridge(setting, world, lines);
-    return judge(name, compareBlocks(recorded, canonical(story)), null, { awaited, differences });
+    return judge(name, compareOn(scenario, recorded, canonical(story)), null, knownOn(setting.version));
   } catch (error) {
     const broken = `over the bridge: ${error instanceof Error ? error.message : String(error)}`;
     return { name, replies: 0, differing: [], verdict: 'failed', broken };
@@ -183,10 +190,11 @@ function printFailed(scenarios: readonly Scenario[], results: readonly Result[])
   for (const { name, text } of scenarios) if (failed.includes(name)) console.log(`\n${text}`);
 }
 
-function judgeRecorded({ name, text, recorded }: Scenario): Result {
+function judgeRecorded(scenario: Scenario): Result {
+  const { name, text, recorded } = scenario;
   const engine = runOnEngine(text);
-  const compared = compareBlocks(recorded, canonical(engine));
-  return judge(name, compared, engine.broken, { awaited, differences });
+  const compared = compareOn(scenario, recorded, canonical(engine));
+  return judge(name, compared, engine.broken, knownOn(scenario.setting.version));
 }
 
 /** By file: what it holds when the figures of these results stand in it. */
@@ -245,17 +253,17 @@ async function carryOut(scenario: Scenario, engine: Story, { program, record }: 
   let redis: readonly Block[] = recorded;
   if (program !== null) {
     try {
-      redis = canonical(await runOnRedis(scenario.setting, scenario.lines, program));
+      redis = canonical(await runOnRedis(scenario.setting, scenario.lines));
     } catch (error) {
       const broken = `the real run: ${error instanceof Error ? error.message : String(error)}`;
       return { name, replies: 0, differing: [], verdict: 'failed', broken };
     }
-    if (record) recordScenario(scenario, redis);
+    if (record) (scenario.base ? recordChanges : recordScenario)(scenario, redis);
   }
-  const compared = compareBlocks(redis, canonical(engine));
+  const compared = compareOn(scenario, redis, canonical(engine));
   const isRecorded = recorded.some(({ own, others }) => Boolean(own) || others.length > 0);
-  const unsteady = record || !isRecorded ? [] : compareBlocks(recorded, redis).differing;
-  return { ...judge(name, compared, engine.broken, { awaited, differences }), unsteady };
+  const unsteady = record || !isRecorded ? [] : compareOn(scenario, recorded, redis).differing;
+  return { ...judge(name, compared, engine.broken, knownOn(scenario.setting.version)), unsteady };
 }
 
 /** At most `limit` at a time; results in order. */

@@ -3,6 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import type { Action } from '../../src/engine';
 import type { Reply } from '../../src/runs/rediscli';
+import { programOf } from './server';
 import type { Setting } from './setting';
 
 type Operate = Extract<Action, { type: 'operate' }>;
@@ -26,12 +27,20 @@ function spelledOut({ argv }: Operate, { ids }: Setting, ip: string): string[] {
   });
 }
 
+/** Each version has its own. */
+const cliBeside = (server: string): string => server.replace(/-server$/, '-cli');
+
 /** Whether there is one to run. */
 export const hasRedisCli = (): boolean => spawnSync('redis-cli', ['--version']).status === 0;
 
 export async function runOperator(action: Operate, setting: Setting, ip: string): Promise<Reply> {
   // Line by line, or what goes to stderr would overtake what went to stdout before it.
-  const words = ['-oL', 'redis-cli', '--cluster', ...spelledOut(action, setting, ip)];
+  const words = [
+    '-oL',
+    cliBeside(programOf(setting.version)),
+    '--cluster',
+    ...spelledOut(action, setting, ip),
+  ];
   const child = spawn('stdbuf', words, { timeout: LIMIT_MS });
   let text = '';
   const answers = [...(action.answers ?? [])];

@@ -1,4 +1,6 @@
 // What `npm run oracle` is asked. Boundary: reads words; whether there are such scenarios or a server is for others to say.
+import { DEFAULT_VERSION, isVersion } from '../../src/engine';
+import type { Version } from '../../src/engine';
 import { argumentsOf, helpOf } from '../../src/node/cli/command';
 import type { Command } from '../../src/node/cli/command';
 import { UsageError } from '../../src/node/cli/options';
@@ -8,14 +10,15 @@ import type { Walk } from './random/walk';
 
 const oracle: Command = {
   usage: [
-    '[NAME …] [--recorded | --live | --record | --bridge] [--quiet] [--report FILE]',
+    '[NAME …] [--server VERSION] [--recorded | --live | --record | --bridge] [--quiet] [--report FILE]',
     '--figures',
-    '--random N [--of WHAT] [--seed S] [--quiet] [--report FILE]',
+    '--random N [--of WHAT] [--server VERSION] [--seed S] [--quiet] [--report FILE]',
     '--timing N [--record]',
   ],
   help: 'Compares the engine with Redis. NAME is a scenario of e2e/redis/recordings, without .txt.',
   files: 'any',
   options: {
+    server: { value: 'VERSION', help: 'redis-7.0 (default), redis-8.8 or valkey-9.1' },
     recorded: { help: 'compares with the recordings, which needs no server' },
     live: { help: 'fails if there is no redis-server 7.0' },
     record: { help: "writes the server's replies into the recordings, and the totals into summary.json" },
@@ -39,6 +42,7 @@ export const USAGE = helpOf([['npm run oracle --', oracle]]);
 
 export interface Options {
   readonly names: readonly string[];
+  readonly version: Version;
   readonly flags: ReadonlySet<string>;
   readonly report: string | null;
   /** Null where nothing at random is asked for. */
@@ -73,14 +77,16 @@ function optionsIn({ files: names, flags: set, values }: Arguments): Options | n
     random = null,
     seed = null,
     of = 'requests',
+    server: version = DEFAULT_VERSION,
   } = Object.fromEntries(values);
   const drawn = (['requests', ...walks] as const).find((what) => what === of);
-  if (drawn === undefined || (random === null && of !== 'requests')) return null;
+  if (!isVersion(version) || drawn === undefined || (random === null && of !== 'requests')) return null;
   if (report === '' || !isCount(timing) || !isCount(random) || !isCount(seed)) return null;
   const flags = new Set([...set].map((name) => `--${name}`));
   if (random === null ? seed !== null : names.length > 0 || flags.has('--record')) return null;
   return {
     names,
+    version,
     flags,
     report,
     random: random === null ? null : { count: Number(random), seed: Number(seed ?? 1), of: drawn },

@@ -206,10 +206,10 @@ test('whoever was asked twice is named, and so is what the sum was compared with
       '    + (integer) 135',
     ].join('\n'),
   );
-  expect(printSum([passed], 'live', 1)).not.toContain('twice');
-  expect(printSum([passed, twice], 'live', 1)).toContain('1 scenarios were carried out twice');
-  expect(printSum([passed], 'live', 1)).toContain('with a running redis-server');
-  expect(printSum([passed], 'recorded', 1)).toContain('with recordings of redis-server');
+  expect(printSum([passed], 'live', 1, 'redis-7.0')).not.toContain('twice');
+  expect(printSum([passed, twice], 'live', 1, 'redis-7.0')).toContain('1 scenarios were carried out twice');
+  expect(printSum([passed], 'live', 1, 'redis-7.0')).toContain('with a running Redis 7.0.15');
+  expect(printSum([passed], 'recorded', 1, 'redis-7.0')).toContain('with recordings of Redis 7.0.15');
 });
 
 describe('the figures', () => {

@@ -7,13 +7,13 @@ import { form } from './formation';
 import { formSentinels } from './sentinels';
 import { runOnServers } from './served';
 import type { Opened } from './served';
-import { kill, signal, start } from './server';
+import { kill, programOf, signal, start } from './server';
 import type { Server } from './server';
 import type { Setting } from './setting';
 import type { Story } from './replies';
 
-export const runOnRedis = (setting: Setting, lines: readonly Line[], program: string): Promise<Story> =>
-  runOnServers(setting, lines, (ip) => openReal(setting, program, ip));
+export const runOnRedis = (setting: Setting, lines: readonly Line[]): Promise<Story> =>
+  runOnServers(setting, lines, (ip) => openReal(setting, programOf(setting.version), ip));
 
 async function openReal(setting: Setting, program: string, ip: string): Promise<Opened> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-oracle-'));
@@ -29,7 +29,11 @@ async function openReal(setting: Setting, program: string, ip: string): Promise<
     all.push(...sentinels);
     const serverOf = (id: string): Server =>
       (id.startsWith('s') ? sentinels : servers)[Number(id.slice(1)) - 1] as Server;
-    return { servers, sentinels, does: (verb, id) => how[verb](serverOf(id)), end };
+    const does: Opened['does'] = (verb, id, version) => {
+      if (version) serverOf(id).program = programOf(version);
+      return how[verb](serverOf(id));
+    };
+    return { servers, sentinels, does, end };
   } catch (error) {
     await end();
     throw error;

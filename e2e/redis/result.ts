@@ -1,5 +1,7 @@
 // The verdict on a scenario, and how a run is printed and summed up.
 // Boundary: nothing is run here.
+import { traitsOf } from '../../src/engine';
+import type { Version } from '../../src/engine';
 import type { Comparison, Differing } from './compare';
 import type { Difference } from './known';
 
@@ -89,12 +91,18 @@ function commonLines(a: readonly string[], b: readonly string[]): number {
 }
 
 const sources = {
-  live: 'a running redis-server',
-  recorded: 'recordings of redis-server 7.0.15',
-  bridge: 'recordings of redis-server 7.0.15, over TCP,',
+  live: (server: string) => `a running ${server}`,
+  recorded: (server: string) => `recordings of ${server}`,
+  bridge: (server: string) => `recordings of ${server}, over TCP,`,
 };
 
-export function printSum(results: readonly Result[], how: keyof typeof sources, seconds: number): string {
+export function printSum(
+  results: readonly Result[],
+  how: keyof typeof sources,
+  seconds: number,
+  version: Version,
+): string {
+  const { product, release } = traitsOf({ version });
   const sum = (read: (result: Result) => number): number =>
     results.reduce((total, result) => total + read(result), 0);
   const count = (verdict: Result['verdict']): number =>
@@ -102,7 +110,7 @@ export function printSum(results: readonly Result[], how: keyof typeof sources, 
   const doubted = results.filter((result) => result.doubted !== undefined).length;
   const asked = doubted === 0 ? [] : [`${doubted} scenarios were carried out twice: see above`];
   return [
-    `${sum(({ replies }) => replies)} replies of ${results.length} scenarios compared with ${sources[how]} in ${seconds.toFixed(1)} s:`,
+    `${sum(({ replies }) => replies)} replies of ${results.length} scenarios compared with ${sources[how](`${product} ${release}`)} in ${seconds.toFixed(1)} s:`,
     `${sum(({ differing }) => differing.length)} differ; ${count('passed')} scenarios passed, ${count('failed')} failed, ${count('awaited')} awaited`,
     ...asked,
   ].join('\n');

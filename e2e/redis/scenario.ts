@@ -20,6 +20,8 @@ export interface Scenario {
   readonly lines: readonly Line[];
   /** What was recorded, in the order of the lines that do something. */
   readonly recorded: readonly Block[];
+  /** What 7.0 said, if this is a scenario of 7.0 on another version. Its file then has only the replies that differ. */
+  readonly base?: readonly Block[];
 }
 
 export const scenarioNames = (folder: string): string[] =>
@@ -41,7 +43,7 @@ export function unknownScenarios(asked: readonly string[], there: readonly strin
   return `there is no scenario ${unknown.join(', ')}; there are:\n  ${there.join('\n  ')}\n`;
 }
 
-const isWorld = (line: string): boolean => line.trim() !== '' && !line.trimStart().startsWith('#');
+export const isWorld = (line: string): boolean => line.trim() !== '' && !line.trimStart().startsWith('#');
 
 function readScenario(folder: string, name: string): Scenario {
   const file = join(folder, `${name}.txt`);

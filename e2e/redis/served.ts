@@ -2,7 +2,7 @@
 // Source: SPEC C21 to C28 for how its clients behave.
 // Boundary: kill is SIGKILL, freeze SIGSTOP, `run for=` waits as long; what only the simulation can do is refused.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Action } from '../../src/engine';
+import type { Action, Version } from '../../src/engine';
 import { keySlot } from '../../src/engine';
 import type { Reply } from '../../src/runs/rediscli';
 import type { Line, Statement } from '../../src/runs/transcript';
@@ -34,7 +34,7 @@ export interface Place {
   readonly names: ReadonlyMap<string, string>;
   /** What stands for 127.0.0.1 in this run. */
   readonly ip: string;
-  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string): Promise<void>;
+  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string, version?: Version): Promise<void>;
 }
 
 interface Address {
@@ -126,8 +126,10 @@ async function carryOut(stage: Stage, statement: Statement): Promise<Arrival | n
 
 async function perform(stage: Stage, action: Action): Promise<Arrival | null> {
   switch (action.type) {
-    case 'kill':
     case 'restart':
+      await stage.does(action.type, action.id, action.version);
+      return null;
+    case 'kill':
     case 'freeze':
     case 'thaw':
       await stage.does(action.type, action.id);

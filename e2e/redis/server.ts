@@ -6,12 +6,15 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { findServer } from '../../scripts/redis.mjs';
+import type { Version } from '../../src/engine';
 
 export interface Server {
   readonly ip: string;
   readonly port: number;
   readonly folder: string;
-  readonly program: string;
+  /** An upgrade changes it. */
+  program: string;
   /** The address that it is spoken to from; without one, its own. */
   readonly from?: string;
   /** It watches others: redis-server --sentinel. */
@@ -19,7 +22,13 @@ export interface Server {
   child: ChildProcess | null;
 }
 
-export { findRedis } from '../../scripts/redis.mjs';
+export { findRedis, findServer } from '../../scripts/redis.mjs';
+
+export function programOf(version: Version): string {
+  const program = findServer(version);
+  if (program === null) throw new Error(`there is no server of ${version} here`);
+  return program;
+}
 
 const running = new Set<ChildProcess>();
 process.on('exit', () => {

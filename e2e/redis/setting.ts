@@ -1,11 +1,14 @@
 // The world line of a scenario as real servers need it: how many, formed how, with which directives of redis.conf.
 // Source: the transcript format. Boundary: what the engine thinks of the line is the engine's business.
 import { createHash } from 'node:crypto';
-import { create } from '../../src/engine';
+import { DEFAULT_VERSION, create, versions } from '../../src/engine';
+import type { Version } from '../../src/engine';
 import { isMistake, parseTime, parseTranscript } from '../../src/runs/transcript';
 
 export interface Setting {
   readonly deployment: 'cluster' | 'standalone' | 'replication' | 'sentinel';
+  /** Of every server and sentinel at the start. */
+  readonly version: Version;
   readonly masters: number;
   /** Of each master. */
   readonly replicas: number;
@@ -34,7 +37,7 @@ export interface Watch {
 
 /** Words of the world line that say something about the simulation only. */
 const ours = new Set(
-  'masters replicas spares formed seed latency jitter loss rate keys reads client-timeout slot-table ip port start-time config-epochs sentinels quorum'.split(
+  'version masters replicas spares formed seed latency jitter loss rate keys reads client-timeout slot-table ip port start-time config-epochs sentinels quorum'.split(
     ' ',
   ),
 );
@@ -64,6 +67,7 @@ export function readSetting(line: string): Setting {
   for (const [name, value] of directives) directives.set(name, valueOf(name, value));
   return {
     deployment,
+    version: versions.find((version) => version === pairs.get('version')) ?? DEFAULT_VERSION,
     masters,
     replicas,
     spares,
