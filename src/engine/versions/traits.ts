@@ -1,5 +1,6 @@
 // The table of traits: how the versions differ, each difference named after its behaviour. Source: real servers (e2e/redis).
 // Boundary: a process reads only its own traits. What it needs to know of another one travels in a message.
+import { cliTraits } from './cli';
 import { electionTraits } from './election';
 import { identityTraits } from './identity';
 import { membershipTraits } from './membership';
@@ -14,6 +15,7 @@ const table = {
   ...membershipTraits,
   ...migrationTraits,
   ...replicationTraits,
+  ...cliTraits,
 } as const;
 
 export type Traits = { readonly [Name in keyof typeof table]: (typeof table)[Name][Version] };
