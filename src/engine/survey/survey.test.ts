@@ -35,6 +35,15 @@ test.each(['cluster', 'replication', 'sentinel', 'standalone'])(
   },
 );
 
+test('each server and sentinel shows the version that it runs now', () => {
+  const { simulation, act } = world({ deployment: 'sentinel', version: 'valkey-9.1' });
+  act(kill('n2'));
+  act({ type: 'restart', id: 'n2', version: 'redis-7.0' });
+  const { nodes, sentinels } = simulation.survey();
+  expect(nodes.slice(0, 2).map(({ version }) => version)).toEqual(['valkey-9.1', 'redis-7.0']);
+  expect(sentinels[0]?.version).toBe('valkey-9.1');
+});
+
 test('a settled cluster: masters serve the slots that redis-cli gave them, replicas follow', () => {
   const { simulation, node } = world();
   const { ring, outlook, totals } = simulation.survey();

@@ -48,7 +48,7 @@ import type { ServerAlone } from './withoutSlots';
 import { isOutOfMemory } from '../server/reports/memory';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
-import { noRelations } from './noRelations';
+import { blank } from './blank';
 import { copiedBy, holdersOf } from './sharedIds';
 import { withService } from './served';
 
@@ -130,68 +130,13 @@ function serverViews(run: RunState, config: Config, master: number): ServerAlone
   }));
 }
 
-/** All fields of a view, which begins as a copy of it: Node 20 takes ten times as long for an object that grows. Chromium does not. */
-const blank: ServerView = {
-  index: 0,
-  name: '',
-  address: '',
-  process: 'up',
-  role: 'master',
-  master: null,
-  offset: 0,
-  lag: null,
-  behind: null,
-  unmeasured: null,
-  linkUp: false,
-  refusesWrites: false,
-  condition: null,
-  busyWith: null,
-  hotKey: null,
-  history: [],
-  pausedBy: null,
-  diskStalled: false,
-  awaitsCopy: false,
-  connects: false,
-  copying: null,
-  copyLoop: null,
-  scaling: null,
-  sentinelOutlook: null,
-  spare: false,
-  keys: 0,
-  maxmemory: 0,
-  commandTime: 0,
-  zone: null,
-  host: null,
-  id: '',
-  shard: 0,
-  configEpoch: 0,
-  currentEpoch: 0,
-  slots: [],
-  claims: null,
-  clusterState: 'ok',
-  downBecause: null,
-  needsCoverage: false,
-  movesSlotsTo: null,
-  nodeTimeout: 0,
-  knows: 0,
-  suspectedBy: [],
-  suspicions: 0,
-  needed: 0,
-  failed: false,
-  state: 'up',
-  election: null,
-  chosen: false,
-  cutOff: false,
-  relations: noRelations,
-  memory: 0,
-};
-
 type OwnView = Pick<
   ServerView,
   | 'index'
   | 'name'
   | 'address'
   | 'process'
+  | 'version'
   | 'role'
   | 'master'
   | 'offset'
@@ -229,6 +174,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     name,
     address: `${server.address.ip}:${server.address.port}`,
     process: status,
+    version: server.version,
     role: isMaster ? 'master' : 'replica',
     master: master?.name ?? null,
     offset: replicationOffset(server),

@@ -2,6 +2,7 @@
 // Boundary: types only, for the page; no process ever sees these values.
 import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
+import type { Version } from '../versions';
 import type { Range, Relations } from './relationsView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
@@ -31,6 +32,7 @@ interface ProcessView extends Doubts {
   readonly id: string; // 40 hex digits
   readonly address: string; // 127.0.0.1:7000
   readonly process: 'up' | 'frozen' | 'dead';
+  readonly version: Version;
   /** z1 …, or null where the world has no zones. */
   readonly zone: string | null;
   /** The machine on which the world's list has it, by name or IP address. Null if no list has it. */

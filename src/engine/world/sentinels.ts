@@ -71,7 +71,14 @@ export function sentinelViews(
   return sentinels.map(({ process, index, state }) => {
     const { name, status, addresses } = process;
     const { ip, port } = addresses.client;
-    const seen = { index, name, address: `${ip}:${port}`, process: status, cutOff: cut.has(index) };
+    const seen = {
+      index,
+      name,
+      address: `${ip}:${port}`,
+      process: status,
+      version: state.server.version,
+      cutOff: cut.has(index),
+    };
     return { role: 'sentinel', ...seen, ...placementOf(config, name), ...reportOf(state.sentinel, names) };
   });
 }
