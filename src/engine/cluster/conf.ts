@@ -13,6 +13,7 @@ export function saveConf(cluster: ClusterState): void {
       members: table.members,
       addresses: table.addresses,
       hostnames: table.hostnames,
+      shardIds: table.shardIds,
       facts: table.facts.slice(),
       master: table.master.slice(),
       configEpoch: table.configEpoch.slice(),

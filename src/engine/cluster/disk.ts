@@ -90,6 +90,7 @@ function tableOf(rows: Rows, desk: Desk): PeerTable {
   const ids = rows.members.ids.filter((id) => !hasFlag(rows, id, HANDSHAKE));
   const table = createTable({ immutable: true, ids }, rows.addresses, desk);
   table.hostnames = rows.hostnames;
+  table.shardIds = rows.shardIds;
   eachNode(table, (id) => {
     const flags = flagsOf(rows, id) & ~(LINKED | MIGRATE_TO | MYSELF | MEET);
     table.facts[id] = flags;

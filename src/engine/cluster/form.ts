@@ -11,7 +11,7 @@ import { addressText } from './links';
 import { messageTypes } from './messages';
 import type { Ownership } from './slots';
 import { NOBODY, SLOTS } from './slots';
-import type { AddressBook, PeerTable } from './table';
+import type { AddressBook, PeerTable, ShardIds } from './table';
 import { setHostname } from './hostnames';
 import {
   KNOWN,
@@ -30,6 +30,8 @@ import {
   setPong,
 } from './table';
 import type { Version } from '../versions';
+import { DEFAULT_VERSION, traitsOf } from '../versions';
+import { firstShardId } from './shardIds';
 
 /** A node and its part in the cluster. */
 export interface Placed {
@@ -98,9 +100,11 @@ export function deal(
 
 /** The states of all nodes, in order. */
 export function formCluster(options: FormOptions): NodeState[] {
-  const ids = options.nodes.map(() => options.intern(drawId(options.random)));
+  const names = options.nodes.map(() => drawId(options.random));
+  const ids = names.map((name) => options.intern(name));
   const ownership = ownershipOf(options, ids);
   const common = commonBelief(options, ids);
+  common.shardIds = shardIdsOf(options, names, ids);
   const nodes = ids.map((id, index) =>
     settledNode(options, index, ownBelief(options, id, common), { ids, ownership }),
   );
@@ -114,8 +118,8 @@ export function formCluster(options: FormOptions): NodeState[] {
 /** S13. All files say the same, so they share it: it is large in a cluster of a thousand nodes. */
 function writeConf(nodes: readonly NodeState[], common: PeerTable): void {
   eachNode(common, (id) => setPong(common, id, CLOCK_BASE_MS)); // everyone has been heard
-  const { members, addresses, hostnames, facts, master, configEpoch, pingSent, pongAt } = common;
-  const table = { members, addresses, hostnames, facts, master, configEpoch, pingSent, pongAt };
+  const { members, addresses, hostnames, shardIds, facts, master, configEpoch, pingSent, pongAt } = common;
+  const table = { members, addresses, hostnames, shardIds, facts, master, configEpoch, pingSent, pongAt };
   const open = new Map<number, never>();
   for (const { cluster } of nodes) {
     const { id, ownership, currentEpoch, lastVoteEpoch } = cluster;
@@ -221,6 +225,19 @@ function commonBelief(options: FormOptions, ids: readonly number[]): PeerTable {
   return table;
 }
 
+/** S29. A master of 7.0 has told none. */
+function shardIdsOf({ nodes }: FormOptions, names: readonly string[], ids: readonly number[]): ShardIds {
+  const told = nodes.map(({ version = DEFAULT_VERSION }, index) =>
+    traitsOf({ version }).shardIds ? firstShardId(names[index] as string) : '',
+  );
+  const of = new Map<number, string>();
+  nodes.forEach(({ master }, index) => {
+    const shardId = told[master ?? index];
+    if (shardId) of.set(ids[index] as number, shardId);
+  });
+  return { immutable: true, of };
+}
+
 const copied = [
   'facts',
   'configEpoch',
@@ -236,6 +253,7 @@ const copied = [
 function ownBelief({ parameters, random }: FormOptions, id: number, common: PeerTable): PeerTable {
   const table = createTable(common.members, common.addresses, common.desk);
   table.hostnames = common.hostnames;
+  table.shardIds = common.shardIds;
   for (const column of copied) table[column].set(common[column]);
   clearFlag(table, id, LINKED);
   setFlag(table, id, MYSELF);

@@ -15,6 +15,7 @@ import {
   gossipId,
   gossipSecond,
   hostnameBytes,
+  shardIdBytes,
 } from './messages';
 import { isForgotten } from './membership';
 import { note } from './notes';
@@ -45,6 +46,7 @@ import {
   toSeconds,
   withLaterPong,
 } from './table';
+import { makeUpShardId } from './shardIds';
 
 /** How far in the future a gossiped pong may lie: clocks of different machines differ. */
 const CLOCK_TOLERANCE_MS = 500;
@@ -94,7 +96,7 @@ export function heartbeat(node: NodeState, kind: Heartbeat['kind'], out: Outbox)
   return {
     immutable: true,
     kind,
-    bytes: HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES + hostnameBytes(header),
+    bytes: HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES + hostnameBytes(header) + shardIdBytes(header),
     header,
     gossip,
     addresses: cluster.table.addresses,
@@ -214,7 +216,7 @@ export function onGossip(node: NodeState, sender: number, message: Heartbeat, ou
     const known = facts[id] as number;
     if (!(known & KNOWN) && !knows(table, id)) {
       if (sender !== NOBODY && !(flags & NOADDR) && !isForgotten(cluster, id, out))
-        takeIn(table, { id, flags, address: message.addresses.of[id] ?? 0 }, sender, out);
+        takeIn(cluster, { id, flags, address: message.addresses.of[id] ?? 0 }, sender, out);
     } else if (flags & FAILING) {
       if (senderIsMaster && id !== cluster.id)
         onFailureReported(node, { about: id, by: sender, why: message.aside.failing?.get(id) }, out);
@@ -228,13 +230,14 @@ export function onGossip(node: NodeState, sender: number, message: Heartbeat, ou
 
 /** G9. Adds an unknown node. The next cron opens its link, and its own packets show its master. */
 function takeIn(
-  table: PeerTable,
+  cluster: ClusterState,
   heard: { readonly id: number; readonly flags: number; readonly address: number },
   from: number,
   out: Outbox,
 ): void {
   const { id, flags, address } = heard;
-  addRow(table, id, flags, address);
+  addRow(cluster.table, id, flags, address);
+  makeUpShardId(cluster, id, out);
   note(out, { type: 'nodeLearned', about: out.ownerName(id), from: out.ownerName(from) });
 }
 

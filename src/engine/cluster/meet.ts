@@ -30,6 +30,7 @@ import {
   setAddress,
   setFlag,
 } from './table';
+import { makeUpShardId } from './shardIds';
 
 const LEAST_HANDSHAKE_TIMEOUT_MS = 1000;
 
@@ -103,12 +104,14 @@ export function onHandshakeAnswer(node: NodeState, id: number, header: Header, o
 }
 
 /** S17. The row goes on under the real id, with its link. */
-function rename({ table, todo }: ClusterState, id: number, header: Header, out: Outbox): void {
+function rename(cluster: ClusterState, id: number, header: Header, out: Outbox): void {
+  const { table, todo } = cluster;
   const { sender } = header;
   const why = table.handshakes.get(id)?.why ?? NO_NOTE;
   const link = table.link[id] as ConnectionId;
   const roles = header.flags & (MASTER | REPLICA);
   addRow(table, sender, (flagsOf(table, id) & ~(HANDSHAKE | MEET)) | roles, addressOf(table, id));
+  makeUpShardId(cluster, sender, out);
   table.unlinked.splice(table.unlinked.indexOf(sender), 1);
   setFlag(table, sender, LINKED);
   table.link[sender] = link;

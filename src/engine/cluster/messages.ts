@@ -14,6 +14,8 @@ export interface Header {
   readonly address: number;
   /** Only heartbeats carry it. Empty if the sender announces none. */
   readonly hostname: string;
+  /** Only heartbeats carry it. Empty from a node of 7.0. */
+  readonly shardId: string;
   readonly currentEpoch: number;
   readonly configEpoch: number;
   readonly offset: number;
@@ -121,6 +123,9 @@ const EXTENSION_HEAD = 8;
 /** A host name travels behind the gossip, with a zero at its end and as many as make it a multiple of 8 bytes. */
 export const hostnameBytes = ({ hostname }: Pick<Header, 'hostname'>): number =>
   hostname === '' ? 0 : EXTENSION_HEAD + Math.ceil((hostname.length + 1) / 8) * 8;
+
+export const shardIdBytes = ({ shardId }: Pick<Header, 'shardId'>): number =>
+  shardId === '' ? 0 : EXTENSION_HEAD + shardId.length;
 
 /** Names and order of CLUSTER INFO's message statistics; an index is the type number on the wire. */
 export const messageTypes = [

@@ -25,6 +25,7 @@ import { contains } from './slots';
 import { updateState } from './state';
 import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, restorePing, setFlag } from './table';
+import { completeShardIds } from './shardIds';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -57,6 +58,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
     case 'boot':
       out.claim(cluster.id);
       cluster.why.relief = input.cause;
+      completeShardIds(node, out);
       if (cluster.loading) loadNode(cluster, out);
       announce(node, out);
       showNoFailover(node);

@@ -35,6 +35,7 @@ import {
 } from './table';
 import { answerStaleClaim, onClaim, onUpdate } from './update';
 import { onAuthRequest } from './voting';
+import { joinShard, learnShardId } from './shardIds';
 
 /** `tag` as links.ts sets it: > 0 on our own connection, < 0 on a peer's, 0 if we do not know yet whose connection it is. */
 export function onPacket(
@@ -121,7 +122,7 @@ function learnEpochs(cluster: ClusterState, sender: number, header: Header): voi
 /**
  * G10. 1) On our own connection, S17. a handshake ends, or a PONG proves that the peer is alive.
  * Then a heartbeat tells 2) S18. the peer's address, 3) its role, 4) its slots, 5) which of our
- * slots it does not know of, 6) equal epochs, 7) gossip, 8) its host name.
+ * slots it does not know of, 6) equal epochs, 7) gossip, 8) its host name and its shard.
  */
 function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: number, out: Outbox): void {
   const { cluster } = node;
@@ -144,6 +145,7 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
   partEpochs(cluster, header, out);
   onGossip(node, sender, message, out);
   setHostname(table, sender, header.hostname);
+  learnShardId(cluster, sender, header.shardId);
 }
 
 /** G3. Another node lives at this address. So we know no address of the node that we looked for. */
@@ -170,6 +172,7 @@ function learnRole(cluster: ClusterState, sender: number, { replicaOf, aside }: 
   }
   if (!knows(table, replicaOf) || masterOf(table, sender) === replicaOf) return;
   follow(table, sender, replicaOf);
+  joinShard(cluster, sender);
   cluster.todo.save = true;
 }
 

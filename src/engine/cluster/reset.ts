@@ -22,6 +22,7 @@ import {
   setFlag,
   setPong,
 } from './table';
+import { firstShardId, setShardId, shardIdOf } from './shardIds';
 
 /**
  * S21. 1) A replica becomes an empty master, 2) all slots are closed and without an owner, 3) all other nodes are
@@ -50,6 +51,7 @@ function becomeSomebodyElse(cluster: ClusterState, out: Outbox): void {
   const id = out.intern(randomId(out));
   addRow(table, id, flagsOf(table, old) & ~(KNOWN | LINKED), addressOf(table, old));
   setHostname(table, id, hostnameOf(table, old));
+  if (shardIdOf(table, old) !== '') setShardId(table, [id], firstShardId(out.textOf(id)));
   table.unlinked.splice(table.unlinked.indexOf(id), 1);
   setFlag(table, id, KNOWN);
   setPong(table, id, pongReceived(table, old));

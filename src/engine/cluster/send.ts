@@ -13,6 +13,7 @@ import { put } from '../kernel/rare';
 import { slotsOf } from './slots';
 import { hostnameOf } from './hostnames';
 import { WIRE_FLAGS, flagsOf } from './table';
+import { shardIdOf } from './shardIds';
 
 const DELAYED_ACK = milliseconds(40); // TCP_DELACK_MIN of Linux
 
@@ -64,6 +65,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
   const offset = replicationOffset(server);
   const configEpoch = table.configEpoch[shard] as number;
   const hostname = hostnameOf(table, id);
+  const shardId = shardIdOf(table, id);
   const sameSlots = last !== null && last.aside.map === cluster.ownership;
   if (
     sameSlots &&
@@ -75,7 +77,8 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     last.paused === paused &&
     last.replicaOf === myMaster(cluster) &&
     last.address === cluster.address &&
-    last.hostname === hostname
+    last.hostname === hostname &&
+    last.shardId === shardId
   )
     return last;
   const header: Header = {
@@ -84,6 +87,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     flags,
     address: cluster.address,
     hostname,
+    shardId,
     currentEpoch: cluster.currentEpoch,
     configEpoch,
     offset,

@@ -43,6 +43,14 @@ export interface AddressBook {
   readonly of: Int32Array;
 }
 
+/** S29. By id; shared in the same way. See shardIds.ts. */
+export interface ShardIds {
+  readonly immutable: true;
+  readonly of: ReadonlyMap<number, string>;
+}
+
+export const NO_SHARD_IDS: ShardIds = { immutable: true, of: new Map() };
+
 /** The ids of all known nodes, this one included; shared in the same way. */
 export interface Members {
   readonly immutable: true;
@@ -88,6 +96,7 @@ export interface PeerTable extends Columns {
   members: Members;
   addresses: AddressBook;
   hostnames: Hostnames;
+  shardIds: ShardIds;
   readonly desk: Desk;
   /** Rows with an unanswered ping. */
   pending: number[];
@@ -132,6 +141,7 @@ export function createTable(members: Members, addresses: AddressBook, desk = cre
     slots: columns.slots,
     addresses,
     hostnames: NO_HOSTNAMES,
+    shardIds: NO_SHARD_IDS,
     desk,
     pending: [],
     suspects: [],
@@ -152,7 +162,15 @@ export const knows = (table: PeerTable, id: number): boolean =>
 /** What CLUSTER NODES says of each node. */
 export type Rows = Pick<
   PeerTable,
-  'members' | 'addresses' | 'hostnames' | 'facts' | 'master' | 'configEpoch' | 'pingSent' | 'pongAt'
+  | 'members'
+  | 'addresses'
+  | 'hostnames'
+  | 'shardIds'
+  | 'facts'
+  | 'master'
+  | 'configEpoch'
+  | 'pingSent'
+  | 'pongAt'
 >;
 
 export const flagsOf = (table: Pick<PeerTable, 'facts'>, id: number): number =>

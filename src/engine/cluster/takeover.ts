@@ -13,6 +13,7 @@ import { setOwner } from './ownership';
 import { follow, markMaster, markReplica } from './roles';
 import { slotsOf, slotsText } from './slots';
 import { updateState } from './state';
+import { joinShard } from './shardIds';
 
 /**
  * E8. The winner 1) takes the election's epoch as its config epoch, 2) becomes a master with a history of its own, 3)
@@ -71,6 +72,7 @@ export function becomeReplicaOf(node: NodeState, master: number, order: NoteNumb
     cluster.importing.clear();
   }
   follow(table, id, master);
+  joinShard(cluster, id);
   cluster.todo.state = true;
   const { ip, port } = peerAddress(table, master, out);
   replicateFrom(server, { ip, port }, order, out);

@@ -94,6 +94,7 @@ export function header({ names }: Wire, said: Said = {}): Header {
     flags,
     address: names.intern(addressText({ ip: IP, port, cport: port + 10_000 })),
     hostname: '',
+    shardId: '',
     currentEpoch: epoch,
     configEpoch: epoch,
     offset: 0,

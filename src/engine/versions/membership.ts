@@ -2,6 +2,6 @@
 import { row } from './names';
 
 export const membershipTraits = {
-  /** S12. A shard has an id, which a replaced master keeps. */
+  /** S29. A shard has an id, which a replaced master keeps. */
   shardIds: row(false, true, true),
 } as const;

@@ -14,6 +14,7 @@ import { gossipEntry } from '../messages';
 import type { ClusterNote } from '../notes';
 import { buildHeader } from '../send';
 import { endPing, factsOf, toSeconds } from '../table';
+import type { Version } from '../../versions';
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 type Said<T extends ClusterNote['type']> = Extract<ClusterNote, { type: T }>;
@@ -39,10 +40,16 @@ export interface Rehearsal {
 export interface RehearsalOptions {
   readonly masters?: number;
   readonly replicas?: number;
+  readonly version?: Version;
   readonly parameters?: Partial<Parameters>;
 }
 
-export function rehearse({ masters = 3, replicas = 1, parameters = {} }: RehearsalOptions = {}): Rehearsal {
+export function rehearse({
+  masters = 3,
+  replicas = 1,
+  version,
+  parameters = {},
+}: RehearsalOptions = {}): Rehearsal {
   const texts = [''];
   const book = outbox(texts);
   let seed = 1;
@@ -54,7 +61,7 @@ export function rehearse({ masters = 3, replicas = 1, parameters = {} }: Rehears
   }));
   const common = { ...defaultParameters, 'cluster-node-timeout': 2000, ...parameters };
   const nodes = formCluster({
-    nodes: deal(places, { epochs: 'assigned', masters, replicas, parameters: common }),
+    nodes: deal(places, { epochs: 'assigned', masters, replicas, version, parameters: common }),
     parameters: common,
     startTime: 1_767_225_600,
     intern: book.out.intern,

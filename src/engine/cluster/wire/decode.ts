@@ -28,6 +28,7 @@ import {
   IP_BYTES,
   MAX_EPOCH,
   PAUSED,
+  SHARD_ID,
   SIGNATURE,
   VERSION,
 } from './layout';
@@ -174,7 +175,8 @@ function readHeader(found: Found): Header {
     sender: readId(found, AT.sender),
     flags: view.getUint16(AT.flags) & WIRE_FLAGS,
     address: readAddress(found, { ip: AT.ip, port: AT.port, cport: AT.cport }, received.ip),
-    hostname: readHostname(view),
+    hostname: readExtension(view, HOSTNAME),
+    shardId: /^[0-9a-f]{40}$/.exec(readExtension(view, SHARD_ID))?.[0] ?? '',
     currentEpoch: readNumber(found, AT.currentEpoch, MAX_EPOCH),
     configEpoch: readNumber(found, AT.configEpoch, MAX_EPOCH),
     offset: readNumber(found, AT.offset, Number.MAX_SAFE_INTEGER),
@@ -186,18 +188,18 @@ function readHeader(found: Found): Header {
   };
 }
 
-/** The last host name among the extensions of a heartbeat. Its length is known to be right. */
-function readHostname(view: DataView): string {
-  let hostname = '';
-  if (view.getUint16(AT.type) > 2 || !(view.getUint8(AT.marks) & EXTENDED)) return hostname;
+/** The last text of a type among the extensions of a heartbeat. Its length is known to be right. */
+function readExtension(view: DataView, type: number): string {
+  let text = '';
+  if (view.getUint16(AT.type) > 2 || !(view.getUint8(AT.marks) & EXTENDED)) return text;
   let at = HEADER_BYTES + view.getUint16(AT.entries) * GOSSIP_ENTRY_BYTES;
   for (let left = view.getUint16(AT.extensions); left > 0; left--) {
     const length = view.getUint32(at);
-    if (view.getUint16(at + EXTENSION_TYPE) === HOSTNAME)
-      [hostname = ''] = readText(view, at + EXTENSION_BYTES, length - EXTENSION_BYTES).split('\0', 1);
+    if (view.getUint16(at + EXTENSION_TYPE) === type)
+      [text = ''] = readText(view, at + EXTENSION_BYTES, length - EXTENSION_BYTES).split('\0', 1);
     at += length;
   }
-  return hostname;
+  return text;
 }
 
 /** G7. Times are whole seconds since 1970 on the wire, and of the node's clock here. */

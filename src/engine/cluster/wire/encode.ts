@@ -12,6 +12,7 @@ import {
   gossipId,
   gossipSecond,
   hostnameBytes,
+  shardIdBytes,
   typeNumber,
 } from '../messages';
 import { NOBODY, eachRange } from '../slots';
@@ -26,6 +27,7 @@ import {
   HOSTNAME,
   ID_BYTES,
   PAUSED,
+  SHARD_ID,
   SIGNATURE,
   VERSION,
 } from './layout';
@@ -76,7 +78,7 @@ function putData(view: DataView, message: BusMessage, wire: Wire): void {
     case 'pong':
     case 'meet':
       putGossip(view, message, wire);
-      return putHostname(view, message);
+      return putExtensions(view, message);
     case 'fail':
       return putText(view, HEADER_BYTES, names.textOf(message.about));
     case 'update':
@@ -112,15 +114,20 @@ function putGossip(view: DataView, { gossip, addresses }: Heartbeat, { names, cl
 }
 
 /** The last bytes of the packet. */
-function putHostname(view: DataView, { header }: Heartbeat): void {
-  const length = hostnameBytes(header);
-  if (length === 0) return;
-  const at = view.byteLength - length;
-  view.setUint8(AT.marks, view.getUint8(AT.marks) | EXTENDED);
-  view.setUint16(AT.extensions, 1);
-  view.setUint32(at, length);
-  view.setUint16(at + EXTENSION_TYPE, HOSTNAME);
-  putText(view, at + EXTENSION_BYTES, header.hostname);
+function putExtensions(view: DataView, { header, gossip }: Heartbeat): void {
+  let at = HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES;
+  for (const [type, length, data] of [
+    [HOSTNAME, hostnameBytes(header), header.hostname],
+    [SHARD_ID, shardIdBytes(header), header.shardId],
+  ] as const) {
+    if (length === 0) continue;
+    view.setUint8(AT.marks, view.getUint8(AT.marks) | EXTENDED);
+    view.setUint16(AT.extensions, view.getUint16(AT.extensions) + 1);
+    view.setUint32(at, length);
+    view.setUint16(at + EXTENSION_TYPE, type);
+    putText(view, at + EXTENSION_BYTES, data);
+    at += length;
+  }
 }
 
 /** Interned 0 stands for no address. */

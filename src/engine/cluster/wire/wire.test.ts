@@ -96,6 +96,7 @@ function build({ header: said, body: of }: Drawn, { names, cause }: Received): B
     immutable: true,
     ...said,
     hostname: 'entries' in of ? said.hostname : '',
+    shardId: '',
     sender: names.intern(said.sender),
     address: names.intern(said.address),
     replicaOf: said.replicaOf === null ? 0 : names.intern(said.replicaOf),
