@@ -2,6 +2,8 @@
 import { create } from '../../src/engine';
 import type { Action, Config, Instant, Note, Simulation, TimedAction } from '../../src/engine';
 import type { Listener } from '../../src/engine/record';
+import { drawVersions } from '../../src/node/cli/swarm/drawVersions';
+import type { DrawnVersions } from '../../src/node/cli/swarm/drawVersions';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { copyRun, isMistake, parseTimed } from '../../src/runs/transcript';
@@ -70,10 +72,23 @@ function firstMoves(simulation: Simulation, chance: Chance, breaksReshard: boole
   return breaksReshard ? brokenReshard(simulation.survey(), chance) : [];
 }
 
+/** A seed above it is the run of its remainder, with versions: 1000007 is seed 7 on Redis 8.8, on Valkey, or mixed with 7.0. */
+const VERSIONED_SEEDS = 1_000_000;
+
+function worldOf(given: number, chance: Chance, own: RunOptions['config']): Omit<DrawnVersions, 'newer'> {
+  const seed = given % VERSIONED_SEEDS;
+  const config: Partial<Config> = {
+    ...(isLabSeed(seed) ? { lab: true, keys: 100 } : drawWorld(seed, chance)),
+    ...own,
+  };
+  return given === seed ? { config, withUpgrade: (action) => action } : drawVersions(given, config);
+}
+
 export function randomRun(
-  seed: number,
+  given: number,
   { config, allows = () => true, breaksReshard = false }: RunOptions = {},
 ): RandomRun {
+  const seed = given % VERSIONED_SEEDS;
   const chance = chanceFrom(seed);
   const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
   let left = 1 + chance(7);
@@ -83,16 +98,11 @@ export function randomRun(
     if (left > 0 && electing.has(heard.type) && chance(8) === 0)
       dueAt = Math.min(dueAt, heard.at + 1 + chance(400));
   };
-  const simulation = create(
-    { ...(isLabSeed(seed) ? { lab: true, keys: 100 } : drawWorld(seed, chance)), ...config },
-    seed,
-    {
-      listener: { note, withContext: true },
-    },
-  );
+  const world = worldOf(given, chance, config);
+  const simulation = create(world.config, seed, { listener: { note, withContext: true } });
   const message = (): number | null => messagesUnderWay(simulation.state)[0]?.number ?? null;
   function act(lines: readonly string[]): void {
-    for (const action of lines.map(actionOf))
+    for (const action of lines.map((line) => world.withUpgrade(actionOf(line))))
       if (allows(action) && simulation.act(action) === null) timeline.push({ at: simulation.now, action });
   }
   act(drawChain(seed, simulation.config, chance));
@@ -132,7 +142,7 @@ export function randomRun(
       try {
         return step(until);
       } catch (cause) {
-        throw new Error(transcriptOf(run, `seed ${seed}: the engine threw`), { cause });
+        throw new Error(transcriptOf(run, `seed ${given}: the engine threw`), { cause });
       }
     },
   };
@@ -141,7 +151,7 @@ export function randomRun(
 
 /** The run in which the page's words are judged. About one cluster in four begins with a broken reshard. */
 export const runForClaims = (seed: number): RandomRun =>
-  randomRun(seed, { breaksReshard: deploymentOf(seed) === 'cluster' && seed % 11 < 3 });
+  randomRun(seed, { breaksReshard: deploymentOf(seed) === 'cluster' && (seed % VERSIONED_SEEDS) % 11 < 3 });
 
 /** The run so far, to drop on the page or to give to `hashslot run`. */
 export const transcriptOf = (

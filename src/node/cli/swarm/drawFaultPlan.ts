@@ -1,6 +1,7 @@
 // Which deployment a seed stands for. Of three seeds two are clusters, and of these every other one has people at work; the
 // third is in turn one with sentinels and one without. Boundary: the files of the deployments draw the fault plans.
 import { drawClusterPlan } from './clusterPlan';
+import { drawVersions } from './drawVersions';
 import { chanceFrom } from './faults';
 import type { Chance } from './faults';
 import { withChaos } from './faultPlan';
@@ -8,9 +9,20 @@ import type { FaultPlan } from './faultPlan';
 import { drawSentinelPlan } from './sentinelPlan';
 import { drawServersPlan } from './serversPlan';
 
+/** Tests name the runs of lower seeds, which are 7.0. So is one in seven of the others. */
+const FIRST_VERSIONED_SEED = 61;
+const ONLY_OLD_EVERY = 7;
+
 export function drawFaultPlan(seed: number): FaultPlan {
   const plan = drawDeployment(seed, chanceFrom(seed));
-  return { ...plan, timeline: withChaos(seed, plan.timeline) };
+  const whole = { ...plan, timeline: withChaos(seed, plan.timeline) };
+  return seed < FIRST_VERSIONED_SEED || seed % ONLY_OLD_EVERY === 0 ? whole : withVersions(whole);
+}
+
+function withVersions(plan: FaultPlan): FaultPlan {
+  const drawn = drawVersions(plan.seed, plan.config);
+  const timeline = plan.timeline.map(({ at, action }) => ({ at, action: drawn.withUpgrade(action) }));
+  return { ...plan, config: drawn.config, timeline, newer: drawn.newer };
 }
 
 function drawDeployment(seed: number, chance: Chance): FaultPlan {

@@ -1,6 +1,6 @@
 // What one seed of the swarm puts a world through: its configuration, a minute of faults and of people at work, and the quiet
 // after it. Boundary: pure; draws actions that make sense at their instant, and knows nothing of their effects.
-import type { Config } from '../../../engine';
+import type { Config, Version } from '../../../engine';
 import type { Action, ChaosAction, Instant, TimedAction } from '../../../engine/record';
 import { calm, drawFault } from './faults';
 import type { Scene } from './faults';
@@ -17,6 +17,8 @@ export interface FaultPlan {
   readonly deadline: Instant;
   /** Without a cluster, a person has to say in the end which master each server copies (null: it is one). By name. */
   readonly plan: readonly (readonly [id: string, master: string | null])[];
+  /** The version that some servers have, or get at a restart. Without it, all are 7.0. */
+  readonly newer?: Version;
 }
 
 export const QUIET_US = 60_000_000;

@@ -1,7 +1,8 @@
 // What a person does in the quiet after a fault plan, because no server of 7.0 does it by itself: restart servers that crashed late,
 // give a replica of a replica its master back (SPEC S6), and without a cluster tell each server which master to copy.
+// A person also finishes an upgrade that keeps a replica from its copy.
 // Boundary: reads the run and proposes actions; runFaultPlan.ts carries them out.
-import { subReplicas, whoCopiesWhom } from '../../../engine';
+import { subReplicas, versionOf, whoCopiesWhom } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import type { Action, TimedAction } from '../../../engine/record';
 import type { FaultPlan } from './faultPlan';
@@ -52,12 +53,32 @@ export function repair(simulation: Simulation, faultPlan: FaultPlan, done: reado
       id,
       argv: ['CLUSTER', 'REPLICATE', master],
     })),
+    ...finishUpgrade(simulation, faultPlan, done),
     ...followPlan(simulation, faultPlan),
     ...(now < patience ? [] : makeMaster(simulation, faultPlan)),
   ];
 }
 
 const EVERY_US = 5_000_000;
+
+/** U2. A replica of 7.0 cannot read the full copy of a newer master, and asks for it again and again. */
+function finishUpgrade(
+  simulation: Simulation,
+  { newer, quietAt }: FaultPlan,
+  done: readonly TimedAction[],
+): Action[] {
+  if (newer === undefined || (simulation.now - quietAt) % EVERY_US !== 0) return [];
+  const isNewer = (id: string): boolean =>
+    versionOf(simulation.config, id) === newer ||
+    done.some(({ action }) => action.type === 'restart' && action.id === id && action.version === newer);
+  return simulation.survey().nodes.flatMap(({ name: id, master, linkUp }): Action[] => {
+    if (linkUp || master === null || isNewer(id) || !isNewer(master)) return [];
+    return [
+      { type: 'kill', id },
+      { type: 'restart', id, version: newer },
+    ];
+  });
+}
 
 /**
  * R18. A FAILOVER without a time limit waits for ever for a replica that is gone. Meanwhile it lets no other replica in and
