@@ -110,6 +110,38 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await expect(page.locator('.handed-questions tbody')).toHaveText(/Who takes over\?0 of 10nobody.*\(1\)/);
 });
 
+test('on a shared tablet, each student keeps her number, and the teacher finds both links', async ({
+  page,
+}) => {
+  const lesson = await printLessonLink(LESSON);
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, `?${FAST}&step=2&seed=3#${lesson}`);
+  await solve(page);
+  await expect(page.locator('.onward').getByRole('button', { name: 'Hand in' })).toBeInViewport();
+  await press(page, 'Hand in');
+  await expect(page.getByRole('dialog')).toContainText('This device keeps the link');
+  await page.getByLabel('Your number').fill('33');
+  await expect(page.getByRole('button', { name: 'Copy link' })).toBeDisabled();
+  await page.getByLabel('Your number').fill('3');
+  await press(page, 'Begin as a new student');
+  await press(page, 'Erase and begin');
+  await enterNumber(page, '4');
+  await expect(page.getByText('Your number is 4')).toBeVisible();
+  await answer(page, 'nobody');
+
+  await openPage(page, `?seed=3#${lesson}`); // as the browser's history has it
+  await expect(page.getByText('This page is for number 3')).toBeVisible();
+  await press(page, 'Go on as number 4');
+  expect(await handIn(page, 'This device keeps the link')).toMatch(/&no=4&left=1&/);
+
+  await openPage(page, '?class');
+  await page.locator('.handed [type=file]').setInputFiles(join(root, 'src/lessons/testdata/own-lesson.txt'));
+  await page.getByText('Handed in on this device (2)').click();
+  await press(page, 'Check these links');
+  await press(page, 'Check these links');
+  await expect(rowsOf(page)).toHaveText([/^1reached0 of 113$/, /^2not reached0 of 104unfinished/]);
+});
+
 test('a solution stays noted, and a new student inherits nothing @long', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);

@@ -28,7 +28,7 @@ export function cellsOf(row: Row, texts: ClassTexts, students: readonly Student[
     predictions: predictions.length > 0 ? texts.predictions(right, predictions.length) : '',
     actions: String(actions),
     seed: row.by === undefined ? String(seed) : known.seed,
-    remarks: [...owner, ...remarks.map(texts.remark)].join('; '),
+    remarks: [...owner, ...remarks.map((remark) => texts.remark(remark, verdict.lesson))].join('; '),
   };
 }
 
@@ -84,13 +84,10 @@ export const titleOf = (
 ): string =>
   all.filter((other) => other.title === title).length > 1 ? texts.tally.ofVersion(title, version) : title;
 
-export function questionTable(
-  { students, questions }: LessonTally,
-  { tally, predictions }: ClassTexts,
-): Table {
+export function questionTable({ students, questions }: LessonTally, { tally }: ClassTexts): Table {
   const lines = questions.map(({ question, right, unanswered, mostWrong, mostWrongCount }) => [
     question,
-    predictions(right, students),
+    tally.rightOf(right, students),
     String(unanswered),
     mostWrong.map((answer) => tally.chosen(answer, mostWrongCount)).join('; '),
   ]);

@@ -13,9 +13,11 @@ export interface ClassTexts {
     readonly wrongNumber: (most: number) => string;
     readonly is: (number: number) => string;
     readonly firstCounts: string;
-    readonly otherNumber: (number: number) => string;
+    readonly otherNumber: (number: number, onPage: number) => string;
     readonly noNumber: string;
-    readonly mine: string;
+    readonly goOnAs: (number: number) => string;
+    readonly mine: (onPage: number) => string;
+    readonly solvedBefore: string;
     readonly anew: string;
     readonly anewWarning: string;
     readonly erase: string;
@@ -33,6 +35,15 @@ export interface ClassTexts {
     readonly copied: string;
     readonly notCopied: string;
     readonly tooLong: string;
+    readonly kept: string;
+  };
+  /** The links that were handed in on this device. */
+  readonly device: {
+    readonly heading: (count: number) => string;
+    readonly add: string;
+    readonly save: string;
+    readonly delete: string;
+    readonly deleteAll: string;
   };
   readonly handed: {
     readonly title: string;
@@ -78,6 +89,7 @@ export interface ClassTexts {
     readonly unanswered: string;
     readonly mostWrong: string;
     readonly ofVersion: (title: string, version: number) => string;
+    readonly rightOf: (right: number, students: number) => string;
     readonly chosen: (answer: string, students: number) => string;
   };
   readonly columns: {
@@ -92,5 +104,6 @@ export interface ClassTexts {
   readonly goal: Readonly<Record<Judged['goal'], string>>;
   readonly predictions: (right: number, all: number) => string;
   readonly unjudged: (verdict: Unjudged) => string;
-  readonly remark: (remark: Remark) => string;
+  /** `lesson` is the name of the row's. */
+  readonly remark: (remark: Remark, lesson: string) => string;
 }

@@ -32,10 +32,21 @@ const isSameNumber = (a: Author, b: Author): boolean => a.number !== null && a.n
 const isSameBrowser = (a: Author, b: Author): boolean => a.by !== undefined && a.by === b.by;
 const isSameName = (a: Author, b: Author): boolean => nameOf(a) !== '' && nameOf(a) === nameOf(b);
 
+/** In a chat, the sender comes first, and what she has written follows. */
+function mayBeSameName(a: Author, b: Author): boolean {
+  const [ours = '', theirs = ''] = [a, b].map((one) =>
+    nameOf({ ...one, beside: one.beside.split(',')[0] ?? '' }),
+  );
+  return (
+    ours === '' || theirs === '' || `${ours} `.startsWith(`${theirs} `) || `${theirs} `.startsWith(`${ours} `)
+  );
+}
+
 /** Two signs must agree, since each alone may be a mistake or a shared tablet. */
 export function isSameStudent(a: Author, b: Author): boolean {
   if (a.number !== b.number && !isSameBrowser(a, b)) return false;
   if (isSameBrowser(a, b) && a.number === b.number && nameOf(a) === '' && nameOf(b) === '') return true;
+  if (isSameBrowser(a, b) && isSameNumber(a, b) && mayBeSameName(a, b)) return true;
   const isOld = a.by === undefined && b.by === undefined;
   return isSameName(a, b) && (isSameBrowser(a, b) || isSameNumber(a, b) || isOld);
 }

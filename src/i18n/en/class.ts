@@ -10,12 +10,15 @@ export const classTexts: ClassTexts = {
     wrongNumber: (most) => `Enter a whole number, 0 to ${most}.`,
     is: (number) => `Your number is ${number}.`,
     firstCounts: 'Your first answer is the one that counts.',
-    otherNumber: (number) => `This browser has work that was done with number ${number}.`,
+    otherNumber: (number, onPage) =>
+      `This page is for number ${onPage}, but this browser has work that was done with number ${number}.`,
     noNumber: 'This browser has work that was done without a number.',
-    mine: 'It is mine',
+    goOnAs: (number) => `Go on as number ${number}`,
+    mine: (onPage) => `It is mine, and my number is ${onPage}`,
+    solvedBefore: 'You have solved this task before. That still counts when you hand in.',
     anew: 'Begin as a new student',
     anewWarning:
-      'This erases the answers and progress of all lessons in this browser. Links for the erased lessons will say that you began anew.',
+      'This erases the answers and progress of all lessons in this browser. Work that was not handed in is lost. Links for the erased lessons will say that you began anew.',
     erase: 'Erase and begin',
     cancel: 'Cancel',
   },
@@ -34,6 +37,14 @@ export const classTexts: ClassTexts = {
     copied: 'The link is on the clipboard. It has no name in it, so send it with yours.',
     notCopied: 'The browser did not allow copying. Select the link and copy it yourself.',
     tooLong: 'This run has too many actions for a link. Start the task again.',
+    kept: 'This device keeps the link for your teacher, too.',
+  },
+  device: {
+    heading: (count) => `Handed in on this device (${count})`,
+    add: 'Check these links',
+    save: 'Save as a file',
+    delete: 'Delete',
+    deleteAll: 'Delete all from this device',
   },
   handed: {
     title: 'What your class has handed in',
@@ -77,6 +88,7 @@ export const classTexts: ClassTexts = {
     unanswered: 'No answer',
     mostWrong: 'Most chosen wrong answer',
     ofVersion: (title, version) => `${title} (version ${version})`,
+    rightOf: (right, students) => `${right} of ${students}`,
     chosen: (answer, students) => `${answer} (${students})`,
   },
   columns: {
@@ -110,7 +122,7 @@ export const classTexts: ClassTexts = {
         return 'cannot be replayed';
     }
   },
-  remark: (remark) => {
+  remark: (remark, lesson) => {
     switch (remark.kind) {
       case 'copied':
         return `the same run as row ${remark.row}`;
@@ -137,7 +149,7 @@ export const classTexts: ClassTexts = {
       case 'notOnList':
         return 'this number was not given out';
       case 'otherTask':
-        return 'another lesson or part than the others';
+        return `another lesson or part than the others (${lesson})`;
       case 'otherWorld':
         return 'begins in another world than the task';
       case 'otherBeginning':

@@ -10,12 +10,15 @@ export const classTexts: ClassTexts = {
     wrongNumber: (most) => `0부터 ${most}까지의 정수를 입력하세요.`,
     is: (number) => `내 번호는 ${number}번입니다.`,
     firstCounts: '처음 낸 답으로 채점합니다.',
-    otherNumber: (number) => `이 브라우저에 ${number}번으로 학습한 기록이 있습니다.`,
+    otherNumber: (number, onPage) =>
+      `이 페이지는 ${onPage}번으로 열렸지만, 브라우저에는 ${number}번으로 학습한 기록이 있습니다.`,
     noNumber: '이 브라우저에 번호 없이 푼 기록이 있습니다.',
-    mine: '내 기록으로 계속',
+    goOnAs: (number) => `${number}번으로 계속`,
+    mine: (onPage) => `내 기록입니다. ${onPage}번으로 변경`,
+    solvedBefore: '이미 푼 과제입니다. 제출하면 그때의 결과가 인정됩니다.',
     anew: '새 학생으로 시작',
     anewWarning:
-      '이 브라우저에 저장된 모든 레슨의 답과 진도를 지웁니다. 기록을 지운 레슨의 제출 링크에는 새로 시작했다고 표시됩니다.',
+      '이 브라우저에 저장된 모든 레슨의 답과 진도를 지웁니다. 제출하지 않은 내용은 사라집니다. 기록을 지운 레슨의 제출 링크에는 새로 시작했다고 표시됩니다.',
     erase: '지우고 시작',
     cancel: '취소',
   },
@@ -34,6 +37,14 @@ export const classTexts: ClassTexts = {
     copied: '링크를 클립보드에 복사했습니다. 링크에는 이름이 없으니 이름과 함께 보내세요.',
     notCopied: '브라우저가 복사를 허용하지 않았습니다. 링크를 선택해 직접 복사하세요.',
     tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 과제를 다시 시작하세요.',
+    kept: '선생님이 확인할 수 있도록 이 기기에도 링크를 보관합니다.',
+  },
+  device: {
+    heading: (count) => `이 기기에 보관된 제출물(${count}개)`,
+    add: '채점하기',
+    save: '파일로 저장',
+    delete: '삭제',
+    deleteAll: '이 기기에서 모두 삭제',
   },
   handed: {
     title: '제출된 과제 확인',
@@ -77,6 +88,7 @@ export const classTexts: ClassTexts = {
     unanswered: '무응답',
     mostWrong: '가장 많이 고른 오답',
     ofVersion: (title, version) => `${title}(버전 ${version})`,
+    rightOf: (right, students) => `${students}명 중 ${right}명`,
     chosen: (answer, students) => `${answer}(${students}명)`,
   },
   columns: {
@@ -89,7 +101,7 @@ export const classTexts: ClassTexts = {
     remarks: '비고',
   },
   goal: { reached: '달성', missed: '미달성', unknown: '판정 불가', none: '과제 없음' },
-  predictions: (right, all) => `${right}/${all}`,
+  predictions: (right, all) => `${all}개 중 ${right}개`,
   unjudged: (verdict) => {
     switch (verdict.kind) {
       case 'refused':
@@ -109,7 +121,7 @@ export const classTexts: ClassTexts = {
         return '재현 불가';
     }
   },
-  remark: (remark) => {
+  remark: (remark, lesson) => {
     switch (remark.kind) {
       case 'copied':
         return `${remark.row}행과 같은 실행`;
@@ -136,7 +148,7 @@ export const classTexts: ClassTexts = {
       case 'notOnList':
         return '나눠 주지 않은 번호';
       case 'otherTask':
-        return '다른 제출물과 다른 과제';
+        return `다른 제출물과 다른 과제(${lesson})`;
       case 'otherWorld':
         return '과제와 다른 구성에서 시작';
       case 'otherBeginning':

@@ -120,7 +120,7 @@ const handed: readonly (readonly [name: string, student: Student, cells: string,
   [
     'another part',
     { ...right(24), task: { part: 1 } },
-    'no task|1 of 1|3|24|another lesson or part than the others',
+    'no task|1 of 1|3|24|another lesson or part than the others (down)',
   ],
   ['shared, not handed in', { ...right(25), task: null }, '||||a run that belongs to no lesson'],
   [

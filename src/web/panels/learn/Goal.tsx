@@ -1,5 +1,6 @@
 // What a task wants: facts about the run, each with a mark as soon as it holds, and a word when a try has failed for good.
 import { useEffect, useLayoutEffect } from 'react';
+import { useStore as useValue } from 'zustand';
 import type { Fact } from '../../../engine';
 import type { Challenge } from '../../../lessons/lesson';
 import { isMissedForGood } from '../../../lessons/missed';
@@ -15,6 +16,7 @@ import { Prose } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useFirstAct, useRange } from './useLesson';
+import { work, workAt } from './work';
 
 interface Props {
   readonly located: LocatedStep;
@@ -51,6 +53,12 @@ function Failure({
       </button>
     </div>
   );
+}
+
+function NotBegun({ place }: Pick<Props, 'place'>) {
+  const { learn, classTexts } = useWords();
+  const isSolved = useValue(work, (all) => place.seed !== null && workAt(all, place).solved !== undefined);
+  return isSolved ? <p>{classTexts.student.solvedBefore}</p> : <p className="muted">{learn.still}</p>;
 }
 
 export function Goal(props: Props) {
@@ -100,7 +108,7 @@ export function Goal(props: Props) {
             ),
         )}
       </ul>
-      {!acted && !isReached && !isPlayed && <p className="muted">{texts.still}</p>}
+      {!acted && !isReached && !isPlayed && <NotBegun place={place} />}
       {acted && !isReached && !isPlayed && <Failure {...props} isAstray={isAstray} />}
     </section>
   );

@@ -3,6 +3,8 @@ import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
 import { done, goTo, run } from './moves';
 import type { StepState } from './stepState';
+import { inSight } from './inSight';
+import { useDialogs } from '../../ui/dialogs';
 import { isByKeyboard } from '../../ui/focus';
 import { useWords } from '../../ui/words';
 
@@ -24,8 +26,9 @@ export function goOn(place: LessonPlace, after: After): void {
   else if (after) void goTo(firstOf(after.id, place.seed));
 }
 
-/** The button that was pressed may have gone with the task. */
-function takeLostFocus(box: HTMLElement | null): void {
+/** The button that was pressed may have gone with the task, and the focus with it. */
+function present(box: HTMLElement | null): void {
+  inSight(box);
   if (isByKeyboard() && document.activeElement === document.body) box?.querySelector('button')?.focus();
 }
 
@@ -38,20 +41,27 @@ interface Props {
 }
 
 export function Next({ place, after, hasEvent, stepState: { phase, isReached, isOpen } }: Props) {
-  const texts = useWords().learn;
+  const { learn: texts, classTexts } = useWords();
+  const dialogs = useDialogs();
   const isLast = after?.type !== 'step';
+  const handsIn = isLast && place.seed !== null;
   const isOwn = isReached && phase === 'asked';
   const praise = isOpen ? texts.reachedEarlier : texts.reached;
   return (
-    <div className="onward" ref={isReached ? takeLostFocus : undefined}>
+    <div className="onward" data-reached={isReached} ref={isReached ? present : undefined}>
       {(isReached || isLast) && (
         <p className="over" role="status">
           {[isReached && (isOwn ? praise : texts.played), isLast && texts.over].filter(Boolean).join(' ')}
         </p>
       )}
       <div className="lesson-acts">
+        {handsIn && (
+          <button type="button" className="primary" onClick={() => dialogs.open('handIn')}>
+            {classTexts.handIn.open}
+          </button>
+        )}
         {after && (
-          <button type="button" className="primary" onClick={() => goOn(place, after)}>
+          <button type="button" className={handsIn ? 'soft' : 'primary'} onClick={() => goOn(place, after)}>
             {after.type === 'step' ? texts.next : texts.nextLesson(after.title)}
           </button>
         )}
@@ -60,7 +70,7 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
             {texts.again}
           </button>
         )}
-        {isLast && (
+        {isLast && !(handsIn && after) && (
           <button type="button" className="soft" onClick={() => controls.show('learn')}>
             {texts.allLessons}
           </button>

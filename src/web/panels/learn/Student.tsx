@@ -34,9 +34,11 @@ interface NumberProps extends Props {
   readonly label: string;
   /** The student is handing in, so work without a number is hers. */
   readonly isOwnWork?: boolean;
+  /** Told what is in the field. */
+  readonly onTyped?: (text: string) => void;
 }
 
-export function NumberForm({ place, label, isOwnWork = false }: NumberProps) {
+export function NumberForm({ place, label, isOwnWork = false, onTyped }: NumberProps) {
   const texts = useWords().classTexts.student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
@@ -48,6 +50,8 @@ export function NumberForm({ place, label, isOwnWork = false }: NumberProps) {
     const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
     setWrong(!isSeed);
     if (!isSeed) return;
+    setTyped(String(number));
+    onTyped?.(String(number));
     if (isOwnWork && numberOf(work.getState()) === null) claimWork(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
@@ -60,7 +64,10 @@ export function NumberForm({ place, label, isOwnWork = false }: NumberProps) {
           autoComplete="off"
           value={typed}
           aria-invalid={isWrong}
-          onChange={(event) => setTyped(event.target.value)}
+          onChange={({ target: { value } }) => {
+            setTyped(value);
+            onTyped?.(value);
+          }}
           onBlur={submit}
         />
       </label>
@@ -113,11 +120,21 @@ export function WhoseWork({
   onBegun,
 }: Props & { readonly number: number | 'none'; readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
+  const onPage = place.seed ?? 0;
+  const goOnAs = (seed: number): void => {
+    onBegun?.();
+    void goTo({ ...place, seed });
+  };
   return (
     <div className="student-whose">
-      <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number)}</p>
+      <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, onPage)}</p>
+      {number !== 'none' && (
+        <button type="button" className="soft" onClick={() => goOnAs(number)}>
+          {texts.goOnAs(number)}
+        </button>
+      )}
       <button type="button" className="soft" onClick={() => claimWork(place.seed)}>
-        {texts.mine}
+        {texts.mine(onPage)}
       </button>
       <NewStudent place={place} {...(onBegun && { onBegun })} />
     </div>

@@ -100,7 +100,7 @@ export function studentNow(): Work {
 }
 
 /** The link of an own lesson begins with its length and checksum, however a chat has escaped it. */
-const lessonKey = (id: string): string =>
+export const lessonKey = (id: string): string =>
   isLessonLink(id)
     ? id
         .slice(0, 40)

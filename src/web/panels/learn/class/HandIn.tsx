@@ -1,5 +1,5 @@
 // Where a student hands in, on any step: what the link will say, the number, and the link. It has no name, and goes to no server.
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useStore as useValue } from 'zustand';
 import { handedInAddress } from '../../../../lessons/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
@@ -17,7 +17,8 @@ import { runNow } from '../solvedRun';
 import { useStepState } from '../stepState';
 import { NewStudent, NumberForm, WhoseWork, useOtherNumber } from '../Student';
 import { useLesson } from '../useLesson';
-import { work } from '../work';
+import { lessonKey, work } from '../work';
+import { keepLink } from './keptLinks';
 import { submissionOf } from './submission';
 import type { Submission } from './submission';
 
@@ -37,17 +38,28 @@ function Summary({ submission: { task, run, goal } }: { readonly submission: Sub
   );
 }
 
-function Link({ address }: { readonly address: string }) {
+interface LinkProps {
+  readonly address: string;
+  /** The student and the lesson. */
+  readonly owner: string;
+  /** The field has another number than the link. */
+  readonly isStale: boolean;
+}
+
+function Link({ address, owner, isStale }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
+  const [isKept, setKept] = useState(false);
+  useEffect(() => setKept(keepLink(owner, address)), [owner, address]);
   const copyLink = async () => setLast({ address, isCopied: await copy(address) });
   return (
     <>
       <input readOnly aria-label={texts.heading} value={address} onFocus={(event) => event.target.select()} />
-      <button type="button" className="primary" onClick={() => void copyLink()}>
+      <button type="button" className="primary" disabled={isStale} onClick={() => void copyLink()}>
         {texts.copy}
       </button>
       <p role="status">{last?.address === address && (last.isCopied ? texts.copied : texts.notCopied)}</p>
+      {isKept && <p className="muted">{texts.kept}</p>}
     </>
   );
 }
@@ -57,6 +69,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
   const { close } = useDialogs();
   const { phase } = useStepState(place);
   const all = useValue(work);
+  const [typed, setTyped] = useState('');
   const other = useOtherNumber(place);
   const find = useCallback(async () => {
     await controls.arrival();
@@ -71,13 +84,17 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
   const link = submission?.run.link;
   return (
     <div className="hand-in">
-      <NumberForm place={place} label={student.number} isOwnWork />
+      <NumberForm place={place} label={student.number} isOwnWork onTyped={setTyped} />
       {other !== null && <WhoseWork place={place} number={other} onBegun={close} />}
       {other === null && submission && (
         <>
           <Summary submission={submission} />
           {link ? (
-            <Link address={handedInAddress(location.href, submission.task, link)} />
+            <Link
+              address={handedInAddress(location.href, submission.task, link)}
+              owner={`${all.by} ${lessonKey(place.id)}`}
+              isStale={typed.trim() !== '' && typed !== String(place.seed)}
+            />
           ) : (
             <p className="refused">{texts.tooLong}</p>
           )}

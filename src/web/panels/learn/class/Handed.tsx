@@ -7,6 +7,7 @@ import type { ShareRefusal } from '../../../../runs/share/refusal';
 import { DialogFrame } from '../../../ui/DialogFrame';
 import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';
+import { DeviceLinks } from './DeviceLinks';
 import { ClassList, Field, GiveLesson, OwnStatus, numbersIn } from './Fields';
 import { readBrought, useDroppedFiles, useKeptText, useOwnLessons } from './inputs';
 import { useVerdicts } from './judging';
@@ -59,6 +60,9 @@ function Files({ setList, setLesson }: FilesProps) {
 /** Slack exports a file for each day, and two of them in a row would be no JSON. */
 const listText = (text: string): string => tableOfExport(text) ?? text;
 
+const withLinks = (text: string, links: readonly string[]): string =>
+  [text, ...links.filter((link) => !text.includes(link))].join('\n').trimStart();
+
 function Judged() {
   const { handed } = useWords().classTexts;
   const [text, setText] = useKeptText('links');
@@ -81,6 +85,7 @@ function Judged() {
         <Files setList={setText} setLesson={setLessonText} />
         <OwnStatus own={own} />
       </div>
+      <DeviceLinks add={(links) => setText((before) => withLinks(before, links))} />
       <ClassList range={[range, setRange]} names={[names, setNames]} />
       <Part heading={handed.own}>
         <Field
