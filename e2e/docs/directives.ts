@@ -1,10 +1,10 @@
 // The directives of redis.conf in docs/settings.md. Source: names, defaults and ranges come from engine/server/config.
-import { configFields, wrongDirective } from '../../src/engine';
+import { DEFAULT_VERSION, configFields, wrongDirective } from '../../src/engine';
 import type { Config } from '../../src/engine';
 import { definitionOf } from '../../src/engine/server/config/definitions';
 import type { Definition, ParameterName } from '../../src/engine/server/config/definitions';
 import { NOT_SIMULATED, printValue } from '../../src/engine/server/config/parameters';
-import { unsimulatedNames } from '../../src/engine/server/config/unsimulated';
+import { unsimulatedNamesOf } from '../../src/engine/server/config/unsimulated';
 import { code, codes, entries, table } from './markdown';
 import type { Regions } from './markdown';
 
@@ -38,6 +38,29 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   masteruser: 'the user name that it sends',
   replicaof: 'the master of a replica; set it with `replicas`, or with `master=` in a `server` line',
   'shutdown-timeout': 'seconds that SHUTDOWN waits for lagging replicas',
+  'shutdown-on-sigint': 'the options of SHUTDOWN with which SIGINT ends a server',
+  'shutdown-on-sigterm': 'the same for SIGTERM; Valkey also takes `safe` and `failover`',
+  'cluster-announce-human-nodename': 'a name for people that a node announces',
+  'cluster-announce-client-ipv4': 'the address that clients are told, if it is not that of the bus',
+  'cluster-announce-client-port': 'the port that clients are told; 0: the announced one',
+  'availability-zone': 'the zone that a server names in INFO, HELLO and CLUSTER SHARDS',
+  'cluster-manual-failover-timeout': 'milliseconds after which a manual failover is given up',
+  'cluster-blacklist-ttl': 'seconds for which a forgotten node is kept out',
+  'cluster-ping-interval': 'milliseconds after which a peer is pinged again; 0: half the node timeout',
+  'cluster-message-gossip-perc': 'percentage of the nodes that a heartbeat tells about',
+  'cluster-slot-migration-handoff-max-lag-bytes': 'the source pauses writes when the target lags by less',
+  'cluster-slot-migration-write-pause-timeout':
+    'milliseconds after which a migration with paused writes fails',
+  'cluster-slot-migration-sync-buffer-drain-timeout': 'milliseconds that the target has to catch up',
+  'cluster-slot-migration-max-archived-tasks': 'finished migrations that a node remembers',
+  'cluster-slot-migration-log-max-len': 'finished migrations that a node remembers',
+  'slot-migration-max-failover-repl-bytes':
+    'the source pauses writes when at most this much is unsent; -1: at once',
+  'repl-rdb-channel': 'sends a full copy and the writes since on two connections',
+  'replica-full-sync-buffer-limit': 'writes that a replica holds during such a copy; 0: its output limit',
+  'dual-channel-replication-enabled': 'sends a full copy and the writes since on two connections',
+  'rdb-version-check': 'whether a server tries to read a copy of an unknown format',
+  'extended-redis-compatibility': 'makes Valkey call itself Redis in HELLO, INFO and some errors',
   save: 'when to write an RDB file',
   appendonly: 'keeps an append-only file (AOF)',
   appendfsync: 'when the AOF is synced to disk',
@@ -80,29 +103,37 @@ const formats = {
   percentiles: 'numbers from 0 to 100',
   limits: 'groups of class, hard limit, soft limit and seconds',
   hostname: 'a host name',
+  endpoint: 'an address or a host name',
+  ipv4: 'an IPv4 address',
+  nodename: 'a name without blanks',
   text: 'text',
 } as const;
 
 function rangeOf(definition: Definition): string {
   if (definition.kind === 'choice') return definition.obeyed.join(', ');
+  if (definition.kind === 'duties') return `any of ${definition.words.join(', ')}`;
   if (!('min' in definition)) return formats[definition.kind];
   const [min, max] = definition.cap ?? [definition.min, definition.max];
   const range = max > Number.MAX_SAFE_INTEGER ? `${min} or more` : `${min} to ${max}`;
   return definition.kind === 'memory' ? `${range} bytes` : range;
 }
 
+const onlyIn = { both: 'Redis 8.8 and Valkey 9.1', redis: 'Redis 8.8', valkey: 'Valkey 9.1' } as const;
+
 const simulated = entries(meanings).map(([name, meaning]) => {
   const definition = definitionOf(name);
-  const { alias, immutable, preset } = definition;
+  const { alias, immutable, preset, since } = definition;
   return [
     codes(alias ? [name, alias] : [name]) + (immutable ? ' †' : ''),
-    meaning,
+    since ? `${meaning} (${onlyIn[since]})` : meaning,
     preset === '' ? 'empty' : code(printValue(preset).replaceAll(' ', ',')),
     rangeOf(definition),
   ];
 });
 
-const others = unsimulatedNames.filter((name) => !(name in configFields)).toSorted();
+const others = unsimulatedNamesOf(DEFAULT_VERSION)
+  .filter((name) => !(name in configFields))
+  .toSorted();
 const isRefused = (name: string): boolean =>
   wrongDirective({ [name]: '1' })?.allowed.startsWith(NOT_SIMULATED) ?? false;
 

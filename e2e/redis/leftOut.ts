@@ -1,15 +1,13 @@
 // What the engine leaves out of Redis, read from its catalogue. Such a command has no reply that could be compared.
 import { clusterCommand } from '../../src/engine/cluster/commands/table';
-import { everyCommand, standIns } from '../../src/engine/server/commands/every';
-import { findCommand, isReply } from '../../src/engine/server/commands/lookup';
+import { everyCommand } from '../../src/engine/server/commands/every';
 import { commandSpecs } from '../../src/engine/server/specs/all';
 import type { CommandSpec } from '../../src/engine/server/specs/parse';
 
-const node = { library: everyCommand, commands: { cluster: clusterCommand } };
-
 function isStandIn({ name }: CommandSpec): boolean {
-  const found = findCommand(node, name.split('|'));
-  return !isReply(found) && found.command === standIns.get(name);
+  const [first = '', sub] = name.split('|');
+  const command = first === 'cluster' ? clusterCommand : everyCommand.get(first);
+  return (sub === undefined ? command : command?.subcommands?.[sub]) === undefined;
 }
 
 const commands = [...commandSpecs.values()]

@@ -13,7 +13,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findOrInstallChromium } from '../../scripts/chromium.mjs';
 import { root } from '../../scripts/install.mjs';
 import { parameterNames } from '../engine/server/config/parameters';
-import { unsimulatedNames } from '../engine/server/config/unsimulated';
+import { unsimulatedNamesOf } from '../engine/server/config/unsimulated';
+import { versions } from '../engine/versions';
 import { freePorts } from '../node/bridge/testdata/testing';
 import { serveFiles } from '../node/cli/fileServer';
 import { copySources, install, installFromGit, installTools, run, shell } from './testdata/install';
@@ -279,7 +280,7 @@ const world: World = { masters: 3, latency: 200, formed: true, parameters: { app
 const run: Simulation = create(world, 7);
 const spelled: WorldOptions = { latency: '5ms', 'node-timeout': 2000, seed: 7, appendonly: true };
 [serve(options), serve(world), serve(spelled), create(spelled), create(options)];
-create({ ${[...parameterNames, ...unsimulatedNames].map((name) => `'${name}': undefined`).join()} });
+create({ ${[...parameterNames, ...new Set(versions.flatMap(unsimulatedNamesOf))].map((name) => `'${name}': undefined`).join()} });
 for (const action of actions) run.act(action);
 const seen: Survey = run.survey();
 const role: 'master' | 'replica' | undefined = seen.nodes[0]?.role;

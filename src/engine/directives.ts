@@ -1,44 +1,68 @@
 // Checks the lines of redis.conf before there is a server. Source: server/config; SPEC X3.
 import type { Config, ConfigError } from './config';
+import { hasParameter, readDirective } from './server/config/file';
 import {
   NO_EVICTION,
   NOT_SIMULATED,
   isObjection,
   notSimulated,
+  object,
   parameterNamed,
-  readParameter,
   wouldEvict,
 } from './server/config/parameters';
-import { isIdle, readUnsimulated, unsimulatedNames } from './server/config/unsimulated';
-import { canShareCluster } from './versions';
+import { isIdle } from './server/config/unsimulated';
+import { canShareCluster, versionName, versions } from './versions';
+import type { Version } from './versions';
 
-/** Whether redis.conf has a parameter of that name. */
-export const isParameter = (name: string): boolean =>
-  parameterNamed(name) !== null || unsimulatedNames.includes(name.toLowerCase());
+const versionsWith = (name: string): Version[] => versions.filter((version) => hasParameter(version, name));
+
+/** Whether the redis.conf of any version has a parameter of that name. */
+export const isParameter = (name: string): boolean => versionsWith(name).length > 0;
 
 /** X3. Whether a line of redis.conf is accepted and changes nothing here. The default is no change. */
-export const isIdleDirective = (name: string, value: string): boolean =>
-  parameterNamed(name) === null && isIdle(name, value);
+export function isIdleDirective(name: string, value: string): boolean {
+  const version = readerOf(name, value);
+  return version !== undefined && parameterNamed(name, version) === null && isIdle(name, value, version);
+}
 
-const readDirective = (name: string, value: string) =>
-  parameterNamed(name) === null ? readUnsimulated(name, value) : readParameter(name, value);
+/** The oldest version that accepts the line, else the oldest that has the parameter. */
+function readerOf(name: string, value: string): Version | undefined {
+  const known = versionsWith(name);
+  return known.find((version) => !isObjection(readDirective(name, value, version))) ?? known[0];
+}
+
+/** U5. Without a version, a line is right if any version accepts it. */
+function readLine(
+  name: string,
+  value: string,
+  version = readerOf(name, value),
+): ReturnType<typeof readDirective> {
+  if (version === undefined || !isParameter(name)) return notSimulated();
+  if (hasParameter(version, name)) return readDirective(name, value, version);
+  const others = versionsWith(name).map(versionName).join(' and ');
+  return object(`not a parameter of ${versionName(version)}, only of ${others}`);
+}
 
 /**
  * Whether a line of redis.conf can hold no name, address or secret: its value is numbers, yes or no, or one of some fixed words.
  * The parameter decides, since a password may be a number. One that takes any word is free text.
  */
 export function isPlainDirective(name: string, value: string): boolean {
-  if (!isParameter(name) || /(?:^|-)port$/i.test(name) || !isObjection(readDirective(name, 'any.word')))
+  if (
+    !isParameter(name) ||
+    /(?:^|-)(?:port|ipv[46])$/i.test(name) ||
+    !isObjection(readLine(name, 'any.word'))
+  )
     return false;
-  const read = readDirective(name, value);
+  const read = readLine(name, value);
   return !isObjection(read) || read.objection.startsWith(NOT_SIMULATED);
 }
 
 /** Finds the first line of redis.conf with which no server would start, and says what is allowed. */
-export function wrongDirective(parameters: Config['parameters']): ConfigError | null {
+export function wrongDirective(parameters: Config['parameters'], version?: Version): ConfigError | null {
   const seen = { maxmemory: 0, 'maxmemory-policy': 'noeviction' } as Record<string, unknown>;
   for (const [field, value] of Object.entries(parameters)) {
-    const read = readDirective(field, value);
+    const read = readLine(field, value, version);
     if (isObjection(read)) return { field, value, allowed: read.objection };
     seen[read.name] = read.value;
   }
@@ -56,9 +80,9 @@ export function wrongInWorld({ deployment, version, parameters, servers }: Confi
   const members = [...new Set(servers.map((server) => server.version ?? version))];
   if (isCluster && !canShareCluster(members))
     return { field: 'version', value: members.join(','), allowed: notSimulated(MIXED_PRODUCTS).objection };
-  for (const own of [{}, ...servers.map((server) => server.parameters)]) {
-    const lines = { ...parameters, ...own };
-    const wrong = wrongDirective(lines) ?? withoutCertificate(lines);
+  for (const own of [{ version, parameters }, ...servers]) {
+    const lines = { ...parameters, ...own.parameters };
+    const wrong = wrongDirective(lines, own.version ?? version) ?? withoutCertificate(lines);
     if (wrong) return wrong;
     const enabled = lineOf(lines, 'cluster-enabled');
     if (enabled !== null && isYes(enabled) !== isCluster) {

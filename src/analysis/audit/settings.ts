@@ -1,6 +1,6 @@
 // The settings of a model: what each server printed, what the others printed, or Redis's default.
 // Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
-import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
+import { DEFAULT_VERSION, configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
 import type { IgnoredFact, Server, Settings, Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumptions, Input, SettingKey } from './assumptions';
@@ -65,7 +65,7 @@ const isSimulated = (name: string, value: string): boolean =>
   !local.test(name) &&
   /^[\w .-]*$/.test(value) &&
   !isIdleDirective(name, value) &&
-  wrongDirective({ [name]: value }) === null;
+  wrongDirective({ [name]: value }, DEFAULT_VERSION) === null;
 
 export function settingsOf(
   topology: Topology,

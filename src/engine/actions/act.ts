@@ -1,6 +1,7 @@
 // Carries out actions. An action changes processes (kill, freeze …) or becomes an input of one process (command, workload).
 // Its note can be named as the cause of everything that follows. An action that makes no sense is refused and changes nothing.
 // Boundary: network, processors and disks are in conditions.ts, random faults in chaos.ts.
+import { badLineOf } from '../server';
 import { isServer } from '../checkers/world';
 import { changeChaos } from './chaos';
 import { actOnBus } from './bus';
@@ -146,6 +147,8 @@ function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Re
   const { version = context.config.version } = action;
   const refusal = whyNotVersion(run, version);
   if (refusal) return refusal;
+  const badLine = badLineOf(context.config.parameters, version);
+  if (badLine) return refuse('cannotStart', badLine);
   const index = make(version);
   const cause = noteAction(context, processAtIndex(run, index).name, {
     type: 'added',

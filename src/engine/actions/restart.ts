@@ -13,7 +13,7 @@ import type { Action } from '../record';
 import { noteAction, refuse } from './context';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
-import { installVersion } from '../server';
+import { installVersion, whyUnreadable } from '../server';
 import type { ServerProcess } from '../server';
 import { canShareCluster } from '../versions';
 import type { Version } from '../versions';
@@ -46,6 +46,9 @@ export function whyNotThere(run: RunState, index: number, action: Restart): Refu
   const { ip, version } = action;
   const mixed = version ? whyNotVersion(run, version, index) : null;
   if (mixed) return mixed;
+  const { server } = process.state as Partial<ServerProcess>;
+  const badLine = server && version ? whyUnreadable(server, version) : null;
+  if (badLine) return refuse('cannotStart', badLine);
   if (ip !== undefined && !accepts(IP, ip)) return { why: 'outOfRange', about: 'ip', allowed: allowed(IP) };
   if (action.bus !== undefined && process.kind !== 'node') return refuse('noBus', process.name);
   const addresses = addressesFor(process, action);

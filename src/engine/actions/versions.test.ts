@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { create } from '../create';
 import type { ServerProcess } from '../server';
 import type { Simulation } from '../simulation';
+import type { Version } from '../versions';
 
 const versionsIn = ({ state }: Simulation): string[] =>
   state.processes.map((process) => (process.state as ServerProcess).server.version);
@@ -31,4 +32,46 @@ test('[U3] Redis 8 and Valkey are refused in one cluster: at the start, at a res
   expect(run.act({ type: 'restart', id: 'n1', version: 'redis-8.8' })?.why).toBe('mixedProducts');
   expect(run.act({ type: 'add', version: 'redis-8.8' })?.why).toBe('mixedProducts');
   expect(run.act({ type: 'add', version: 'valkey-9.1' })).toBeNull();
+});
+
+const serverOf = ({ state }: Simulation) => (state.processes[0]?.state as ServerProcess).server;
+
+function afterRestart(from: Version, to: Version, parameters: Record<string, string> = {}) {
+  const run = create({ deployment: 'standalone', version: from, parameters }, 1);
+  run.act({ type: 'kill', id: 'n1' });
+  const refusal = run.act({ type: 'restart', id: 'n1', version: to });
+  return { refusal, ...serverOf(run).parameters };
+}
+
+test('[U5] a world takes the parameters of its version, and says who has the others', () => {
+  const parameters = { 'cluster-blacklist-ttl': '5', primaryauth: 'a', 'shutdown-on-sigterm': 'failover' };
+  expect(serverOf(create({ version: 'valkey-9.1', parameters }, 1)).parameters).toMatchObject({
+    'cluster-blacklist-ttl': 5,
+    masterauth: 'a',
+    'repl-rdb-channel': false,
+  });
+  expect(() => create({ parameters }, 1)).toThrow('not a parameter of Redis 7.0, only of Valkey 9.1');
+  expect(() => create({ version: 'valkey-9.1', parameters: { 'cluster-databases': '2' } }, 1)).toThrow(
+    'not simulated',
+  );
+  const run = create({ version: 'valkey-9.1', parameters }, 1);
+  expect(run.act({ type: 'add', version: 'redis-7.0' })?.why).toBe('cannotStart');
+});
+
+test('[U5] after an upgrade, a parameter without a line has the new default', () => {
+  expect(afterRestart('redis-7.0', 'valkey-9.1')['repl-backlog-size']).toBe(10_485_760);
+  expect(afterRestart('redis-7.0', 'valkey-9.1', { 'repl-backlog-size': '1mb' })['repl-backlog-size']).toBe(
+    1_048_576,
+  );
+  expect(afterRestart('redis-7.0', 'redis-8.8')['repl-rdb-channel']).toBe(true);
+  expect(afterRestart('redis-8.8', 'redis-7.0')['repl-rdb-channel']).toBe(false);
+});
+
+test('[U5] a version does not start with a line that it cannot read', () => {
+  const why = (parameters: Record<string, string>) =>
+    afterRestart('valkey-9.1', 'redis-7.0', parameters).refusal?.about;
+  expect(why({ primaryauth: 'a' })).toBe("'primaryauth a': Bad directive or wrong number of arguments");
+  expect(why({ 'log-format': 'legacy' })).toContain('Bad directive');
+  expect(why({ 'shutdown-on-sigterm': 'failover' })).toContain('must be one of');
+  expect(why({ masterauth: 'a', loglevel: 'debug' })).toBeUndefined();
 });

@@ -2,8 +2,7 @@
 // Boundary: changes nothing; to set a value, send the command.
 import { serverNamed } from '../checkers/world';
 import { objectionTo } from '../server/config/commands';
-import { definitionOf } from '../server/config/definitions';
-import { defaultParameters, parameterNames, printValue } from '../server/config/parameters';
+import { defaultsOf, definitionsOf, printValue } from '../server/config/parameters';
 import type { Looked } from './looked';
 
 export interface SettingsQuestion {
@@ -35,9 +34,8 @@ export interface SettingsPage {
 export function readSettings({ name }: SettingsQuestion, { run }: Looked): SettingsPage | null {
   const seen = serverNamed(run, name);
   if (!seen) return null;
-  const { parameters, configFile } = seen.server;
-  const rows = parameterNames.flatMap((parameter): SeenSetting[] => {
-    const definition = definitionOf(parameter);
+  const { parameters, configFile, version } = seen.server;
+  const rows = [...definitionsOf(version)].flatMap(([parameter, definition]): SeenSetting[] => {
     if (definition.hidden) return [];
     const value = printValue(parameters[parameter]);
     const filed = printValue(configFile.parameters[parameter]);
@@ -47,7 +45,7 @@ export function readSettings({ name }: SettingsQuestion, { run }: Looked): Setti
       {
         parameter,
         value,
-        usual: printValue(defaultParameters[parameter]),
+        usual: printValue(defaultsOf(version)[parameter]),
         inFile: filed === value ? null : filed,
         fixed: definition.immutable === true,
         words,

@@ -6,7 +6,8 @@ import { withoutCluster } from '../server/deployment';
 import type { Deployment } from '../server/deployment';
 import { onLinkInput } from './answers';
 import { tellMonitored } from './commands/act';
-import { commands, library, specs } from './commands/table';
+import { everyCommand } from '../server/commands/every';
+import { commands } from './commands/table';
 import { flushConf, setPort } from './conf';
 import type { SentinelNote } from './notes';
 import { readConf, readOwnConf } from './readConf';
@@ -36,8 +37,7 @@ export const sentinel: Behaviour<SentinelProcess> = {
 const deployment: Deployment<SentinelProcess> = {
   mode: 'sentinel',
   commands,
-  library,
-  specs,
+  library: everyCommand,
   ...withoutCluster,
   infoCluster: () => [],
   startsAsReplica: () => false,

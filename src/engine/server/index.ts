@@ -35,7 +35,14 @@ export type { Published } from './clients/pubsub';
 export { memoryUse } from './reports/memory';
 export { renderVerdict } from './render';
 export { createPush, createReply, createRequest, replyBytes, respBytes } from './resp';
-export { defaultParameters, isObjection, outputLimitOf, readParameter } from './config/parameters';
+export { badLineOf, whyUnreadable } from './config/file';
+export {
+  defaultParameters,
+  defaultsOf,
+  isObjection,
+  outputLimitOf,
+  readParameter,
+} from './config/parameters';
 export type { OutputLimit, Parameters } from './config/parameters';
 export type { Connected, ServerProcess, ServerState } from './state';
 export type { PushMessage, ReplyMessage } from './messages';

@@ -13,6 +13,7 @@ import { subscribe } from './clients/pubsub';
 import { usualServiceTime } from './clients/serviceTime';
 import type { ServiceTime } from './clients/serviceTime';
 import { createBlocking, createCaches, createPubSub, createStatistics } from './clients/shapes';
+import { readAs } from './config/file';
 import type { Parameters } from './config/parameters';
 import { createMigrations } from './migrate/shapes';
 import { EMPTY_DISK, createPersistence } from './persistence/shapes';
@@ -234,6 +235,9 @@ export function crashServer(server: ServerState, now: Instant, how: Ending): Ser
 
 /** U2. A server that has ended starts as another version, with the same files. */
 export function installVersion(server: ServerState, version: Version): void {
+  const parameters = readAs(server, version);
+  server.configFile = { ...server.configFile, parameters };
+  server.parameters = { ...parameters };
   server.version = version;
 }
 

@@ -8,6 +8,12 @@ export const DEFAULT_VERSION: Version = 'redis-7.0';
 
 export const isVersion = (text: unknown): text is Version => versions.some((version) => version === text);
 
+/** A table that is built for each version when it is first asked for. */
+export function perVersion<T>(build: (version: Version) => T): (version: Version) => T {
+  const built: Partial<Record<Version, T>> = {};
+  return (version) => (built[version] ??= build(version));
+}
+
 /** A row of the table of traits: the value for each version. */
 export const row = <const T>(redis70: T, redis88: T, valkey91: T): Readonly<Record<Version, T>> => ({
   'redis-7.0': redis70,

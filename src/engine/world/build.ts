@@ -23,7 +23,7 @@ import { addProcess, addressText, createRunState, intern, processAtIndex, stream
 import { microseconds, milliseconds } from '../kernel/time';
 import type { Path } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
-import { defaultParameters, isObjection, readParameter } from '../server';
+import { defaultsOf, isObjection, readParameter } from '../server';
 import type { Parameters } from '../server';
 import { copiesOfFirst, formReplication, freshStandalone } from './standalone';
 import type { StandaloneState } from './standalone';
@@ -45,16 +45,17 @@ function nodeAddress({ ip, port, servers }: Config, index: number): Record<Port,
 }
 
 /** The redis.conf of a server. Invalid lines have been refused before. Those that change nothing here are kept (X3). */
-function parametersOf(config: Config, own: Config['parameters'] = {}): Parameters {
+function parametersOf(config: Config, version: Version, own: Config['parameters'] = {}): Parameters {
   const kept: Record<string, string> = {};
-  const read = Object.entries({ ...config.parameters, ...own }).flatMap(([given, text]) => {
-    const parameter = readParameter(given, text);
+  const lines = { ...config.parameters, ...own };
+  const read = Object.entries(lines).flatMap(([given, text]) => {
+    const parameter = readParameter(given, text, version);
     if (!isObjection(parameter)) return [[parameter.name, parameter.value]];
     kept[given.toLowerCase()] = text;
     return [];
   });
   return {
-    ...defaultParameters,
+    ...defaultsOf(version),
     'cluster-enabled': config.deployment === 'cluster',
     'cluster-node-timeout': config['cluster-node-timeout'],
     'cluster-replica-validity-factor': config['cluster-replica-validity-factor'],
@@ -62,6 +63,7 @@ function parametersOf(config: Config, own: Config['parameters'] = {}): Parameter
     'repl-ping-replica-period': config['repl-ping-replica-period'],
     ...Object.fromEntries(read),
     kept,
+    named: Object.keys(lines).map((given) => given.toLowerCase()),
   };
 }
 
@@ -136,7 +138,7 @@ function formServers(
   const count = masters * (1 + replicas);
   const nodes = addresses(0, count);
   const common = {
-    parameters: parametersOf(config),
+    parameters: parametersOf(config, config.version),
     version: config.version,
     startTime: config['start-time'],
     random,
@@ -181,7 +183,7 @@ function formListed(config: Config, run: RunState, common: Common): readonly (No
     unlinked: server.unlinked,
     version: server.version ?? config.version,
     parameters: {
-      ...parametersOf(config, server.parameters),
+      ...parametersOf(config, server.version ?? config.version, server.parameters),
       ...(server.full && { maxmemory: server.full }),
     },
   }));
@@ -207,7 +209,7 @@ export function addNode(run: RunState, config: Config, version: Version): number
   const place = freeAddress(run, config, number);
   const isNode = config.deployment === 'cluster';
   const listens: readonly Port[] = isNode ? ['client', 'bus'] : ['client'];
-  const options = { version, parameters: parametersOf(config), startTime: config['start-time'] };
+  const options = { version, parameters: parametersOf(config, version), startTime: config['start-time'] };
   const index = run.processes.length;
   const random = (below: number): number => drawBelow(streamOf(run, index, 'id'), below);
   const kind = isNode ? 'node' : 'server';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { specs } from '../../engine/sentinel/commands/table';
+import { specsOf } from '../../engine/server/specs/all';
 import { completions, helpLines, hintFor, readCommandHelp } from './commandHelp';
 
 const help = readCommandHelp();
@@ -40,7 +40,9 @@ describe('what redis-cli makes of COMMAND DOCS', () => {
 
 test('a sentinel offers its own commands and none of the keys', () => {
   const sentinel = readCommandHelp('sentinel');
-  const names = [...specs.values()].flatMap((spec) => [spec, ...spec.subcommands]).map(({ name }) => name);
+  const names = [...specsOf('redis-7.0', 'sentinel').values()]
+    .flatMap((spec) => [spec, ...spec.subcommands])
+    .map(({ name }) => name);
   expect(completions(sentinel, '')).toEqual(
     names.map((name) => name.toUpperCase().replace('|', ' ')).toSorted(),
   );

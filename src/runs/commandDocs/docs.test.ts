@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Note } from '../../engine';
-import { specs as sentinelSpecs } from '../../engine/sentinel/commands/table';
-import { commandSpecs } from '../../engine/server/specs/all';
+import { commandSpecs, specsOf } from '../../engine/server/specs/all';
 import { isMistake, parseTranscript, runTranscript } from '../transcript';
 import { documented, withDocuments } from '.';
 import { readDocuments } from './parse';
@@ -22,7 +21,7 @@ function answer(line: string): string {
 
 describe('COMMAND DOCS', () => {
   test('[C73] describes every command and subcommand there is', () => {
-    const known = [...commandSpecs.values(), ...sentinelSpecs.values()].flatMap((spec) => [
+    const known = [...commandSpecs.values(), ...specsOf('redis-7.0', 'sentinel').values()].flatMap((spec) => [
       spec,
       ...spec.subcommands,
     ]);

@@ -99,7 +99,7 @@ function readConfig(input: unknown): Config | ShareRefusal {
   if (count > limits.nodes) return { why: 'tooManyNodes', count, limit: limits.nodes };
   const config = parseConfig(fields);
   if (isConfigError(config)) return wrong(config);
-  const directive = wrongDirective(config.parameters);
+  const directive = wrongDirective(config.parameters, config.version);
   return directive ? wrong(directive) : config;
 }
 

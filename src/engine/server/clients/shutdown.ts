@@ -5,7 +5,6 @@ import { after, seconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
-import { unsimulatedValue } from '../config/unsimulated';
 import { note } from '../notes';
 import { flushAppendOnlyFile } from '../persistence/aof';
 import { killRewrite, killSave, saveNow } from '../persistence/child';
@@ -66,8 +65,7 @@ export function onSignal(server: ServerState, { signal }: SignalOrder, cause: No
     return out.exit(
       note(out, { type: 'exited', how: signal === 'SEGV' ? 'crash' : 'shutdown', causes: [cause] }),
     );
-  const words =
-    unsimulatedValue(`shutdown-on-sig${signal.toLowerCase()}`, server.parameters)?.split(' ') ?? [];
+  const words = server.parameters[signal === 'INT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm'].split(' ');
   const save = words.includes('save') ? true : words.includes('nosave') ? false : null;
   prepare(server, { save, now: words.includes('now'), force: words.includes('force'), cause }, out, null);
 }

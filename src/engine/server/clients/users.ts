@@ -6,7 +6,7 @@ import { unixTimeMs } from '../keyspace/expiry';
 import { notSimulated, refusal } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
-import { commandSpecs } from '../specs/all';
+import { specsOf } from '../specs/all';
 import { categories } from '../specs/parse';
 import type { CommandSpec } from '../specs/parse';
 import type { ServerProcess } from '../state';
@@ -18,11 +18,13 @@ const namesIn = (spec: CommandSpec, category: string): string[] => [
   ...spec.subcommands.flatMap((sub) => namesIn(sub, category)),
 ];
 
-function cat({ argv }: ServerCall): Reply {
+function cat({ argv, process }: ServerCall): Reply {
+  const specs = [...specsOf(process.server.version).values()];
+  const known = categories.filter((each) => specs.some((spec) => spec.categories.includes(each)));
   const category = argv[2]?.toLowerCase();
-  if (category === undefined) return array(categories.map(bulk));
-  if (!categories.some((known) => known === category)) return refusal`ERR Unknown category '${argv[2]}'`;
-  return array([...commandSpecs.values()].flatMap((spec) => namesIn(spec, category)).map(bulk));
+  if (category === undefined) return array(known.map(bulk));
+  if (!known.some((each) => each === category)) return refusal`ERR Unknown category '${argv[2]}'`;
+  return array(specs.flatMap((spec) => namesIn(spec, category)).map(bulk));
 }
 
 function list({ process: { server } }: ServerCall): Reply {

@@ -1,6 +1,6 @@
 // The commands that are simulated, by families. A command is a line in the list of its family, at the end of that
 // file; a family is a line here. Source: redisCommandTable. Boundary: CLUSTER and SENTINEL come from their
-// deployments; every.ts adds the commands that are left out.
+// deployments; lookup.ts stands in for the commands that are left out.
 export { valueCommands } from './values';
 export { stringCommands } from './strings';
 export { substringCommands } from './substrings';

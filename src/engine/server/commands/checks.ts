@@ -38,12 +38,12 @@ type Check = <P extends ServerProcess>(asked: Asked<P>) => Reply | Refused | nul
 /** C31. The commands of the transaction if this is EXEC, else none. */
 export function queuedOf<P extends ServerProcess>(
   { name }: Found<P>,
-  { client }: Call<P>,
+  { client, process }: Call<P>,
   deployment: Deployment<P>,
 ): readonly Found<P>[] {
   if (name !== 'exec' || client.transaction === null) return NONE;
   return client.transaction.queue.flatMap(({ argv }) => {
-    const found = findCommand(deployment, argv);
+    const found = findCommand(deployment, process.server, argv);
     return isReply(found) ? [] : [found];
   });
 }

@@ -1,4 +1,4 @@
-// A command with subcommands. Boundary: every.ts answers HELP and the subcommands that are not simulated.
+// A command with subcommands. Boundary: lookup.ts answers HELP and the subcommands that are not simulated.
 import { wrongArity } from '../render';
 import type { ServerProcess } from '../state';
 import { command } from './table';

@@ -102,7 +102,7 @@ function processCommand<P extends ServerProcess>(
   deployment: Deployment<P>,
 ): void {
   const { exchange } = request.aside;
-  const found = findCommand(deployment, request.argv);
+  const found = findCommand(deployment, process.server, request.argv);
   client.lastCommand = isReply(found) ? 'NULL' : found.name;
   if (isReply(found)) return reject(process.server, client, { reply: found, exchange }, out);
   const wrong = wrongNumber(found, request.argv);
@@ -195,7 +195,7 @@ function runQueued<P extends ServerProcess>(
   queued: Request,
   deployment: Deployment<P>,
 ): Reply | null {
-  const found = findCommand(deployment, queued.argv);
+  const found = findCommand(deployment, exec.process.server, queued.argv);
   if (isReply(found)) return found;
   const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
   const reply = run(call, found);
@@ -270,7 +270,7 @@ function serveReady<P extends ServerProcess>(process: P, out: Outbox, deployment
     {
       expire,
       retry: (client, { request }, key) => {
-        const found = findCommand(deployment, request.argv);
+        const found = findCommand(deployment, process.server, request.argv);
         if (isReply(found)) return true;
         const asked = asRequested(request);
         return carryOut(

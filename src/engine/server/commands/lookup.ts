@@ -1,9 +1,12 @@
-// Finds the command that a request names, and its keys. Source: SPEC C3; lookupCommand, getKeysFromCommand.
+// Finds the command that a request names, and its keys. Source: SPEC C3, C62, U4; lookupCommand, getKeysFromCommand.
+import type { Version } from '../../versions';
 import type { Deployment } from '../deployment';
-import { unknownCommand, unknownSubcommand, wrongArity } from '../render';
+import { notSimulated, unknownCommand, unknownSubcommand, wrongArity } from '../render';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import type { CommandFlag } from '../specs/parse';
+import { specsOf } from '../specs/all';
+import type { CommandFlag, CommandSpec } from '../specs/parse';
+import { commandOf } from './table';
 import type { Command } from './table';
 
 /** A command under its full name: `get`, `client|list`. */
@@ -13,7 +16,7 @@ export interface Found<P extends ServerProcess> {
 }
 
 /** The parts of a deployment in which commands are found. */
-export type Commands<P extends ServerProcess> = Pick<Deployment<P>, 'commands' | 'library'>;
+export type Commands<P extends ServerProcess> = Pick<Deployment<P>, 'commands' | 'library' | 'mode'>;
 
 /** What workloads send all the time, and what no deployment replaces: found without lowering the case of the word. */
 const usual: ReadonlyMap<string, string> = new Map([
@@ -21,29 +24,44 @@ const usual: ReadonlyMap<string, string> = new Map([
   ['SET', 'set'],
 ]);
 
-/** C3. The command that the first words name, or an error. */
+/** C3. The command that the first words name, with the arity and flags that it has in that version; or an error. */
 export function findCommand<P extends ServerProcess>(
   known: Commands<P>,
+  { version }: { readonly version: Version },
   argv: readonly string[],
 ): Found<P> | Reply {
-  const name = usual.get(argv[0] ?? '');
+  const name = known.mode === undefined ? usual.get(argv[0] ?? '') : undefined;
   const command = name === undefined ? undefined : known.library.get(name);
-  return name === undefined || command === undefined ? search(known, argv) : { command, name };
+  return name === undefined || command === undefined ? search(known, version, argv) : { command, name };
 }
 
 function search<P extends ServerProcess>(
-  { commands, library }: Commands<P>,
+  { commands, library, mode }: Commands<P>,
+  version: Version,
   argv: readonly string[],
 ): Found<P> | Reply {
   const name = (argv[0] ?? '').toLowerCase();
-  const known = own(commands, name) ?? library.get(name);
-  const command = name.includes('|') ? undefined : known; // the full name of a subcommand is not a command
-  if (command === undefined) return unknownCommand(argv);
-  if (command.subcommands === undefined || argv[1] === undefined) return { command, name };
+  const spec = specsOf(version, mode).get(name);
+  if (spec === undefined) return unknownCommand(argv);
+  const command: Command<P> | undefined = own(commands, name) ?? library.get(name);
+  if (spec.subcommands.length === 0 || argv[1] === undefined) return foundAs(spec, command);
   const sub = argv[1].toLowerCase();
-  const subcommand = own(command.subcommands, sub) ?? library.get(`${name}|${sub}`);
-  if (subcommand === undefined) return unknownSubcommand(argv);
-  return { command: subcommand, name: `${name}|${sub}` };
+  const fullName = `${name}|${sub}`;
+  const subSpec = spec.subcommands.find((each) => each.name === fullName);
+  return subSpec ? foundAs(subSpec, own(command?.subcommands ?? {}, sub)) : unknownSubcommand(argv);
+}
+
+const foundAs = <P extends ServerProcess>(spec: CommandSpec, command?: Command<P>): Found<P> => ({
+  command: commandOf(spec, command?.run ?? (() => standIn(spec))),
+  name: spec.name,
+});
+
+/** C62. The answer of a command that is left out, after the usual checks. HELP of a container is answered, too. */
+function standIn({ name }: CommandSpec): Reply {
+  const [container = '', sub] = name.split('|');
+  return sub === 'help'
+    ? { type: 'help', command: container }
+    : notSimulated(name.toUpperCase().replace('|', ' '));
 }
 
 /** C3. Null if the command takes this number of arguments, else the error. */

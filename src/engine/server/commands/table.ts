@@ -7,7 +7,7 @@ import type { ParameterName } from '../config/definitions';
 import type { Request } from '../messages';
 import type { Reply } from '../reply';
 import { findKeys } from '../specs/keys';
-import { readSpec } from '../specs/parse';
+import { readAnySpec } from '../specs/parse';
 import type { CommandFlag, CommandSpec, KeyRange } from '../specs/parse';
 import type { Connected, ServerProcess } from '../state';
 
@@ -15,8 +15,6 @@ import type { Connected, ServerProcess } from '../state';
 export interface Reports<P extends ServerProcess> {
   /** The kind of server, if it holds no data. */
   readonly mode?: 'sentinel';
-  /** The commands that exist, by name. If this is missing, those of a plain server. */
-  readonly specs?: ReadonlyMap<string, CommandSpec>;
   /** Lines for INFO (# Cluster). */
   infoCluster(process: P): readonly string[];
   /** Open connections of the bus, in both directions. */
@@ -69,7 +67,7 @@ export interface Command<P extends ServerProcess> {
   /** For a command whose keys are not all in that range. */
   keysOf?(argv: readonly string[]): string[];
   readonly subcommands?: Readonly<Record<string, Command<P>>>;
-  run(call: Call<P>): Reply | null;
+  run(this: void, call: Call<P>): Reply | null;
 }
 
 /** What a report may read, and not change. */
@@ -79,11 +77,15 @@ export interface Reported {
   readonly out: Pick<Outbox, 'now'>;
 }
 
-/** A command of Redis 7.0.15, or a subcommand as in `config|get`. */
+/** A command of any version, or a subcommand as in `config|get`. A server finds it only if its own version has it. */
 export function command<P extends ServerProcess>(name: string, run: Command<P>['run']): Command<P> {
-  const spec = readSpec(name);
-  if (spec === null) throw new Error(`Redis 7.0.15 has no command ${name}`);
-  const { arity, flags, keys } = spec;
+  const spec = readAnySpec(name);
+  if (spec === null) throw new Error(`no version has the command ${name}`);
+  return commandOf(spec, run);
+}
+
+export function commandOf<P extends ServerProcess>(spec: CommandSpec, run: Command<P>['run']): Command<P> {
+  const { name, arity, flags, keys } = spec;
   const own = name.slice(name.indexOf('|') + 1);
   if (!flags.includes('movablekeys')) return { name: own, arity, flags, keys, run };
   const keysOf = (argv: readonly string[]): string[] =>
@@ -91,5 +93,5 @@ export function command<P extends ServerProcess>(name: string, run: Command<P>['
   return { name: own, arity, flags, keys, keysOf, run };
 }
 
-/** Commands by lower-case name. Subcommands that are not simulated are listed under their full names (`client|trackinginfo`). */
+/** Commands by lower-case name. */
 export type Library = ReadonlyMap<string, Command<ServerProcess>>;

@@ -9,21 +9,29 @@ import type { Reply } from '../reply';
 import { isLoading } from '../persistence/loading';
 import { SYNTAX_ERROR } from '../render';
 import type { ServerProcess, ServerState } from '../state';
-import { definitionOf } from './definitions';
-import type { ParameterName, ParameterValue, Parameters } from './definitions';
+import type { ParameterName, ParameterValue } from './definitions';
+import { rewrittenFile } from './file';
 import { followParameters } from './follow';
 import {
   NOT_SIMULATED,
   NO_EVICTION,
   isObjection,
   parameterNamed,
-  parameterNames,
+  definitionIn,
+  definitionsOf,
   digitsOf,
   printValue,
   readValue,
   wouldEvict,
 } from './parameters';
-import { changeUnsimulated, isFixed, isProtected, unsimulatedNames, unsimulatedValue } from './unsimulated';
+import {
+  changeUnsimulated,
+  isFixed,
+  isGone,
+  isProtected,
+  unsimulatedNamesOf,
+  unsimulatedValue,
+} from './unsimulated';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -42,28 +50,30 @@ function get({ argv, process: { server } }: ServerCall): Reply {
       add(pattern, valueOf(server, pattern));
       continue;
     }
-    for (const name of everyName) if (matchesGlob(pattern, name, true)) add(name, valueOf(server, name));
+    for (const name of everyName(server))
+      if (matchesGlob(pattern, name, true)) add(name, valueOf(server, name));
   }
   return map([...found.values()].map(([name, value]) => [bulk(name), bulk(value)] as const));
 }
 
-const everyName: readonly string[] = [
-  ...parameterNames
-    .filter((name) => !definitionOf(name).hidden)
-    .flatMap((name) => [name, definitionOf(name).alias ?? []].flat()),
-  ...unsimulatedNames,
+const everyName = ({ version }: ServerState): readonly string[] => [
+  ...[...definitionsOf(version)].flatMap(([name, { alias = [], hidden }]) =>
+    hidden ? [] : [name, alias].flat(),
+  ),
+  ...unsimulatedNamesOf(version),
 ];
 
 function valueOf(server: ServerState, given: string): string | undefined {
-  const name = parameterNamed(given);
+  const name = parameterNamed(given, server.version);
   if (name !== null) {
     const value = server.parameters[name];
     const digits = server.digits.get(name);
     return digits !== undefined && Number(digits) === value ? digits : printValue(value);
   }
+  if (isGone(given, server.version)) return undefined;
   return given.toLowerCase() === 'port'
     ? String(server.address.port)
-    : unsimulatedValue(given, server.parameters);
+    : unsimulatedValue(given, server.parameters, server.version);
 }
 
 interface Change {
@@ -116,13 +126,14 @@ function readValues(server: ServerState, argv: readonly string[]): Values | Repl
   for (const { given, name, text } of changes) {
     const value =
       name === null
-        ? changeUnsimulated(given, text, valueOf(server, given))
-        : readValue(definitionOf(name), text, server.parameters[name]);
+        ? changeUnsimulated(given, text, valueOf(server, given), server.version)
+        : readValue(definitionIn(server.version, name), text, server.parameters[name]);
     if (isObjection(value)) {
       if (!value.objection.startsWith(NOT_SIMULATED)) return failed(given.toLowerCase(), value.objection);
       unobeyed ??= failed(given, value.objection);
     } else if (typeof value === 'object') kept[value.name] = value.value;
-    else if (name !== null) values.set(name, { value, digits: digitsOf(definitionOf(name), text, value) });
+    else if (name !== null)
+      values.set(name, { value, digits: digitsOf(definitionIn(server.version, name), text, value) });
   }
   const { maxmemory, 'maxmemory-policy': policy } = server.parameters;
   if (
@@ -137,11 +148,12 @@ function readNames(server: ServerState, argv: readonly string[]): Change[] | Rep
   const changes: Change[] = [];
   for (let i = 2; i < argv.length; i += 2) {
     const given = argv[i] ?? '';
-    const name = parameterNamed(given);
+    const name = parameterNamed(given, server.version);
     if (name === null && valueOf(server, given) === undefined)
       return error(`ERR Unknown option or number of arguments for CONFIG SET - '${given}'`);
-    if (isProtected(given, server.parameters)) return failed(given, "can't set protected config");
-    if (name === null ? isFixed(given) : definitionOf(name).immutable)
+    if (isProtected(given, server.parameters, server.version))
+      return failed(given, "can't set protected config");
+    if (name === null ? isFixed(given, server.version) : definitionIn(server.version, name).immutable)
       return failed(given, "can't set immutable config");
     if (isLoading(server) && notWhileLoading.includes(given.toLowerCase())) return LOADING;
     if (changes.some((change) => change.given.toLowerCase() === given.toLowerCase()))
@@ -157,7 +169,8 @@ const LOADING = error('LOADING Redis is loading the dataset in memory');
 /** X4. The next start reads the values that are set at this moment. */
 function rewrite({ process: { server } }: ServerCall): Reply {
   if (server.launched?.confPath === null) return error('ERR The server is running without a config file');
-  const parameters = { ...server.parameters } satisfies Parameters;
+  const parameters = rewrittenFile(server.parameters, server.version);
+  server.parameters.named = parameters.named;
   server.configFile = { immutable: true, parameters, digits: new Map(server.digits) };
   return OK;
 }

@@ -1,14 +1,19 @@
 // The configuration parameters that are simulated, under Redis's names, with Redis's defaults and ranges.
 // Source: the static configs of config.c in 7.0.15, checked against CONFIG SET's own error texts.
 // Boundary: a parameter's effect is explained where it is read. A parameter without an effect does not belong here.
+import type { ChangeList } from '../../versions';
 
 interface Common {
   /** A second name that Redis has for it. */
   readonly alias?: string;
+  /** CONFIG REWRITE writes the second name. */
+  readonly writesAlias?: true;
   /** It is read when the server starts, and cannot be changed later. */
   readonly immutable?: true;
   /** For tests of the server itself: a pattern does not find it. */
   readonly hidden?: true;
+  /** Only the versions with this list have it. In the others a flag is off, and anything else has its default. */
+  readonly since?: ChangeList;
 }
 
 export type Definition = Common &
@@ -29,15 +34,17 @@ export type Definition = Common &
         readonly words: readonly string[];
         readonly obeyed: readonly string[];
       }
+    /** Several of the words at once, as one text; `default` = none. */
+    | { readonly kind: 'duties'; readonly preset: string; readonly words: readonly string[] }
     /** Pairs of seconds and changes, as one text; empty = no save points. */
     | { readonly kind: 'save'; readonly preset: string }
     /** Letters for kinds of keyspace events; empty = none. */
-    | { readonly kind: 'events'; readonly preset: string }
+    | { readonly kind: 'events'; readonly preset: string; readonly letters: string }
     /** Numbers from 0 to 100. */
     | { readonly kind: 'percentiles'; readonly preset: string }
     /** Groups of four: a class of clients, its hard limit, its soft limit, and seconds. */
     | { readonly kind: 'limits'; readonly preset: string }
-    | { readonly kind: 'hostname' | 'text'; readonly preset: string }
+    | { readonly kind: 'hostname' | 'endpoint' | 'ipv4' | 'nodename' | 'text'; readonly preset: string }
   );
 
 const INT_MIN = -2_147_483_648n;
@@ -52,6 +59,18 @@ const flag = (preset: boolean, common: Common = {}) => ({ kind: 'flag', preset, 
 const choice = (preset: string, words: readonly string[], obeyed = words) =>
   ({ kind: 'choice', preset, words, obeyed }) as const;
 const text = (preset: string, common: Common = {}) => ({ kind: 'text', preset, ...common }) as const;
+
+const duties = (...more: readonly string[]) =>
+  ({
+    kind: 'duties',
+    preset: 'default',
+    words: ['default', 'save', 'nosave', 'now', 'force', ...more],
+  }) as const;
+
+const both = { since: 'both' } as const;
+const redis = { since: 'redis' } as const;
+const valkey = { since: 'valkey' } as const;
+const hidden = true;
 
 export const definitions = {
   // Cluster
@@ -69,6 +88,21 @@ export const definitions = {
   'cluster-announce-bus-port': integer(0, 0n, 65_535n),
   'cluster-announce-hostname': { kind: 'hostname', preset: '' },
   'cluster-preferred-endpoint-type': choice('ip', ['ip', 'hostname', 'unknown-endpoint']),
+  'cluster-announce-human-nodename': { kind: 'nodename', preset: '', ...both },
+  'cluster-announce-client-ipv4': { kind: 'ipv4', preset: '', ...valkey },
+  'cluster-announce-client-port': integer(0, 0n, 65_535n, valkey),
+  'availability-zone': text('', valkey),
+  'cluster-manual-failover-timeout': integer(5000, 1n, INT_MAX, valkey), // ms
+  'cluster-blacklist-ttl': integer(60, -LONG_MAX - 1n, LONG_MAX, valkey), // s; the server reads a negative number as a huge one
+  'cluster-ping-interval': integer(0, 0n, LONG_MAX, { ...both, hidden }), // ms; 0 = half the node timeout
+  'cluster-message-gossip-perc': integer(10, 1n, 100n, { ...valkey, hidden }),
+  // Atomic slot migration
+  'cluster-slot-migration-handoff-max-lag-bytes': memory(1_048_576, 0n, LONG_MAX, redis),
+  'cluster-slot-migration-write-pause-timeout': integer(10_000, 0n, LONG_MAX, redis), // ms
+  'cluster-slot-migration-sync-buffer-drain-timeout': integer(60_000, 0n, LONG_MAX, { ...redis, hidden }), // ms
+  'cluster-slot-migration-max-archived-tasks': integer(32, 1n, INT_MAX, { ...redis, hidden }),
+  'cluster-slot-migration-log-max-len': integer(1000, 0n, LONG_MAX, valkey),
+  'slot-migration-max-failover-repl-bytes': memory(0, -1n, LONG_MAX, valkey),
   // Replication
   'repl-ping-replica-period': integer(10, 1n, INT_MAX, { alias: 'repl-ping-slave-period' }), // s
   'repl-timeout': integer(60, 1n, INT_MAX), // s
@@ -89,6 +123,12 @@ export const definitions = {
   masteruser: text(''),
   replicaof: text('', { alias: 'slaveof', immutable: true }),
   'shutdown-timeout': integer(10, 0n, INT_MAX), // s
+  'shutdown-on-sigint': duties(),
+  'shutdown-on-sigterm': duties(),
+  'repl-rdb-channel': flag(true, { ...redis, hidden }),
+  'replica-full-sync-buffer-limit': memory(0, 0n, LONG_MAX, redis),
+  'dual-channel-replication-enabled': flag(false, valkey),
+  'rdb-version-check': { ...choice('strict', ['strict', 'relaxed']), ...valkey },
   // Persistence
   save: { kind: 'save', preset: '3600 1 300 100 60 10000' },
   appendonly: flag(false),
@@ -116,7 +156,7 @@ export const definitions = {
     ],
     ['volatile-lru', 'volatile-random', 'volatile-ttl', 'allkeys-lru', 'allkeys-random', 'noeviction'],
   ), // no key is evicted, so CONFIG SET refuses all but noeviction together with a limit
-  'notify-keyspace-events': { kind: 'events', preset: '' },
+  'notify-keyspace-events': { kind: 'events', preset: '', letters: 'Ag$lshzxeKEtmdn' },
   databases: integer(16, 1n, INT_MAX, { immutable: true }),
   'hash-max-listpack-entries': integer(512, 0n, LONG_MAX, { alias: 'hash-max-ziplist-entries' }),
   'hash-max-listpack-value': memory(64, 0n, LONG_MAX, { alias: 'hash-max-ziplist-value' }),
@@ -126,6 +166,7 @@ export const definitions = {
   'zset-max-listpack-value': memory(64, 0n, LONG_MAX, { alias: 'zset-max-ziplist-value' }),
   // Clients and diagnosis
   requirepass: text(''),
+  'extended-redis-compatibility': flag(false, valkey),
   maxclients: integer(10_000, 1n, 4_294_967_295n),
   timeout: integer(0, 0n, INT_MAX), // s
   'client-output-buffer-limit': {
@@ -151,6 +192,44 @@ export const definitions = {
 
 export type ParameterName = keyof typeof definitions;
 
+const policies = definitions['maxmemory-policy'];
+
+/** The parameters of 7.0 that a newer version defines in another way. */
+export const changedDefinitions: Readonly<Record<ChangeList, Partial<Record<ParameterName, Definition>>>> = {
+  both: {},
+  redis: {
+    'cluster-announce-ip': { kind: 'endpoint', preset: '' },
+    'loading-process-events-interval-bytes': integer(524_288, 1024n, INT_MAX, { hidden }),
+    'notify-keyspace-events': { kind: 'events', preset: '', letters: 'Ag$lshzxeKEtmdnocaSTIV' },
+    'maxmemory-policy': choice(
+      policies.preset,
+      [
+        ...policies.words.slice(0, 4),
+        'volatile-lrm',
+        ...policies.words.slice(4, 7),
+        'allkeys-lrm',
+        'noeviction',
+      ],
+      [...policies.obeyed, 'volatile-lrm', 'allkeys-lrm'],
+    ),
+  },
+  valkey: {
+    'repl-backlog-size': memory(10_485_760, 1n, LONG_MAX),
+    masterauth: text('', { alias: 'primaryauth', writesAlias: true }),
+    masteruser: text('', { alias: 'primaryuser', writesAlias: true }),
+    'shutdown-on-sigint': duties('safe', 'failover'),
+    'shutdown-on-sigterm': duties('safe', 'failover'),
+    'slowlog-log-slower-than': integer(10_000, -1n, LONG_MAX, {
+      alias: 'commandlog-execution-slower-than',
+      writesAlias: true,
+    }),
+    'slowlog-max-len': integer(128, 0n, LONG_MAX, {
+      alias: 'commandlog-slow-execution-max-len',
+      writesAlias: true,
+    }),
+  },
+};
+
 type ValueOf<D> = D extends { readonly kind: 'integer' | 'memory' }
   ? number
   : D extends { readonly kind: 'flag' }
@@ -161,7 +240,10 @@ type ValueOf<D> = D extends { readonly kind: 'integer' | 'memory' }
 export type Parameters = { -readonly [Name in ParameterName]: ValueOf<(typeof definitions)[Name]> } & {
   /** Parameters that are accepted and change nothing here, as they were written: unsimulated.ts. */
   kept: Readonly<Record<string, string>>;
+  /** The names that the lines of the configuration file begin with. All other parameters have their version's default. */
+  named: readonly string[];
 };
 export type ParameterValue = number | boolean | string;
 
+/** As the oldest version that has it defines it. */
 export const definitionOf = (name: ParameterName): Definition => definitions[name];

@@ -1,41 +1,68 @@
 // One server's parameters: what it starts with, and how a value is read from text and printed.
 // Source: the numeric, enum and save configs of config.c. Errors are in Redis's words.
+import { DEFAULT_VERSION, perVersion, traitsOf } from '../../versions';
+import type { Version } from '../../versions';
 import { parseLong } from '../commands/integers';
-import { definitions } from './definitions';
+import { changedDefinitions, definitionOf, definitions } from './definitions';
 import type { Definition, ParameterName, ParameterValue, Parameters } from './definitions';
 
 export type { ParameterName, Parameters } from './definitions';
 
+/** Of all versions. */
 export const parameterNames = Object.keys(definitions) as readonly ParameterName[];
 
-/** Redis's defaults. */
-export const defaultParameters: Readonly<Parameters> = {
-  ...(Object.fromEntries(parameterNames.map((name) => [name, definitions[name].preset])) as unknown as Omit<
-    Parameters,
-    'kept'
-  >),
-  kept: {},
-};
+/** U5. The parameters that a version has. */
+export const definitionsOf = perVersion((version): ReadonlyMap<ParameterName, Definition> => {
+  const lists = traitsOf({ version }).changeLists;
+  return new Map(
+    parameterNames.flatMap((name) => {
+      const first = definitionOf(name);
+      if (first.since !== undefined && !lists.includes(first.since)) return [];
+      return [
+        [name, lists.reduce((before, list) => changedDefinitions[list][name] ?? before, first)] as const,
+      ];
+    }),
+  );
+});
 
-const byAlias: ReadonlyMap<string | undefined, ParameterName> = new Map(
-  parameterNames.map((name) => [(definitions[name] as Definition).alias, name]),
+export const definitionIn = (version: Version, name: ParameterName): Definition =>
+  definitionsOf(version).get(name) ?? definitionOf(name);
+
+export const defaultsOf = perVersion((version): Readonly<Parameters> => {
+  const presetOf = (name: ParameterName): ParameterValue => {
+    const { kind, preset } = definitionIn(version, name);
+    return kind === 'flag' ? preset && definitionsOf(version).has(name) : preset;
+  };
+  const presets = Object.fromEntries(parameterNames.map((name) => [name, presetOf(name)]));
+  return { ...(presets as Omit<Parameters, 'kept' | 'named'>), kept: {}, named: [] };
+});
+
+/** The defaults of Redis 7.0. */
+export const defaultParameters: Readonly<Parameters> = defaultsOf(DEFAULT_VERSION);
+
+const byNameOrAlias = perVersion(
+  (version): ReadonlyMap<string, ParameterName> =>
+    new Map(
+      [...definitionsOf(version)].flatMap(([name, { alias = name }]) => [
+        [name, name] as const,
+        [alias, name] as const,
+      ]),
+    ),
 );
 
-/** The parameter of that name or alias, in any case. */
-export function parameterNamed(given: string): ParameterName | null {
-  const name = given.toLowerCase();
-  if (Object.hasOwn(definitions, name)) return name as ParameterName;
-  return byAlias.get(name) ?? null;
-}
+/** The version's parameter of that name or alias, in any case. */
+export const parameterNamed = (given: string, version: Version = DEFAULT_VERSION): ParameterName | null =>
+  byNameOrAlias(version).get(given.toLowerCase()) ?? null;
 
 /** The parameter and value of a line of redis.conf, or an error. */
 export function readParameter(
   given: string,
   text: string,
+  version: Version = DEFAULT_VERSION,
 ): { readonly name: ParameterName; readonly value: ParameterValue } | Objection {
-  const name = parameterNamed(given);
+  const name = parameterNamed(given, version);
   if (name === null) return object(NOT_SIMULATED);
-  const value = readValue(definitions[name], text);
+  const value = readValue(definitionIn(version, name), text);
   return isObjection(value) ? value : { name, value };
 }
 
@@ -62,7 +89,11 @@ export function readValue(
     case 'integer':
       return within(definition, parseLong(given), "argument couldn't be parsed into an integer");
     case 'memory':
-      return within(definition, parseMemory(given), 'argument must be a memory value');
+      return within(
+        definition,
+        parseMemory(given) ?? (definition.min < 0n ? parseLong(given) : null),
+        'argument must be a memory value',
+      );
     case 'flag':
       return readFlag(given);
     case 'choice': {
@@ -72,7 +103,9 @@ export function readValue(
       return definition.obeyed.includes(word) ? word : notSimulated('nobody counts how often a key is used');
     }
     case 'events':
-      return readEvents(given);
+      return readEvents(given, definition.letters);
+    case 'duties':
+      return readDuties(given, definition.words);
     case 'save':
       return readSave(given);
     case 'percentiles':
@@ -81,6 +114,16 @@ export function readValue(
       return readLimits(given, String(now));
     case 'hostname':
       return readHostname(given);
+    case 'endpoint':
+      if (given.length >= 46)
+        return object('Hostnames for cluster-announce-ip must be less than 46 characters');
+      return /^[\da-f.]*:[\da-f:.]*$/i.test(given) ? given : readHostname(given);
+    case 'ipv4':
+      return given === '' || IPV4.test(`${given}.`) ? given : object('Invalid IPv4 address');
+    case 'nodename':
+      return /[^\w#$%&()*+.:;<>?@[\]^{|}~-]/.test(given)
+        ? object('Announced human node name contained invalid character')
+        : given;
     case 'text':
       return given;
   }
@@ -154,6 +197,18 @@ function readSave(given: string): string | Objection {
   return right && words.length % 2 === 0 ? numbers.join(' ') : object('Invalid save parameters');
 }
 
+const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){4}$/;
+
+/** Several words at once. `default` stands for none of the others. */
+function readDuties(given: string, duties: readonly string[]): string | Objection {
+  const words = given.toLowerCase().split(' ');
+  if (words.some((word) => !duties.includes(word)))
+    return object(`argument(s) must be one of the following: ${duties.join(', ')}`);
+  if (words.includes('save') && words.includes('nosave'))
+    return object("shutdown options SAVE and NOSAVE can't be used simultaneously");
+  return duties.filter((word) => word !== 'default' && words.includes(word)).join(' ') || 'default';
+}
+
 function readHostname(given: string): string | Objection {
   if (given.length >= 256) return object('Hostnames must be less than 256 characters');
   return /^[a-z\d.-]*$/i.test(given)
@@ -161,16 +216,14 @@ function readHostname(given: string): string | Objection {
     : object('Hostnames may only contain alphanumeric characters, hyphens or dots');
 }
 
-const everyKind = 'g$lshzxetd';
-
-/** K22. The letters in the order in which the server prints them. A stands for all kinds but m and n. */
-function readEvents(given: string): string | Objection {
-  if (/[^Ag$lshzxeKEtmdn]/.test(given))
-    return object("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+/** K22. The letters in the order in which the server prints them. A stands for all kinds but m, n, o and c. */
+function readEvents(given: string, letters: string): string | Objection {
+  if (given.split('').some((letter) => !letters.includes(letter)))
+    return object(`Invalid event class character. Use '${letters}'.`);
   const has = (letter: string): boolean => given.includes(letter);
-  const all = has('A') || everyKind.split('').every(has);
-  const kinds = all ? 'A' : `${everyKind}n`.split('').filter(has).join('');
-  return kinds + ['K', 'E', 'm'].filter(has).join('');
+  const everyKind = 'g$lshzxetda'.split('').filter((letter) => letters.includes(letter));
+  const kinds = has('A') || everyKind.every(has) ? ['A'] : [...everyKind, 'n', 'o', 'c'].filter(has);
+  return [...kinds, ...'KEmSTIV'.split('').filter(has)].join('');
 }
 
 function readPercentiles(given: string): string | Objection {

@@ -22,17 +22,27 @@ export function scores(text: string): string | Objection {
     : object('Invalid oom-score-adj-values, elements must be between -2000 and 2000.');
 }
 
-const duties: readonly string[] = ['default', 'save', 'nosave', 'now', 'force'];
+const oneOf = (words: readonly string[]): Objection =>
+  object(`argument(s) must be one of the following: ${words.join(', ')}`);
 
-/** Several words at once. `default` stands for none of the others. */
-export function signal(text: string): string | Objection {
+export const choice =
+  (words: readonly string[]): Reader =>
+  (text) =>
+    words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? oneOf(words);
+
+const measures: readonly string[] = ['cpu', 'net', 'mem'];
+
+/** Which figures are kept for each slot. `yes` stands for all. */
+export function statistics(text: string): string | Objection {
+  const known = ['no', 'yes', ...measures];
   const words = text.toLowerCase().split(' ');
-  if (words.some((word) => !duties.includes(word)))
-    return object(`argument(s) must be one of the following: ${duties.join(', ')}`);
-  if (words.includes('save') && words.includes('nosave'))
-    return object("shutdown options SAVE and NOSAVE can't be used simultaneously");
-  return duties.filter((word) => word !== 'default' && words.includes(word)).join(' ') || 'default';
+  if (words.some((word) => !known.includes(word))) return oneOf(known);
+  const chosen = measures.filter((word) => words.includes(word) || words.includes('yes'));
+  return chosen.length === measures.length ? 'yes' : chosen.join(' ') || 'no';
 }
+
+export const ipv6: Reader = (text) =>
+  /^(?:[\da-f]*:[\da-f]*:[\da-f:.]*)?$/i.test(text) ? text : object('Invalid IPv6 address');
 
 const MOST_ADDRESSES = 16; // CONFIG_BINDADDR_MAX
 

@@ -36,7 +36,8 @@ export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Ti
   const threshold = server.parameters['slowlog-log-slower-than'];
   if (threshold < 0) return;
   const most = server.parameters['slowlog-max-len'];
-  if ((usec < threshold && slowlog.entries.length <= most) || flags.includes('skip_slowlog')) return;
+  if ((usec < threshold && slowlog.entries.length <= most) || flags.some((flag) => /^skip_.*log$/.test(flag)))
+    return;
   if (usec < threshold) {
     slowlog.entries = slowlog.entries.slice(0, most);
     return;

@@ -9,7 +9,8 @@ import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { findKeys } from './keys';
 import type { KeyArgument } from './keys';
-import { commandSpecs } from './all';
+import { specsOf } from './all';
+import type { Specs } from './all';
 import { findSpec } from './parse';
 import type { CommandSpec, KeySpec } from './parse';
 
@@ -58,7 +59,7 @@ function shownFind(find: KeySpec['find']): Reply {
     case 'range':
       return shownPart('range', { lastkey: find.last, keystep: find.step, limit: find.limit });
     case 'keynum':
-      return shownPart('keynum', { keynumidx: 0, firstkey: 1, keystep: 1 });
+      return shownPart('keynum', { keynumidx: 0, firstkey: 1, keystep: find.step });
     case 'unknown':
       return shownPart('unknown', {});
   }
@@ -75,7 +76,7 @@ function shownPart(type: string, spec: Readonly<Record<string, number | string>>
 }
 
 /** The commands that exist on this kind of server. */
-const specsIn = ({ reports }: ServerCall): ReadonlyMap<string, CommandSpec> => reports.specs ?? commandSpecs;
+const specsIn = ({ process, reports }: ServerCall): Specs => specsOf(process.server.version, reports.mode);
 const all = (call: ServerCall): CommandSpec[] => [...specsIn(call).values()];
 
 function info(call: ServerCall): Reply {
@@ -122,13 +123,17 @@ function filterOf(by: string, wanted: string): ((spec: CommandSpec) => boolean) 
 }
 
 /** C71. The keys of the command in the arguments, or an error. */
-function keysOfRest({ argv }: ServerCall, show: (key: string, argument: KeyArgument) => Reply): Reply {
+function keysOfRest(
+  { argv, process }: ServerCall,
+  show: (key: string, argument: KeyArgument) => Reply,
+): Reply {
   const rest = argv.slice(2);
-  const command = findSpec(rest[0] ?? '', commandSpecs);
+  const specs = specsOf(process.server.version);
+  const command = findSpec(rest[0] ?? '', specs);
   const spec =
     command === null || command.subcommands.length === 0 || rest[1] === undefined
       ? command
-      : findSpec(`${command.name}|${rest[1]}`, commandSpecs);
+      : findSpec(`${command.name}|${rest[1]}`, specs);
   if (spec === null) return error('ERR Invalid command specified');
   if (!spec.keySpecs.some(({ flags }) => !flags.includes('not_key'))) return NO_KEYS;
   const { arity } = spec;

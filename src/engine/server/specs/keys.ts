@@ -40,7 +40,7 @@ function findRange({ begin, find }: KeySpec, argv: Argv): [first: number, last: 
   if (first === null) return null;
   if (find.type === 'keynum') {
     const count = parseLong(argv[first] ?? '');
-    return count === null ? null : [first + 1, first + Number(count), 1];
+    return count === null ? null : [first + 1, first + 1 + (Number(count) - 1) * find.step, find.step];
   }
   const { last, limit, step } = find;
   if (last >= 0) return [first, first + last, step];

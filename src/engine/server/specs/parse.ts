@@ -1,13 +1,15 @@
-// The COMMAND INFO of every command of Redis 7.0.15, parsed from the texts in this folder.
+// The COMMAND INFO of every command, parsed from the texts in this folder.
 // Source: SPEC C70; the json files behind commands.def, populateCommandLegacyRangeSpec, setImplicitACLCategories.
+import { changedSpecs } from './changes';
 import { dataCommandSpecs } from './data';
+import { sentinelCommandSpecs } from './sentinel';
 import { serverCommandSpecs } from './server';
 
 /** In the server's words and order. */
 export type CommandFlag =
   | ('write' | 'readonly' | 'denyoom' | 'admin' | 'pubsub' | 'noscript' | 'blocking' | 'loading' | 'stale')
   | ('skip_monitor' | 'skip_slowlog' | 'asking' | 'fast' | 'no_auth' | 'no_mandatory_keys' | 'allow_busy')
-  | ('no_async_loading' | 'no_multi' | 'movablekeys');
+  | ('no_async_loading' | 'no_multi' | 'movablekeys' | 'module' | 'skip_commandlog');
 
 /** First key, last key (negative: from the end), step; all 0 without one. */
 export type KeyRange = readonly [first: number, last: number, step: number];
@@ -27,13 +29,13 @@ export interface KeySpec {
      */
     | { readonly type: 'range'; readonly last: number; readonly step: number; readonly limit: number }
     /** A number of keys, then the keys. */
-    | { readonly type: 'keynum' }
+    | { readonly type: 'keynum'; readonly step: number }
     | { readonly type: 'unknown' };
   readonly notes: string | null;
 }
 
 export interface CommandSpec {
-  /** In lower case. A subcommand has its container's name in front: `config|get`. */
+  /** In lower case, unless a module adds it. A subcommand has its container's name in front: `config|get`. */
   readonly name: string;
   /** Number of arguments with the name itself; negative: at least that many. */
   readonly arity: number;
@@ -59,8 +61,8 @@ const notes = [
 ] as const;
 
 export const categories = [
-  ...(['keyspace', 'read', 'write', 'set', 'sortedset', 'list', 'hash', 'string', 'bitmap'] as const),
-  ...(['hyperloglog', 'geo', 'stream', 'pubsub', 'admin', 'fast', 'slow', 'blocking'] as const),
+  ...(['keyspace', 'read', 'write', 'set', 'sortedset', 'list', 'hash', 'string', 'array'] as const),
+  ...(['bitmap', 'hyperloglog', 'geo', 'stream', 'pubsub', 'admin', 'fast', 'slow', 'blocking'] as const),
   ...(['dangerous', 'connection', 'transaction', 'scripting'] as const),
 ] as const;
 
@@ -71,14 +73,16 @@ const keySpec =
 export function findSpec(fullName: string, specs: ReadonlyMap<string, CommandSpec>): CommandSpec | null {
   const name = fullName.toLowerCase();
   const container = specs.get(name.split('|', 1)[0] ?? '');
-  if (container === undefined || container.name === name) return container ?? null;
+  if (container === undefined || !name.includes('|')) return container ?? null;
   return container.subcommands.find((sub) => sub.name === name) ?? null;
 }
 
-const lines: readonly string[] = (dataCommandSpecs + serverCommandSpecs).split('\n');
+const linesOf70: readonly string[] = (dataCommandSpecs + serverCommandSpecs).split('\n');
+const laterLines: readonly string[] = [sentinelCommandSpecs, ...Object.values(changedSpecs)]
+  .join('')
+  .split('\n');
 
-/** Finds one command without parsing all others, so that a server with few commands starts sooner. */
-export function readSpec(fullName: string): CommandSpec | null {
+function readFrom(lines: readonly string[], fullName: string): CommandSpec | null {
   const [name = ''] = fullName.toLowerCase().split('|', 1);
   const own: string[] = [];
   let group = '';
@@ -90,17 +94,25 @@ export function readSpec(fullName: string): CommandSpec | null {
   return findSpec(fullName, parseSpecs(own.join('\n')));
 }
 
+/** Finds one command of 7.0.15 without parsing all others, so that a server with few commands starts sooner. */
+export const readSpec = (fullName: string): CommandSpec | null => readFrom(linesOf70, fullName);
+
+/** The same for a command that only a sentinel or a newer version has. */
+export const readAnySpec = (fullName: string): CommandSpec | null =>
+  readSpec(fullName) ?? readFrom([...linesOf70, ...laterLines], fullName);
+
+/** A later line takes the place of an earlier one with the same name. */
 export function parseSpecs(text: string): ReadonlyMap<string, CommandSpec> {
   const specs = new Map<string, CommandSpec>();
-  const subcommands: CommandSpec[] = [];
+  const subcommands = new Map<string, CommandSpec>();
   let group: readonly string[] = [];
   for (const line of text.split('\n')) {
+    const name = line.slice(0, line.indexOf(' ')).toLowerCase();
     if (line.startsWith('@')) group = line.slice(1).split(' @');
-    else if (line.includes('|')) subcommands.push(parseLine(line, group));
-    else if (line !== '') specs.set(line.slice(0, line.indexOf(' ')), parseLine(line, group));
+    else if (line !== '') (name.includes('|') ? subcommands : specs).set(name, parseLine(line, group));
   }
-  for (const container of new Set(subcommands.map(({ name }) => name.slice(0, name.indexOf('|'))))) {
-    const own = subcommands.filter(({ name }) => name.startsWith(`${container}|`));
+  for (const container of new Set([...subcommands.keys()].map((name) => name.slice(0, name.indexOf('|'))))) {
+    const own = [...subcommands.values()].filter(({ name }) => name.startsWith(`${container}|`));
     specs.set(container, { ...(specs.get(container) as CommandSpec), subcommands: own });
   }
   return specs;
@@ -128,6 +140,7 @@ function parseLine(line: string, group: readonly string[]): CommandSpec {
 /** Most categories follow from the flags. The others are those of the group. */
 function categoriesOf(group: readonly string[], flags: readonly CommandFlag[]): ReadonlySet<string> {
   const held = new Set<string>(group);
+  if (flags.includes('module')) return held;
   const has = (flag: CommandFlag): boolean => flags.includes(flag);
   if (has('write')) held.add('write');
   if (has('readonly') && !held.has('scripting')) held.add('read');
@@ -153,7 +166,7 @@ function parseKeySpec(text: string): KeySpec {
         : keyword !== undefined
           ? { type: 'keyword', keyword, startFrom: Number(from) }
           : unknown,
-    find: !isKnown ? unknown : keynum === '#' ? { type: 'keynum' } : range,
+    find: !isKnown ? unknown : keynum === '#' ? { type: 'keynum', step: range.step } : range,
     notes: note === undefined ? null : (notes[Number(note)] ?? null),
   };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findKeys } from './keys';
-import { commandSpecs } from './all';
+import { commandSpecs, specsOf } from './all';
 import { readSpec } from './parse';
 import type { CommandSpec, KeySpec } from './parse';
 
@@ -43,7 +43,7 @@ function shownKeySpec({ flags, begin, find, notes }: KeySpec): unknown {
       find.type === 'range'
         ? part('range', { lastkey: find.last, keystep: find.step, limit: find.limit })
         : find.type === 'keynum'
-          ? part('keynum', { keynumidx: 0, firstkey: 1, keystep: 1 })
+          ? part('keynum', { keynumidx: 0, firstkey: 1, keystep: find.step })
           : part('unknown', {}),
   };
 }
@@ -66,6 +66,23 @@ describe('what is known of every command', () => {
       expect(shown(commandSpecs.get(name) as CommandSpec)).toEqual(command);
     },
   );
+});
+
+describe.each([
+  ['redis-8.8', 295, 137, 21],
+  ['valkey-9.1', 257, 142, 25],
+] as const)('%s', (version, commands, subcommands, ofSentinel) => {
+  const own = (spec: CommandSpec): string => JSON.stringify((shown(spec) as unknown[]).slice(0, -1));
+  const flat = (specs: Iterable<CommandSpec>) => [...specs].flatMap((spec) => [spec, ...spec.subcommands]);
+
+  test('[U4] has the commands of the real server; those that differ from 7.0, field by field', () => {
+    const old = new Set(flat(commandSpecs.values()).map(own));
+    const all = flat(specsOf(version).values()).map(own);
+    const real = readFileSync(new URL(`testdata/${version}.txt`, import.meta.url), 'utf8');
+    expect(all.filter((each) => !old.has(each)).toSorted()).toEqual(real.trim().split('\n').toSorted());
+    expect([specsOf(version).size, all.length]).toEqual([commands, commands + subcommands]);
+    expect(specsOf(version, 'sentinel').get('sentinel')?.subcommands).toHaveLength(ofSentinel);
+  });
 });
 
 /** The keys and what the command does to them, as COMMAND GETKEYSANDFLAGS prints it. */

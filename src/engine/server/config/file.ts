@@ -1,0 +1,75 @@
+// The configuration file of a server, as far as another version cares: which lines it has, and what that version makes of them.
+// Source: SPEC U2, U5; loadServerConfigFromString, rewriteConfig. Boundary: the text of a file in the lab is machine/conf.ts.
+import type { Version } from '../../versions';
+import type { Parameters } from './definitions';
+import {
+  defaultsOf,
+  definitionsOf,
+  isObjection,
+  object,
+  parameterNamed,
+  printValue,
+  readParameter,
+} from './parameters';
+import { readUnsimulated, unsimulatedValue } from './unsimulated';
+
+export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
+
+/** Whether a line of that version's file may begin with the name. */
+export const hasParameter = (version: Version, name: string): boolean =>
+  parameterNamed(name, version) !== null || unsimulatedValue(name, undefined, version) !== undefined;
+
+export const readDirective = (name: string, text: string, version: Version) =>
+  parameterNamed(name, version) === null
+    ? readUnsimulated(name, text, undefined, version)
+    : readParameter(name, text, version);
+
+/** X4. What the file says after CONFIG REWRITE: the parameters that it had, and all that differ from their default. */
+export function rewrittenFile(parameters: Readonly<Parameters>, version: Version): Parameters {
+  const usual = defaultsOf(version);
+  const had = new Set(parameters.named.map((given) => parameterNamed(given, version) ?? given));
+  const simulated = [...definitionsOf(version)]
+    .filter(([name]) => had.has(name) || parameters[name] !== usual[name])
+    .map(([name, { alias = name, writesAlias }]) => (writesAlias ? alias : name));
+  const kept = Object.entries(parameters.kept)
+    .filter(([name, value]) => had.has(name) || value !== unsimulatedValue(name, undefined, version))
+    .map(([name]) => name);
+  return { ...parameters, named: [...simulated, ...kept] };
+}
+
+interface Written {
+  readonly version: Version;
+  readonly configFile: { readonly parameters: Readonly<Parameters> };
+}
+
+/** U5. The first of the lines that a version does not start with, and its error; or null. */
+export function badLineOf(lines: Readonly<Record<string, string>>, version: Version): string | null {
+  for (const [name, text] of Object.entries(lines)) {
+    const read = hasParameter(version, name) ? readDirective(name, text, version) : object(BAD_DIRECTIVE);
+    if (isObjection(read)) return `'${name} ${text}': ${read.objection}`;
+  }
+  return null;
+}
+
+/** U5. The same for a server's file. A line that only the lab obeys, such as `port`, is right in any version. */
+export function whyUnreadable(
+  { version, configFile: { parameters } }: Written,
+  next: Version,
+): string | null {
+  const lines = parameters.named.map((given) => {
+    const name = parameterNamed(given, version);
+    return [given, name === null ? (parameters.kept[given] ?? '') : printValue(parameters[name])] as const;
+  });
+  const read = lines.filter(([name, text]) => !isObjection(readDirective(name, text, version)));
+  return badLineOf(Object.fromEntries(read), next);
+}
+
+/** U5. What `next` reads from a server's file. A parameter without a line has the default of `next`. */
+export function readAs({ version, configFile: { parameters } }: Written, next: Version): Parameters {
+  const [before, after] = [defaultsOf(version), defaultsOf(next)];
+  const named = new Set(parameters.named.map((given) => parameterNamed(given, version)));
+  const unset = [...definitionsOf(version).keys(), ...definitionsOf(next).keys()].filter(
+    (name) => !named.has(name) && parameters[name] === before[name],
+  );
+  return { ...parameters, ...Object.fromEntries(unset.map((name) => [name, after[name]])) };
+}
