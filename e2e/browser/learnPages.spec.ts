@@ -6,8 +6,8 @@ test.describe('without JavaScript', () => {
 
   test('a lesson can be found and read', async ({ page }) => {
     await page.goto('learn/');
-    await page.getByRole('link', { name: 'Acknowledged, then lost' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Acknowledged, then lost');
+    await page.getByRole('link', { name: 'What does OK promise?' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('What does OK promise?');
     const question = page.locator('details', { hasText: 'Show the answer' }).first();
     await expect(question.locator('p')).toBeHidden();
     await question.locator('summary').click();
