@@ -71,7 +71,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/record': [...processes, 'type:engine/actions/fields', 'type:engine/checkers'],
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],
-  'engine/survey/relationsView': [],
+  'engine/survey/relationsView': ['type:engine/versions'],
   'engine/survey/dataView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],

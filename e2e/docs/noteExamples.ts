@@ -97,6 +97,7 @@ const servers = {
   replicaLinkDown: ['n2', { master }],
   fullResync: ['n2', { master, offset, bytes }],
   partialResync: ['n2', { master, offset }],
+  copyUnreadable: ['n2', { master: 'n1', format: 14, dropped: true }],
   outputLimitReached: ['n1', { replica: 'n2', waiting: 70_000, limit: 65_536, seconds: 0 }],
   replicasCounted: ['n1', { replicas: 1, offset }],
   failoverStarted: ['n1', {}],

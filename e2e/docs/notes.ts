@@ -58,7 +58,7 @@ const hows: Choices<'how'> = {
   slotsFound: { taken: true, importing: true },
   slotOpened: { migrating: true, importing: true },
   redirected: { MOVED: true, ASK: true },
-  exited: { shutdown: true, crash: true },
+  exited: { shutdown: true, crash: true, unreadable: true },
   redirectFollowed: { MOVED: true, ASK: true },
   socketClosed: { refused: true, closed: true },
   busClosed: { refused: true, closed: true },

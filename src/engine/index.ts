@@ -24,6 +24,7 @@ export type * from './insight';
 export { seededShare } from './kernel/random';
 export { isIdleDirective, isParameter, isPlainDirective, wrongDirective, wrongInWorld } from './directives';
 export { DEFAULT_VERSION, canShareCluster, isVersion, traitsOf, versionName, versions } from './versions';
+export { canCopy, canStartOn } from './versions';
 export type { Traits, Version } from './versions';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';

@@ -66,7 +66,7 @@ export type ChapterSummary =
   | {
       readonly type: 'ended';
       readonly node: string;
-      readonly how: 'shutdown' | 'crash';
+      readonly how: 'shutdown' | 'crash' | 'unreadable';
       /** The process is not gone yet. */
       readonly ending?: Ending;
       readonly isPlanned?: true;
@@ -227,6 +227,8 @@ export type ChapterSummary =
       readonly done: boolean;
       readonly attempts: number;
       readonly drops: number;
+      /** It could not read a copy of this RDB version. `dropped`: its data went first. */
+      readonly unreadable?: { readonly format: number; readonly dropped: boolean };
     }
   /** `node` had the last copy of so many initial keys. `isFurther`: others were lost before. */
   | { readonly type: 'keysLost'; readonly node: string; readonly keys: number; readonly isFurther: boolean }

@@ -1,5 +1,6 @@
 // The shape of a language's texts for offers: the actions that make sense now, each named by a verb.
 // Boundary: types only. scene/offers/offers.ts says which offers there are, and when.
+import type { Version } from '../engine/versions';
 
 export type OfferKind =
   // A process and its machine.
@@ -47,6 +48,7 @@ export type OfferKind =
   | 'reboot'
   | 'unlock'
   | 'masterauth'
+  | 'upgrade'
   | 'unpause'
   | 'abortFailover'
   | 'priority'
@@ -73,6 +75,8 @@ export interface Offered {
   readonly whom: string;
   /** µs, bytes or replicas, depending on the kind. */
   readonly amount: number;
+  /** The server starts as this version, which is another than it has. */
+  readonly version?: Version;
 }
 
 export interface OfferTexts {

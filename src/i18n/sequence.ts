@@ -13,6 +13,7 @@ export type SequenceEvent =
   | 'restarted'
   | 'shutDown'
   | 'crashed'
+  | 'didNotStart'
   | 'added'
   | 'suspects'
   | 'suspectsReplica'

@@ -46,6 +46,17 @@ export interface RepeatedCopy extends CopyLoop {
   readonly master: string;
 }
 
+/** The version of `node` cannot read the format in which `master` sends a full copy. */
+export interface UnreadableCopy {
+  readonly type: 'unreadableCopy';
+  readonly node: string;
+  readonly master: string;
+  /** Their names, as in "Redis 7.0". */
+  readonly version: string;
+  readonly masterVersion: string;
+  readonly isEmpty: boolean;
+}
+
 /** Replicas that have never had a link to `master`, while nothing is wrong. */
 export interface AwaitsCopy {
   readonly type: 'awaitsCopy';
@@ -124,6 +135,7 @@ export type Situation =
   | Outage
   | AwaitsCopy
   | RepeatedCopy
+  | UnreadableCopy
   | WrongPassword
 
   // A master is away, and the others have to agree on it.

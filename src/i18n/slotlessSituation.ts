@@ -10,6 +10,7 @@ import type {
   CutLine,
   RepeatedCopy,
   Said,
+  UnreadableCopy,
   WrongPassword,
 } from './situation';
 
@@ -181,7 +182,7 @@ type Tagged<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[key
 
 export type SentinelSituation = Tagged<OfSentinels>;
 export type ServerSituation =
-  Tagged<OfServers> | CutLine | Outage | AwaitsCopy | RepeatedCopy | WrongPassword;
+  Tagged<OfServers> | CutLine | Outage | AwaitsCopy | RepeatedCopy | UnreadableCopy | WrongPassword;
 export type SlotlessSituation = SentinelSituation | ServerSituation;
 
 export type TextsOf<S extends SlotlessSituation> = {

@@ -50,6 +50,7 @@ export type StateKind =
   | 'waitingVotes'
   | 'waitingDelay'
   | 'chosen'
+  | 'cannotCopy'
   | 'copiesAgain'
   | 'awaitsCopy'
   | 'copying'

@@ -99,6 +99,7 @@ export const weights: Readonly<
   partialResync: { hold: 800, from: 0.02 },
   replicaLinkUp: { hold: 500, from: 0.05, maxShown: SOME },
   replicaLinkDown: { hold: 0, maxShown: SOME },
+  copyUnreadable: { hold: 1000, from: 0.02 },
   outputLimitReached: { hold: 1000, from: 0.02 },
 
   // Clients.

@@ -160,7 +160,7 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
 function wayOf(before: Seen, server: ServerState): Way {
   if (server.runId === '') return before.runId === '' ? 'disk' : 'ended';
   if (before.runId === '') return 'disk';
-  if (server.persistence.loading?.source === 'master') return 'copied';
+  if (server.persistence.loading?.source === 'master' || server.master?.hasLostOffset) return 'copied';
   // Its append-only file has the old data until the first base after the copy is written.
   if (before.erased === server.erased) return server.master === null ? 'disk' : 'copied';
   if (server.erased.at(-1)?.deleted) return 'deleted';

@@ -26,7 +26,7 @@ import { askForAcknowledgements, flushStream } from './replication/stream';
 import { FILE_TIMER, SOCKETS_TIMER, onFileTimer, onSocketsTimer } from './replication/transfer';
 import { error } from './reply';
 import { createReply } from './resp';
-import { finishStart, startServer } from './start';
+import { finishStart, refusesFile, startServer } from './start';
 import type { ServerProcess } from './state';
 import { isMigrationSocket } from './migrate/sockets';
 import { onMigrationSocket, onMigrationTimeout } from './migrate/transfer';
@@ -115,6 +115,7 @@ function handleInput<P extends ServerProcess>(
   switch (input.type) {
     case 'boot':
       server.address = out.address('client');
+      if (refusesFile(server, input.cause, out)) return;
       startServer(server, deployment.startsAsReplica(process), out);
       deployment.handleBus(process, input, out);
       if (server.persistence.loading === null) deployment.verifyData(process, out);

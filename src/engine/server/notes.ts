@@ -13,6 +13,13 @@ export type ServerNote = NoteBody &
         readonly offset: number;
         readonly bytes: number;
       }
+    /** From a replica that cannot read the RDB version of a full copy. `dropped`: it had dropped its data before it looked. */
+    | {
+        readonly type: 'copyUnreadable';
+        readonly master: string;
+        readonly format: number;
+        readonly dropped: boolean;
+      }
     | { readonly type: 'partialResync'; readonly master: string; readonly offset: number }
     /**
      * From a master that closes the connection of a replica, because too many bytes of the stream wait for it.
@@ -45,8 +52,8 @@ export type ServerNote = NoteBody &
     | { readonly type: 'loaded'; readonly from: 'rdb' | 'aof'; readonly keys: number }
     /** From a master that answers WAIT: that many replicas have acknowledged that offset. */
     | { readonly type: 'replicasCounted'; readonly replicas: number; readonly offset: number }
-    /** The process has ended by itself: by SHUTDOWN, or by a crash. */
-    | { readonly type: 'exited'; readonly how: 'shutdown' | 'crash' }
+    /** The process has ended by itself: by SHUTDOWN, by a crash, or at its start, because it cannot read its file. */
+    | { readonly type: 'exited'; readonly how: 'shutdown' | 'crash' | 'unreadable' }
     /** From the node that answers MOVED or ASK. */
     | {
         readonly type: 'redirected';

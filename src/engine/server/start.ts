@@ -1,6 +1,6 @@
 // How a server starts: it reads what is on its disk, then it begins to answer. Source: SPEC R2, D9, D10; main, initServer,
 // loadDataFromDisk, aofOpenIfNeededOnServerStart. Boundary: the time that reading takes is persistence/loading.ts.
-import type { Outbox } from '../kernel/process';
+import type { NoteNumber, Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import { eachEntry, thawDataset } from './keyspace/dataset';
 import { deleteExpired, hasRunOut, unixTimeMs } from './keyspace/expiry';
@@ -8,7 +8,7 @@ import { randomId } from './lifecycle';
 import { note } from './notes';
 import { openAppendOnlyFile } from './persistence/aof';
 import { unixTime } from './persistence/clock';
-import { diskAt } from './persistence/disk';
+import { diskAt, fileToLoad } from './persistence/disk';
 import { startLoading } from './persistence/loading';
 import { countKeys } from './persistence/rdbFile';
 import type { Loading, RdbFile } from './persistence/shapes';
@@ -16,6 +16,15 @@ import { createBacklog } from './replication/backlog';
 import { countAsClient } from './replication/replica';
 import { commitEach } from './replication/stream';
 import type { ServerState } from './state';
+import { readsFormat } from '../versions';
+
+/** R30. A server ends at once if it cannot read the file that it would load. Returns whether it has. */
+export function refusesFile(server: ServerState, cause: NoteNumber, out: Outbox): boolean {
+  const file = fileToLoad(server, out.now);
+  if (server.runId !== '' || file === null || readsFormat(server, file.format)) return false;
+  out.exit(note(out, { type: 'exited', how: 'unreadable', causes: [cause] }));
+  return true;
+}
 
 /** R2. Every life has its own run id and replication id. A settled server begins with both, and with its data. */
 export function startServer(server: ServerState, asReplica: boolean, out: Outbox): void {

@@ -89,6 +89,8 @@ export interface AttachedReplica {
   /** What it has announced with REPLCONF; 0 and empty before. */
   listeningPort: number;
   announcedIp: string;
+  /** R28. The release that it has named in REPLCONF version. */
+  release?: string;
   /** It understands a copy whose size is not known beforehand, and the name of the history in the answer to PSYNC. */
   eof: boolean;
   psync2: boolean;
@@ -122,7 +124,7 @@ export interface MasterLink {
   state: 'connect' | 'connecting' | 'handshake' | 'transfer' | 'connected';
   connection: ConnectionId | null;
   /** The answer that the handshake waits for. */
-  awaiting: 'pong' | 'auth' | 'listening-port' | 'ip-address' | 'capa' | 'psync' | 'sync' | null;
+  awaiting: 'pong' | 'auth' | 'listening-port' | 'ip-address' | 'capa' | 'version' | 'psync' | 'sync' | null;
   /** When something last came from the master, or when the attempt began. */
   lastInteraction: Instant;
   /** Since when the link has been down. Null if it is up, or has never been up. */
@@ -145,6 +147,8 @@ export interface MasterLink {
   lastCommand: string;
   /** The data can be continued: our own history, or the master's up to our offset. Source: cached_master. */
   continues: boolean;
+  /** R29. It has given up its place in the stream for a copy that it could not read. */
+  hasLostOffset?: boolean;
   /** What has come of the stream and waits for the end of a pause. */
   unread: StreamMessage[];
   /** The note that made us connect: the command to copy this master, or the loss of the link before. */

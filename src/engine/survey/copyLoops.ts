@@ -1,4 +1,4 @@
-// Counts the full copies that a replica has begun in a row without catching up. Source: SPEC R15, R23.
+// Counts the full copies that a replica has begun in a row without catching up. Source: SPEC R15, R23, R29.
 // Boundary: an observer's memory. A server does not know that it is in a loop.
 import type { NoteBody } from '../kernel/process';
 import type { ServerState } from '../server';
@@ -33,8 +33,12 @@ export function followCopies(loops: CopyLoops, process: string, body: NoteBody):
   if (note.type === 'fullResync') {
     const before = loops.get(process);
     const attempts = before?.master === note.master ? before.attempts + 1 : 1;
-    const cause = before?.isDropped ? 'outputLimit' : 'linkLost';
+    const isUnreadable = attempts > 1 && before?.cause === 'format';
+    const cause = isUnreadable ? 'format' : before?.isDropped ? 'outputLimit' : 'linkLost';
     loops.set(process, { master: note.master, attempts, cause, isDropped: false });
+  } else if (note.type === 'copyUnreadable') {
+    const attempts = loops.get(process)?.attempts ?? 1;
+    loops.set(process, { master: note.master, attempts, cause: 'format', isDropped: false });
   } else if (note.type === 'outputLimitReached') {
     const before = loops.get(note.replica);
     if (before) loops.set(note.replica, { ...before, isDropped: true });
@@ -50,5 +54,7 @@ export function followCopies(loops: CopyLoops, process: string, body: NoteBody):
 
 export function copyLoopOf(loops: CopyLoops, name: string, { master }: ServerState): CopyLoop | null {
   const copies = loops.get(name);
-  return copies && master && copies.attempts > 1 ? { attempts: copies.attempts, cause: copies.cause } : null;
+  if (!copies || !master) return null;
+  const { attempts, cause } = copies;
+  return attempts > 1 || cause === 'format' ? { attempts, cause } : null;
 }

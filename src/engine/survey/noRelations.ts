@@ -16,6 +16,8 @@ export const noRelations: Relations = {
   locked: false,
   wrongPassword: false,
   masterPassword: '',
+  refusedCopy: false,
+  neededVersion: null,
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],

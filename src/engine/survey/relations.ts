@@ -24,6 +24,7 @@ import { noRelations } from './noRelations';
 import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
 import { writersIn } from './writers';
+import { neededVersion } from './neededVersion';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
 
@@ -219,6 +220,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       locked: isLocked(process),
       wrongPassword: password !== null,
       masterPassword: password ?? '',
+      refusedCopy: serverOf(process).master?.hasLostOffset === true,
+      neededVersion: neededVersion(run, process, view, survey),
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),

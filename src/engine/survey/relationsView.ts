@@ -1,4 +1,5 @@
 // The part of a node's view from which labels and offers are chosen. Boundary: types only; relations.ts fills them in.
+import type { Version } from '../versions';
 
 export type Range = readonly [first: number, last: number];
 
@@ -31,6 +32,10 @@ export interface Relations {
   readonly wrongPassword: boolean;
   /** With `wrongPassword`, that requirepass. */
   readonly masterPassword: string;
+  /** It could not read a full copy, and has had no link since. Its dump.rdb has writes that its memory lacks. */
+  readonly refusedCopy: boolean;
+  /** It cannot read its data file or its master's full copy, and would work again as this version. */
+  readonly neededVersion: Version | null;
   /** It has acknowledged writes that no other master has. Not set for a cluster's master, or a promoted master's replica. */
   readonly hasLastCopy: boolean;
   /** Of a second master: it should stay instead of the one that clients use, as a rule because it has more writes. */

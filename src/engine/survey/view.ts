@@ -155,8 +155,8 @@ export interface Prospects {
 export interface CopyLoop {
   /** How many have begun. */
   readonly attempts: number;
-  /** What ended the one before the last: client-output-buffer-limit, or anything else that closes the link. */
-  readonly cause: 'outputLimit' | 'linkLost';
+  /** What ended the last that failed: client-output-buffer-limit, a format that the replica cannot read, or a closed link. */
+  readonly cause: 'outputLimit' | 'format' | 'linkLost';
 }
 
 export interface ElectionView {

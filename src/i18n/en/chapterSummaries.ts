@@ -13,7 +13,8 @@ import {
   resumption,
   unanswered,
 } from './clientChapters';
-import { conditions, endings } from './conditions';
+import { conditions } from './conditions';
+import { ended } from './endedChapter';
 import { follows } from './followsChapter';
 import { at, count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
@@ -143,11 +144,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from }) =>
       `It has read its ${from === 'rdb' ? 'RDB file, which has no later writes' : 'append-only file'}.`,
   },
-  ended: {
-    title: ({ node, how, ending }) =>
-      `${node} ${ending ? endings[ending][0] : how === 'crash' ? 'crashed' : 'shut down'}`,
-    line: ({ ending }) => (ending ? endings[ending][1] : ''),
-  },
+  ended,
   cut: {
     title: cutTitle,
     line: ({ oneWay }) =>
@@ -332,12 +329,16 @@ export const summaries: ChapterTexts['summaries'] = {
   master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   follows,
   copied: {
-    title: ({ node, master, done: isDone, attempts }) =>
-      isDone
-        ? `${node} has copied everything from ${master}`
-        : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
-    line: ({ master, bytes, done: isDone, attempts, drops }) =>
+    title: ({ node, master, done: isDone, attempts, unreadable }) =>
+      unreadable
+        ? `${node} cannot read the full copy of ${master}`
+        : isDone
+          ? `${node} has copied everything from ${master}`
+          : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
+    line: ({ master, bytes, done: isDone, attempts, drops, unreadable }) =>
       sentences(
+        unreadable !== undefined &&
+          `Its version does not know RDB version ${unreadable.format}. ${unreadable.dropped ? 'It dropped its data before it found out.' : 'It kept its old data.'}`,
         attempts > 1 ? `This is attempt ${number(attempts)}.` : `${number(bytes)} bytes.`,
         drops > 0 &&
           `${master} closed the connection ${drops === 1 ? 'once' : `${number(drops)} times`} at client-output-buffer-limit.`,

@@ -51,7 +51,11 @@ export const notes: NoteTexts = {
       : say`restarted ${process}${where} with what its disk has kept`;
   },
   exited: ({ how }) =>
-    how === 'shutdown' ? say`has shut down: its process has ended` : say`has crashed: its process is gone`,
+    ({
+      shutdown: say`has shut down: its process has ended`,
+      crash: say`has crashed: its process is gone`,
+      unreadable: say`does not start: it cannot read the format of its data file`,
+    })[how],
   frozen: ({ process }) => say`froze ${process}: its connections stay open, but it does not answer`,
   thawed: ({ process }) => say`thawed ${process}: it reads all messages that have piled up`,
   cut: ({ from, to, oneWay }) =>
@@ -102,6 +106,8 @@ export const notes: NoteTexts = {
     seconds === 0
       ? say`closed the connection of ${replica}: ${count(waiting, 'byte', 'bytes')} waited for it, and client-output-buffer-limit allows ${number(limit)}`
       : say`closed the connection of ${replica}: more than ${count(limit, 'byte', 'bytes')} had waited for it for over ${count(seconds, 'second', 'seconds')}, which client-output-buffer-limit forbids`,
+  copyUnreadable: ({ master, format, dropped }) =>
+    say`${dropped ? 'has dropped its data, and ' : ''}cannot read the full copy of ${master}: it does not know RDB version ${number(format)}`,
   fullResync: ({ master, bytes }) =>
     say`copies everything from ${master} (${term('fullResync', 'full resync')}, ${count(bytes, 'byte', 'bytes')})`,
   failoverStarted: () => say`takes no writes, so that a replica can take over`,

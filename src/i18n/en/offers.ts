@@ -2,6 +2,7 @@
 import type { OfferTexts } from '../offers';
 import { count, length } from './format';
 import { isWorkloadName, isZoneName } from '../../engine/names';
+import { versionName } from '../../engine/versions';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${who.replace(/^zone-/, '')}` : who);
 /** The picture does not show the workload's name. */
@@ -13,7 +14,7 @@ const time = (us: number): string => length(us).replace('.0', '');
 export const offers: OfferTexts = {
   names: {
     kill: ({ who }) => `Kill ${named(who)}`,
-    restart: ({ who }) => `Bring ${named(who)} back`,
+    restart: ({ who, version }) => `Bring ${named(who)} back${version ? ` as ${versionName(version)}` : ''}`,
     restartEmpty: ({ who }) => `Bring ${who} back with an empty disk`,
     freeze: ({ who }) => `Freeze ${who}`,
     thaw: ({ who }) => `Thaw ${who}`,
@@ -55,6 +56,7 @@ export const offers: OfferTexts = {
     moveBack: ({ who }) => `Restart ${who} at its old address`,
     reboot: ({ who }) => `Restart ${who} with its redis.conf`,
     unlock: ({ who }) => `Let ${who} accept all clients`,
+    upgrade: ({ who, version }) => `Restart ${who} as ${version ? versionName(version) : 'another version'}`,
     masterauth: ({ who }) => `Correct the masterauth of ${who}`,
     prefer: ({ who }) => `Give ${who} replica-priority 1, so that the sentinels prefer it`,
     priority: ({ who }) => `Raise the replica-priority of ${who} from 0`,

@@ -1,6 +1,16 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
 import { hasLoss } from '../loss';
-import type { AwaitsCopy, Away, Cost, CutLine, Loss, RepeatedCopy, WrongPassword, Said } from '../situation';
+import type {
+  AwaitsCopy,
+  Away,
+  Cost,
+  CutLine,
+  Loss,
+  RepeatedCopy,
+  UnreadableCopy,
+  WrongPassword,
+  Said,
+} from '../situation';
 import { count, length, list, number } from './format';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
@@ -84,6 +94,11 @@ export const awaitsCopy = ({ nodes, master }: AwaitsCopy): Said => ({
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
   headline: `The full copy to ${node} keeps starting over`,
   line: `${cause === 'outputLimit' ? `New writes overflow client-output-buffer-limit on ${master}` : `The link to ${master} broke`} before it ${cause === 'outputLimit' ? 'is' : 'was'} done. This is attempt ${number(attempts)}.`,
+});
+
+export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
+  headline: `${node} cannot read the full copy of ${master}`,
+  line: `${version} does not know the format that ${masterVersion} writes. ${node} ${isEmpty ? 'is empty' : 'has only its old data'}, and asks again and again.`,
 });
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({

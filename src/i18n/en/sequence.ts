@@ -37,6 +37,7 @@ export const sequence: SequenceTexts = {
     thawed: () => 'runs again',
     restarted: () => 'restarted',
     shutDown: () => 'shuts down',
+    didNotStart: () => 'cannot read its file',
     crashed: () => 'crashes',
     added: () => 'started',
     suspects: (node) => `suspects ${node}`,

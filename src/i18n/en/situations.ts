@@ -18,6 +18,7 @@ import {
   lossOf,
   names,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
   replicaIsAway,
   some,
@@ -158,6 +159,7 @@ export const situations: SituationTexts = {
   outage,
   awaitsCopy,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
 
   unnoticed: (gone) => ({

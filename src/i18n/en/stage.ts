@@ -162,6 +162,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   },
   waitingDelay: () => ['waits to ask for votes', 'waits to ask'],
   chosen: () => ['chosen to take over', 'chosen'],
+  cannotCopy: () => ['cannot read the full copy', 'cannot read copy'],
   copiesAgain: ({ copyLoop }) => [`full copy again: attempt ${copyLoop?.attempts}`, 'full copy again'],
   copying: ({ copying }) => [
     `copies everything: ${percentOf(copying ?? 0)}`,

@@ -91,6 +91,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
     `${name} asks for votes: it has ${election?.votes} of ${election?.needed}`,
   waitingDelay: ({ name }) => `${name} waits to ask for votes`,
   chosen: ({ name }) => `${name} is chosen to take over`,
+  cannotCopy: ({ name, master }) => `${name} cannot read the format of the full copy of ${master}`,
   copiesAgain: ({ name, copyLoop }) => `${name} needs a full copy again: ${copyLoop?.attempts} have begun`,
   copying: ({ name, master }) => `${name} copies everything from ${master}`,
   noMaster: ({ name }) => `${name} cannot find its master`,

@@ -121,8 +121,13 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   ended: {
     title: ({ node, how, ending }) =>
-      `${josa(node, '이/가')} ${ending ? endings[ending][0] : how === 'crash' ? '비정상 종료됐습니다' : '종료됐습니다'}`,
-    line: ({ ending }) => (ending ? endings[ending][1] : ''),
+      `${josa(node, '이/가')} ${ending ? endings[ending][0] : { crash: '비정상 종료됐습니다', shutdown: '종료됐습니다', unreadable: '시작하지 못했습니다' }[how]}`,
+    line: ({ ending, how }) =>
+      ending
+        ? endings[ending][1]
+        : how === 'unreadable'
+          ? '다른 버전이 저장한 데이터 파일의 형식을 읽을 수 없습니다.'
+          : '',
   },
   cut: {
     title: ({ from, to, oneWay }) =>
@@ -315,10 +320,12 @@ export const summaries: ChapterTexts['summaries'] = {
   master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
   follows,
   copied: {
-    title: ({ node, master, done: isDone, attempts }) =>
-      `${josa(node, '이/가')} ${master}의 ${isDone ? '데이터를 모두 복사했습니다' : `데이터 전체 복사를 ${attempts > 1 ? '다시 ' : ''}시작했습니다`}`,
-    line: ({ master, bytes, done: isDone, attempts, drops }) =>
+    title: ({ node, master, done: isDone, attempts, unreadable }) =>
+      `${josa(node, '이/가')} ${master}의 ${unreadable ? '전체 복사 데이터를 읽지 못했습니다' : isDone ? '데이터를 모두 복사했습니다' : `데이터 전체 복사를 ${attempts > 1 ? '다시 ' : ''}시작했습니다`}`,
+    line: ({ master, bytes, done: isDone, attempts, drops, unreadable }) =>
       sentences(
+        unreadable !== undefined &&
+          `지원하지 않는 RDB 버전(${unreadable.format})입니다. ${unreadable.dropped ? '형식을 확인하기 전에 기존 데이터를 지웠습니다.' : '기존 데이터는 남아 있습니다.'}`,
         attempts > 1 ? `${number(attempts)}번째 시도입니다.` : `${number(bytes)}바이트입니다.`,
         drops > 0 &&
           `client-output-buffer-limit 초과로 ${josa(master, '이/가')} 연결을 ${number(drops)}번 끊었습니다.`,

@@ -52,7 +52,12 @@ export const notes: NoteTexts = {
       ? say`${josa(process, '을/를')}${where} 빈 디스크로 재시작했습니다`
       : say`${josa(process, '을/를')}${where} 재시작했습니다(디스크에 저장된 데이터로 시작)`;
   },
-  exited: ({ how }) => (how === 'shutdown' ? say`SHUTDOWN 명령으로 종료됐습니다` : say`비정상 종료됐습니다`),
+  exited: ({ how }) =>
+    ({
+      shutdown: say`SHUTDOWN 명령으로 종료됐습니다`,
+      crash: say`비정상 종료됐습니다`,
+      unreadable: say`데이터 파일의 형식을 읽을 수 없어 시작하지 못했습니다`,
+    })[how],
   frozen: ({ process }) => say`${josa(process, '을/를')} 정지했습니다(연결은 유지됨)`,
   thawed: ({ process }) => say`${josa(process, '을/를')} 재개했습니다(쌓인 메시지부터 처리)`,
   cut: ({ from, to, oneWay }) =>
@@ -104,6 +109,8 @@ export const notes: NoteTexts = {
     seconds === 0
       ? say`${replica}에 보낼 데이터가 ${number(waiting)}바이트 쌓여 한도(client-output-buffer-limit ${number(limit)}바이트)를 초과해 연결을 끊었습니다`
       : say`${replica}에 보낼 데이터가 ${number(seconds)}초 넘게 한도(client-output-buffer-limit ${number(limit)}바이트)를 초과해 연결을 끊었습니다`,
+  copyUnreadable: ({ master, format, dropped }) =>
+    say`${dropped ? '기존 데이터를 지웠지만 ' : ''}${master}의 전체 복사 데이터를 읽지 못했습니다(지원하지 않는 RDB 버전 ${number(format)})`,
   fullResync: ({ master, bytes }) =>
     say`${master}의 데이터를 모두 복사하기 시작했습니다(${term('fullResync', '전체 재동기화')}, ${number(bytes)}바이트)`,
   failoverStarted: () => say`마스터 역할을 넘기려고 쓰기를 보류했습니다`,

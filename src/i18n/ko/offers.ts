@@ -3,6 +3,7 @@ import { josa } from '../josa';
 import type { OfferTexts } from '../offers';
 import { length } from './format';
 import { isWorkloadName, isZoneName } from '../../engine/names';
+import { versionName } from '../../engine/versions';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${who.replace(/^zone-/, '')}` : who);
 const peer = (name: string): string => (isWorkloadName(name) ? '클라이언트' : name);
@@ -13,7 +14,8 @@ const time = (us: number): string => length(us).replace('.0', '');
 export const offers: OfferTexts = {
   names: {
     kill: ({ who }) => `${named(who)} 강제 종료`,
-    restart: ({ who }) => `${named(who)} 재시작`,
+    restart: ({ who, version }) =>
+      `${version ? `${versionName(version)} 버전으로 ` : ''}${named(who)} 재시작`,
     restartEmpty: ({ who }) => `빈 디스크로 ${who} 재시작`,
     freeze: ({ who }) => `${who} 정지`,
     thaw: ({ who }) => `${who} 재개`,
@@ -53,6 +55,7 @@ export const offers: OfferTexts = {
     moveBack: ({ who }) => `이전 주소로 ${who} 재시작`,
     reboot: ({ who }) => `redis.conf 설정으로 ${who} 재시작`,
     unlock: ({ who }) => `${who} 비밀번호와 연결 수 제한 해제`,
+    upgrade: ({ who, version }) => `${version ? versionName(version) : '다른'} 버전으로 ${who} 재시작`,
     masterauth: ({ who }) => `${who}의 masterauth 수정`,
     prefer: ({ who }) => `${who} 우선 승격(replica-priority 1)`,
     priority: ({ who }) => `${who} 승격 허용(replica-priority)`,

@@ -1,7 +1,17 @@
 // What situations of all worlds say in the same Korean words: who is away, and what it has cost.
 import { hasLoss } from '../loss';
 import { josa } from '../josa';
-import type { AwaitsCopy, Away, Cost, CutLine, Loss, RepeatedCopy, WrongPassword, Said } from '../situation';
+import type {
+  AwaitsCopy,
+  Away,
+  Cost,
+  CutLine,
+  Loss,
+  RepeatedCopy,
+  UnreadableCopy,
+  WrongPassword,
+  Said,
+} from '../situation';
 import { length, list, number } from './format';
 
 /** A length that somebody has set: 5초, not 5.0초. */
@@ -73,6 +83,11 @@ export const awaitsCopy = ({ nodes, master }: AwaitsCopy): Said => ({
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
   headline: `${node}의 전체 복사가 반복되고 있습니다`,
   line: `복사가 끝나기 전에 ${cause === 'outputLimit' ? `새 쓰기가 ${master}의 client-output-buffer-limit 한도를 넘습니다` : `${master} 연결이 끊겼습니다`}. 지금까지 ${number(attempts)}번 시도했습니다.`,
+});
+
+export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
+  headline: `${josa(node, '이/가')} ${master}의 전체 복사 데이터를 읽지 못합니다`,
+  line: `${version} 서버는 ${masterVersion} 서버의 RDB 형식을 지원하지 않습니다. ${isEmpty ? '데이터가 빈' : '이전 데이터만 가진'} 채로 복사를 계속 다시 요청합니다.`,
 });
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({

@@ -38,6 +38,7 @@ export const sequence: SequenceTexts = {
     thawed: () => '재개',
     restarted: () => '재시작',
     shutDown: () => '정상 종료',
+    didNotStart: () => '파일 읽기 실패',
     crashed: () => '비정상 종료',
     added: () => '시작',
     suspects: (node) => `${node} 장애 의심`,

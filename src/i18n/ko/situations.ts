@@ -16,6 +16,7 @@ import {
   lossOf,
   names,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
   replicaIsAway,
   waiting,
@@ -143,6 +144,7 @@ export const situations: SituationTexts = {
   outage,
   awaitsCopy,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
 
   unnoticed: (gone) => ({

@@ -169,6 +169,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   },
   waitingDelay: () => ['투표 요청 대기'],
   chosen: () => ['승격 대상'],
+  cannotCopy: () => ['전체 복사 읽기 실패', '복사 실패'],
   copiesAgain: ({ copyLoop }) => [`전체 복사 반복 · ${copyLoop?.attempts}회째`, '전체 복사 반복'],
   copying: ({ copying }) => [`전체 복사 ${percentOf(copying ?? 0)}`],
   noMaster: () => ['마스터를 찾지 못함', '마스터 없음'],

@@ -83,6 +83,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
     `${name} 투표 요청 중 · 필요한 ${election?.needed}표 중 ${election?.votes}표`,
   waitingDelay: ({ name }) => `${name} · 투표 요청 대기`,
   chosen: ({ name }) => `${name} · 승격 대상`,
+  cannotCopy: ({ name, master }) => `${name} · ${master}의 전체 복사 형식을 읽지 못함`,
   copiesAgain: ({ name, copyLoop }) => `${name} 전체 복사 반복 · ${copyLoop?.attempts}회째`,
   copying: ({ name, master }) => `${name} · ${master}의 전체 데이터 복사 중`,
   noMaster: ({ name }) => `${name} · 마스터를 찾지 못함`,

@@ -90,6 +90,7 @@ const declared: {
 
   replicaLinkUp: { master: 'word', offset: 'number' },
   replicaLinkDown: { master: 'word' },
+  copyUnreadable: { master: 'word', format: 'number', dropped: 'flag' },
   outputLimitReached: { replica: 'word', waiting: 'number', limit: 'number', seconds: 'number' },
   failoverStarted: {},
   failoverAborted: {},

@@ -149,6 +149,7 @@ function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, world: Stat
   if (node.relations.manualFailover) return 'takesOver';
   if (!master) return node.linkUp ? 'up' : 'noMaster';
   const isCut = world.cutFrom(node).length > 0;
+  if (node.copyLoop?.cause === 'format') return 'cannotCopy';
   if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
   if (node.copying !== null && !isCut) return 'copying';
   if (node.awaitsCopy && lagNote !== 'followsOld') return 'awaitsCopy';

@@ -36,6 +36,7 @@ const pressing: readonly (StateKind | WatchKind)[] = [
   'shutsDown',
   'handsOver',
   'newAddress',
+  'cannotCopy',
   'copiesAgain',
 ];
 /** After those: a master that is cut off, other trouble, what is only told quietly, and a node that is well. */

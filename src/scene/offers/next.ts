@@ -38,6 +38,7 @@ const isUnsettled = (node: ServerView): boolean =>
   isUp(node) &&
   (node.claims !== null ||
     node.relations.wrongPassword ||
+    node.copyLoop?.cause === 'format' ||
     (isReplica(node) && (node.relations.hasLastCopy || node.isEndpoint === true)));
 
 /** The guide's kill is its next step while it would hit a master, and nothing is broken that the guide does not expect. */

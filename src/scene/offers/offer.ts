@@ -49,6 +49,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
     'abortFailover',
     'unlock',
     'masterauth',
+    'upgrade',
     'priority',
     'prefer',
   ],

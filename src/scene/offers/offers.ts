@@ -8,7 +8,7 @@ import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, isUp, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { cuttings, healings, restorings } from './networkOffers';
-import { abortings, logins, movingsBack, unlockings, unpausings } from './serverRepairs';
+import { abortings, logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
 import { scalingOffers, stepsOf } from './scaling';
 import { promises } from './promiseOffers';
 
@@ -22,6 +22,7 @@ const order: readonly OfferKind[] = [
   'unpause',
   'abortFailover',
   'masterauth',
+  'upgrade',
   'priority',
   'prefer',
   'monitor',
@@ -58,9 +59,12 @@ function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number
 export function lifeOffers(node: NodeView): readonly Offer[] {
   const { name: id, process } = node;
   const who = { who: node };
+  const version = node.relations.neededVersion;
   if (process === 'dead')
     return [
-      offer('restart', who, { type: 'restart', id }),
+      version === null
+        ? offer('restart', who, { type: 'restart', id })
+        : { ...offer('restart', who, { type: 'restart', id, version }), version },
       ...(isServer(node) ? [offer('restartEmpty', who, { type: 'restart', id, disk: false })] : []),
     ];
   return [
@@ -97,6 +101,7 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
   ...abortings(server, context),
   ...unlockings(server, context),
   ...logins(server),
+  ...upgrades(server),
   ...promises(server, context),
   ...machineOffers(server),
 ];

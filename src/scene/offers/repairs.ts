@@ -22,7 +22,7 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
-import { logins, movingsBack, unlockings, unpausings } from './serverRepairs';
+import { logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
 import {
   detachings,
   followings,
@@ -120,6 +120,7 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   ...slotFixes(context),
   ...deadEnds(context),
   ...context.servers.flatMap(logins),
+  ...context.servers.flatMap(upgrades),
   ...deadZones(context),
   ...context.nodes
     .filter((node) => context.blockers.length > 0 || node.role === 'sentinel' || !isRetired(node, context))

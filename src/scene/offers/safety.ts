@@ -195,7 +195,9 @@ const reunites: Proof = (offer, context) => {
 const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
 
 const leads = (node: ServerView, context: OfferContext): boolean =>
-  mayLeave(node) && keepsAll({ winners: [node], losers: shardOf(node, context) });
+  mayLeave(node) &&
+  !node.relations.refusedCopy &&
+  keepsAll({ winners: [node], losers: shardOf(node, context) });
 
 /** A master that hands over waits until its replica has everything. */
 const isHandover = ({ actions: [first] }: Offer): boolean =>
@@ -330,6 +332,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   processor: opens,
   reboot: reboots,
   moveBack: reboots,
+  upgrade: reboots,
   follow: about((node, context, { whom }) => {
     const master = serverNamed(context, whom);
     if (!master) return false;

@@ -1,4 +1,5 @@
-// Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients, a new address. Pure.
+// Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients,
+// a new address, an old version. Pure.
 import type { NodeView, ServerView } from '../run';
 import { canTalk, isReplica, isUp, obeys, offer, say, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -46,6 +47,18 @@ export function logins(node: ServerView): readonly Offer[] {
   if (!wrongPassword || !obeys(node)) return [];
   const setting = say(node, 'CONFIG', 'SET', 'masterauth', masterPassword);
   return [offer('masterauth', { who: node, whom: node.master }, setting)];
+}
+
+/** A replica that cannot read its master's full copy needs its master's version. */
+export function upgrades(node: ServerView): readonly Offer[] {
+  const {
+    name: id,
+    relations: { neededVersion: version },
+  } = node;
+  if (!isUp(node) || version === null) return [];
+  return [
+    { ...offer('upgrade', { who: node }, { type: 'kill', id }, { type: 'restart', id, version }), version },
+  ];
 }
 
 export function movingsBack(node: NodeView, { nodes }: OfferContext): readonly Offer[] {

@@ -9,6 +9,8 @@ import type { Chapter } from '../story/chapters';
 import { chapterText } from '../story/chapters/text';
 import { titled } from './anchors';
 
+const exits = { crash: 'crashed', shutdown: 'shutDown', unreadable: 'didNotStart' } as const;
+
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected' | 'frozen';
 
 interface Placed {
@@ -114,7 +116,7 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
   const says = sequence.events;
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
   if (note.type === 'writeLost') return [says.keyLost(readable(note.key)), 'failed'];
-  if (note.type === 'exited') return [says[note.how === 'crash' ? 'crashed' : 'shutDown'](''), 'failed'];
+  if (note.type === 'exited') return [says[exits[note.how]](''), 'failed'];
   if (note.type === 'fail') {
     const { reports = 0, masters = 0 } = note.context ?? {};
     const text =

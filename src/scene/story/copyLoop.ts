@@ -1,10 +1,17 @@
 // A full copy that starts again and again, in any deployment. Pure; the engine counts the attempts.
-import type { RepeatedCopy } from '../../i18n/situation';
+import type { RepeatedCopy, UnreadableCopy } from '../../i18n/situation';
+import { versionName } from '../../engine/versions';
 import type { Known } from './facts';
 
 /** It says nothing of requests: ask `outageOf` first. */
-export function repeatedCopyOf({ nodes }: Known): RepeatedCopy | null {
-  for (const { name: node, master, copyLoop } of nodes)
-    if (copyLoop && master !== null) return { type: 'repeatedCopy', node, master, ...copyLoop };
+export function repeatedCopyOf({ nodes }: Known): RepeatedCopy | UnreadableCopy | null {
+  for (const { name: node, master, copyLoop, version, keys } of nodes) {
+    if (!copyLoop || master === null) continue;
+    if (copyLoop.cause !== 'format') return { type: 'repeatedCopy', node, master, ...copyLoop };
+    const source = nodes.find(({ name }) => name === master);
+    if (!source) continue;
+    const versions = { version: versionName(version), masterVersion: versionName(source.version) };
+    return { type: 'unreadableCopy', node, master, ...versions, isEmpty: keys === 0 };
+  }
   return null;
 }

@@ -100,6 +100,7 @@ const situationTone: Readonly<Record<Situation['type'], Tone>> = {
   undecided: 'failed',
   twoMasters: 'failed',
   repeatedCopy: 'suspected',
+  unreadableCopy: 'suspected',
   wrongPassword: 'suspected',
   doubted: 'suspected',
   notHandedOver: 'suspected',

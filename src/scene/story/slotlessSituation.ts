@@ -302,5 +302,6 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   cutLine: 'ink',
   outage: 'failed',
   repeatedCopy: 'suspected',
+  unreadableCopy: 'suspected',
   wrongPassword: 'suspected',
 };

@@ -46,7 +46,8 @@ const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone }, at, before
     const [note, ...later] = done.filter(({ process }) => process === name);
     if (!note || ('disk' in note ? 'emptied' : note.type) !== did || 'address' in note !== hasMoved)
       return false;
-    return later.length > 0 || processOf(at, name).status === statuses[did];
+    const didNotStart = justNow(at, 'exited').some(({ process, n }) => process === name && n > note.n);
+    return later.length > 0 || didNotStart || processOf(at, name).status === statuses[did];
   };
   return {
     'it speaks of others only if there are some':

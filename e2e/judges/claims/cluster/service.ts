@@ -7,7 +7,7 @@ import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { actionOf } from '../../randomRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
-import { repeatedCopyClauses } from '../headlines/copyLoop';
+import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';
 import { costClauses, riskClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
@@ -164,6 +164,7 @@ export const serviceClaims = {
   cutLine: { now: cutClauses },
   outage: { alarms: true, now: outageClauses },
   wrongPassword: { now: wrongPasswordClauses },
+  unreadableCopy: { now: unreadableCopyClauses },
   repeatedCopy: { now: repeatedCopyClauses },
   doubted: {
     now: ({ nodes }, screen) => ({

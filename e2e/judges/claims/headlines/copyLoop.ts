@@ -1,8 +1,10 @@
-// The claims of "The full copy to n2 keeps starting over".
-import type { RepeatedCopy } from '../../../../src/i18n/situation';
+// The claims of "The full copy to n2 keeps starting over" and "n2 cannot read the full copy of n1".
+import type { RepeatedCopy, UnreadableCopy } from '../../../../src/i18n/situation';
 import type { Screen } from '../../screens';
 import { processOf, serverOf } from './truth';
 import type { Clauses } from './truth';
+import { versionName } from '../../../../src/engine';
+import { countKeys } from '../../../../src/engine/server/persistence/rdbFile';
 
 export function repeatedCopyClauses(
   { node, master, attempts, cause }: RepeatedCopy,
@@ -26,5 +28,25 @@ export function repeatedCopyClauses(
     'so many copies have begun': attempts > 1 && starts.length === attempts,
     'none of them succeeded': !ends.includes('done'),
     'the attempt before this one ended for that cause': ends.at(-2) === cause,
+  };
+}
+
+/** Whether the last full copy that has arrived at that replica was one that it could not read. */
+export function hasRefusedCopy({ run }: Screen, node: string, master: string | null): boolean {
+  const ends = ['copyUnreadable', 'replicaLinkUp', 'restarted'];
+  const last = run.notes.findLast(({ type, process }) => process === node && ends.includes(type));
+  return last?.type === 'copyUnreadable' && last.master === master;
+}
+
+export function unreadableCopyClauses(said: UnreadableCopy, screen: Screen): Clauses {
+  const { node, master, version, masterVersion, isEmpty } = said;
+  const replica = serverOf(screen, node);
+  return {
+    'it is a running replica': processOf(screen, node).status === 'up' && replica.master !== null,
+    'it could not read the last copy': hasRefusedCopy(screen, node, master),
+    'they have these versions':
+      versionName(replica.version) === version &&
+      versionName(serverOf(screen, master).version) === masterVersion,
+    'it is empty, or not': isEmpty === (countKeys(replica.dataset) === 0),
   };
 }

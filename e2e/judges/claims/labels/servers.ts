@@ -15,6 +15,7 @@ import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
 import { isOnlyMaster, justWritten, steadyWriters } from './writes';
 import { endingOf } from '../headlines/ending';
+import { hasRefusedCopy } from '../headlines/copyLoop';
 
 /** The running nodes or sentinels that suspect it, or with `agreed` hold it failed. */
 export function accusers(name: string, truth: Truth, agreed: boolean): string[] {
@@ -242,6 +243,9 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
       const chosen = truth.group(by)?.replicas.get(truth.group(by)?.promoted ?? '');
       return chosen && truth.at(chosen.address) === name && truth.process(by).status !== 'dead';
     }),
+  }),
+  cannotCopy: ({ name, node, screen }) => ({
+    'it could not read the last copy': hasRefusedCopy(screen, name, node.master),
   }),
   copiesAgain: ({ name, node, screen }) => ({
     'so many full copies have begun':

@@ -117,6 +117,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   ),
   reboot: all(status('up'), isOpen),
   unlock: isOpen,
+  upgrade: all(status('up'), ({ who, version }, { server }) => server(who).version === version),
   masterauth: ({ who, whom }, { server, before }) =>
     server(who).parameters.masterauth === server(whom).parameters.requirepass &&
     server(who).parameters.masterauth !== before.server(who).parameters.masterauth,

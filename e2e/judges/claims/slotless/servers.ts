@@ -3,7 +3,7 @@ import type { Action } from '../../../../src/engine';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { ServerSituation } from '../../../../src/i18n/slotlessSituation';
 import type { Screen } from '../../screens';
-import { repeatedCopyClauses } from '../headlines/copyLoop';
+import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';
 import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
@@ -299,5 +299,6 @@ export const serverClaims: Claims<ServerSituation> = {
   cutLine: { now: cutClauses },
   outage: { now: outageClauses },
   wrongPassword: { now: wrongPasswordClauses },
+  unreadableCopy: { now: unreadableCopyClauses },
   repeatedCopy: { now: repeatedCopyClauses },
 };

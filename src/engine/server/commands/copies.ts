@@ -6,7 +6,7 @@ import { takeOver } from '../replication/failover';
 import { onReplconf, tellAboutItself } from '../replication/master';
 import { refusal } from '../render';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess } from '../state';
+import type { Connected, ServerProcess, ServerState } from '../state';
 import { readRange } from './integers';
 import { replicaCommands, sync } from './replica';
 import { command } from './table';
@@ -14,6 +14,7 @@ import type { Call, Command } from './table';
 
 /** C84. */
 function tellWhatItWants(
+  server: ServerState,
   client: Connected,
   option = '',
   value: string,
@@ -27,7 +28,7 @@ function tellWhatItWants(
     replica().rdbOnly = only === 1;
     return null;
   }
-  if (option !== 'rdb-filter-only') return tellAboutItself(client, option, value, out);
+  if (option !== 'rdb-filter-only') return tellAboutItself(server, client, option, value, out);
   replica().withoutKeys = true;
   const other = value.split(/\s+/).find((word) => word !== '' && word.toLowerCase() !== 'functions');
   return other === undefined ? null : refusal`ERR Unsupported rdb-filter-only option: ${other}`;

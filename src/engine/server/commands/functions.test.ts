@@ -7,7 +7,9 @@ describe('[K55] FUNCTION without a library', () => {
     const talk = dialogue();
     const dump = talk.ask(1, 'FUNCTION', 'DUMP');
     expect(dump).toEqual({ type: 'bulk', value: '\n\0]\x9b\\@\x0f\x7f\xa2\xda' });
-    expect(talk.ask(1, 'FUNCTION', 'RESTORE', writeFooter(''))).toMatchObject({ text: 'OK' });
+    expect(talk.ask(1, 'FUNCTION', 'RESTORE', writeFooter('', { version: 'redis-7.0' }))).toMatchObject({
+      text: 'OK',
+    });
     talk.reads([
       ['FUNCTION LIST', '[]'],
       ['FCALL f 0', 'ERR Function not found'],
@@ -16,7 +18,8 @@ describe('[K55] FUNCTION without a library', () => {
 
   test('answers that a library is not simulated, and refuses wrong arguments', () => {
     const talk = dialogue();
-    const restore = (body: string) => talk.ask(1, 'FUNCTION', 'RESTORE', writeFooter(body));
+    const restore = (body: string) =>
+      talk.ask(1, 'FUNCTION', 'RESTORE', writeFooter(body, { version: 'redis-7.0' }));
     expect(restore('\xf5\x07#!lua …')).toMatchObject({
       text: "ERR 'FUNCTION RESTORE' is not simulated (of a library)",
     });

@@ -47,7 +47,7 @@ function restore(call: ServerCall): Reply {
   if (more.length > 0) return tooMany(call.argv);
   if (!/^(?:flush|append|replace)$/i.test(policy))
     return error('ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.');
-  const body = readFooter(payload);
+  const body = readFooter(payload, call.process.server);
   if (body === null) return error('ERR DUMP payload version or checksum are wrong');
   if (body.startsWith(FUNCTION)) return notSimulated('FUNCTION RESTORE', 'of a library');
   if (body.startsWith(FUNCTION_BEFORE_7)) return error('ERR Pre-GA function format not supported');
@@ -72,7 +72,7 @@ const notFound = (): Reply => error('ERR Function not found');
 export const functionCommands: readonly Command<ServerProcess>[] = [
   container<ServerProcess>('function', {
     list,
-    dump: () => bulk(writeFooter('')),
+    dump: ({ process }) => bulk(writeFooter('', process.server)),
     flush,
     restore,
     stats,

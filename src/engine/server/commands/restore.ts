@@ -21,7 +21,7 @@ type ServerCall = Call<ServerProcess>;
 function dump(call: ServerCall): Reply {
   const entry = lookupKeyRead(call, call.argv[1] ?? '');
   if (entry !== null) call.work += workToCopy(entry.value);
-  return bulk(entry && writePayload(entry));
+  return bulk(entry && writePayload(entry, call.process.server));
 }
 
 interface Options {
@@ -72,7 +72,7 @@ function restore(call: ServerCall): Reply {
     return error('BUSYKEY Target key name already exists.');
   const time = within(ttl, null, 'ERR Invalid TTL value, must be >= 0');
   if (typeof time !== 'number') return time;
-  const read = readPayload(payload, process.server.parameters);
+  const read = readPayload(payload, process.server);
   if ('wrong' in read) return WRONG[read.wrong];
   call.work += workToCopy(read.value) + workToFree(findEntry(databaseOf(call), key)?.value ?? '');
   const replaced = options.replace && deleteKey(call, key);

@@ -89,7 +89,7 @@ function describeObject(call: ServerCall): Reply {
       `Value at:${ANY_ADDRESS}`,
       `refcount:${referencesTo(entry)}`,
       `encoding:${encodingOf(entry)}`,
-      `serializedlength:${writePayload(entry).length - PAYLOAD_FRAME}`,
+      `serializedlength:${writePayload(entry, server).length - PAYLOAD_FRAME}`,
       `lru:${accessed % 0x1_00_0000}`,
       `lru_seconds_idle:${idle}`,
     ].join(' '),

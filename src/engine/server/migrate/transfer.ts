@@ -129,7 +129,7 @@ function sendKeys(server: ServerState, transfer: Transfer, out: Outbox): void {
     const entry = findEntry(databaseAt(server.dataset, transfer.clientDb), key);
     if (entry === null) continue;
     const ttl = entry.expiresAt === null ? 0 : Math.max(1, entry.expiresAt - nowMs);
-    say([name, key, String(ttl), writePayload(entry), ...(order.replace ? ['REPLACE'] : [])]);
+    say([name, key, String(ttl), writePayload(entry, server), ...(order.replace ? ['REPLACE'] : [])]);
   }
 }
 

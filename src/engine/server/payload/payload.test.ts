@@ -13,8 +13,9 @@ import { readPayload } from './read';
 import { objectBytes } from './size';
 import { writeObject, writePayload } from './write';
 
-const read = (payload: string) => readPayload(payload, defaultParameters);
-const write = (value: Value): string => writePayload({ value, encoding: null });
+const server = { version: 'redis-7.0', parameters: defaultParameters } as const;
+const read = (payload: string) => readPayload(payload, server);
+const write = (value: Value): string => writePayload({ value, encoding: null }, server);
 const bytes = (text: string): string =>
   text.replaceAll(/[^ -~]/g, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
 const limit = defaultParameters['set-max-intset-entries'];

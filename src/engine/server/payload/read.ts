@@ -1,4 +1,4 @@
-// Reads a payload of DUMP, from here or from a real server of up to 7.0. Source: SPEC K20; rdbLoadObject, verifyDumpPayload.
+// Reads a payload of DUMP, from here or from a real server. Source: SPEC K20; rdbLoadObject, verifyDumpPayload.
 // Boundary: types that are not simulated, and formats that 7.0 no longer writes, are refused as bad data.
 import { parseDouble } from '../collections/doubles';
 import type { Parameters } from '../config/parameters';
@@ -13,15 +13,21 @@ import { readListpack } from './listpack';
 import { decompress } from './lzf';
 import { readDouble, readSigned, readUnsigned } from './numbers';
 import { TYPES } from './types';
+import type { Reader } from './footer';
+import { readsFormat } from '../../versions';
 
 /** The value, or what is wrong: the payload itself, or its content. */
 export type Read = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
 
-export function readPayload(payload: string, parameters: Parameters): Read {
-  const text = readFooter(payload);
+const WITH_SET_LISTPACK = 11;
+
+export function readPayload(payload: string, reader: Reader): Read {
+  const text = readFooter(payload, reader);
   if (text === null) return { wrong: 'checksum' };
+  if (text.charCodeAt(0) === TYPES.setListpack && !readsFormat(reader, WITH_SET_LISTPACK))
+    return { wrong: 'format' };
   try {
-    return { value: readValue({ text, at: 0 }, parameters) };
+    return { value: readValue({ text, at: 0 }, reader.parameters) };
   } catch (wrong) {
     if (wrong === BAD) return { wrong: 'format' };
     throw wrong;
@@ -49,6 +55,8 @@ export function readValue(reading: Reading, parameters: Parameters): Value {
       return setOf(some(readTexts(reading, 1)), parameters['set-max-intset-entries']);
     case TYPES.intset:
       return setOf(some(readIntset(readString(reading))), parameters['set-max-intset-entries']);
+    case TYPES.setListpack:
+      return setOf(some(unpacked(readString(reading))), parameters['set-max-intset-entries']);
     case TYPES.hash:
       return hashOf(readTexts(reading, 2), parameters);
     case TYPES.hashListpack:

@@ -5,9 +5,10 @@ import type { Database, Entry } from '../keyspace/dataset';
 import type { RdbFile } from '../persistence/shapes';
 import { crc64 } from './crc64';
 import { littleEndian } from './numbers';
-import { VERSION } from './types';
+import { traitsOf, writerOf } from '../../versions';
 import { writeLength, writeObject, writeString } from './write';
 
+const HEADER_BYTES = 9;
 const AUX = '\xfa';
 const RESIZE = '\xfb';
 const EXPIRES = '\xfc';
@@ -15,9 +16,15 @@ const SELECT = '\xfe';
 const END = '\xff';
 
 /** History and offset are named where others can go on from there. */
-export function writeSnapshot({ dataset, history }: Pick<RdbFile, 'dataset' | 'history'>): string {
+export function writeSnapshot({
+  dataset,
+  format,
+  history,
+}: Pick<RdbFile, 'dataset' | 'format' | 'history'>): string {
+  const { product, release, rdbFormat } = traitsOf({ version: writerOf(format) });
+  const name = format === rdbFormat ? product.toUpperCase() : 'REDIS';
   const about: readonly (readonly [string, string])[] = [
-    ['redis-ver', '7.0.15'],
+    [`${product.toLowerCase()}-ver`, release],
     ['redis-bits', '64'],
     ...(history === null
       ? []
@@ -29,7 +36,7 @@ export function writeSnapshot({ dataset, history }: Pick<RdbFile, 'dataset' | 'h
     ['aof-base', '0'],
   ];
   const text = [
-    `REDIS${String(VERSION).padStart(4, '0')}`,
+    name + String(format).padStart(HEADER_BYTES - name.length, '0'),
     ...about.map(([name, value]) => AUX + writeString(name) + writeString(value)),
     ...dataset.databases.map(writeDatabase),
     END,

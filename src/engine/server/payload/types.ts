@@ -1,6 +1,4 @@
-// The types of values in an RDB file of Redis 7.0. Source: RDB_TYPE_… in rdb.h.
-
-export const VERSION = 10;
+// The types of values in an RDB file of Redis 7.0, and the one that 7.2 has added for sets. Source: RDB_TYPE_… in rdb.h.
 
 export const TYPES = {
   string: 0,
@@ -12,4 +10,5 @@ export const TYPES = {
   hashListpack: 16,
   zsetListpack: 17,
   quicklist: 18,
+  setListpack: 20,
 } as const;

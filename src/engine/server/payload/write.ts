@@ -13,9 +13,12 @@ import { writeFooter } from './footer';
 import { writeListpack } from './listpack';
 import { bigEndian, bytesFor, littleEndian, writeDouble } from './numbers';
 import { TYPES } from './types';
+import type { ServerState } from '../state';
 
-export const writePayload = (entry: Pick<Entry, 'value' | 'encoding'>): string =>
-  writeFooter(writeObject(entry));
+export const writePayload = (
+  entry: Pick<Entry, 'value' | 'encoding'>,
+  writer: Pick<ServerState, 'version'>,
+): string => writeFooter(writeObject(entry), writer);
 
 /** Type and content, as in an RDB file. */
 export function writeObject(entry: Pick<Entry, 'value' | 'encoding'>): string {

@@ -141,9 +141,10 @@ export function onRewritten(server: ServerState, { file, startedAt }: Child, out
 
 function setBase(
   { persistence: { aof } }: ServerState,
-  { keys, bytes }: Pick<RdbFile, 'keys' | 'bytes'>,
+  { format, keys, bytes }: Pick<RdbFile, 'format' | 'keys' | 'bytes'>,
   { appended, changes }: { readonly appended: number; readonly changes: number },
 ): void {
+  aof.baseFormat = format;
   aof.baseKeys = keys;
   aof.baseBytes = bytes;
   aof.appendedBytes = appended;
@@ -151,9 +152,10 @@ function setBase(
 }
 
 /** An append-only file that has only its base. */
-export const fileOf = ({ dataset, keys, bytes, aside }: RdbFile) =>
+export const fileOf = ({ format, dataset, keys, bytes, aside }: RdbFile) =>
   ({
     immutable: true,
+    format,
     dataset,
     baseKeys: keys,
     baseBytes: bytes,
@@ -170,8 +172,8 @@ export function openAppendOnlyFile(server: ServerState, out: Outbox): void {
   aof.dirtySeen = server.dirty;
   aof.syncedAt = unixTime(server, out.now);
   if (disk.aof === null) return setBase(server, takeBase(server), { appended: 0, changes: 0 });
-  const { baseKeys, baseBytes, appendedBytes, changes } = disk.aof;
-  setBase(server, { keys: baseKeys, bytes: baseBytes }, { appended: appendedBytes, changes });
+  const { format, baseKeys, baseBytes, appendedBytes, changes } = disk.aof;
+  setBase(server, { format, keys: baseKeys, bytes: baseBytes }, { appended: appendedBytes, changes });
   aof.currentBytes = baseBytes + appendedBytes;
   aof.rewriteBase = baseBytes;
 }

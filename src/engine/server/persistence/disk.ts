@@ -36,12 +36,22 @@ export function diskAt(disk: Disk, now: Instant): Disk {
   return orphan !== null && orphan.endsAt <= now ? { ...disk, rdb: orphan.file, orphan: null } : disk;
 }
 
+/** D9. The file that the next start would load. */
+export function fileToLoad(
+  { configFile, persistence }: ServerState,
+  now: Instant,
+): RdbFile | AppendOnlyFile | null {
+  const { aof, rdb } = diskAt(persistence.disk, now);
+  return configFile.parameters.appendonly ? aof : rdb;
+}
+
 /** The data set that the append-only file gives if it is read now. */
 export function appendOnlyFile(server: ServerState): AppendOnlyFile {
-  const { baseKeys, baseBytes, appendedBytes, changes } = server.persistence.aof;
+  const { baseFormat, baseKeys, baseBytes, appendedBytes, changes } = server.persistence.aof;
   const dataset = freezeDataset(server.dataset);
   return {
     immutable: true,
+    format: baseFormat,
     dataset,
     baseKeys,
     baseBytes,

@@ -6,13 +6,16 @@ import { lengthBytes, stringBytes } from '../keyspace/fileBytes';
 import { itemsOf } from '../keyspace/sequence';
 import { objectBytes } from '../payload/size';
 import type { ServerState } from '../state';
+import { PLAIN_COMMANDS } from './shapes';
 import type { Extent, Mark, RdbFile, SavedHistory } from './shapes';
+import { traitsOf } from '../../versions';
 
 /** D1. The data set at this instant, as a forked child sees it. */
 export function takeRdb(server: ServerState, history: SavedHistory | null): RdbFile {
   const dataset = freezeDataset(server.dataset);
   return {
     immutable: true,
+    format: traitsOf(server).rdbFormat,
     dataset,
     keys: countKeys(dataset),
     bytes: rdbBytes(dataset, history),
@@ -22,7 +25,10 @@ export function takeRdb(server: ServerState, history: SavedHistory | null): RdbF
 }
 
 /** The base of an append-only file says nothing about replication. */
-export const takeBase = (server: ServerState): RdbFile => takeRdb(server, null);
+export function takeBase(server: ServerState): RdbFile {
+  const file = takeRdb(server, null);
+  return server.parameters['aof-use-rdb-preamble'] ? file : { ...file, format: PLAIN_COMMANDS };
+}
 
 /**
  * D2. A server knows a history that others can continue if it has a backlog, or as a replica a master, or what is left of one.

@@ -54,6 +54,8 @@ export interface SavedHistory {
 /** dump.rdb, or the base of an append-only file. */
 export interface RdbFile {
   readonly immutable: true;
+  /** R27. The RDB version. */
+  readonly format: number;
   readonly dataset: Dataset;
   readonly keys: number;
   readonly bytes: number;
@@ -61,9 +63,14 @@ export interface RdbFile {
   readonly aside: Extent;
 }
 
+/** The format of a base that was written without aof-use-rdb-preamble. Every version reads it. */
+export const PLAIN_COMMANDS = 0;
+
 /** appendonlydir: a base, and what has been appended since. `dataset` is the result of reading both. */
 export interface AppendOnlyFile {
   readonly immutable: true;
+  /** R27. The RDB version of the base, or PLAIN_COMMANDS. */
+  readonly format: number;
   readonly dataset: Dataset;
   readonly baseKeys: number;
   readonly baseBytes: number;
@@ -103,6 +110,7 @@ interface Aof {
   /** The values of INFO: aof_current_size, aof_base_size. */
   currentBytes: number;
   rewriteBase: number;
+  baseFormat: number;
   baseKeys: number;
   baseBytes: number;
   /** Bytes since the base was written, and since the current rewrite began. */
@@ -187,6 +195,7 @@ const createAof = (state: Aof['state']): Aof => ({
   state,
   currentBytes: 0,
   rewriteBase: 0,
+  baseFormat: PLAIN_COMMANDS,
   baseKeys: 0,
   baseBytes: 0,
   appendedBytes: 0,

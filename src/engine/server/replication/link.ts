@@ -13,7 +13,8 @@ import { connectToMaster, countAsClient, dropLink } from './replica';
 export const isReplica = (server: ServerState): boolean => server.master !== null;
 
 /** Bytes of the stream that this server has produced or carried out. Elections compare this. */
-export const replicationOffset = (server: ServerState): number => server.offset;
+export const replicationOffset = ({ master, offset }: ServerState): number =>
+  master?.hasLostOffset ? 0 : offset;
 
 export interface LinkReport {
   readonly up: boolean;
@@ -44,7 +45,7 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
     const { clientId, connectedAt, lastCommand } = before;
     Object.assign(link, { clientId, connectedAt, lastCommand });
   }
-  server.master = { ...link, downSince, continues };
+  server.master = { ...link, downSince, continues, ...(before?.hasLostOffset && { hasLostOffset: true }) };
   server.parameters.replicaof = `${address.ip} ${address.port}`;
   connectToMaster(server, out);
 }

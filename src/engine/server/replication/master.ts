@@ -5,7 +5,7 @@ import { closeClient } from '../clients/forget';
 import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import type { NewlineMessage } from '../messages';
 import { unixTime } from '../persistence/clock';
-import { SYNTAX_ERROR } from '../render';
+import { SYNTAX_ERROR, refusal } from '../render';
 import { OK, error } from '../reply';
 import type { Reply } from '../reply';
 import type { Connected, ServerState } from '../state';
@@ -15,6 +15,7 @@ import { checkChild } from './children';
 import { startHistory } from './history';
 import { PING, append, flushStream, sendHeldStream } from './stream';
 import { startPendingCopy } from './transfer';
+import { traitsOf } from '../../versions';
 
 /** R9. What a replica announces before it asks for the stream, and its acknowledgements afterwards. */
 export function onReplconf(
@@ -33,7 +34,7 @@ export function onReplconf(
       return null;
     }
     if (option === 'getack') return null; // only GETACK in a master's stream is answered
-    const refused = tell(client, option, value, out);
+    const refused = tell(server, client, option, value, out);
     if (refused === 'unknown') return error(`ERR Unrecognized REPLCONF option: ${argv[i]}`);
     if (refused !== null) return refused;
   }
@@ -42,7 +43,11 @@ export function onReplconf(
 
 const LONGEST_ADDRESS = 256;
 
+const isRelease = (text: string): boolean =>
+  /^\d*\.\d*\.\d*$/.test(text) && text.split('.').every((part) => Number(part) < 256);
+
 export function tellAboutItself(
+  server: ServerState,
   client: Connected,
   option: string | undefined,
   value: string,
@@ -68,6 +73,11 @@ export function tellAboutItself(
         (client.replica ??= createAttachedReplica(out.now))[word] = true;
       return null;
     }
+    case 'version':
+      if (!traitsOf(server).announcesVersion) return 'unknown';
+      if (!isRelease(value)) return refusal`ERR Unrecognized version format: ${value}`;
+      (client.replica ??= createAttachedReplica(out.now)).release = value;
+      return null;
     default:
       return 'unknown';
   }

@@ -4,6 +4,7 @@ import type { Outbox } from '../../kernel/process';
 import { closeReplicas } from '../clients/forget';
 import { thawDataset } from '../keyspace/dataset';
 import { dropKeys } from '../keyspace/changes';
+import { emptyDataset } from '../keyspace/slots';
 import type { SnapshotMessage } from '../messages';
 import { startAppendOnly, stopAppendOnly } from '../persistence/aof';
 import { killSave } from '../persistence/child';
@@ -14,7 +15,9 @@ import { countKeys } from '../persistence/rdbFile';
 import type { RdbFile } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { forgetSecondHistory } from './history';
-import { acknowledge, countAsClient, linkOf, onLinkUp } from './replica';
+import { acknowledge, countAsClient, known, linkOf, loseMaster, masterName, onLinkUp } from './replica';
+import { note } from '../notes';
+import { readsFormat, traitsOf } from '../../versions';
 
 /** R10, R16. The next part of the copy has come. After the last one the file is on the disk, and the old data are dropped. */
 export function onSnapshot(server: ServerState, message: SnapshotMessage, out: Outbox): void {
@@ -30,8 +33,20 @@ export function onSnapshot(server: ServerState, message: SnapshotMessage, out: O
   closeReplicas(server, out);
   server.backlog = null;
   linkOf(server).continues = false;
+  if (!readsFormat(server, file.format)) return refuseCopy(server, file, out);
   dropKeys(server, 'all');
   startLoading(server, { source: 'master', file }, out);
+}
+
+/** R29. The copy stays on the disk as dump.rdb, and the replica asks for the next one at once. */
+function refuseCopy(server: ServerState, { format }: RdbFile, out: Outbox): void {
+  const link = linkOf(server);
+  const dropped = !traitsOf(server).checksCopyFirst;
+  if (dropped) emptyDataset(server);
+  link.hasLostOffset = true;
+  const master = masterName(link, out);
+  link.cause = note(out, { type: 'copyUnreadable', causes: known(link.cause), master, format, dropped });
+  loseMaster(server, out);
 }
 
 /** R10. The copy has been read into memory. */

@@ -12,6 +12,7 @@ import type { MasterLink, ServerState } from '../state';
 import { createBacklog } from './backlog';
 import { renameHistory } from './history';
 import { feedReplicas } from './stream';
+import { traitsOf } from '../../versions';
 
 /** R6, R22. Connects to the master. If its name does not resolve, the next cron tries again. */
 export function connectToMaster(server: ServerState, out: Outbox): void {
@@ -109,7 +110,7 @@ function onMessage(
 }
 
 /**
- * R5, R21. PING, then AUTH if there is a password and two or three
+ * R5, R21. PING, then AUTH if there is a password and two to four
  * REPLCONF in one go, then PSYNC. Answers come in that order.
  */
 function onAnswer(
@@ -134,8 +135,10 @@ function onAnswer(
       link.awaiting = 'capa';
       return;
     case 'capa':
-      link.awaiting = 'psync';
-      return ask(link, psyncRequest(server, link), out, link.cause);
+    case 'version':
+      if (link.awaiting === 'capa' && traitsOf(server).announcesVersion) link.awaiting = 'version';
+      else askToContinue(server, link, out);
+      return;
     case 'psync':
       link.awaiting = null;
       if (!receiver.onFailoverAnswer(server, reply.type === 'simple', out)) return;
@@ -159,12 +162,15 @@ function introduce(server: ServerState, link: MasterLink, out: Outbox): void {
   ask(link, ['REPLCONF', 'listening-port', String(port || address.port)], out);
   if (ip !== '') ask(link, ['REPLCONF', 'ip-address', ip], out);
   ask(link, ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'], out);
+  const { announcesVersion, release } = traitsOf(server);
+  if (announcesVersion) ask(link, ['REPLCONF', 'version', release], out);
 }
 
 /** R5, R18. Asks to continue if possible. During a failover it also asks the other server to take over. */
-function psyncRequest(server: ServerState, link: MasterLink): readonly string[] {
+function askToContinue(server: ServerState, link: MasterLink, out: Outbox): void {
   const from = link.continues ? [server.replid, String(server.offset + 1)] : ['?', '-1'];
-  return ['PSYNC', ...from, ...(server.failover === null ? [] : ['FAILOVER'])];
+  link.awaiting = 'psync';
+  ask(link, ['PSYNC', ...from, ...(server.failover === null ? [] : ['FAILOVER'])], out, link.cause);
 }
 
 /** R5. CONTINUE, FULLRESYNC, or an error. One that does not say to try later is taken for that of a master without PSYNC. */
@@ -220,6 +226,7 @@ export function onLinkUp(server: ServerState, link: MasterLink, out: Outbox): vo
   link.transfer = null;
   link.downSince = null;
   link.continues = true;
+  if (link.hasLostOffset) link.hasLostOffset = false;
   const { offset } = server;
   note(out, { type: 'replicaLinkUp', causes: known(link.cause), master: masterName(link, out), offset });
 }
@@ -283,5 +290,5 @@ function ask(link: MasterLink, argv: readonly string[], out: Outbox, cause: Note
 export const isMasterLink = (server: ServerState, connection: ConnectionId): boolean =>
   server.master !== null && server.master.connection === connection;
 
-const masterName = ({ at }: MasterLink, out: Outbox): string => out.peerName(at);
+export const masterName = ({ at }: MasterLink, out: Outbox): string => out.peerName(at);
 export const known = (cause: NoteNumber): NoteNumber[] => (cause === NO_NOTE ? [] : [cause]);

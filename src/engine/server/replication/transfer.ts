@@ -17,6 +17,7 @@ import type { AttachedReplica, ServerState } from '../state';
 import { countGoodReplicas, isAttached, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { flushStream, sendHeldStream } from './stream';
+import { copyFormat, traitsOf } from '../../versions';
 
 /** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
 export const BYTES_PER_US = 100;
@@ -26,8 +27,16 @@ export const FILE_TIMER = 'bulk';
 const EOF_MARK_BYTES = 40;
 const PIECE = 16_384;
 
-const waitingForStart = (server: ServerState): AttachedClient[] =>
-  replicasOf(server).filter(({ replica }) => replica.state === 'waitStart');
+/** R28. A replica that needs the size ahead gets dump.rdb, which is always in the server's own format. */
+const formatFor = (server: ServerState, { eof, release }: AttachedReplica): number =>
+  eof ? copyFormat(server, release) : traitsOf(server).rdbFormat;
+
+/** Those that can share a copy with the first one that waits. */
+function waitingForStart(server: ServerState): AttachedClient[] {
+  const waiting = replicasOf(server).filter(({ replica }) => replica.state === 'waitStart');
+  const [first] = waiting.map(({ replica }) => formatFor(server, replica));
+  return waiting.filter(({ replica }) => formatFor(server, replica) === first);
+}
 
 /**
  * R10, R16. At every cron, and at the end of a child: starts the copy that replicas wait
@@ -51,7 +60,9 @@ export function startPendingCopy(server: ServerState, out: Outbox): void {
 /** R10. One copy serves all replicas that wait. A replica that comes later waits for the next one. */
 export function startCopy(server: ServerState, out: Outbox): void {
   const waiting = waitingForStart(server);
-  const isFiltered = waiting.some(({ replica }) => replica.withoutKeys);
+  const { rdbFormat } = traitsOf(server);
+  const [format = rdbFormat] = waiting.map(({ replica }) => formatFor(server, replica));
+  const isFiltered = format !== rdbFormat || waiting.some(({ replica }) => replica.withoutKeys);
   const toSockets =
     (server.parameters['repl-diskless-sync'] || isFiltered) && waiting.every(({ replica }) => replica.eof);
   if (!toSockets) {
@@ -59,7 +70,7 @@ export function startCopy(server: ServerState, out: Outbox): void {
     for (const client of waiting) beginCopy(server, client, file, out);
     return;
   }
-  const file = takeRdb(server, savedHistory(server));
+  const file = { ...takeRdb(server, savedHistory(server)), format };
   for (const client of waiting) beginCopy(server, client, file, out);
   const takes = microseconds(
     file.bytes / BYTES_PER_US + file.keys * Math.max(0, server.parameters['rdb-key-save-delay']),
@@ -78,6 +89,7 @@ export function joinCopy(server: ServerState, client: AttachedClient, out: Outbo
   )?.replica;
   if (!first || (first.eof && !replica.eof) || (first.psync2 && !replica.psync2) || replica.withoutKeys)
     return;
+  if (formatFor(server, replica) !== child.file.format) return;
   beginCopy(server, client, child.file, out);
   if (!replica.rdbOnly) replica.held = [...(first.held ?? [])];
   replica.from = first.from;

@@ -15,6 +15,7 @@ import {
   lineIsCut,
   lossOf,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
   names,
   replicaIsAway,
@@ -157,5 +158,6 @@ export const situations: SlotlessSituationTexts = {
   outage,
   awaitsCopy,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
 };

@@ -14,6 +14,7 @@ import {
   lineIsCut,
   lossOf,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
   names,
   replicaIsAway,
@@ -156,5 +157,6 @@ export const situations: SlotlessSituationTexts = {
   outage,
   awaitsCopy,
   repeatedCopy,
+  unreadableCopy,
   wrongPassword,
 };

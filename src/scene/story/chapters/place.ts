@@ -279,6 +279,7 @@ const places: Places = {
   ],
   fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
   replicaLinkUp: (note) => joins('copied', note.process),
+  copyUnreadable: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
   writeLost: lostPlace,
   slotOpened: () => opens('moved'),

@@ -81,6 +81,7 @@ const copied: Summarize<'copied'> = (chapter) => {
   if (!last) return null;
   const done = all(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
   const drops = all(chapter, 'outputLimitReached').filter(({ process }) => process === last.master).length;
+  const refused = done ? undefined : all(chapter, 'copyUnreadable').at(-1);
   return {
     node: last.process,
     master: last.master,
@@ -88,6 +89,7 @@ const copied: Summarize<'copied'> = (chapter) => {
     done,
     attempts: last.context?.attempt ?? 1,
     drops,
+    ...(refused && { unreadable: { format: refused.format, dropped: refused.dropped } }),
   };
 };
 
