@@ -8,6 +8,7 @@ import type { Action, Note } from './engine';
 import { isWrongAction, readAction } from '../runs/transcript';
 
 export type { Action, Note, ServeOptions };
+export type { Version } from '../engine/versions/names';
 export type { WorldOptions } from '../runs/transcript/options';
 export { worldOf, WrongWorld } from '../node/bridge/world';
 /** @internal Its type would make all of the engine's types public. */

@@ -4,11 +4,12 @@ import { create as begin, refusalText } from '../engine';
 import type { ActionOf } from '../engine/actions/fields';
 import type { Instant } from '../engine/record';
 import type { Survey } from '../engine/survey/view';
+import type { Version } from '../engine/versions/names';
 import { isWrongAction, noteToJson, readAction } from '../runs/transcript';
 import { readOptions } from '../runs/transcript/options';
 import type { World, WorldOptions } from '../runs/transcript/options';
 
-export type { Survey, World, WorldOptions };
+export type { Survey, Version, World, WorldOptions };
 
 /**
  * What you can do to the servers: the actions of a transcript, as JSON. Processes are n1, n2 …, s1 … and `clients`, which are all

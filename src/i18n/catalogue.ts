@@ -167,6 +167,8 @@ export interface TroubleTexts {
   readonly actionRefused: (refusal: ActionRefusal) => string;
   readonly configRefused: (error: ConfigError) => string;
   /** An invalid value in the address, which counts as not given. */
+  /** The address names a release that is not simulated. */
+  readonly nearestVersion: (given: string, version: string) => string;
   readonly valueFellBack: (error: ConfigError) => string;
 }
 

@@ -53,6 +53,8 @@ export type ChapterSummary =
       readonly who: readonly string[];
       readonly by: By;
       readonly hasMoved: boolean;
+      /** The name of the version as which they came back, if that is another one. */
+      readonly version?: string;
       /** It has lost power, and there is no other server or sentinel. */
       readonly isAlone: boolean;
     }

@@ -6,6 +6,8 @@ export interface CompareTexts {
   readonly lead: string;
   /** The suggested pairs: what each one asks, and what to look at. */
   readonly pairs: Readonly<Record<PairName, { readonly title: string; readonly text: string }>>;
+  /** Heading: the present world on another version. */
+  readonly version: string;
   /** Heading: the present world with one setting changed. */
   readonly setting: string;
   readonly settingHelp: string;

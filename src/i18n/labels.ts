@@ -6,6 +6,8 @@ export interface Labels {
     readonly skipToStory: string;
     readonly loading: string;
     readonly scenario: string;
+    /** Of the servers. */
+    readonly version: string;
     readonly seed: string;
     readonly seedHelp: string;
     readonly setSeed: string;

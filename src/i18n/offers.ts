@@ -7,6 +7,7 @@ export type OfferKind =
   | 'kill'
   | 'restart'
   | 'restartEmpty'
+  | 'restartAs'
   | 'freeze'
   | 'thaw'
   | 'cutOff'
@@ -71,7 +72,7 @@ export type OfferGroup = (typeof offerGroups)[number];
 export interface Offered {
   /** A node or a zone; empty for an offer about the whole world. */
   readonly who: string;
-  /** The second process of the offer; empty if there is none. */
+  /** The second process of the offer, or the name of a version; empty if there is none. */
   readonly whom: string;
   /** µs, bytes or replicas, depending on the kind. */
   readonly amount: number;

@@ -35,6 +35,14 @@ export function versionName(version: Version): string {
   return `${product} ${release.replace(/\.\d+$/, '')}`;
 }
 
+/** Each version that one of them has, in the order of the table. */
+export const versionsAmong = (processes: readonly { readonly version: Version }[]): readonly Version[] =>
+  versions.filter((version) => processes.some((process) => process.version === version));
+
+/** For people: Redis 7.0 + Valkey 9.1. */
+export const versionNames = (processes: readonly { readonly version: Version }[]): string =>
+  versionsAmong(processes).map(versionName).join(' + ');
+
 /** Whether servers of these versions are simulated in one cluster. */
 export const canShareCluster = (members: readonly Version[]): boolean =>
   new Set(members.flatMap((version) => columns[version].busDialect ?? [])).size <= 1;

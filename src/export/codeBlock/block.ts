@@ -93,10 +93,11 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
 }
 
 /** `at` is where the live figure ends; null if the note of `until` does not come. */
-function carryOut(transcript: string, { seed, until, t }: Query): (Triple & { at: number | null }) | Mistake {
+function carryOut(transcript: string, query: Query): (Triple & { at: number | null }) | Mistake {
+  const { until, t } = query;
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
-  const script = parseFigureScript(transcript, seed);
+  const script = parseFigureScript(transcript, query);
   if (isMistake(script)) return script;
   const instants: number[] = [];
   const done = runTranscript(script, {

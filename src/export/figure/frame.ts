@@ -1,4 +1,4 @@
-// What stands around every view of a run: the headline and the quiet line above it, the time below. Pure.
+// What stands around every view of a run: the headline and the quiet line above it, the time and the version below. Pure.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import { roughly } from '../../scene/diagram/type';
@@ -50,7 +50,7 @@ function write(
 /** The printed texts of a figure that is `height` px high. */
 export function frameOf(
   said: Said,
-  { at, height }: { at: number; height: number },
+  { at, height, versions }: { at: number; height: number; versions: string },
   printer: Printer,
 ): string[] {
   const sheet = new SheetElement('g');
@@ -61,7 +61,7 @@ export function frameOf(
   }
   const y = height - 13;
   write(sheet, clock(at), { ...small, fill: 'ink' }, { x: MARGIN, y, 'text-anchor': 'start' });
-  write(sheet, 'hashslot', small, { x: WIDTH - MARGIN, y, 'text-anchor': 'end' });
+  write(sheet, `${versions} · hashslot`, small, { x: WIDTH - MARGIN, y, 'text-anchor': 'end' });
   return printer.children(sheet);
 }
 

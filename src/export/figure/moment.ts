@@ -1,4 +1,5 @@
 // A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
+import { versionNames } from '../../engine/versions';
 import type { Catalogue, Said } from '../../i18n';
 import { dataBeside } from '../../scene/diagram/data';
 import type { Scene } from '../../scene/diagram/shapes';
@@ -14,6 +15,9 @@ export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue,
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep: null });
   return withLoss(say(known), isEnd ? unsaidLoss(known, writesLost, say) : null, words);
 }
+
+export const versionsAt = ({ nodes, known }: Moment): string =>
+  versionNames(nodes.length > 0 ? nodes : [known.run.config]);
 
 export function inputFrom(moment: Moment, words: Catalogue): StageInput {
   const { at, nodes, metrics, data, flights, exchanges, keyView } = moment;

@@ -7,7 +7,7 @@ import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
 import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
-import { inputFrom, saidAt, seenIn } from './moment';
+import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment } from './watch';
@@ -20,6 +20,7 @@ const MOST_HEADLINES = 10;
 interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
   readonly said: Said;
   readonly seen: string;
+  readonly versions: string;
 }
 
 function createStudio({ words, theme = 'light' }: FigureOptions) {
@@ -28,15 +29,17 @@ function createStudio({ words, theme = 'light' }: FigureOptions) {
   function shoot(moment: Moment, isEnd = true): Shot {
     const { at, hash } = moment;
     const said = saidAt(moment, words, isEnd);
-    if (moment.nodes.length === 0) return { at, hash, said, layers: [], seen: '' }; // an empty lab
+    const versions = versionsAt(moment);
+    if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
     const input = inputFrom(moment, words);
     const { layers, scene } = draw(input);
-    return { at, hash, said, layers, seen: seenIn(scene, input) };
+    return { at, hash, said, versions, layers, seen: seenIn(scene, input) };
   }
   /** `head` is the room above the stage. */
   function sheet(head: number) {
     const size = { width: WIDTH, height: head + stageSize.height + FOOT };
-    const texts = ({ said, at }: Shot): string[] => frameOf(said, { at, height: size.height }, printer);
+    const texts = ({ said, at, versions }: Shot): string[] =>
+      frameOf(said, { at, versions, height: size.height }, printer);
     const file = (shot: Shot, parts: { stage: string; texts: string; told: string; css?: string }): string =>
       printer.file({
         ...size,

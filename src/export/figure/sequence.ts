@@ -13,7 +13,7 @@ import { storyOf } from '../../scene/story/chapters';
 import type { Figure, FigureOptions, FigureRun } from './figure';
 import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
 import { mermaidOf } from './mermaid';
-import { saidAt } from './moment';
+import { saidAt, versionsAt } from './moment';
 import { watch } from './watch';
 import type { Work } from './work';
 
@@ -58,7 +58,10 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
       said.line,
       ...layout.rows.map(({ sentence }) => sentence),
     ),
-    body: [...printer.children(sheet), ...frameOf(said, { at, height: size.height }, printer)].join(''),
+    body: [
+      ...printer.children(sheet),
+      ...frameOf(said, { at, height: size.height, versions: versionsAt(moment) }, printer),
+    ].join(''),
   });
   const mermaid = mermaidOf(sequence, said, words);
   return { ...size, svg, mermaid, hash, title: said.headline, alt: paragraphOf(words.sequence.name, result) };

@@ -130,7 +130,7 @@ function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
 
 export const summaries: ChapterTexts['summaries'] = {
   action: {
-    title: ({ did, who, by }) => actionTitle(did, who, by),
+    title: ({ did, who, by, version }) => actionTitle(did, who, by) + (version ? ` as ${version}` : ''),
     line: ({ did, who, hasMoved, isAlone }) =>
       sentences(
         isAlone

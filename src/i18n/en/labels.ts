@@ -7,6 +7,7 @@ export const labels: Labels = {
     skipToStory: 'Skip to the story',
     loading: 'Starting …',
     scenario: 'Scenario',
+    version: 'Version',
     seed: 'Seed',
     seedHelp: 'All random values come from the seed: the same seed gives the same run.',
     setSeed: 'Run with this seed',

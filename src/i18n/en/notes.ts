@@ -8,6 +8,7 @@ import { say, term } from '../text';
 import { count, length, list, namedSlots, number } from './format';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
+import { isVersion, versionName } from '../../engine/versions';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
@@ -44,8 +45,10 @@ export const notes: NoteTexts = {
 
   unplugged: ({ process }) => say`cut the power to ${process}: nobody sees its connections close`,
   killed: ({ process }) => (process === OPERATOR ? say`stopped redis-cli` : say`killed ${process}`),
-  restarted: ({ process, disk, address }) => {
-    const where = address === undefined ? '' : ` at the new address ${address}`;
+  restarted: ({ process, disk, address, version }) => {
+    const where =
+      (isVersion(version) ? ` as ${versionName(version)}` : '') +
+      (address === undefined ? '' : ` at the new address ${address}`);
     return disk === 'empty'
       ? say`restarted ${process}${where} with an empty disk`
       : say`restarted ${process}${where} with what its disk has kept`;

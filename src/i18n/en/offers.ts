@@ -16,6 +16,7 @@ export const offers: OfferTexts = {
     kill: ({ who }) => `Kill ${named(who)}`,
     restart: ({ who, version }) => `Bring ${named(who)} back${version ? ` as ${versionName(version)}` : ''}`,
     restartEmpty: ({ who }) => `Bring ${who} back with an empty disk`,
+    restartAs: ({ who, whom }) => `Bring ${who} back as ${whom}`,
     freeze: ({ who }) => `Freeze ${who}`,
     thaw: ({ who }) => `Thaw ${who}`,
     cutOff: ({ who }) => `Cut ${named(who)} off`,

@@ -1,7 +1,7 @@
 // What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
-import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import type { ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { josa } from '../josa';
 import { readable } from '../wire';
 import { at, length, list, number } from './format';
@@ -36,11 +36,12 @@ const meaning: Partial<Record<Did, string>> = {
   unplugged: '다른 노드는 연결 종료를 감지하지 못합니다. 이 서버에는 디스크에 쓴 데이터만 남습니다.',
 };
 
-function actionTitle(did: Did, who: readonly string[], by: By): string {
+function actionTitle({ did, who, by, version }: SummaryOf<'action'>): string {
+  const as = version ? `${version} 버전으로 ` : '';
   if (did === 'unplugged')
     return `${by === 'chaos' ? '카오스가 ' : ''}${list(who)}의 ${by === 'world' ? undergone.unplugged : done.unplugged}`;
-  if (by === 'world') return `${josa(list(who), '이/가')} ${undergone[did]}`;
-  return `${by === 'chaos' ? '카오스가 ' : ''}${josa(list(who), '을/를')} ${done[did]}`;
+  if (by === 'world') return `${josa(list(who), '이/가')} ${as}${undergone[did]}`;
+  return `${by === 'chaos' ? '카오스가 ' : ''}${josa(list(who), '을/를')} ${as}${done[did]}`;
 }
 
 const some = (names: readonly string[]): string =>
@@ -105,7 +106,7 @@ function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
 
 export const summaries: ChapterTexts['summaries'] = {
   action: {
-    title: ({ did, who, by }) => actionTitle(did, who, by),
+    title: actionTitle,
     line: ({ did, hasMoved, isAlone }) =>
       sentences(
         isAlone

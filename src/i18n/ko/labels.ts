@@ -8,6 +8,7 @@ export const labels: Labels = {
     skipToStory: '이벤트로 건너뛰기',
     loading: '시작 중…',
     scenario: '시나리오',
+    version: '버전',
     seed: '시드',
     seedHelp: '무작위로 정해지는 값은 모두 시드에 따라 결정됩니다. 시드가 같으면 실행 결과도 같습니다.',
     setSeed: '이 시드로 실행',

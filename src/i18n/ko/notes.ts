@@ -8,6 +8,7 @@ import { say, term } from '../text';
 import { length, list, number } from './format';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
+import { isVersion, versionName } from '../../engine/versions';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
@@ -46,8 +47,10 @@ export const notes: NoteTexts = {
   unplugged: ({ process }) => say`${process}의 전원을 차단했습니다(상대편은 연결 종료를 감지하지 못함)`,
   killed: ({ process }) =>
     process === OPERATOR ? say`redis-cli를 중단했습니다` : say`${josa(process, '을/를')} 강제 종료했습니다`,
-  restarted: ({ process, disk, address }) => {
-    const where = address === undefined ? '' : ` 새 주소 ${address}에서`;
+  restarted: ({ process, disk, address, version }) => {
+    const where =
+      (address === undefined ? '' : ` 새 주소 ${address}에서`) +
+      (isVersion(version) ? ` ${versionName(version)} 버전으로` : '');
     return disk === 'empty'
       ? say`${josa(process, '을/를')}${where} 빈 디스크로 재시작했습니다`
       : say`${josa(process, '을/를')}${where} 재시작했습니다(디스크에 저장된 데이터로 시작)`;

@@ -17,6 +17,7 @@ export const offers: OfferTexts = {
     restart: ({ who, version }) =>
       `${version ? `${versionName(version)} 버전으로 ` : ''}${named(who)} 재시작`,
     restartEmpty: ({ who }) => `빈 디스크로 ${who} 재시작`,
+    restartAs: ({ who, whom }) => `${whom} 버전으로 ${who} 재시작`,
     freeze: ({ who }) => `${who} 정지`,
     thaw: ({ who }) => `${who} 재개`,
     cutOff: ({ who }) => `${named(who)} 네트워크 차단`,

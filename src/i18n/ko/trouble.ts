@@ -69,6 +69,8 @@ export const trouble: TroubleTexts = {
   },
   actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
   configRefused,
+  nearestVersion: (given, version) =>
+    `“${given}” 버전은 시뮬레이션하지 않아 가장 가까운 ${version} 규칙을 대신 적용합니다.`,
   valueFellBack: ({ field, value, allowed }) =>
     `주소의 ${field} 값(“${value}”)이 잘못돼 기본값을 사용합니다. 허용 값: ${allowedInKorean(allowed)}.`,
 };

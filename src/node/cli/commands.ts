@@ -167,6 +167,7 @@ export const commands = {
         value: 'IP:PORT',
         help: 'n1 joins the real cluster of this node; bus ports are real, too (--port + 10000)',
       },
+      version: { value: 'NAME', help: 'of the servers: redis-7.0 (the default), redis-8.8 or valkey-9.1' },
       'node-timeout': { value: 'MS', help: 'short for --cluster-node-timeout' },
       NAME: {
         value: 'VALUE',

@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { WrongWorld, openBridge } from '../bridge';
 import type { Bridge } from '../bridge';
-import { MAX_SEED } from '../../engine/config';
+import { MAX_SEED, versionedIn } from '../../engine/config';
+import { DEFAULT_VERSION, versionsAmong } from '../../engine/versions';
 import { isSentinelName } from '../../engine/names';
 import { describeHint, hintsOnWorld } from '../../runs/transcript';
 import type { Hint } from '../../runs/transcript';
@@ -83,11 +84,13 @@ function readyLine(bridge: Bridge): string {
   const range = (list: readonly string[]): string =>
     `${place}:${list.length > 1 ? `${list[0]}-${list.at(-1)}` : list[0]}`;
   const sentinels = portsOf(true);
+  const versions = versionsAmong(versionedIn(config)).join();
   return [
     `ready ${range(portsOf(false))}`,
     ...(sentinels.length > 0 ? [`sentinels ${range(sentinels)}`] : []),
     ...(config.ip === host ? [] : [`announced as ${config.ip}`]),
     `control ${bridge.control}`,
     `seed ${bridge.seed}`,
+    ...(versions === DEFAULT_VERSION ? [] : [`version ${versions}`]),
   ].join(' ');
 }

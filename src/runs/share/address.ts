@@ -2,9 +2,10 @@
 // writes the address. What a person did since the world was opened is not part of it.
 import { isConfigError, parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
+import { DEFAULT_VERSION } from '../../engine/versions';
 import { otherWorld } from './compared';
 import type { RunStart } from './compared';
-import { comparables, preloaded, presetNamed } from './presets';
+import { comparables, preloaded, presetNamed, versioned } from './presets';
 import { MAX_START_US } from './query';
 import type { Query } from './query';
 import { RULES } from './rules';
@@ -15,6 +16,7 @@ import type { SharedView } from './sharedView';
 export const namingFields = [
   'scenario',
   'deployment',
+  'version',
   'compare',
   'seed',
   'preload',
@@ -40,8 +42,9 @@ export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
 /** Null when only a link can name them. */
 export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
   const preset = presetNamed(world.preset ?? '');
-  const { preload = 0 } = world.config;
-  const isNamed = preset && isSameWorld(world, { ...preloaded(preset, preload), preset: preset.name });
+  const { preload = 0, version = DEFAULT_VERSION } = world.config;
+  const isNamed =
+    preset && isSameWorld(world, { ...versioned(preloaded(preset, preload), version), preset: preset.name });
   if (!isNamed || world.from > MAX_START_US) return null;
   const compare = comparables.find((choice) => {
     const found = other && otherWorld(choice, world);
@@ -50,6 +53,7 @@ export function queryOf(world: RunStart, other: RunStart | null): Partial<Query>
   if (other && !compare) return null;
   return {
     scenario: preset.name,
+    ...(version !== (preset.config.version ?? DEFAULT_VERSION) && { version }),
     ...(compare && { compare }),
     seed: world.seed === preset.seed ? null : world.seed,
     ...(preload !== preset.config.preload && { preload }),

@@ -1,8 +1,9 @@
 // The worlds with which a world can be compared: another preset with the same seed, clients, network, disks and timeout, or the
 // same world with one more rule. Also the pairs to compare first. Boundary: figures only, as presets.ts.
 import type { Config } from '../../engine/config';
-import { parseConfig } from '../../engine/config';
+import { parseConfig, withVersion } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
+import { isVersion } from '../../engine/versions';
 import { GUARDED, deploymentOf, kept, picked, presetNamed, workOf } from './presets';
 import type { Comparable, PresetName } from './presets';
 
@@ -28,6 +29,7 @@ export interface RunStart {
 
 /** What every deployment has: both worlds share it. */
 const ground = [
+  'version',
   'zones',
   'latency',
   'jitter',
@@ -51,6 +53,7 @@ export function otherWorld(choice: Comparable, world: RunStart): RunStart | null
   const { config, seed } = world;
   if (choice === GUARDED)
     return { ...world, config: { ...config, parameters: { ...config.parameters, ...guard } } };
+  if (isVersion(choice)) return { ...world, config: withVersion(config, choice) };
   const other = presetNamed(choice);
   if (!other) return null;
   const first = parseConfig(config) as Config; // valid, since it is that of a running world or of a preset

@@ -1,8 +1,11 @@
 // A transcript as a figure: how long it may be, and where it starts. The element and the Markdown plugins both go by this.
 import type { TimedAction } from '../../engine/record';
-import { isMistake, parseTranscript } from '../transcript';
+import { isMistake, linesOf, parseTranscript } from '../transcript';
 import type { Mistake, Script } from '../transcript';
+import { isStatement } from '../transcript/parse';
+import { withSetting } from '../transcript/world';
 import { MAX_START_US } from './query';
+import type { Query } from './query';
 
 /** Long enough to see the calm. */
 const LEAD_US = 1_000_000;
@@ -10,9 +13,22 @@ const LEAD_US = 1_000_000;
 /** Shortly before the first action. */
 export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (first?.at ?? 0) - LEAD_US);
 
+/** The first line is changed before it is read, since a version decides which parameters there are. */
+function parseAs(text: string, version: Query['version']): Script | Mistake {
+  if (version === null) return parseTranscript(text);
+  const lines = linesOf(text);
+  const first = lines.findIndex(isStatement);
+  return parseTranscript(
+    lines.map((line, i) => (i === first ? withSetting(line, 'version', version) : line)).join('\n'),
+  );
+}
+
 /** The whole run is computed before the first picture, so a typo such as `1000h` must not start. */
-export function parseFigureScript(text: string, seed: number | null = null): Script | Mistake {
-  const script = parseTranscript(text);
+export function parseFigureScript(
+  text: string,
+  { seed = null, version = null }: Partial<Query> = {},
+): Script | Mistake {
+  const script = parseAs(text, version);
   if (isMistake(script)) return { ...script, line: Math.max(1, script.line) };
   let now = 0;
   for (const { number, text: written, statement } of script.lines) {

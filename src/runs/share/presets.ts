@@ -1,8 +1,10 @@
 // Named worlds to start with: for the first visit, the list on the page and `?scenario=`.
 // Boundary: figures only; titles and descriptions belong to i18n, under these names.
-import { configFields } from '../../engine/config';
+import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import type { Duration, Instant, TimedAction } from '../../engine/record';
+import { versions } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 
 export const presetNames = [
   'alone',
@@ -184,12 +186,17 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
     ? preset
     : { ...preset, config: { ...preset.config, preload, ...(preload > KEYS && { keys: preload }) } };
 
+/** The preset on that version. Null leaves it as it is. */
+export const versioned = (preset: Preset, version: Version | null | undefined): Preset =>
+  version ? { ...preset, config: withVersion(preset.config, version) } : preset;
+
 // Which settings stay when another world takes the place of this one or stands beside it: see compared.ts.
 
 /** The same world, but its masters soon refuse writes that would reach no replica. */
 export const GUARDED = 'guarded';
-export type Comparable = PresetName | typeof GUARDED;
-export const comparables: readonly Comparable[] = [...presetNames, GUARDED];
+/** A version stands for the same world on that one. */
+export type Comparable = PresetName | typeof GUARDED | Version;
+export const comparables: readonly Comparable[] = [...presetNames, GUARDED, ...versions];
 
 /** The settings of clients. */
 const work = ['rate', 'keys', 'preload', 'reads', 'distribution', 'read-from', 'client-timeout'] as const;

@@ -1,6 +1,8 @@
 // The query of the page and of the embed: ?scenario=partition&seed=7&speed=1/50&theme=dark&lang=ko&autoplay=yes&t=12.5s
 // Boundary: unknown names are ignored. An invalid value counts as not given and is reported, so that the page can say so.
 import { MAX_PRELOAD, MAX_SEED } from '../../engine/config';
+import { isSimulated, nearestVersion, parseRelease, versions } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities';
 import { comparables, firstPresets, scenarioNames } from './presets';
 import type { Comparable, PresetName } from './presets';
@@ -29,6 +31,8 @@ export interface Query {
   readonly scenario: PresetName | null;
   /** If no scenario is named, the first one of this deployment opens. */
   readonly deployment: Deployment | null;
+  /** Of every server and sentinel. */
+  readonly version: Version | null;
   /** The world that stands beside it. The embed has no room for a second one. */
   readonly compare: Comparable | null;
   readonly seed: number | null;
@@ -70,6 +74,8 @@ export interface QueryProblem {
   readonly value: string;
   /** The allowed values, as they stand in the message. */
   readonly allowed: string;
+  /** The value is a release that is not simulated, and this version stands in for it. */
+  readonly nearest?: Version;
 }
 
 const oneOf =
@@ -154,6 +160,16 @@ const MARKS = /[\s)\]}>.,;:!?"'*_。、」』”’…]+$/;
 const parseLoosely = <T>(value: string, parse: (value: string) => T | null): T | null =>
   parse(value) ?? parse(value.replace(MARKS, ''));
 
+/** A release in between gets the nearest rules, and is reported. */
+function readVersion(value: string | null, problems: QueryProblem[]): Version | null {
+  if (value === null) return null;
+  const release = parseLoosely(value.normalize('NFKC'), parseRelease);
+  const nearest = release && nearestVersion(release);
+  if (!release || !isSimulated(release))
+    problems.push({ field: 'version', value, allowed: versions.join(', '), ...(nearest && { nearest }) });
+  return nearest;
+}
+
 export function parseQuery(search: string): Query {
   const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
@@ -174,6 +190,7 @@ export function parseQuery(search: string): Query {
   return {
     scenario: read('scenario', oneOf(scenarioNames), scenarioNames.join(', ')),
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
+    version: readVersion(input.get('version'), problems),
     compare: read('compare', oneOf(comparables), comparables.join(', ')),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
@@ -202,13 +219,14 @@ export const isLessonLink = (link: string): boolean => /^l\d+(:|%(25)*3a)/i.test
 
 /** Prints the query that parseQuery reads back, without the fields that are null. */
 export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
-  const { scenario, deployment, compare, seed, speed, theme, lang, autoplay, t, present } = query;
+  const { scenario, deployment, version, compare, seed, speed, theme, lang, autoplay, t, present } = query;
   const { until, loop, view, controls, actions, selected, follow, field, lesson, step, preload } = query;
   const params = new URLSearchParams();
   if (lesson != null) params.set('lesson', lesson);
   if (step != null) params.set('step', String(step));
   if (scenario != null) params.set('scenario', scenario);
   if (deployment != null) params.set('deployment', deployment);
+  if (version != null) params.set('version', version);
   if (compare != null) params.set('compare', compare);
   if (seed != null) params.set('seed', String(seed));
   if (preload != null) params.set('preload', String(preload));

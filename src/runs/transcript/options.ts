@@ -19,7 +19,7 @@ export type World = {
 };
 
 type Scalar = string | number | boolean;
-type Plain = 'deployment' | 'masters' | 'replicas' | 'spares' | 'formed' | 'port';
+type Plain = 'deployment' | 'version' | 'masters' | 'replicas' | 'spares' | 'formed' | 'port';
 type Spelled = {
   readonly [Name in keyof Omit<World, Plain | 'parameters' | 'servers'>]: World[Name] | string;
 };

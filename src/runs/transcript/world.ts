@@ -158,3 +158,9 @@ export function printWorld({ config, seed }: SeededWorld): string {
 /** The same line with another seed. */
 export const withSeed = (line: string, seed: number): string =>
   /\sseed=\S*/.test(line) ? line.replace(/(\sseed=)\S*/, `$1${seed}`) : `${line.trimEnd()} seed=${seed}`;
+
+/** The same line with that setting at its end. */
+export function withSetting(line: string, name: string, value: string): string {
+  const others = line.split(/(?=\s)/).filter((word) => !word.trim().startsWith(`${name}=`));
+  return `${others.join('').trimEnd()} ${name}=${value}`;
+}

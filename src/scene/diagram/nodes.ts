@@ -1,6 +1,7 @@
 // A node as it is drawn: one look for its state, the ring of suspicion, its votes, and a label of at most two lines.
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
 import { isLabName } from '../../engine/names';
+import { versionName } from '../../engine/versions';
 import { withBareNames } from './bareNames';
 import { spokenData } from './data';
 import { keyCountOf, withBareCounts, withKeyCount } from './keyCounts';
@@ -32,6 +33,7 @@ import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
 import { urgentLabels } from './urgent';
 import type { Worded } from './urgent';
+import { rolesWithVersion, withBareVersions } from './versionLabels';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -189,6 +191,13 @@ function ofSentinel(
   return [own, say];
 }
 
+/** A label of one line has no room for both the version and the number of keys. */
+const withVersion = (said: Said, node: NodeView, place: Label | undefined): Said => ({
+  ...said,
+  role: [...rolesWithVersion(said.role.at(-1) ?? '', node), ...said.role],
+  ...(place?.lines === 1 && { keys: null }),
+});
+
 const asLost = (label: NodeLabel): NodeLabel => ({
   ...label,
   lines: label.lines.map((line, at) => (at === label.lines.length - 1 ? { ...line, tone: 'failed' } : line)),
@@ -202,12 +211,13 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const [own, say] = isServer(node) ? ofServer(node, world, request) : ofSentinel(node, world, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
-  const said = say();
+  const said = world.isMixed ? withVersion(say(), node, place) : say();
+  const spoken = world.isMixed ? `${own.spoken}, ${versionName(node.version)}` : own.spoken;
   // Behind a border, a label stays as far away as that of a master.
   const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, said, request);
   const shape: NodeShape = {
     ...own,
-    ...(lost && { spoken: `${own.spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` }),
+    spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
     lost,
     name,
     role,
@@ -261,5 +271,6 @@ export function nodeShapes(request: NodesRequest): NodeShape[] {
   });
   const drawn = { ...request, texts: input.texts };
   const well = all.flatMap(({ shape, status }) => (toneOf(status) === 'quiet' ? shape.name : []));
-  return withBareCounts(withBareNames(shapes, new Set(well), drawn), input, drawn);
+  const named = withBareNames(shapes, new Set(well), drawn);
+  return withBareCounts(world.isMixed ? withBareVersions(named, world, drawn) : named, input, drawn);
 }

@@ -24,6 +24,8 @@ import type {
 /** What holds for all nodes at one instant. */
 export interface StatusContext {
   readonly slotted: boolean;
+  /** The processes have more than one version. */
+  readonly isMixed: boolean;
   readonly nodes: ReadonlyMap<string, NodeView>;
   /** The master with the slots of each shard, and the segments of each master. */
   readonly owners: ReadonlyMap<number, string>;
@@ -54,6 +56,7 @@ export function statusContextOf(
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
     slotted: deployment === 'cluster',
+    isMixed: nodes.some(({ version }) => version !== nodes[0]?.version),
     nodes: byName,
     owners: new Map(
       servers.flatMap(({ shard, name, slots, role }) =>

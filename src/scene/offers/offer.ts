@@ -38,6 +38,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
   process: [
     'kill',
     'restart',
+    'restartAs',
     'freeze',
     'thaw',
     'cutOff',

@@ -11,6 +11,7 @@ import { cuttings, healings, restorings } from './networkOffers';
 import { abortings, logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
 import { scalingOffers, stepsOf } from './scaling';
 import { promises } from './promiseOffers';
+import { versionOffers } from './versionOffers';
 
 /** The most wanted first: repairs, then actions that start a story, then the rest. */
 const order: readonly OfferKind[] = [
@@ -111,6 +112,7 @@ export function offersFor(node: NodeView, context: OfferContext): readonly Offer
   const rank = rankIn(context, node);
   return [
     ...lifeOffers(node),
+    ...versionOffers(node, context),
     ...[healings, cuttings, restorings, movingsBack].flatMap((offers) => offers(node, context)),
     ...(isServer(node) ? serverOffers(node, context) : sentinelRoles(node, context)),
   ].toSorted((a, b) => rank(a) - rank(b));

@@ -22,6 +22,7 @@ import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 import type { Reach } from './reach';
 import { leavesSteady } from './steadiness';
+import { staysReadable } from './versionOffers';
 
 type Proof = (offer: Offer, context: OfferContext) => boolean;
 
@@ -306,6 +307,8 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
       reunites({ ...offer, kind: 'restart' }, context),
   ),
   restart: reunites,
+  restartAs: (offer, context) =>
+    staysReadable(offer, context) && reunites({ ...offer, kind: 'restart', whom: '' }, context),
   thaw: reunites,
   heal: reunites,
   healAll: reunites,

@@ -1,6 +1,7 @@
-// The head of the page: the present world, the tools, sharing, and a menu for everything else.
+// The head of the page: the present world and its version, the tools, sharing, and a menu for everything else.
 import { controls, panelOf, useStore } from '../store';
 import { PopoverButton } from '../ui/PopoverButton';
+import { RunVersion } from '../ui/RunVersion';
 import { Share, WorldButton, Yours } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
@@ -14,6 +15,7 @@ export function Header() {
         hash<span>slot</span>
       </h1>
       <WorldButton />
+      <RunVersion />
       <div className="header-end">
         <button
           type="button"

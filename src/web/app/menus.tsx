@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { MAX_SEED } from '../../engine/config';
 import { languageCodes, languages } from '../../runs/share/languages';
-import { presetNamed } from '../../runs/share/presets';
+import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
@@ -138,7 +138,7 @@ function openSeed(seed: number): void {
     return;
   }
   const preset = presetNamed(run?.preset ?? '');
-  if (preset) controls.open({ ...preset, seed, preset: preset.name });
+  if (preset) controls.open({ ...versioned(preset, run?.config.version), seed, preset: preset.name });
   else if (run) controls.openConfig(run.config, seed);
 }
 

@@ -33,7 +33,7 @@ export async function reopen(
 }
 
 const isSameWorld = (a: Query, b: Query): boolean =>
-  a.scenario === b.scenario && a.deployment === b.deployment && a.seed === b.seed && a.preload === b.preload;
+  (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);
 
 function keep(before: Query, { t, speed }: Query): void {
   if (speed !== before.speed) {

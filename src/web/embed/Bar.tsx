@@ -5,6 +5,7 @@ import { Track } from '../panels/time/Track';
 import { PlayButton } from '../panels/time/Transport';
 import { useEnding } from '../store/ending';
 import { focusPlay } from '../ui/focus';
+import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
 import { ownActions } from '../panels/time/actionText';
@@ -59,6 +60,7 @@ export function Bar({ hasTrack }: { readonly hasTrack: boolean }) {
           </button>
         )}
         {hasTrack && <Track />}
+        <RunVersion />
       </section>
       <WholePage />
     </>

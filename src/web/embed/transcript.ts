@@ -32,7 +32,7 @@ async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival
   // The whole line, so that the column can be marked in it.
   const refuse = (mistake: Mistake): ShareRefusal =>
     Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });
-  const script = parseFigureScript(text, query.seed);
+  const script = parseFigureScript(text, query);
   if (isMistake(script)) return refuse(script);
   const done = await carryOutScript(script).catch(() => null);
   if (!done) return { why: 'unreadable' };

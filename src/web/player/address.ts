@@ -4,6 +4,7 @@
 export const parameters = [
   'scenario',
   'deployment',
+  'version',
   'seed',
   'preload',
   'speed',

@@ -1,7 +1,9 @@
 // Opens runs: presets, configurations, saved and shared runs; and a second one beside the first.
-import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/config';
+import { MAX_SEED, checkSeed, isConfigError, parseConfig, withVersion } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
-import { presetNamed } from '../../runs/share/presets';
+import { wrongInWorld } from '../../engine/directives';
+import type { Version } from '../../engine/versions';
+import { presetNamed, versioned } from '../../runs/share/presets';
 import { createPump } from '../../worker/pump';
 import type { PumpClock } from '../../worker/pump';
 import type { Remote } from '../../worker/remote';
@@ -117,7 +119,8 @@ export function openAt(
 }
 
 export function checked({ config, seed }: Opening): Config | ConfigError {
-  const result = checkSeed(seed) ?? parseConfig(onPage(config));
+  const parsed = checkSeed(seed) ?? parseConfig(onPage(config));
+  const result = isConfigError(parsed) ? parsed : (wrongInWorld(parsed) ?? parsed);
   if (isConfigError(result)) useStore.setState({ problem: { kind: 'config', error: result } });
   return result;
 }
@@ -129,12 +132,15 @@ function onPage(config: unknown): Readonly<Record<string, unknown>> {
   return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
 }
 
-/** Opens a preset by name; false when there is none of that name. */
+/** Opens a preset by name, on the present version unless it names one. False when there is none of that name. */
 export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
   endLesson();
-  open({ ...preset, preset: name });
+  open({
+    ...versioned(preset, preset.config.version ?? useStore.getState().run?.config.version),
+    preset: name,
+  });
   return true;
 }
 
@@ -158,6 +164,16 @@ const anew = ({ branches: _, ...opening }: Opening): Opening => opening;
 export function newSeed(): void {
   const seed = Math.floor(Math.random() * (MAX_SEED + 1));
   restartAs(({ lesson: _, ...opening }) => ({ ...opening, seed }));
+}
+
+/** The same world and seed, with that version for every server and sentinel. */
+export function openAs(version: Version): ConfigError | null {
+  const present = opened();
+  if (!present) return null;
+  const { lesson: _, ...opening } = present;
+  const config = withVersion(opening.config as Partial<Config>, version);
+  endLesson();
+  return open({ ...opening, config });
 }
 
 /** The present run as it was opened. */

@@ -1,5 +1,6 @@
 // Error messages: a refused action, an invalid value in the address, an engine that threw.
 import { useState } from 'react';
+import { versionName } from '../../engine/versions';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls } from '../store';
 import { copy } from './clipboard';
@@ -71,7 +72,11 @@ export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }
     .map((problem) => (
       <Notice
         key={problem.field}
-        text={trouble.valueFellBack(problem)}
+        text={
+          problem.nearest
+            ? trouble.nearestVersion(problem.value, versionName(problem.nearest))
+            : trouble.valueFellBack(problem)
+        }
         onClose={() => setClosed([...closed, problem.field])}
       />
     ));

@@ -1,6 +1,6 @@
 // What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
 import { otherWorld } from '../../runs/share/compared';
-import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
+import { firstPresets, preloaded, presetNamed, versioned } from '../../runs/share/presets';
 import type { Query } from '../../runs/share/query';
 import { controls, later, whenMissing, useStore } from '../store';
 import { lessons } from './lessons';
@@ -45,7 +45,7 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
   const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
   const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
   const opening = {
-    ...preloaded(preset, query.preload),
+    ...versioned(preloaded(preset, query.preload), query.version),
     seed: seed ?? preset.seed,
     from: t ?? preset.from,
     preset: name,

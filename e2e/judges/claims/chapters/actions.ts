@@ -26,6 +26,7 @@ import {
   stateOf,
 } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
+import { isVersionOf } from '../labels/version';
 
 const isBy = (at: Evidence, by: By): boolean =>
   by === 'chaos' ? stateOf(at).chaos !== null : actionsAt(at).length > 0;
@@ -40,12 +41,14 @@ const statuses = {
   emptied: 'up',
 };
 
-const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone }, at, before) => {
+const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone, version }, at, before) => {
   const done = justNow(at, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   const happened = (name: string): boolean => {
     const [note, ...later] = done.filter(({ process }) => process === name);
     if (!note || ('disk' in note ? 'emptied' : note.type) !== did || 'address' in note !== hasMoved)
       return false;
+    if ('version' in note !== (version !== undefined)) return false;
+    if (version && later.length === 0 && !isVersionOf(processOf(at, name), version)) return false;
     const didNotStart = justNow(at, 'exited').some(({ process, n }) => process === name && n > note.n);
     return later.length > 0 || didNotStart || processOf(at, name).status === statuses[did];
   };

@@ -1,5 +1,6 @@
 // The judge of what the stage and the details say of each node: its two lines, its first sentence, its accessible name.
 import type { NodeView, SentinelView, ServerView } from '../../../../src/engine/survey/view';
+import { versionName } from '../../../../src/engine/versions';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
@@ -22,6 +23,7 @@ import { accusers, states } from './servers';
 import { isCutOff, standings } from './shared';
 import { truthOf } from './truth';
 import type { Truth } from './truth';
+import { isVersionOf } from './version';
 import { wordingClauses } from './wordings';
 
 /** What an accessible name says besides role and state. */
@@ -34,6 +36,7 @@ function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
   const by = accusers(name, truth, false);
   return {
     'that is its process and address': process === status && address === `${client.ip}:${client.port}`,
+    'that is its version': isVersionOf(truth.process(name), versionName(node.version)),
     'that is its state':
       state === (by.length === 0 ? status : accusers(name, truth, true).length > 0 ? 'failed' : 'suspected'),
     'those suspect it': by.join() === node.suspectedBy.join(),

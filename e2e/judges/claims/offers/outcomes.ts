@@ -7,6 +7,7 @@ import { zoneOf } from '../../../../src/engine/world/zones';
 import type { OfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/scene/offers/offer';
 import type { Truth } from '../labels/truth';
+import { isVersionOf } from '../labels/version';
 
 export interface After extends Truth {
   readonly before: Truth;
@@ -94,6 +95,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   restartEmpty: all(status('up'), (_, { notes }) =>
     notes.some((note) => note.type === 'restarted' && note.disk === 'empty'),
   ),
+  restartAs: all(noted('restarted'), ({ who, whom }, after) => isVersionOf(after.process(who), whom)),
   freeze: status('frozen'),
   thaw: noted('thawed'),
   cutOff: ({ who }, after) => !pairs(who, after).includes(false),

@@ -25,7 +25,7 @@ export const labels: SlotlessLabels = {
     },
   },
   choose: (name) => `Choose what runs: ${name}`,
-  keeps: 'Changing the deployment keeps seed and workload.',
+  keeps: 'Changing the deployment keeps version, seed and workload.',
   presets: 'Scenarios',
   tools: {
     terminal: 'redis-cli, on any server',

@@ -24,7 +24,7 @@ export const labels: SlotlessLabels = {
     },
   },
   choose: (name) => `구성 선택(현재 ${name})`,
-  keeps: '구성을 바꿔도 시드와 부하는 그대로입니다.',
+  keeps: '구성을 바꿔도 버전, 시드, 부하는 그대로입니다.',
   presets: '시나리오',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',

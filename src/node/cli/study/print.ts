@@ -2,6 +2,10 @@
 // Boundary: texts only. analysis/study/summary.ts computes the numbers, file.ts the line of each run.
 import type { Metric, Summary } from '../../../analysis/study/summary';
 import { summarise } from '../../../analysis/study/summary';
+import { versionedIn } from '../../../engine/config';
+import { versionName, versionsAmong } from '../../../engine/versions';
+import type { Version } from '../../../engine/versions';
+import { isMistake, parseTranscript } from '../../../runs/transcript';
 import { toCsv } from '../../../runs/share/csv';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import type { Failure } from './limit';
@@ -10,12 +14,25 @@ import type { Block, Done, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
+  /** Empty if the transcript cannot be read. */
+  readonly versions: readonly Version[];
+}
+
+/** Those with which servers begin, and those which they get later. */
+function versionsIn(transcript: string): readonly Version[] {
+  const script = parseTranscript(transcript);
+  if (isMistake(script)) return [];
+  const later = script.lines.flatMap(({ statement }) => {
+    const action = statement && 'action' in statement ? statement.action : null;
+    return action && 'version' in action && action.version ? { version: action.version } : [];
+  });
+  return versionsAmong([...versionedIn(script.world.config), ...later]);
 }
 
 export const rowsOf = ({ blocks }: Study, done: readonly Done[]): readonly Row[] =>
-  blocks.flatMap(({ setting, load }, block) => {
+  blocks.flatMap(({ setting, load, transcript }, block) => {
     const summary = summarise(done.filter((one) => one.block === block));
-    return summary ? [{ setting, load, summary }] : [];
+    return summary ? [{ setting, load, summary, versions: versionsIn(transcript) }] : [];
   });
 
 const number = new Intl.NumberFormat('en');
@@ -97,11 +114,16 @@ export function cellsOf({ summary, load }: Row): readonly (readonly [string, ...
   ];
 }
 
-/** How runs ended, and what the count of lost writes assumes, by name. */
-export const endingsOf = ({ summary, load }: Row): readonly (readonly [name: string, text: string])[] => [
+/** How runs ended, what the count of lost writes assumes, and whose rules held, by name. */
+export const endingsOf = ({
+  summary,
+  load,
+  versions,
+}: Row): readonly (readonly [name: string, text: string])[] => [
   ['elected', electedText(summary)],
   ...(summary.stuck === 0 ? [] : [['without service at the end', runs(summary.stuck)] as const]),
   ...(load ? [['lost writes assume', load] as const] : []),
+  ...(versions.length > 0 ? [['rules of', versions.map(versionName).join(' + ')] as const] : []),
 ];
 
 const lineOf = (name: string, cells: readonly string[], seed: string): string =>
@@ -144,13 +166,14 @@ export function printEnd(study: Study, done: readonly Done[], failure: Failure |
     ...(setting !== '' && { setting }),
     ...summary,
   }));
+  const versions = [...new Set(study.blocks.flatMap(({ transcript }) => versionsIn(transcript)))];
   const failed = failure && {
     limit: failure.limit,
     runs: failure.runs,
     seed: failure.worst.seed,
     transcript: failure.transcript,
   };
-  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, ...(study.by !== maker && { by: study.by }), ...(failed && { failed }) })}\n`;
+  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, versions, ...(study.by !== maker && { by: study.by }), ...(failed && { failed }) })}\n`;
 }
 
 /** The worst run below the table. Its first line is a comment, so that the rest can be run as it is. */

@@ -29,6 +29,18 @@ test('settings are compared under the same seeds, whatever the number of threads
   ]);
 });
 
+test('versions are compared, also of a server that has its own, and each result names its rules', async () => {
+  writeFileSync(
+    inFolder('mixed.txt'),
+    'replication\nserver n1\nserver n2 master=n1 version=redis-8.8\nrun for=1s\n',
+  );
+  const words = ['mixed.txt', '--runs', '1', '--threads', '1'];
+  const rules = async (...more: string[]) =>
+    (await study([...words, ...more])).out.match(/(?<=rules of +)\S.*/g);
+  expect(await rules()).toEqual(['Redis 7.0 + Redis 8.8']);
+  expect(await rules('--vary', 'version=redis-7.0,valkey-9.1')).toEqual(['Redis 7.0', 'Valkey 9.1']);
+});
+
 test('a run that matches --fail ends it with 1, and with a transcript of that run', async () => {
   const { code, out } = await study([
     'story.txt',

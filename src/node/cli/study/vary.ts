@@ -1,6 +1,7 @@
 // `--vary cluster-node-timeout=2000,5000`: the same transcript once for each value, as blocks of a study.
 // Boundary: the first line of a transcript; transcript/ says which settings there are, and their ranges.
 import { describeMistake, isMistake, linesOf, parseTranscript } from '../../../runs/transcript';
+import { withSetting } from '../../../runs/transcript/world';
 import { UsageError } from '../options';
 import type { Block } from './plan';
 
@@ -21,7 +22,7 @@ export function blocksOf(name: string, text: string, vary: readonly string[]): r
   const transcript = lines.join('\n');
   let blocks: readonly Block[] = [{ setting: '', transcript }];
   for (const { name: field, values } of settings)
-    blocks = blocks.flatMap((block) => values.map((value) => withSetting(block, world, [field, value])));
+    blocks = blocks.flatMap((block) => values.map((value) => varied(block, world, [field, value])));
   if (vary.length > 0) blocks.forEach(check);
   return blocks;
 }
@@ -40,17 +41,18 @@ function parseVaried(text: string): Varied {
   return { name, values };
 }
 
-function withSetting(
+function varied(
   { setting, transcript }: Block,
   world: number,
   [name, value]: readonly [string, string],
 ): Block {
   const pair = `${name}=${value}`;
-  const change = (line: string): string => {
-    const others = line.split(/(?=\s)/).filter((word) => !word.trim().startsWith(`${name}=`));
-    return `${others.join('').trimEnd()} ${pair}`;
-  };
-  const lines = transcript.split('\n').map((line, i) => (i === world - 1 ? change(line) : line));
+  // Otherwise a server with a version of its own would keep it under every value.
+  const other = (line: string): string =>
+    name === 'version' && /^\s*server\s/.test(line) ? line.replace(/\sversion=\S+/, '') : line;
+  const lines = transcript
+    .split('\n')
+    .map((line, i) => (i === world - 1 ? withSetting(line, name, value) : other(line)));
   return { setting: setting === '' ? pair : `${setting} ${pair}`, transcript: lines.join('\n') };
 }
 

@@ -69,7 +69,13 @@ function gaveUpPlace(note: Note, known: Known): Choice {
 const action = (note: Note, { scripted }: Known): Place =>
   opens(
     'action',
-    [note.type, 'by' in note ? note.by : scripted.has(note.at), 'disk' in note, 'address' in note].join(' '),
+    [
+      note.type,
+      'by' in note ? note.by : scripted.has(note.at),
+      'disk' in note,
+      'address' in note,
+      'version' in note && note.version,
+    ].join(' '),
   );
 
 /** A node that returns finds out by itself about a master whose failure and replacement have been told. */

@@ -9,6 +9,7 @@ import { failovers } from './failovers';
 import { claimed } from './slotClaim';
 import { timeOf } from './time';
 import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
+import { isVersion, versionName } from '../../../engine/versions';
 
 const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
@@ -22,6 +23,7 @@ const action: Summarize<'action'> = (chapter, scripted) => {
     who: processesOf(chapter.notes),
     by: byWhom(note, scripted),
     hasMoved: 'address' in note,
+    ...(note.type === 'restarted' && isVersion(note.version) && { version: versionName(note.version) }),
     isAlone: note.context?.nodes === 1,
   };
 };

@@ -1,11 +1,14 @@
-// Two worlds side by side: suggested pairs, the present world with one setting changed, or any other preset; and while two run,
+// Two worlds side by side: suggested pairs, the present world on another version or with one setting changed, or any other preset; and while two run,
 // what clients have met with in both.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
+import { versionedIn, withVersion } from '../../../engine/config';
+import { versionName, versions } from '../../../engine/versions';
+import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
 import { otherWorld, pairs } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
-import { presetNamed, presetNames } from '../../../runs/share/presets';
+import { presetNamed, presetNames, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
@@ -18,11 +21,11 @@ import { ownActions } from '../time/actionText';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
-/** Opens both presets of a pair with the present seed. */
-function openPair(pair: PairName, seed: number): void {
+/** Opens both presets of a pair with the present seed and version. */
+function openPair(pair: PairName, { seed, config }: RunInfo): void {
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
-  const first = preset && { ...preset, seed, preset: name };
+  const first = preset && { ...versioned(preset, config.version), seed, preset: name };
   const other = first && otherWorld(choice, first);
   if (first && other) controls.compare(first, { ...other, from: first.from });
 }
@@ -38,6 +41,11 @@ function openBeside(other: Opening): void {
 function openVariant({ config, seed }: RunInfo, variant: Variant): void {
   const opened = controls.opened();
   if (opened) openBeside({ ...opened, config: varied(config, variant), seed, preset: null });
+}
+
+function openVersion({ config, seed }: RunInfo, version: Version): void {
+  const opened = controls.opened();
+  if (opened) openBeside({ ...opened, config: withVersion(config, version), seed });
 }
 
 function openPreset(run: RunInfo, name: PresetName): void {
@@ -78,8 +86,19 @@ function AnyOther({ texts, run }: Props) {
 
 /** The same actions in another world. The lab has no settings to change, and its lines run nowhere else. */
 function Changed({ texts, run }: Props) {
+  const others = versions.filter((version) => versionedIn(run.config).some((own) => own.version !== version));
   return (
     <>
+      <section>
+        <h3>{texts.version}</h3>
+        <div className="compare-variants">
+          {others.map((version) => (
+            <button key={version} type="button" onClick={() => openVersion(run, version)}>
+              {versionName(version)}
+            </button>
+          ))}
+        </div>
+      </section>
       <section>
         <h3>{texts.setting}</h3>
         <p className="muted">{texts.settingHelp}</p>
@@ -105,7 +124,7 @@ function Choice({ texts, run }: Props) {
       <ul className="compare-pairs">
         {pairNames.map((pair) => (
           <li key={pair}>
-            <button type="button" onClick={() => openPair(pair, run.seed)}>
+            <button type="button" onClick={() => openPair(pair, run)}>
               <strong>{texts.pairs[pair].title}</strong>
               <span>{texts.pairs[pair].text}</span>
             </button>

@@ -3,13 +3,21 @@
 import { variantBetween } from '../../../runs/share/variants';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
+import { versionsOfRun } from '../../ui/RunVersion';
 import { useWords } from '../../ui/words';
 import { useBranchName } from '../time/compared';
 import { worldName } from '../worlds/world';
 
 const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
 
+/** Two worlds that differ in their versions are named by these first. */
 export function useWorldName(stores: RunStores): string {
+  const [own, other] = [useStateOf(front, versionsOfRun), useStateOf(beside, versionsOfRun)];
+  const name = useNameWithoutVersion(stores);
+  return own === other ? name : `${stores === front ? own : other} · ${name}`;
+}
+
+function useNameWithoutVersion(stores: RunStores): string {
   const words = useWords();
   const texts = words.compare;
   const own = useStateOf(front, (state) => state.run);

@@ -2,6 +2,7 @@
 // past React.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
+import { versionName } from '../../../engine/versions';
 import { percentOf, slotsText, stamp } from '../../../i18n';
 import type { TermId } from '../../../i18n';
 import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
@@ -131,6 +132,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
       )}
       {isServer(node) && <ServerFacts node={node} />}
       <Fact name={labels.address}>{node.address}</Fact>
+      <Fact name={words.labels.page.version}>{versionName(node.version)}</Fact>
     </dl>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { isFree } from '../../ui/keys';
+import { RunVersion } from '../../ui/RunVersion';
 import { useWords } from '../../ui/words';
 import { toEvent } from '../time/moves';
 
@@ -40,6 +41,7 @@ export function Present() {
       >
         ✕
       </button>
+      <RunVersion />
       {blank && <div className="blank" />}
     </>
   );

@@ -19,16 +19,16 @@ const beginsWith = (timeline: readonly TimedAction[], start: readonly TimedActio
 
 /**
  * The preset with the same configuration and the same beginning, for its name.
- * A run may begin with other data, and have more directives of redis.conf. The preset that has most of them wins.
+ * A run may begin with other data or another version, and have more directives of redis.conf. The preset that has most of them wins.
  */
 export function presetOf(config: Config, timeline: readonly TimedAction[]): string | null {
   if (config.lab) return 'lab';
-  const { parameters, preload: _, ...fields } = config;
+  const { parameters, preload: _, version: _version, ...fields } = config;
   const shape = JSON.stringify(fields);
   const fitting = presets.filter((preset) => {
     const parsed = parseConfig(preset.config);
     if (isConfigError(parsed) || !beginsWith(timeline, preset.timeline)) return false;
-    const { parameters: own, preload: __, ...others } = parsed;
+    const { parameters: own, preload: __, version: _own, ...others } = parsed;
     const isSame = Object.entries(own).every(([name, value]) => parameters[name] === value);
     return isSame && JSON.stringify(others) === shape;
   });

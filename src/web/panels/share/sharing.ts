@@ -21,6 +21,7 @@ import type { Replay } from '../../store/replay';
 import { ledgerOf, notesOf } from './texts';
 import { MAX_START_US, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
+import { DEFAULT_VERSION } from '../../../engine/versions';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
@@ -132,7 +133,7 @@ export function snippetOf(
   const preset = presetNamed(info?.preset ?? '');
   const isUntouched = preset !== null && run.timeline.length === preset.timeline.length;
   const { speed, director, selection } = run.view;
-  const { preload } = run.config;
+  const { preload, version } = run.config;
   const { moves, from, until } = choices;
   const shown = {
     speed: director ? null : speed,
@@ -143,6 +144,7 @@ export function snippetOf(
     query: {
       ...(isUntouched && { scenario: preset.name, seed: run.seed, ...shown }),
       ...(isUntouched && preload !== preset.config.preload && { preload }),
+      ...(isUntouched && version !== (preset.config.version ?? DEFAULT_VERSION) && { version }),
       t: startAt(moves ? Math.min(from, until) : until),
       until: moves ? startAt(until) : null,
       view: named(choices.view),

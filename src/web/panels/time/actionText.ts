@@ -6,6 +6,7 @@ import { revive } from '../../../runs/timeline/branches';
 import type { Branch, Branches } from '../../../runs/timeline/branches';
 import { toText } from '../../../runs/transcript/bytes';
 import { clockText } from '../../ui/clock';
+import { versionName } from '../../../engine/versions';
 
 type Timed = NonNullable<BranchList['undo']>;
 type Action = Timed['action'];
@@ -36,7 +37,11 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'repoint':
       return named(words, action.type, action.id);
     case 'restart':
-      return named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) + whereTo(action);
+      return (
+        named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) +
+        whereTo(action) +
+        (action.version ? ` (${versionName(action.version)})` : '')
+      );
     case 'cut': {
       const only = action.oneWay ? undefined : aloneIn(action);
       return only === undefined

@@ -1,4 +1,4 @@
-// A form for a world: deployment, servers, sentinels, disk, timeouts, workload; the seed stays. An invalid value is refused
+// A form for a world: deployment, servers, sentinels, disk, timeouts, workload; seed and version stay. An invalid value is refused
 // beside its field with the engine's own range, and a cluster of one or two masters in redis-cli's words.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
@@ -92,6 +92,7 @@ function useForm() {
   const read = (given: FormData): Record<string, unknown> => {
     const distribution = given.get('distribution');
     const config: Record<string, unknown> = { deployment, ...usual[deployment], distribution };
+    if (run) config['version'] = run.config.version;
     const parameters: Record<string, string> = { ...saves[given.get('persistence') as Disk] };
     for (const field of fieldsOf[deployment]) {
       const value = numberIn(given.get(field));

@@ -1,4 +1,8 @@
-// All worlds in one place: four deployments with what each survives, every preset, and a form.
+// All worlds in one place: the version, four deployments with what each survives, every preset, and a form.
+import { useState } from 'react';
+import { isConfigError, parseConfig, versionedIn } from '../../../engine/config';
+import type { Config, ConfigError } from '../../../engine/config';
+import { versionName, versions, versionsAmong } from '../../../engine/versions';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
 import { deploymentOf, presets } from '../../../runs/share/presets';
@@ -60,11 +64,47 @@ function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
   );
 }
 
+/** The dialog stays open, so that a scenario can be chosen next. In a mixed world none is checked. */
+function VersionChoice() {
+  const { labels, trouble } = useWords();
+  const world = useStore(({ opened }) => opened?.world);
+  const [refused, setRefused] = useState<ConfigError | null>(null);
+  const config = parseConfig({ ...(world?.config as Partial<Config>) });
+  const present = isConfigError(config) ? '' : versionsAmong(versionedIn(config)).join();
+  return (
+    <fieldset className="world-versions">
+      <legend>{labels.page.version}</legend>
+      {versions.map((version) => (
+        <label key={version}>
+          <input
+            type="radio"
+            name="version"
+            value={version}
+            checked={version === present}
+            onChange={() => {
+              const error = controls.openAs(version);
+              if (error) controls.dismissProblem();
+              setRefused(error);
+            }}
+          />
+          {versionName(version)}
+        </label>
+      ))}
+      {refused && (
+        <p className="refused" role="alert">
+          {trouble.configRefused(refused)}
+        </p>
+      )}
+    </fieldset>
+  );
+}
+
 export function WorldsDialog() {
   const { slotless } = useWords();
   const { open } = useDialogs();
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
+      <VersionChoice />
       <p className="muted">{slotless.labels.keeps}</p>
       <div className="worlds">
         {deployments.map((deployment) => (

@@ -1,8 +1,8 @@
-// Another deployment in place of the present one: its first preset, with the same seed and the same workload. Pure.
+// Another deployment in place of the present one: its first preset, with the same version, seed and workload. Pure.
 import { parseConfig } from '../../../engine/config';
 import type { Config } from '../../../engine/config';
 import type { Deployment } from '../../../i18n';
-import { firstPresets, presetNamed, workOf } from '../../../runs/share/presets';
+import { firstPresets, presetNamed, versioned, workOf } from '../../../runs/share/presets';
 import type { Note, Opening, RunInfo } from '../../store';
 
 interface Running {
@@ -11,7 +11,8 @@ interface Running {
 }
 
 export function deployed(deployment: Deployment, { run, notes }: Running): Opening | null {
-  const preset = presetNamed(firstPresets[deployment]);
+  const first = presetNamed(firstPresets[deployment]);
+  const preset = first && versioned(first, run?.config.version);
   if (!preset || !run || run.config.lab) return preset && { ...preset, preset: preset.name };
   const usual = workOf(parseConfig(preset.config) as Config); // a preset's configuration is valid
   const work = { ...workOf(run.config), ...workSince(notes) };

@@ -1,0 +1,39 @@
+// A version in the address: of a scenario, of the world beside it, and of a figure's transcript.
+import { expect, test } from 'vitest';
+import { isMistake } from '../transcript';
+import { queryOf } from './address';
+import { otherWorld } from './compared';
+import { parseFigureScript } from './figureScript';
+import { presets, versioned } from './presets';
+import { parseQuery, printQuery } from './query';
+
+test.each([
+  ['valkey', 'valkey-9.1'],
+  ['Redis+8', 'redis-8.8'],
+  ['redis-8).', 'redis-8.8'],
+  ['7.0', 'redis-7.0'],
+])('version=%s is %s', (value, version) => {
+  expect(parseQuery(`version=${value}`)).toMatchObject({ version, problems: [] });
+});
+
+test('a release in between gets the nearest rules, anything else the default, and both are reported', () => {
+  const [between, other] = [parseQuery('version=valkey-8.1'), parseQuery('version=keydb')];
+  expect(between).toMatchObject({ version: 'valkey-9.1', problems: [{ nearest: 'valkey-9.1' }] });
+  expect([other.version, other.problems.map(({ nearest }) => nearest)]).toEqual([null, [undefined]]);
+});
+
+test('the address names a scenario on one version beside the same on another', () => {
+  const preset = presets.find(({ name }) => name === 'partition') ?? expect.fail();
+  const world = { ...versioned(preset, 'redis-8.8'), preset: preset.name };
+  expect(printQuery(queryOf(world, otherWorld('valkey-9.1', world)) ?? {})).toBe(
+    'scenario=partition&version=redis-8.8&compare=valkey-9.1',
+  );
+  expect(otherWorld('sentinel', world)?.config.version).toBe('redis-8.8');
+});
+
+test("a figure's version takes the place of the one in its transcript", () => {
+  const script = parseFigureScript('# a figure\ncluster version=redis-8.8 seed=3\nkill n1', {
+    version: 'valkey-9.1',
+  });
+  expect(!isMistake(script) && script.world).toMatchObject({ config: { version: 'valkey-9.1' }, seed: 3 });
+});
