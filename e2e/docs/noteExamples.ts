@@ -192,12 +192,15 @@ const checks = {
 
 const terminals = {
   typed: ['t1', { line: 'SET foo bar' }],
-  prompted: ['t1', { prompt: '127.0.0.1:7002> ', server: '', waiting: 0, file: '', text: '' }],
+  prompted: [
+    't1',
+    { prompt: '127.0.0.1:7002> ', version: 'valkey-9.1', server: '', waiting: 0, file: '', text: '' },
+  ],
   answered: ['t1', { argv, reply, output: 'raw' }],
   printed: ['t1', { text: 'Error: Server closed the connection' }],
   hungUp: ['t1', {}],
   operatorSaid: ['op', { text: '[OK] All 16384 slots covered.' }],
-  operatorDone: ['op', { ok: true }],
+  operatorDone: ['op', { ok: false, exit: 0 }],
 } as const;
 
 const connections = {

@@ -1,14 +1,16 @@
 // `redis-cli --cluster` itself, for scenarios with an operator. Source: SPEC chapter O.
 // Boundary: what it prints, without colours; the order of nodes in it is orders.ts.
 import { spawn, spawnSync } from 'node:child_process';
-import type { Action } from '../../src/engine';
+import type { Action, Version } from '../../src/engine';
 import type { Reply } from '../../src/runs/rediscli';
 import { programOf } from './server';
 import type { Setting } from './setting';
 
 type Operate = Extract<Action, { type: 'operate' }>;
 
-const idOptions = new Set(['--cluster-from', '--cluster-to', '--cluster-master-id', '--cluster-weight']);
+const idOptions = new Set(
+  ['from', 'to', 'master-id', 'primary-id', 'weight'].map((name) => `--cluster-${name}`),
+);
 /** Over the bridge each of up to 16,384 questions takes its 0.6 ms there and back, and more on a busy machine. */
 const LIMIT_MS = 120_000;
 
@@ -28,19 +30,14 @@ function spelledOut({ argv }: Operate, { ids }: Setting, ip: string): string[] {
 }
 
 /** Each version has its own. */
-const cliBeside = (server: string): string => server.replace(/-server$/, '-cli');
+export const cliOf = (version: Version): string => programOf(version).replace(/-server$/, '-cli');
 
 /** Whether there is one to run. */
 export const hasRedisCli = (): boolean => spawnSync('redis-cli', ['--version']).status === 0;
 
 export async function runOperator(action: Operate, setting: Setting, ip: string): Promise<Reply> {
   // Line by line, or what goes to stderr would overtake what went to stdout before it.
-  const words = [
-    '-oL',
-    cliBeside(programOf(setting.version)),
-    '--cluster',
-    ...spelledOut(action, setting, ip),
-  ];
+  const words = ['-oL', cliOf(setting.version), '--cluster', ...spelledOut(action, setting, ip)];
   const child = spawn('stdbuf', words, { timeout: LIMIT_MS });
   let text = '';
   const answers = [...(action.answers ?? [])];

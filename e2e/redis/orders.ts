@@ -108,7 +108,7 @@ function sortCalled(text: string): Reply {
 
 export const unordered: readonly Unordered[] = [
   {
-    of: /^redis-cli --cluster/,
+    of: /^(?:redis|valkey)-cli --cluster/,
     sort: sortNodes,
     why: 'redis-cli lists nodes in the order of CLUSTER NODES, which is that of a hash table',
   },

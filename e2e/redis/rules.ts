@@ -305,13 +305,13 @@ export const masks: readonly Mask[] = [
     why: 'processor time is not simulated; a DEBUG SLEEP is',
   },
   {
-    of: /^redis-cli --cluster create/,
+    of: /^(?:redis|valkey)-cli --cluster create/,
     find: /(?<=^ {3}replicates )[0-9a-f]{40}$/gm,
     show: '<a master>',
     why: 'where all servers have one address redis-cli deals replicas out by chance',
   },
   {
-    of: /^redis-cli --cluster fix/,
+    of: /^(?:redis|valkey)-cli --cluster fix/,
     find: /(?<=no keys across the cluster:\n.*\n.*)(?:>>> Covering slot .*\n)+/,
     show: (lines) => lines.replaceAll(/(?<= with ).*/g, '<a master>'),
     why: 'a slot without keys goes to a master by chance',

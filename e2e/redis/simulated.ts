@@ -8,6 +8,7 @@ import { operatorReply } from './operator';
 import { inOrder } from './replies';
 import { noteClientId, withClientIds } from './clientIds';
 import type { Arrival, Story, Told } from './replies';
+import { exitCodeOf } from '../../src/engine/operator/notes';
 
 interface Recording {
   readonly told: Told[];
@@ -101,7 +102,7 @@ function hear(recording: Recording, note: Note): void {
       at: 'op',
       how: 'reply',
       argv,
-      reply: operatorReply(recording.printed.map((line) => `${line}\n`).join(''), note.ok),
+      reply: operatorReply(recording.printed.map((line) => `${line}\n`).join(''), exitCodeOf(note) === 0),
     };
     recording.printed = [];
     return;

@@ -1,4 +1,4 @@
-// [T1] to [T10] Sessions of people with redis-cli, typed into its windows: ours, line by line, beside the recorded ones of redis-cli 7.0.15.
+// [T1] to [T10] Sessions of people with redis-cli, typed into its windows: ours, line by line, beside the recorded ones of each version's own.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -15,7 +15,6 @@ const folder = join(import.meta.dirname, 'terminal');
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
 const SETTLED = 200_000 as Duration; // a person reads the answer before the next line
-const help = readCommandHelp();
 
 function typed(session: string): Screens {
   const script = parseTranscript(read(`${session}.txt`));
@@ -30,7 +29,10 @@ function typed(session: string): Screens {
   });
   if (isMistake(finished)) throw new Error(finished.message);
   const screens: Screens = new Map();
-  showNotes(screens, notes, { help: (topic) => helpLines(help, topic), documented: withDocuments });
+  showNotes(screens, notes, {
+    help: (topic, _, client) => helpLines(readCommandHelp('server', client), topic),
+    documented: withDocuments,
+  });
   return screens;
 }
 

@@ -237,9 +237,10 @@ function onChange(all: Requests, name: string, at: number): null {
 
 /** The Redis command in a typed line, if there is one, without what the shell does with its output. */
 function commandIn(line: string): readonly string[] {
-  const words = splitText(line.startsWith('redis-cli') ? line.replace(/ (?:[|&#]|2?>).*/, '') : line) ?? [];
+  const isCli = /^(?:redis|valkey)-cli(?:\s|$)/.test(line.trimStart());
+  const words = splitText(isCli ? line.replace(/ (?:[|&#]|2?>).*/, '') : line) ?? [];
   const first = words.findIndex((word) => /^[\w-]+$/.test(word) && readSpec(word) !== null);
-  const isCommand = first === 0 || (first > 0 && words[0] === 'redis-cli' && !words.includes('--cluster'));
+  const isCommand = first === 0 || (first > 0 && isCli && !words.includes('--cluster'));
   return isCommand && !/^(?:quit|help)$/i.test(words[0] ?? '') ? words.slice(first) : [];
 }
 

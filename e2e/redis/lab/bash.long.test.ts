@@ -1,7 +1,7 @@
 // The judge of the lab: the same text runs in bash with real servers and in the lab, and ends in the same state.
 // What bash gives is recorded for lab.test.ts: `npx vitest run e2e/redis/lab/bash.long.test.ts -u`.
 import { describe, test } from 'vitest';
-import { findRedis } from '../server';
+import { findRedis, findServer } from '../server';
 import { here, lines, scriptOf, tutorials } from './cases';
 import { claimPorts, lineInBash, scriptInBash } from './inBash';
 import { lineInLab, scriptInLab } from './inLab';
@@ -16,14 +16,16 @@ describe.skipIf(redis === null)('bash and the lab (needs Linux and redis-server 
   });
 
   test.concurrent.for(tutorials)(
-    '[T11] [T12] the steps of %s',
+    '[T11] [T12] the steps of $name',
     { timeout: 240_000 },
-    async (name, { expect }) => {
+    async ({ name, version }, { expect, skip }) => {
+      const needed = scriptOf(name).includes('valkey-') ? [version, 'valkey-9.1' as const] : [version];
+      if (needed.some((each) => findServer(each) === null)) skip(`needs ${needed.join(' and ')}`);
       const { prefix, release } = await claimPorts();
       const script = scriptOf(name).replaceAll(/\b700(?=\d\b)/g, prefix);
-      const inBash = await scriptInBash(script, redis ?? '').finally(release);
+      const inBash = await scriptInBash(script, version).finally(release);
       await expect(inBash.replaceAll(prefix, '700')).toMatchFileSnapshot(here(`${name}.recorded`));
-      expect(scriptInLab(script)).toBe(inBash);
+      expect(scriptInLab(script, version)).toBe(inBash);
     },
   );
 });

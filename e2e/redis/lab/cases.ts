@@ -1,12 +1,26 @@
 // The texts that run both in bash and in the lab, and what is compared afterwards. Files and output are byte strings.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { stockFiles } from '../../../src/engine/machine/stockFiles';
+import type { Version } from '../../../src/engine';
+import { stockFilesOf } from '../../../src/engine/machine/stockFiles';
 
 export const here = (name: string): string => join(import.meta.dirname, name);
 
 /** Their ports are 7000 to 7007. */
-export const tutorials = ['cluster', 'sentinel', 'replication', 'stock'] as const;
+export const tutorials: readonly Tutorial[] = [
+  ...['cluster', 'sentinel', 'replication', 'stock', 'upgrade'].map((name) => ({
+    name,
+    version: 'redis-7.0' as const,
+  })),
+  { name: 'programs', version: 'redis-8.8' },
+  { name: 'valkey', version: 'valkey-9.1' },
+];
+
+export interface Tutorial {
+  readonly name: string;
+  /** Of the lab, and so of redis-server. */
+  readonly version: Version;
+}
 
 export const scriptOf = (name: string): string => readFileSync(here(`${name}.sh`), 'utf8');
 
@@ -25,9 +39,9 @@ export const outcome = (line: string, read: (name: string) => string): string =>
 const OF_SERVERS = /\.(?:log|pid|rdb|cfg)$|nodes\.conf$|appendonlydir/;
 
 /** The files below the home directory, by their relative paths, without stock files that are unchanged. */
-export const stateOf = (files: ReadonlyMap<string, string>): string =>
+export const stateOf = (files: ReadonlyMap<string, string>, version: Version): string =>
   [...files.keys()]
-    .filter((path) => !OF_SERVERS.test(path) && files.get(path) !== stockFiles.get(path))
+    .filter((path) => !OF_SERVERS.test(path) && files.get(path) !== stockFilesOf(version).get(path))
     .toSorted()
     .map((path) => `==> ${path}\n${files.get(path)?.replaceAll('\r', '␍')}`)
     .join('');

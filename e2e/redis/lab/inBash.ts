@@ -18,7 +18,9 @@ import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { stockFiles } from '../../../src/engine/machine/stockFiles';
+import type { Version } from '../../../src/engine';
+import { stockFilesOf } from '../../../src/engine/machine/stockFiles';
+import { findServer, programOf } from '../server';
 import { outcome, stateOf, wrapped } from './cases';
 
 function createFolder(): { readonly folder: string; readonly home: string } {
@@ -72,12 +74,17 @@ const filesBelow = (folder: string): string[] =>
     (path) => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() === true,
   );
 
-export async function scriptInBash(script: string, program: string): Promise<string> {
-  const redisServer = execFileSync('bash', ['-c', 'command -v "$0"', program], { encoding: 'utf8' }).trim();
+export async function scriptInBash(script: string, version: Version): Promise<string> {
+  const redisServer = execFileSync('bash', ['-c', 'command -v "$0"', programOf(version)], {
+    encoding: 'utf8',
+  }).trim();
   const { folder, home } = createFolder();
-  for (const [name, text] of stockFiles) writeFileSync(join(home, name), text);
+  for (const [name, text] of stockFilesOf(version)) writeFileSync(join(home, name), text);
   symlinkSync(redisServer, join(folder, 'redis-server'));
   symlinkSync(redisServer, join(folder, 'redis-sentinel'));
+  const valkey = findServer('valkey-9.1');
+  for (const name of valkey === null ? [] : ['valkey-server', 'valkey-sentinel', 'valkey-cli'])
+    symlinkSync(join(dirname(valkey ?? ''), name), join(folder, name));
   const env = { HOME: home, PATH: `${folder}:${dirname(redisServer)}:${process.env.PATH}`, LC_ALL: 'C' };
   const bash = spawn('bash', ['-c', script], {
     cwd: home,
@@ -90,7 +97,10 @@ export async function scriptInBash(script: string, program: string): Promise<str
   process.once('exit', end);
   try {
     await once(bash, 'exit');
-    return stateOf(new Map(filesBelow(home).map((path) => [path, readFileSync(join(home, path), 'utf8')])));
+    return stateOf(
+      new Map(filesBelow(home).map((path) => [path, readFileSync(join(home, path), 'utf8')])),
+      version,
+    );
   } finally {
     process.off('exit', end);
     end();

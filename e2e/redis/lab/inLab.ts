@@ -1,4 +1,5 @@
 // Pastes a text into a terminal of the lab, and waits until the shell has run all of it.
+import type { Version } from '../../../src/engine';
 import { HOME } from '../../../src/engine/machine/files';
 import { toText } from '../../../src/runs/transcript/bytes';
 import { openShell } from '../../../src/engine/testdata/openShell';
@@ -14,9 +15,12 @@ export function lineInLab(line: string): string {
   );
 }
 
-export function scriptInLab(script: string, seed = 1): string {
-  const shell = openShell({ lab: true }, seed);
+export function scriptInLab(script: string, version: Version, seed = 1): string {
+  const shell = openShell({ lab: true, version }, seed);
   shell.paste(script);
   const below = [...shell.files()].filter(([path]) => path.startsWith(`${HOME}/`));
-  return stateOf(new Map(below.map(([path, text]) => [path.slice(HOME.length + 1), toText(text) ?? text])));
+  return stateOf(
+    new Map(below.map(([path, text]) => [path.slice(HOME.length + 1), toText(text) ?? text])),
+    version,
+  );
 }

@@ -1,5 +1,5 @@
-// `node scripts/run-ts.mjs e2e/redis/terminal/record.ts [NAME …]`: types NAME.txt (all, without a name) into real shells with redis-cli
-// 7.0.15, each in a pseudo-terminal, over a real cluster of the same ids and ports, and writes what then stands in the windows beside
+// `node scripts/run-ts.mjs e2e/redis/terminal/record.ts [NAME …]`: types NAME.txt (all, without a name) into real shells with the redis-cli
+// of its version, each in a pseudo-terminal, over a real cluster of the same ids and ports, and writes what then stands in the windows beside
 // it; with --bridge over a simulated cluster behind real ports, to say which lines are not as recorded.
 // Boundary: Linux with util-linux's `script`; what differs from run to run is masked by whoever compares (mask.ts).
 import { spawn } from 'node:child_process';
@@ -8,12 +8,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startBridge, worldOf } from '../../../src/node/bridge';
-import type { Action } from '../../../src/engine';
+import type { Action, Version } from '../../../src/engine';
 import { isMistake, parseTranscript } from '../../../src/runs/transcript';
 import { form } from '../formation';
 import { masked } from './mask';
+import { cliOf } from '../operator';
 import { claimPlace } from '../place';
-import { findRedis, kill, signal, start } from '../server';
+import { findServer, kill, programOf, signal, start } from '../server';
 import { readSetting } from '../setting';
 
 const folder = join(process.cwd(), 'e2e/redis/terminal');
@@ -29,10 +30,20 @@ interface Window {
 }
 
 /** A shell that says `$ `, echoes no ^C, and whose redis-cli goes to this run's address where people mean 127.0.0.1. */
-function openWindow(ip: string, rc: string): Window {
-  writeFileSync(rc, `stty -echoctl\nPS1='$ '\nalias redis-cli='redis-cli -h ${ip}'\n`);
+function openWindow(ip: string, rc: string, version: Version): Window {
+  const aliases = [
+    `alias redis-cli='${cliOf(version)} -h ${ip}'`,
+    ...(findServer('valkey-9.1') ? [`alias valkey-cli='${cliOf('valkey-9.1')} -h ${ip}'`] : []),
+  ];
+  writeFileSync(rc, ['stty -echoctl', "PS1='$ '", ...aliases, ''].join('\n'));
   const child = spawn('script', ['-qfc', 'sh -i', '/dev/null'], {
-    env: { ...process.env, TERM: 'dumb', ENV: rc, REDISCLI_HISTFILE: '/dev/null' },
+    env: {
+      ...process.env,
+      TERM: 'dumb',
+      ENV: rc,
+      REDISCLI_HISTFILE: '/dev/null',
+      VALKEYCLI_HISTFILE: '/dev/null',
+    },
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const window: Window = { child, text: '', heardAt: Date.now() };
@@ -59,9 +70,8 @@ interface Cluster {
 }
 
 async function realCluster(world: string, folder: string, ip: string): Promise<Cluster> {
-  const program = findRedis();
-  if (program === null) throw new Error('there is no redis-server 7.0');
-  const servers = await form(readSetting(world), program, folder, ip);
+  const setting = readSetting(world);
+  const servers = await form(setting, programOf(setting.version), folder, ip);
   return {
     async does(verb, id) {
       const server = servers[Number(id.slice(1)) - 1];
@@ -131,7 +141,7 @@ async function typeSession(name: string, isBridged: boolean): Promise<Map<string
   const windowFor = async (id: string): Promise<Window> => {
     const known = windows.get(id);
     if (known) return known;
-    const window = openWindow(ip, join(data, `${id}.rc`));
+    const window = openWindow(ip, join(data, `${id}.rc`), readSetting(world).version);
     windows.set(id, window);
     await settle(window);
     window.text = '$ ';

@@ -94,9 +94,7 @@ function changeProcess(context: Context, change: ProcessChange, id: string): Ref
   if (why) return why;
   const machine = machineOf(run);
   if (machine && change.type === 'restart')
-    return hasAddress(change)
-      ? refuse('keepsPort', id)
-      : restartInLab(context, machine, index, change.disk !== false);
+    return hasAddress(change) ? refuse('keepsPort', id) : restartInLab(context, machine, index, change);
   carryOut(context, change, index);
   return null;
 }
@@ -141,7 +139,7 @@ function nonsense(process: ProcessRecord, verb: ProcessVerb): Refusal {
 function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Refusal {
   const { run, loop, addNode: make } = context;
   const machine = machineOf(run);
-  if (machine) return addInLab(context, machine);
+  if (machine) return addInLab(context, machine, action.version);
   if (run.processes.filter(({ kind }) => isServer(kind)).length >= MAX_NODES)
     return refuse('tooManyNodes', String(MAX_NODES));
   const { version = context.config.version } = action;

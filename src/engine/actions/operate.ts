@@ -9,6 +9,7 @@ import { spelledOut } from '../operator/spelling';
 import type { NamedNode } from '../operator/spelling';
 import { MOVE_SLOTS, createOperator, isAtWork } from '../operator/state';
 import type { OperatorState } from '../operator/state';
+import { cliName } from '../operator/words';
 import type { Action } from '../record';
 import type { Context } from './context';
 import { OPERATOR } from './operator';
@@ -31,16 +32,16 @@ function operatorIn(run: RunState): number {
 
 export type OperateAction = Extract<Action, { type: 'operate' }>;
 
-export function operate({ run, loop }: Context, action: OperateAction): Refusal {
+export function operate({ run, loop, config }: Context, action: OperateAction): Refusal {
   if (action.argv.length === 0) return { why: 'emptyCommand', about: OPERATOR };
   const index = operatorIn(run);
   if (isAtWork(processAtIndex(run, index).state as OperatorState)) return { why: 'busy', about: OPERATOR };
   const argv = spelledOut(namedNodes(run), action.argv, true);
   const cause = loop.note(OPERATOR, {
     type: 'command',
-    argv: argv[0] === MOVE_SLOTS ? action.argv : ['redis-cli', '--cluster', ...argv],
+    argv: argv[0] === MOVE_SLOTS ? action.argv : [cliName(config), '--cluster', ...argv],
   } as KernelNote);
-  loop.give(index, { type: 'action', action: { ...action, argv } as Action, cause });
+  loop.give(index, { type: 'action', action: { ...action, argv, version: config.version } as Action, cause });
   return null;
 }
 

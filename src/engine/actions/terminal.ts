@@ -15,21 +15,28 @@ const PORTS = 50_000; // nothing connects to a terminal
 
 const isTerminalName = (name: string): boolean => /^t[1-9]\d?$/.test(name);
 
-function terminalFor(run: RunState, name: string): number {
+function terminalFor({ run, config }: Context, name: string): number {
   const found = run.processes.findIndex((process) => process.name === name);
   if (found !== -1) return found;
   const address = { ip: IP, port: PORTS + run.processes.length };
   const addresses = { client: address, bus: address };
-  return addProcess(run, { name, kind: 'terminal', addresses, listens: [], state: createTerminal() });
+  return addProcess(run, {
+    name,
+    kind: 'terminal',
+    addresses,
+    listens: [],
+    state: createTerminal(config.version),
+  });
 }
 
 export type TerminalAction = Extract<Action, { type: 'type' | 'save' | 'interrupt' | 'hangup' }>;
 
-export function toTerminal({ run, loop }: Context, action: TerminalAction): Refusal {
+export function toTerminal(context: Context, action: TerminalAction): Refusal {
+  const { run, loop } = context;
   const { id } = action;
   if (!isTerminalName(id)) return { why: 'unknown', about: id };
   if (action.type === 'save' && !isEditing(run, id)) return { why: 'noEditor', about: id };
-  const index = terminalFor(run, id);
+  const index = terminalFor(context, id);
   const order =
     action.type === 'type' ? { ...action, nodes: { immutable: true, all: namedNodes(run) } } : action;
   loop.give(index, { type: 'action', action: order, cause: NO_NOTE });

@@ -2,7 +2,7 @@
 // Boundary: what has moved is counted from the notes of the nodes, and what will move from the operator's own plan.
 import { OPERATOR } from '../actions/operator';
 import { serverNamed } from '../checkers/world';
-import type { MoveSlots } from '../operator/program';
+import type { MigrateRanges, MoveSlots } from '../operator/program';
 import { start } from '../operator/programs';
 import { MOVE_SLOTS } from '../operator/state';
 import type { Job, OperatorState } from '../operator/state';
@@ -43,12 +43,13 @@ const moves = ([first, , subcommand]: readonly string[]): boolean =>
 
 /** Runs the outermost job to its end as if every batch succeeded, and counts the slots in them. */
 function totalOf([job, batch]: readonly Job[]): number | null {
-  if (!job || batch?.program !== 'moveBatch') return null;
+  if (!job || (batch?.program !== 'moveBatch' && batch?.program !== 'migrateRanges')) return null;
   let total = 0;
   const program = start(job.program, job.input);
   for (let at = 0, next = program.next(); !next.done; at++) {
     const step = next.value;
     if (step.type === 'run' && step.program === 'moveBatch') total += (step.input as MoveSlots).items.length;
+    if (step.type === 'run' && step.program === 'migrateRanges') total += (step.input as MigrateRanges).count;
     next = program.next(at < job.outcomes.length ? job.outcomes[at] : step.type === 'run' || null);
   }
   return total;
@@ -56,7 +57,9 @@ function totalOf([job, batch]: readonly Job[]): number | null {
 
 /** A rebalance prints its error behind the marks of the slots that have moved. */
 const errorIn = (line: string): string | undefined =>
-  /(?:\*\*\*|\[ERR\]|clusterManagerMoveSlot failed|Could not connect).*/.exec(line)?.[0];
+  /(?:\*\*\*|\[ERR\]|clusterManagerMoveSlot failed(?!: \(null)|Atomic slot migration failed|Could not connect).*/.exec(
+    line,
+  )?.[0];
 
 function tally(since: readonly Note[], n: number) {
   const counted = { slots: 0, keys: [] as string[], error: '', end: null as Note | null };

@@ -2,7 +2,8 @@
 // Boundary: values are read by server/config. A sentinel reads its own lines when it starts.
 import {
   NO_EVICTION,
-  defaultParameters,
+  defaultsOf,
+  definitionIn,
   isObjection,
   notSimulated,
   parameterNamed,
@@ -10,17 +11,21 @@ import {
   wouldEvict,
 } from '../server/config/parameters';
 import type { Parameters } from '../server/config/parameters';
-import { definitionOf } from '../server/config/definitions';
+import { BAD_DIRECTIVE, hasParameter } from '../server/config/file';
 import { readUnsimulated, unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
-import { confPathOf, fatal, flagsText, confLinesOf, readConfFile } from './confLines';
+import { confPathOf, fatal, flagsText, confLinesOf, readConfFile, unresolved } from './confLines';
 import type { ConfLine, Failure } from './confLines';
 import { kindOf, parentOf, resolvePath, whyNoDirectory } from './files';
 import type { Files } from './files';
 import type { Launch } from './system';
+import { isSentinelProgram } from './programs';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
 
 export interface Settings {
   readonly immutable: true;
+  readonly version: Version;
   readonly kind: 'server' | 'node' | 'sentinel';
   readonly confPath: string | null;
   readonly port: number;
@@ -32,6 +37,7 @@ export interface Settings {
 }
 
 interface Reading {
+  readonly version: Version;
   readonly files: Files;
   readonly isSentinel: boolean;
   readonly parameters: Parameters;
@@ -42,7 +48,6 @@ interface Reading {
 }
 
 const MAX_INCLUDES = 20;
-const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 const takeMany: readonly string[] = [
   'save',
   'bind',
@@ -55,33 +60,42 @@ const takeMany: readonly string[] = [
 ];
 
 /** The value of a parameter that only the machine obeys, such as `logfile`. */
-export const valueIn = ({ parameters }: Pick<Settings, 'parameters'>, name: string): string =>
-  unsimulatedValue(name, parameters) ?? '';
+export const valueIn = (
+  { parameters, version }: Pick<Settings, 'parameters' | 'version'>,
+  name: string,
+): string => unsimulatedValue(name, parameters, version) ?? '';
 
 /** A line of redis.conf may begin with this word. */
-export const isDirective = (name: string): boolean =>
-  ['include', 'user', 'loadmodule', 'rename-command'].includes(name) ||
-  parameterNamed(name) !== null ||
-  unsimulatedValue(name) !== undefined;
+export const isDirective = (name: string, version: Version): boolean =>
+  ['include', 'user', 'loadmodule', 'rename-command'].includes(name) || hasParameter(version, name);
 
 export function readSettings(files: Files, launch: Launch): Settings | Failure {
-  const { program, argv, cwd } = launch;
-  const isSentinel = program === 'redis-sentinel' || argv.includes('--sentinel');
+  const { program, version, argv, cwd } = launch;
+  const isSentinel = isSentinelProgram(program) || argv.includes('--sentinel');
   const confPath = confPathOf(launch);
   const text = confPath === null ? '' : readConfFile(files, confPath);
   if (typeof text !== 'string') return text;
   const kept = { dir: cwd, ...(isSentinel && { 'protected-mode': 'no' }) };
-  const parameters = { ...defaultParameters, kept };
-  const reading = { files, isSentinel, parameters, kept, sentinelLines: [], hasSave: false, includes: 0 };
+  const parameters = { ...defaultsOf(version), kept };
+  const reading = {
+    version,
+    files,
+    isSentinel,
+    parameters,
+    kept,
+    sentinelLines: [],
+    hasSave: false,
+    includes: 0,
+  };
   const wrong = readText(reading, `${text}\n${flagsText(argv.slice(confPath === null ? 0 : 1))}`);
   if (wrong) return wrong;
   if (parameters['cluster-enabled'] && parameters.replicaof !== '')
-    return fatal('replicaof directive not allowed in cluster mode');
+    return fatal(launch, 'replicaof directive not allowed in cluster mode');
   if (wouldEvict(parameters.maxmemory, parameters['maxmemory-policy']))
-    return fatal(`maxmemory-policy ${parameters['maxmemory-policy']}: ${NO_EVICTION}`);
-  const logfile = valueIn({ parameters }, 'logfile');
+    return fatal(launch, `maxmemory-policy ${parameters['maxmemory-policy']}: ${NO_EVICTION}`);
+  const logfile = valueIn({ parameters, version }, 'logfile');
   const why = logfile === '' ? null : whyNoLog(files, resolvePath(kept.dir, logfile));
-  return why ? fatal(`Can't open the log file: ${why}`) : settingsOf(reading, confPath);
+  return why ? fatal(launch, `Can't open the log file: ${why}`) : settingsOf(reading, confPath);
 }
 
 const whyNoLog = (files: Files, path: string): string | null =>
@@ -93,6 +107,7 @@ function settingsOf(reading: Reading, confPath: string | null): Settings {
   const withoutData = { save: '', appendonly: false, replicaof: '', 'cluster-enabled': false };
   return {
     immutable: true,
+    version: reading.version,
     kind: isSentinel ? 'sentinel' : parameters['cluster-enabled'] ? 'node' : 'server',
     confPath,
     port,
@@ -107,14 +122,14 @@ function readText(reading: Reading, text: string): Failure | null {
   for (const line of confLinesOf(text)) {
     const words = splitArguments(line.text);
     const wrong = words === null ? 'Unbalanced quotes in configuration line' : readLine(reading, words, line);
-    if (wrong !== null) return typeof wrong === 'string' ? fatal(wrong, line) : wrong;
+    if (wrong !== null) return typeof wrong === 'string' ? fatal(reading, wrong, line) : wrong;
   }
   return null;
 }
 
 function readLine(reading: Reading, words: readonly string[], line: ConfLine): Failure | string | null {
   const [given = '', ...values] = words;
-  const name = parameterNamed(given) ?? given.toLowerCase();
+  const name = parameterNamed(given, reading.version) ?? given.toLowerCase();
   if (name === 'include' && values.length === 1) return include(reading, values[0] ?? '');
   if (name === 'sentinel') {
     if (values.length === 0) return null;
@@ -123,10 +138,12 @@ function readLine(reading: Reading, words: readonly string[], line: ConfLine): F
   }
   if (name === 'user' && values.join(' ') === 'default on nopass ~* &* +@all') return null;
   if (['user', 'loadmodule', 'rename-command'].includes(name)) return notSimulated().objection;
-  if (name === 'include' || !isDirective(name)) return BAD_DIRECTIVE;
+  if (name === 'include') return BAD_DIRECTIVE;
+  if (!isDirective(name, reading.version))
+    return traitsOf(reading).defersUnknownDirectives && values.length > 0 ? unresolved(words) : BAD_DIRECTIVE;
   if (values.length === 0 || (values.length > 1 && !takeMany.includes(name)))
     return 'wrong number of arguments';
-  return parameterNamed(name) === null
+  return parameterNamed(name, reading.version) === null
     ? readKept(reading, name, values.join(' '))
     : readParameter(reading, name, values.join(' '));
 }
@@ -140,34 +157,35 @@ function include(reading: Reading, path: string): Failure | string | null {
 /** Lines of `save` add up; `save ""` starts over. */
 function readParameter(reading: Reading, given: string, text: string): string | null {
   const { parameters } = reading;
-  const name = parameterNamed(given);
+  const name = parameterNamed(given, reading.version);
   if (name === null) return BAD_DIRECTIVE;
-  if (name === 'replicaof') return readMaster(parameters, text);
+  if (name === 'replicaof') return readMaster(reading, text);
   const isMore = name === 'save' && reading.hasSave && text !== '';
   const whole = isMore ? `${parameters.save} ${text}`.trim() : text;
-  const value = readValue(definitionOf(name), whole, parameters[name]);
+  const value = readValue(definitionIn(reading.version, name), whole, parameters[name]);
   if (isObjection(value)) return value.objection;
   reading.hasSave ||= name === 'save';
   Object.assign(parameters, { [name]: value });
   return null;
 }
 
-function readMaster(parameters: Parameters, text: string): string | null {
+function readMaster(reading: Reading, text: string): string | null {
   const [host, port, ...more] = text.split(' ');
   const isNone = text.toLowerCase() === 'no one';
   if (port === undefined || more.length > 0) return 'wrong number of arguments';
-  if (!isNone && (!/^\d+$/.test(port) || Number(port) > 65_535)) return 'Invalid master port';
-  parameters.replicaof = isNone ? '' : `${host} ${Number(port)}`;
+  if (!isNone && (!/^\d+$/.test(port) || Number(port) > 65_535))
+    return `Invalid ${traitsOf(reading).roleWords.master} port`;
+  reading.parameters.replicaof = isNone ? '' : `${host} ${Number(port)}`;
   return null;
 }
 
-function readKept({ files, kept }: Reading, name: string, text: string): string | null {
+function readKept({ files, kept, version }: Reading, name: string, text: string): string | null {
   if (name === 'dir') {
     kept.dir = resolvePath(kept.dir, text);
     return whyNoDirectory(files, kept.dir);
   }
   const isPort = name === 'port' || name === 'cluster-port';
-  const read = readUnsimulated(name, text, isPort ? String(Number(text)) : undefined);
+  const read = readUnsimulated(name, text, isPort ? String(Number(text)) : undefined, version);
   if (isObjection(read)) return read.objection;
   if (/^tls-(?:port|cluster|replication)$/.test(name) && !/^(?:0|no)$/.test(read.value))
     return notSimulated('there is no TLS here').objection;

@@ -4,21 +4,29 @@ import { represent } from '../server/quoting';
 import { readFile, resolvePath } from './files';
 import type { Files } from './files';
 import type { Launch } from './system';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
 
 export interface ConfLine {
   readonly number: number;
   readonly text: string;
 }
 
-/** Why no server starts: what it prints, or the entry of its log. */
-export type Failure = { readonly lines: readonly string[] } | { readonly entry: string };
+/** Why no server starts: what it prints, or the entries of its log. */
+export type Failure = { readonly lines: readonly string[] } | { readonly entries: readonly string[] };
 
-export const fatal = (why: string, line?: ConfLine): Failure => ({
-  lines: [
-    '',
-    '*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***',
-    ...(line ? [`Reading the configuration file, at line ${line.number}`, `>>> '${line.text}'`] : []),
-    why,
+export function fatal(server: { readonly version: Version }, why: string, line?: ConfLine): Failure {
+  const { nameInConfError, release } = traitsOf(server);
+  const place = line ? [`Reading the configuration file, at line ${line.number}`, `>>> '${line.text}'`] : [];
+  return { lines: ['', `*** FATAL CONFIG FILE ERROR (${nameInConfError} ${release}) ***`, ...place, why] };
+}
+
+/** L8. */
+export const unresolved = (words: readonly string[]): Failure => ({
+  entries: [
+    '# Unresolved Configuration(s) Detected:',
+    `# >>> '${words.join(' ')}'`,
+    '# Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting',
   ],
 });
 
@@ -33,7 +41,7 @@ export function readConfFile(files: Files, path: string, shown = path): string |
   const read = readFile(files, path);
   return 'text' in read
     ? read.text
-    : { entry: `# Fatal error, can't open config file '${shown}': ${read.error}` };
+    : { entries: [`# Fatal error, can't open config file '${shown}': ${read.error}`] };
 }
 
 export const confPathOf = ({ argv: [first], cwd }: Launch): string | null =>

@@ -13,7 +13,7 @@ test('[L1] a lab begins without processes, and its files are rewound', () => {
 });
 
 test('[L1] files behave as on Linux, within their limits', () => {
-  const files = fs.createFiles();
+  const files = fs.createFiles('redis-7.0');
   expect(fs.resolvePath(fs.HOME, '../../../tmp/./a/')).toBe('/tmp/a');
   expect(fs.makeDirectory(files, '/tmp/a/b')).toBe('No such file or directory');
   expect(fs.makeDirectory(files, '/tmp/a/b', true)).toBeNull();

@@ -1,6 +1,8 @@
 // The file system of the lab's machine: directories and text files, by absolute path. Plain data. Source: SPEC L1; POSIX for the
 // words of the errors. Boundary: no owners, modes, links or times. Every function but `resolvePath` takes resolved paths.
-import { stockFiles } from './stockFiles';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
+import { stockFilesOf } from './stockFiles';
 
 export const HOME = '/home/user';
 /** Files and directories together. */
@@ -55,14 +57,24 @@ const STANDARD: readonly string[] = [
   '/var/run',
 ];
 
-export function createFiles(): Files {
+export function createFiles(version: Version): Files {
   const files: Files = new Map([
     ...STANDARD.map((path): [string, Entry] => [path, DIRECTORY]),
     [NULL, EMPTY],
   ]);
-  for (const folder of ['/etc/redis', HOME])
-    for (const [name, text] of stockFiles) files.set(`${folder}/${name}`, { ...EMPTY, text });
+  installStockFiles(files, version);
+  for (const [name, text] of stockFilesOf(version)) files.set(`${HOME}/${name}`, { ...EMPTY, text });
   return files;
+}
+
+/** L8. Fills /etc/redis or /etc/valkey and makes the other folders of that name, unless the main file is there. */
+export function installStockFiles(files: Files, version: Version): void {
+  const name = traitsOf({ version }).programPrefix;
+  const folder = `/etc/${name}`;
+  if (files.has(`${folder}/${name}.conf`)) return;
+  for (const parent of ['/etc', '/run', '/var/lib', '/var/log']) makeDirectory(files, `${parent}/${name}`);
+  for (const [file, text] of stockFilesOf(version))
+    if (!files.has(`${folder}/${file}`)) writeFile(files, `${folder}/${file}`, text);
 }
 
 /** The absolute path without `.`, `..` and a last slash. `~` is the shell's affair. */

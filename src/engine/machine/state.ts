@@ -41,7 +41,7 @@ export interface Machine {
 }
 
 export const createMachine = (config: Config): Machine => ({
-  files: createFiles(),
+  files: createFiles(config.version),
   instances: [],
   nextPid: 1001,
   followed: { immutable: true, config },

@@ -1,5 +1,7 @@
 // The configuration files that the lab begins with, since tutorials copy and change them. Source: SPEC L1. The values, and the
 // spelling of the lines that tutorials replace, are those of Redis 7.0's files; the comments are ours.
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
 
 const REDIS = `# A short redis.conf with the stock values. To use a setting that is a comment, remove its "# ".
 
@@ -70,7 +72,13 @@ sentinel parallel-syncs mymaster 1
 sentinel failover-timeout mymaster 180000
 `;
 
-export const stockFiles: ReadonlyMap<string, string> = new Map([
-  ['redis.conf', REDIS],
-  ['sentinel.conf', SENTINEL],
-]);
+/** The files of a version, in its words. */
+export function stockFilesOf(version: Version): ReadonlyMap<string, string> {
+  const { programPrefix, roleWords } = traitsOf({ version });
+  const spelled = (text: string): string =>
+    text.replaceAll('redis', programPrefix).replaceAll(/(?<!my)master/g, roleWords.master);
+  return new Map([
+    [`${programPrefix}.conf`, spelled(REDIS)],
+    ['sentinel.conf', spelled(SENTINEL)],
+  ]);
+}

@@ -7,8 +7,8 @@
 // Boundary: types only. The files are in files.ts.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import type { Files } from './files';
-
-export type Program = 'redis-server' | 'redis-sentinel';
+import type { Program } from './programs';
+import type { Version } from '../versions';
 
 /** By their numbers on Linux. */
 export const signals = { HUP: 1, INT: 2, KILL: 9, SEGV: 11, TERM: 15, CONT: 18, STOP: 19 } as const;
@@ -16,6 +16,7 @@ export type Signal = keyof typeof signals;
 
 export interface Launch {
   readonly program: Program;
+  readonly version: Version;
   /** Without the program's name. */
   readonly argv: readonly string[];
   readonly cwd: string;

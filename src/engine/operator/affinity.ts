@@ -2,7 +2,8 @@
 // Source: clusterManagerOptimizeAntiAffinity and its score: 10,000 for a replica beside its master, 1 for one beside another.
 import type { FoundNode } from './nodes';
 import { draw, say } from './program';
-import type { Program } from './program';
+import type { Program, Programs } from './program';
+import { rolesOf } from './words';
 
 const BESIDE_MASTER = 10_000;
 const SWAPS_PER_NODE = 500;
@@ -33,10 +34,11 @@ function score(nodes: readonly FoundNode[]): Score {
   return { sum, offenders };
 }
 
-export function* improveAffinity(planned: readonly FoundNode[]): Program<FoundNode[]> {
-  const nodes = [...planned];
+export function* improveAffinity(input: Programs['improveAffinity']['input']): Program<FoundNode[]> {
+  const nodes = [...input.planned];
+  const { master, slaves } = rolesOf(input);
   if (score(nodes).sum === 0) return nodes;
-  yield* say('>>> Trying to optimize slaves allocation for anti-affinity\n');
+  yield* say(`>>> Trying to optimize ${slaves} allocation for anti-affinity\n`);
   const chance = chanceFrom(yield* draw(0x1_0000_0000));
   for (let left = SWAPS_PER_NODE * nodes.length; left > 0; left--) if (!trySwap(nodes, chance)) break;
   const { sum } = score(nodes);
@@ -44,8 +46,8 @@ export function* improveAffinity(planned: readonly FoundNode[]): Program<FoundNo
     sum === 0
       ? '[OK] Perfect anti-affinity obtained!\n'
       : sum >= BESIDE_MASTER
-        ? '[WARNING] Some slaves are in the same host as their master\n'
-        : '[WARNING] Some slaves of the same master are in the same host\n',
+        ? `[WARNING] Some ${slaves} are in the same host as their ${master}\n`
+        : `[WARNING] Some ${slaves} of the same ${master} are in the same host\n`,
   );
   return nodes;
 }

@@ -11,6 +11,7 @@ import type { Options } from './options';
 import { checkOwners } from './owners';
 import { exit, run, say } from './program';
 import type { Program } from './program';
+import { cliName, rolesOf } from './words';
 
 export interface Checked {
   readonly ok: boolean;
@@ -31,7 +32,7 @@ export function* check(found: Found, options: Options, quiet = false): Program<C
       ? '[OK] All nodes agree about slots configuration.\n'
       : "[ERR] Nodes don't agree about configuration!\n",
   );
-  const open = yield* reportOpenSlots(nodes);
+  const open = yield* reportOpenSlots(nodes, options);
   // The nodes are not read again: what was mended is put down beside what they said.
   const changes: SlotChange[] = [];
   let ok = consistent && open.length === 0;
@@ -53,7 +54,7 @@ export function* check(found: Found, options: Options, quiet = false): Program<C
 }
 
 /** Returns them in the order in which redis-cli fixes them. */
-function* reportOpenSlots(nodes: readonly FoundNode[]): Program<number[]> {
+function* reportOpenSlots(nodes: readonly FoundNode[], { version }: Options): Program<number[]> {
   yield* say('>>> Check for open slots...\n');
   const keys: string[] = [];
   for (const node of nodes) {
@@ -65,7 +66,7 @@ function* reportOpenSlots(nodes: readonly FoundNode[]): Program<number[]> {
     }
   }
   if (keys.length === 0) return [];
-  const open = yield* run('tableOrder', { keys });
+  const open = yield* run('tableOrder', { keys, version });
   yield* say(`[WARNING] The following slots are open: ${open.join(',')}.\n`);
   return open.map(Number);
 }
@@ -73,8 +74,9 @@ function* reportOpenSlots(nodes: readonly FoundNode[]): Program<number[]> {
 /** While a master cannot be asked, what it has looks as if nobody had it: redis-cli ends here. */
 function* refuseIfDangerous(what: string, { unreachableMasters }: Found, options: Options): Program<void> {
   if (unreachableMasters === 0 || options.fixWithUnreachableMasters) return;
+  const { masters } = rolesOf(options);
   yield* say(
-    `*** Fixing ${what} with ${unreachableMasters} unreachable masters is dangerous: redis-cli will assume that slots about masters that are not reachable are not covered, and will try to reassign them to the reachable nodes. This can cause data loss and is rarely what you want to do. If you really want to proceed use the --cluster-fix-with-unreachable-masters option.\n`,
+    `*** Fixing ${what} with ${unreachableMasters} unreachable ${masters} is dangerous: ${cliName(options)} will assume that slots about ${masters} that are not reachable are not covered, and will try to reassign them to the reachable nodes. This can cause data loss and is rarely what you want to do. If you really want to proceed use the --cluster-fix-with-unreachable-${masters} option.\n`,
   );
   yield* exit();
 }

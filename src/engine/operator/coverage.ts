@@ -21,7 +21,7 @@ export function* fixCoverage(
     if (found === null) return false;
     for (const held of found) bySlot.set(held.slot, held);
   }
-  const order = yield* run('tableOrder', { keys: uncovered.map(String) });
+  const order = yield* run('tableOrder', { keys: uncovered.map(String), version: options.version });
   const all = order.flatMap((slot) => bySlot.get(Number(slot)) ?? []);
   let fixed = false;
   for (const kind of coverages) {

@@ -10,6 +10,8 @@ import type { Options } from './options';
 import { readAddress, withoutBus } from './options';
 import { ask, confirm, exit, run, say, sayError, sleep } from './program';
 import type { Program } from './program';
+import { rolesOf } from './words';
+import { traitsOf } from '../versions';
 
 /** Redis's own condition: fewer could never agree on a failure. */
 const FEWEST_MASTERS = 3;
@@ -20,17 +22,29 @@ export function* create(options: Options): Program<boolean> {
   const { replicas } = options;
   if (replicas === -1) yield* exit(); // it divides by zero, and the system ends it without a word
   const masters = Math.trunc(found.length / (replicas + 1));
-  if (masters < FEWEST_MASTERS) {
-    yield* say(
-      `*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 3 master nodes.\n*** This is not possible with ${found.length} nodes and ${replicas} replicas per node.\n*** At least ${FEWEST_MASTERS * (replicas + 1)} nodes are required.\n`,
-    );
-    return false;
-  }
-  yield* say(`>>> Performing hash slots allocation on ${found.length} nodes...\n`);
-  const planned = yield* plan(found, masters, replicas);
+  if (masters < FEWEST_MASTERS && !(yield* mayBeSmall(found.length, masters, options))) return false;
+  if (masters < 0) yield* exit(); // it would ask for a negative amount of memory
+  const nodes = traitsOf(options).createsSmallClusters ? 'node(s)' : 'nodes';
+  yield* say(`>>> Performing hash slots allocation on ${found.length} ${nodes}...\n`);
+  const planned = yield* plan(found, masters, options);
   for (const node of planned) yield* say(`${plannedText(node)}\n`);
   if (!options.yes && !(yield* confirm('Can I set the above configuration?'))) return true;
   return yield* carryOut(planned, options);
+}
+
+function* mayBeSmall(nodes: number, masters: number, options: Options): Program<boolean> {
+  const { replicas } = options;
+  if (!traitsOf(options).createsSmallClusters) {
+    yield* say(
+      `*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 3 master nodes.\n*** This is not possible with ${nodes} nodes and ${replicas} replicas per node.\n*** At least ${FEWEST_MASTERS * (replicas + 1)} nodes are required.\n`,
+    );
+    return false;
+  }
+  yield* say(
+    `Requested to create a cluster with ${masters} primaries and ${replicas} replicas per primary.\n`,
+  );
+  const question = 'Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?';
+  return options.yes || (yield* confirm(question));
 }
 
 function* emptyNodes(options: Options): Program<FoundNode[] | null> {
@@ -55,7 +69,9 @@ function interleaved(nodes: readonly FoundNode[]): FoundNode[] {
   return Array.from({ length: longest }, (_, i) => hosts.flatMap((host) => host[i] ?? [])).flat();
 }
 
-function* plan(found: readonly FoundNode[], count: number, replicas: number): Program<FoundNode[]> {
+function* plan(found: readonly FoundNode[], count: number, options: Options): Program<FoundNode[]> {
+  const { replicas, version } = options;
+  const title = rolesOf(options).master.replace(/^./, (letter) => letter.toUpperCase());
   const order = interleaved(found);
   const plan = new Map(found.map((node) => [node, node])); // not by id: a node may be named twice
   const masters = order.slice(0, count);
@@ -65,7 +81,7 @@ function* plan(found: readonly FoundNode[], count: number, replicas: number): Pr
   for (const [i, master] of masters.entries()) {
     const last =
       i === count - 1 ? SLOTS - 1 : Math.max(first, roundAway(Math.fround(Math.fround(cursor + share) - 1)));
-    yield* say(`Master[${i}] -> Slots ${first} - ${last}\n`);
+    yield* say(`${title}[${i}] -> Slots ${first} - ${last}\n`);
     plan.set(master, { ...master, slots: [[first, last]] });
     first = last + 1;
     cursor = Math.fround(cursor + share);
@@ -75,7 +91,7 @@ function* plan(found: readonly FoundNode[], count: number, replicas: number): Pr
   for (const [master, replica] of yield* deal(masters, unused, replicas))
     plan.set(replica, { ...replica, replicates: master.id });
   const dealt = found.map((node) => plan.get(node) as FoundNode);
-  return yield* run('improveAffinity', dealt);
+  return yield* run('improveAffinity', { planned: dealt, version });
 }
 
 const roundAway = (x: number): number => Math.floor(x + 0.5);
@@ -129,7 +145,7 @@ function* carryOut(nodes: readonly FoundNode[], options: Options): Program<boole
   }
   // One second: before it, all agree, because all are alone.
   yield* sleep(1);
-  yield* waitForJoin(nodes);
+  yield* waitForJoin(nodes, options.version);
   for (const node of waiting) yield* replicate(node, node.replicates ?? '');
   const found = yield* loadCluster(first, options, true);
   if (found === null) return false;

@@ -5,6 +5,7 @@ import type { FoundNode, SlotChange } from './nodes';
 import { closeSlot, countKeys, deleteSlot, nodeWithMostKeys, setSlot, takeSlot } from './owner';
 import { expectReply, run, say } from './program';
 import type { Fixed, FixSlot, Program } from './program';
+import { cliName } from './words';
 
 interface OpenSlot extends FixSlot {
   readonly masters: readonly FoundNode[];
@@ -181,9 +182,9 @@ function* closeMigrating(open: OpenSlot): Program<boolean> {
   return yield* closeSlot(source, slot);
 }
 
-function* giveUp({ found, owner }: OpenSlot): Program<boolean> {
+function* giveUp({ found, owner, options }: OpenSlot): Program<boolean> {
   yield* say(
-    `[ERR] Sorry, redis-cli can't fix this slot yet (work in progress). Slot is set as migrating in ${found.migrating}, as importing in ${found.importing}, owner is ${nameOf(owner)}\n`,
+    `[ERR] Sorry, ${cliName(options)} can't fix this slot yet (work in progress). Slot is set as migrating in ${found.migrating}, as importing in ${found.importing}, owner is ${nameOf(owner)}\n`,
   );
   return false;
 }

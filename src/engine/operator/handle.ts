@@ -5,10 +5,11 @@ import { after, seconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import { note } from './notes';
-import type { ProgramName, Step } from './program';
+import type { Ending, ProgramName, Step } from './program';
 import { start } from './programs';
 import { MOVE_SLOTS, createOperator } from './state';
 import type { Job, OperatorState } from './state';
+import type { Version } from '../versions';
 
 type Order =
   | {
@@ -16,6 +17,7 @@ type Order =
       readonly argv: readonly string[];
       /** What stood before --cluster. */
       readonly ahead?: readonly string[];
+      readonly version: Version;
       readonly answers?: readonly string[];
       /** Somebody is there to be asked. */
       readonly interactive?: true;
@@ -63,7 +65,8 @@ function onOrder(state: OperatorState, order: Order, cause: NoteNumber, out: Out
   state.answers = [...(order.answers ?? [])];
   state.interactive = order.interactive === true;
   const isByHand = order.argv[0] === MOVE_SLOTS && !state.interactive;
-  begin(state, isByHand ? 'moveRange' : 'main', { argv: order.argv, ahead: order.ahead ?? [] });
+  const { argv, ahead = [], version } = order;
+  begin(state, isByHand ? 'moveRange' : 'main', { argv, ahead, version });
   proceed(state, out);
 }
 
@@ -109,7 +112,7 @@ function proceed(state: OperatorState, out: Outbox): void {
     state.jobs.pop();
     const outer = state.jobs.at(-1);
     if (outer) outer.outcomes.push(ended.result);
-    else finish(state, ended.result === true, out);
+    else finish(state, ended.result as Ending, out);
   }
 }
 
@@ -218,9 +221,14 @@ function print(state: OperatorState, text: string, out: Outbox): void {
 }
 
 /** The process ends, and its connections with it. */
-function finish(state: OperatorState, ok: boolean, out: Outbox): void {
+function finish(state: OperatorState, ending: Ending, out: Outbox): void {
   if (state.line !== '') print(state, '\n', out);
   const { cause } = state;
   stop(state, out);
-  note(out, { type: 'operatorDone', causes: [cause], ok });
+  note(out, {
+    type: 'operatorDone',
+    causes: [cause],
+    ok: ending === true,
+    ...(ending === 'failedWithZero' && { exit: 0 }),
+  });
 }

@@ -1,7 +1,13 @@
-// What redis-cli --cluster help prints, as 7.0.15 does: its interface. Source: clusterManagerCommandHelp.
+// What redis-cli --cluster help prints, as each version does: its interface. Source: clusterManagerCommandHelp.
 // Boundary: backup stands in it and is not simulated.
+import type { Version } from '../versions';
+import { rolesOf } from './words';
 
-export const HELP = `Cluster Manager Commands:
+export function helpOf(version: Version): string {
+  const { master, masters, slave } = rolesOf({ version });
+  // Valkey's help names an option that it does not have: the real one is --cluster-primary-id.
+  const idOption = master === 'master' ? master : masters;
+  return `Cluster Manager Commands:
   create         host1:port1 ... hostN:portN
                  --cluster-replicas <arg>
   check          <host:port> or <host> <port> - separated by either colon or space
@@ -9,7 +15,7 @@ export const HELP = `Cluster Manager Commands:
   info           <host:port> or <host> <port> - separated by either colon or space
   fix            <host:port> or <host> <port> - separated by either colon or space
                  --cluster-search-multiple-owners
-                 --cluster-fix-with-unreachable-masters
+                 --cluster-fix-with-unreachable-${masters}
   reshard        <host:port> or <host> <port> - separated by either colon or space
                  --cluster-from <arg>
                  --cluster-to <arg>
@@ -20,18 +26,18 @@ export const HELP = `Cluster Manager Commands:
                  --cluster-replace
   rebalance      <host:port> or <host> <port> - separated by either colon or space
                  --cluster-weight <node1=w1...nodeN=wN>
-                 --cluster-use-empty-masters
+                 --cluster-use-empty-${masters}
                  --cluster-timeout <arg>
                  --cluster-simulate
                  --cluster-pipeline <arg>
                  --cluster-threshold <arg>
                  --cluster-replace
   add-node       new_host:new_port existing_host:existing_port
-                 --cluster-slave
-                 --cluster-master-id <arg>
+                 --cluster-${slave}
+                 --cluster-${idOption}-id <arg>
   del-node       host:port node_id
   call           host:port command arg arg .. arg
-                 --cluster-only-masters
+                 --cluster-only-${masters}
                  --cluster-only-replicas
   set-timeout    host:port milliseconds
   import         host:port
@@ -50,3 +56,4 @@ Cluster Manager Options:
   --cluster-yes  Automatic yes to cluster commands prompts
 
 `;
+}

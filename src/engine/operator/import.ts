@@ -8,6 +8,7 @@ import type { Options } from './options';
 import { INVALID_HOST, readHost } from './options';
 import { ask, say } from './program';
 import type { Program } from './program';
+import { couldNotConnect } from './words';
 
 /** Every server that can be reached is a node of a cluster, and those are refused: no key is ever copied. */
 export function* importKeys(options: Options): Program<boolean> {
@@ -29,9 +30,10 @@ export function* importKeys(options: Options): Program<boolean> {
   return false;
 }
 
-function* refuseSource(source: Address, { fromUser, fromPassword }: Options): Program<void> {
+function* refuseSource(source: Address, options: Options): Program<void> {
+  const { fromUser, fromPassword } = options;
   const trouble = (yield { type: 'connect', to: source }) as string;
-  if (trouble !== '') return yield* say(`Could not connect to Redis at ${nameOf(source)}: ${trouble}.\n`);
+  if (trouble !== '') return yield* say(`${couldNotConnect(options, nameOf(source), trouble)}.\n`);
   if (fromPassword !== null) {
     const login = fromUser === null ? [fromPassword] : [fromUser, fromPassword];
     const reply = yield* ask(source, 'AUTH', ...login);

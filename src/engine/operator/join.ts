@@ -6,31 +6,32 @@ import { nameOf } from './nodes';
 import { toInt } from './numbers';
 import { readAddress, withoutBus } from './options';
 import { expectReply, run, say, sleep } from './program';
-import type { Program } from './program';
+import type { Program, Programs } from './program';
+import type { Version } from '../versions';
 
-export function* waitForJoin(nodes: readonly Address[]): Program<void> {
+export function* waitForJoin(nodes: readonly Address[], version: Version): Program<void> {
   const asked = nodes.map(({ ip, port }) => ({ ip, port }));
   yield* say('Waiting for the cluster to join\n');
-  while (!(yield* run('awaitJoin', { nodes: asked })));
+  while (!(yield* run('awaitJoin', { nodes: asked, version })));
   yield* say('\n');
 }
 
 const PATIENCE = 20; // seconds; more for many nodes
 const PATIENCE_PER_NODE = 0.15;
 
-export function* awaitJoin({ nodes }: { readonly nodes: readonly Address[] }): Program<boolean> {
+export function* awaitJoin({ nodes, version }: Programs['awaitJoin']['input']): Program<boolean> {
   const most = PATIENCE + Math.trunc(Math.fround(nodes.length * PATIENCE_PER_NODE));
   for (let dots = 0; dots <= most; dots++) {
     if (yield* isConsistent(nodes)) return true;
     yield* say('.');
     yield* sleep(1);
   }
-  yield* reportLinks(nodes);
+  yield* reportLinks(nodes, version);
   return false;
 }
 
 /** Whom which node has no connection to, as far as the nodes answer. */
-function* reportLinks(nodes: readonly Address[]): Program<void> {
+function* reportLinks(nodes: readonly Address[], version: Version): Program<void> {
   const without = new Map<string, string[]>();
   for (const node of nodes)
     for (const address of lostLinks(textOf(yield* expectReply(node, 'CLUSTER', 'NODES')))) {
@@ -40,7 +41,7 @@ function* reportLinks(nodes: readonly Address[]): Program<void> {
     }
   if (without.size === 0) return;
   yield* say(`\nWarning: ${without.size} node(s) may be unreachable\n`);
-  for (const address of yield* run('tableOrder', { keys: [...without.keys()] })) {
+  for (const address of yield* run('tableOrder', { keys: [...without.keys()], version })) {
     const place = readAddress(address);
     const busPort = toInt(/@([^@]*)$/.exec(address)?.[1] ?? '');
     yield* say(

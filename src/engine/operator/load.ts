@@ -18,11 +18,15 @@ import { twoDigits } from './numbers';
 import type { Options } from './options';
 import { ask, expectReply, run, say, sayError } from './program';
 import type { LoadNode, LoadedNode, Program } from './program';
+import { couldNotConnect, rolesOf } from './words';
+import { traitsOf } from '../versions';
 
 export interface Found {
-  /** The node that was asked first, then those that it knows, in its order; only those that answered. */
+  /** The node that was asked first, then those that it knows, in its order; only those that answered, except in O15. */
   readonly nodes: readonly FoundNode[];
   readonly unreachableMasters: number;
+  /** Those that did not answer, if they are among the nodes. */
+  readonly silent: readonly string[];
 }
 
 export function textOf(reply: Reply | null): string {
@@ -39,10 +43,11 @@ export function textOf(reply: Reply | null): string {
 }
 
 /** What is lost later stays lost: redis-cli connects to a node once. */
-export function* connect(at: Address, { login }: Options): Program<boolean> {
+export function* connect(at: Address, options: Options): Program<boolean> {
+  const { login } = options;
   const trouble = (yield { type: 'connect', to: { ip: at.ip, port: at.port } }) as string;
   if (trouble !== '') {
-    yield* say(`Could not connect to Redis at ${nameOf(at)}: ${trouble}\n`);
+    yield* say(`${couldNotConnect(options, nameOf(at), trouble)}\n`);
     return false;
   }
   return login.length === 0 || (yield* expectReply(at, 'AUTH', ...login)) !== null;
@@ -92,20 +97,25 @@ export function* loadCluster(at: Address, options: Options, connected = false): 
   if (loaded === null) return null;
   const nodes = [loaded.node];
   let unreachableMasters = 0;
+  const silent: string[] = [];
+  const keepsAll = options.subcommand === 'del-node' && traitsOf(options).deletesUnreachable;
   for (const friend of loaded.friends) {
     const own = yield* loadFriend(friend, options);
     // What the first node says of it adds up with what it says itself: a replica for either is one.
     const node = own === null ? friend : { ...own, replicates: own.replicates ?? friend.replicates };
     const isLost = own === null || friend.flags.some((flag) => flag === 'noaddr' || flag === 'fail');
-    if (!isLost) nodes.push(node);
+    if (keepsAll && own === null) silent.push(node.id);
+    if (!isLost || keepsAll) nodes.push(node);
     else if (isMaster(node)) unreachableMasters += 1;
   }
   for (const node of nodes) {
     const { replicates } = node;
     if (replicates !== null && nodeById(nodes, replicates) === undefined)
-      yield* say(`*** WARNING: ${nameOf(node)} claims to be slave of unknown node ID ${replicates}.\n`);
+      yield* say(
+        `*** WARNING: ${nameOf(node)} claims to be ${rolesOf(options).slave} of unknown node ID ${replicates}.\n`,
+      );
   }
-  return { nodes, unreachableMasters };
+  return { nodes, unreachableMasters, silent };
 }
 
 function* loadFriend({ ip, port }: FoundNode, options: Options): Program<FoundNode | null> {
@@ -132,7 +142,8 @@ export function* isConsistent(nodes: readonly Address[]): Program<boolean> {
 }
 
 /** A line for each master, then the sum. */
-export function* showInfo(nodes: readonly FoundNode[]): Program<void> {
+export function* showInfo(nodes: readonly FoundNode[], options: Options): Program<void> {
+  const roles = rolesOf(options);
   const masters = nodes.filter(isMaster);
   let keys = 0;
   for (const node of masters) {
@@ -141,9 +152,9 @@ export function* showInfo(nodes: readonly FoundNode[]): Program<void> {
     keys += size.value;
     const replicas = replicasOf(node, nodes.filter(isReplica)).length;
     yield* say(
-      `${nameOf(node)} (${node.id.slice(0, 8)}...) -> ${size.value} keys | ${slotCount(node)} slots | ${replicas} slaves.\n`,
+      `${nameOf(node)} (${node.id.slice(0, 8)}...) -> ${size.value} keys | ${slotCount(node)} slots | ${replicas} ${roles.slaves}.\n`,
     );
   }
-  yield* say(`[OK] ${keys} keys in ${masters.length} masters.\n`);
+  yield* say(`[OK] ${keys} keys in ${masters.length} ${roles.masters}.\n`);
   yield* say(`${twoDigits(keys / SLOTS)} keys per slot on average.\n`);
 }

@@ -7,18 +7,17 @@ import { loadCluster, showInfo } from './load';
 import type { Found } from './load';
 import { addNode, deleteNode } from './members';
 import { INVALID_HOST, parseOptions, readHost } from './options';
-import type { Options } from './options';
+import type { CommandLine, Options } from './options';
 import { say } from './program';
-import type { Program, Programs } from './program';
+import type { Ending, Program } from './program';
 import { rebalance } from './rebalance';
 import { reshard } from './reshard';
 
 /** Only these take the host and the port as two words. */
 const onOneCluster: ReadonlySet<string> = new Set(['check', 'info', 'fix', 'reshard', 'rebalance']);
 
-/** Whether redis-cli would have ended with exit code 0. */
-export function* main({ argv, ahead }: Programs['main']['input']): Program<boolean> {
-  const options = parseOptions(argv, ahead);
+export function* main(line: CommandLine): Program<Ending> {
+  const options = parseOptions(line);
   if ('said' in options) {
     yield* say(options.said);
     return options.ok;
@@ -40,7 +39,7 @@ export function* main({ argv, ahead }: Programs['main']['input']): Program<boole
   return found === null ? false : yield* onCluster(found, options);
 }
 
-function* onCluster(found: Found, options: Options): Program<boolean> {
+function* onCluster(found: Found, options: Options): Program<Ending> {
   const { subcommand, args } = options;
   switch (subcommand) {
     case 'reshard':
@@ -50,10 +49,10 @@ function* onCluster(found: Found, options: Options): Program<boolean> {
     case 'call':
       return yield* call(found, options, args.slice(1));
     case 'info':
-      yield* showInfo(found.nodes);
+      yield* showInfo(found.nodes, options);
       return true;
     default:
-      yield* showInfo(found.nodes);
+      yield* showInfo(found.nodes, options);
       return (yield* check(found, options)).ok;
   }
 }

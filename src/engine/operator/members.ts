@@ -12,6 +12,8 @@ import type { Options } from './options';
 import { INVALID_HOST, readHost } from './options';
 import { ask, expectReply, run, say, sleep } from './program';
 import type { Program } from './program';
+import { rolesOf } from './words';
+import { traitsOf } from '../versions';
 
 export function* addNode(options: Options): Program<boolean> {
   const [newHost = '', ...rest] = options.args;
@@ -24,19 +26,19 @@ export function* addNode(options: Options): Program<boolean> {
   const found = yield* loadCluster(known, options);
   const [first] = found?.nodes ?? [];
   if (found === null || first === undefined || !(yield* check(found, options)).ok) return false;
-  const master = options.slave ? yield* masterFor(found, options.masterId) : undefined;
+  const master = options.slave ? yield* masterFor(found, options) : undefined;
   if (master === null) return false;
   if (!(yield* connect(at, options))) {
     yield* say(`[ERR] Sorry, can't connect to node ${nameOf(at)}\n`);
     return false;
   }
   if ((yield* run('loadNode', { at, as: 'newcomer' })) === null) return false;
-  if (master === undefined && !(yield* copyFunctions(known, at))) return false;
+  if (master === undefined && !(yield* copyFunctions(known, at, options))) return false;
   yield* say(`>>> Send CLUSTER MEET to node ${nameOf(at)} to make it join the cluster.\n`);
   if ((yield* expectReply(at, 'CLUSTER', 'MEET', ...(yield* meeting(first)))) === null) return false;
   if (master !== undefined) {
     yield* sleep(1);
-    yield* waitForJoin([...found.nodes, at]);
+    yield* waitForJoin([...found.nodes, at], options.version);
     yield* say(`>>> Configure node as replica of ${nameOf(master)}.\n`);
     if ((yield* expectReply(at, 'CLUSTER', 'REPLICATE', master.id)) === null) return false;
   }
@@ -45,12 +47,12 @@ export function* addNode(options: Options): Program<boolean> {
 }
 
 /** A replica would get them from its master. A node that has functions of its own is not added. */
-function* copyFunctions(known: Address, at: Address): Program<boolean> {
+function* copyFunctions(known: Address, at: Address, options: Options): Program<boolean> {
   yield* say('>>> Getting functions from cluster\n');
   const dump = yield* ask(known, 'FUNCTION', 'DUMP');
   if (dump?.type !== 'bulk') {
     yield* say(
-      `>>> Failed retrieving Functions from the cluster, skip this step as Redis version do not support function command (error = '${why(dump)}')\n`,
+      `>>> Failed retrieving Functions from the cluster, skip this step as ${traitsOf(options).product} version do not support function command (error = '${why(dump)}')\n`,
     );
     return true;
   }
@@ -75,15 +77,16 @@ function* copyFunctions(known: Address, at: Address): Program<boolean> {
 
 const why = (reply: Reply | null): string => (reply?.type === 'error' ? reply.text : 'NULL reply');
 
-function* masterFor({ nodes }: Found, id: string | null): Program<FoundNode | null> {
+function* masterFor({ nodes }: Found, options: Options): Program<FoundNode | null> {
+  const [id, { master }] = [options.masterId, rolesOf(options)];
   if (id !== null) {
     const named = nodeById(nodes, id);
-    if (named === undefined) yield* say(`[ERR] No such master ID ${id}\n`);
+    if (named === undefined) yield* say(`[ERR] No such ${master} ID ${id}\n`);
     return named ?? null;
   }
   const chosen = leastReplicated(nodes);
   if (chosen === undefined) return null;
-  yield* say(`Automatically selected master ${nameOf(chosen)}\n`);
+  yield* say(`Automatically selected ${master} ${nameOf(chosen)}\n`);
   return chosen;
 }
 
@@ -104,18 +107,33 @@ export function* deleteNode(at: Address, options: Options): Program<boolean> {
   yield* say('>>> Sending CLUSTER FORGET messages to the cluster...\n');
   for (const other of found.nodes)
     if (other.id !== node.id && !(yield* forget(other, id, found))) return false;
-  yield* say('>>> Sending CLUSTER RESET SOFT to the deleted node.\n');
-  return (yield* expectReply(node, 'CLUSTER', 'RESET', 'SOFT')) !== null;
+  if (found.silent.includes(node.id))
+    yield* say(`>>> WARNING: Could not connect to node ${nameOf(node)}, unable to send CLUSTER RESET.\n`);
+  else {
+    yield* say('>>> Sending CLUSTER RESET SOFT to the deleted node.\n');
+    if ((yield* expectReply(node, 'CLUSTER', 'RESET', 'SOFT')) === null) return false;
+  }
+  if (traitsOf(options).deletesUnreachable) yield* say(`[OK] Node ${id} removed from the cluster.\n`);
+  return true;
 }
 
 /**
  * A replica of the node that goes needs another master first. redis-cli looks for the one with the fewest replicas among all that
  * it has read, the node that goes included; and it spells the id as the person did, where a server wants small letters.
  */
-function* forget(other: FoundNode, gone: string, { nodes }: Found): Program<boolean> {
+function* forget(other: FoundNode, gone: string, { nodes, silent }: Found): Program<boolean> {
+  if (silent.includes(other.id)) {
+    yield* say(
+      `>>> Skipping unreachable node ${nameOf(other)}. It may need manual reconfiguration when it comes back online.\n`,
+    );
+    return true;
+  }
   if (other.replicates === gone.toLowerCase()) {
-    const master = leastReplicated(nodes);
-    if (master === undefined) return false;
+    const master = leastReplicated(nodes, silent);
+    if (master === undefined) {
+      yield* say(`[ERR] Could not find a reachable primary node to reassign replica ${nameOf(other)}.\n`);
+      return false;
+    }
     yield* say(`>>> ${nameOf(other)} as replica of ${nameOf(master)}\n`);
     if ((yield* expectReply(other, 'CLUSTER', 'REPLICATE', master.id)) === null) return false;
   }

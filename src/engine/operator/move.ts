@@ -4,8 +4,11 @@ import { nameOf } from './nodes';
 import type { FoundNode } from './nodes';
 import { textOf } from './load';
 import { isOwned, setSlot } from './owner';
-import { ask, expectReply, run, say, sayError } from './program';
+import { ask, run, say, sayError } from './program';
 import type { MoveSlot, MoveSlots, Program } from './program';
+import { moveAtomically } from './ranges';
+import { traitsOf } from '../versions';
+import type { Reply } from '../server/reply';
 
 /** It failed, and redis-cli has no reason to print for the move as a whole. */
 const UNSAID = '';
@@ -16,7 +19,8 @@ const saysAtOnce = ({ options }: MoveSlot): boolean => options.subcommand === 'f
 /** true, or the error of the node that refused. */
 export function* moveSlot(move: MoveSlot): Program<string | true> {
   const { source, target, slot, verbose, cold } = move;
-  if (verbose) yield* say(`Moving slot ${slot} from ${nameOf(source)} to ${nameOf(target)}: `);
+  const colon = traitsOf(move.options).movesRanges ? '' : ': ';
+  if (verbose) yield* say(`Moving slot ${slot} from ${nameOf(source)} to ${nameOf(target)}${colon}`);
   if (!cold) {
     const opened =
       (yield* mark(move, target, 'importing', source)) ?? (yield* mark(move, source, 'migrating', target));
@@ -48,7 +52,7 @@ function* handOver(move: MoveSlot): Program<string | true> {
   if (owned !== null) return owned;
   const given = yield* mark(move, source, 'node', target);
   // With its last slot the source may have become a replica already. And `fix` goes on whatever the source says.
-  const matters = given?.startsWith('ERR Please use SETSLOT only with masters.') === false;
+  const matters = !traitsOf(move.options).toleratedAtSource.some((error) => given?.startsWith(error));
   if (given !== null && matters && !saysAtOnce(move)) return given;
   for (const other of masters) {
     if (other.id === source.id || other.id === target.id) continue;
@@ -114,10 +118,13 @@ function* mayReplace({ source, target, options }: MoveSlot, keys: readonly strin
   yield* say('\n*** Target key exists\n');
   if (!options.replace) {
     yield* say('*** Checking key values on both nodes...\n');
-    const own = yield* expectReply(source, 'DEBUG', 'DIGEST-VALUE', ...keys);
-    const others = yield* expectReply(target, 'DEBUG', 'DIGEST-VALUE', ...keys);
+    const own = yield* ask(source, 'DEBUG', 'DIGEST-VALUE', ...keys);
+    if (own?.type === 'error') yield* sayError(source, own.text);
+    const others = yield* ask(target, 'DEBUG', 'DIGEST-VALUE', ...keys);
+    if (others?.type === 'error') yield* sayError(target, others.text);
     if (own?.type !== 'array' || others?.type !== 'array') {
       yield* say('*** Value check failed!\n');
+      if (traitsOf(options).advisesOnValueCheck) yield* say(adviceOn([own, others]));
       return false;
     }
     const digest = (reply: typeof own, i: number): string => textOf(reply.items?.[i] ?? null);
@@ -141,29 +148,45 @@ function* mayReplace({ source, target, options }: MoveSlot, keys: readonly strin
   return true;
 }
 
+function adviceOn(replies: readonly (Reply | null)[]): string {
+  const errors = replies.flatMap((reply) => (reply?.type === 'error' ? reply.text : []));
+  const relaunch = 'relaunch the command with --cluster-replace option to force key overriding.\n';
+  if (errors.some((error) => error.startsWith('ERR DEBUG command not allowed.')))
+    return `DEBUG command is not allowed.\nYou can turn on the enable-debug-command option.\nOr you can ${relaunch}`;
+  return errors.length > 0 ? `DEBUG DIGEST-VALUE command is not supported.\nYou can ${relaunch}` : '';
+}
+
 /** A program is run again over its outcomes for every new one: so long work is done in batches. */
 const BATCH = 64;
 
-/** Slot after slot, until one fails. */
-export function* moveSlots(move: MoveSlots): Program<boolean> {
-  for (let from = 0; from < move.items.length; from += BATCH) {
-    const items = move.items.slice(from, from + BATCH);
-    if (!(yield* run('moveBatch', { ...move, items }))) return false;
-  }
-  if (move.marks) yield* say('\n');
-  return true;
+/** Returns how many slots have moved: all, unless one has failed. */
+export function* moveSlots(move: MoveSlots): Program<number> {
+  const moved = move.options.atomic ? yield* moveAtomically(move) : yield* moveInBatches(move);
+  if (move.marks && moved === move.items.length) yield* say('\n');
+  return moved;
 }
 
-export function* moveBatch({ items, target, masters, options, marks }: MoveSlots): Program<boolean> {
-  for (const { source, slot } of items) {
+function* moveInBatches(move: MoveSlots): Program<number> {
+  for (let from = 0; from < move.items.length; from += BATCH) {
+    const items = move.items.slice(from, from + BATCH);
+    const moved = yield* run('moveBatch', { ...move, items });
+    if (moved !== true) return from + moved;
+  }
+  return move.items.length;
+}
+
+export function* moveBatch({ items, target, masters, options, marks }: MoveSlots): Program<number | true> {
+  const { movesRanges } = traitsOf(options);
+  for (const [done, { source, slot }] of items.entries()) {
     const move = { source, target, slot, masters, options, verbose: !marks, cold: false } as const;
     const moved = yield* run('moveSlot', move);
     if (moved !== true) {
-      if (marks) yield* say(`*** clusterManagerMoveSlot: ${moved === UNSAID ? '(null)' : moved}\n`);
-      else if (moved !== UNSAID) yield* say(`clusterManagerMoveSlot failed: ${moved}\n`);
-      return false;
+      const why = moved === UNSAID ? '(null)' : moved;
+      if (marks && !movesRanges) yield* say(`*** clusterManagerMoveSlot: ${why}\n`);
+      else if (moved !== UNSAID || movesRanges) yield* say(`clusterManagerMoveSlot failed: ${why}\n`);
+      return done;
     }
-    if (marks) yield* say('#');
+    if (marks || movesRanges) yield* say('#');
   }
   return true;
 }

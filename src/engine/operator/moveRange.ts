@@ -5,12 +5,13 @@ import { isMaster, nodeById, parseRange } from './nodes';
 import type { ReshardItem } from './nodes';
 import { moveSlots } from './move';
 import { parseOptions, readHost } from './options';
+import type { CommandLine } from './options';
 import { say } from './program';
 import type { Program } from './program';
 
 /** `move-slots n1 100-690,700 --cluster-from n1 --cluster-to n2`, with the options of reshard. */
-export function* moveRange({ argv }: { readonly argv: readonly string[] }): Program<boolean> {
-  const options = parseOptions(['reshard', ...argv.slice(1)]);
+export function* moveRange({ argv, version }: CommandLine): Program<boolean> {
+  const options = parseOptions({ argv: ['reshard', ...argv.slice(1)], version });
   if ('said' in options) {
     yield* say(options.said);
     return false;
@@ -30,5 +31,5 @@ export function* moveRange({ argv }: { readonly argv: readonly string[] }): Prog
     yield* say('*** These slots cannot be moved: they are not there any more, or nobody can take them.\n');
     return false;
   }
-  return yield* moveSlots({ items, target, masters, options, marks: false });
+  return (yield* moveSlots({ items, target, masters, options, marks: false })) === items.length;
 }

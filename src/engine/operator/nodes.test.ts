@@ -3,6 +3,9 @@ import { leastReplicated, nodeText, parseNodes, reshardTable, signatureOf, slots
 import { parseOptions, readHost } from './options';
 import { rebalance } from './rebalance';
 
+const parse = (argv: readonly string[], ahead: readonly string[] = []) =>
+  parseOptions({ argv, ahead, version: 'redis-7.0' });
+
 const line = (id: string, port: number, rest: string): string =>
   `${id} 127.0.0.1:${port}@${port + 10000} ${rest}`;
 const text = [
@@ -76,27 +79,25 @@ describe('[O2] what CLUSTER NODES says', () => {
 
 describe('[O1] a command line', () => {
   test('has a subcommand, arguments and options', () => {
-    expect(
-      parseOptions(['reshard', '127.0.0.1:7000', '--cluster-slots', '7', '--cluster-yes']),
-    ).toMatchObject({
+    expect(parse(['reshard', '127.0.0.1:7000', '--cluster-slots', '7', '--cluster-yes'])).toMatchObject({
       subcommand: 'reshard',
       args: ['127.0.0.1:7000'],
       slots: 7,
       yes: true,
       threshold: 2,
     });
-    expect(
-      parseOptions(['rebalance', 'h:1', '--cluster-weight', 'a=1', 'b=2', '--cluster-simulate']),
-    ).toMatchObject({
-      weights: ['a=1', 'b=2'],
-      simulate: true,
-    });
+    expect(parse(['rebalance', 'h:1', '--cluster-weight', 'a=1', 'b=2', '--cluster-simulate'])).toMatchObject(
+      {
+        weights: ['a=1', 'b=2'],
+        simulate: true,
+      },
+    );
   });
 
   test('has its arguments in one place, and what follows an option later is passed over', () => {
-    expect(parseOptions(['check', 'h:1', '--cluster-yes', 'other'])).toMatchObject({ args: ['h:1'] });
-    expect(parseOptions(['check', '--cluster-yes', 'h', '1', '-c'])).toMatchObject({ args: ['h', '1'] });
-    expect(parseOptions(['call', 'h:1', 'GET', 'k', '--cluster-only-masters'])).toMatchObject({
+    expect(parse(['check', 'h:1', '--cluster-yes', 'other'])).toMatchObject({ args: ['h:1'] });
+    expect(parse(['check', '--cluster-yes', 'h', '1', '-c'])).toMatchObject({ args: ['h', '1'] });
+    expect(parse(['call', 'h:1', 'GET', 'k', '--cluster-only-masters'])).toMatchObject({
       args: ['h:1', 'GET', 'k'],
       onlyMasters: true,
     });
@@ -105,15 +106,13 @@ describe('[O1] a command line', () => {
   test('may hold a password, ahead of --cluster as well', () => {
     const warning =
       "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
-    expect(parseOptions(['check', 'h:1', '-a', 'p'])).toMatchObject({ login: ['p'], warning });
-    expect(parseOptions(['check', 'h:1'], ['--user', 'u', '--pass', 'p', '--no-auth-warning'])).toMatchObject(
-      {
-        login: ['u', 'p'],
-        warning: '',
-      },
-    );
-    expect(parseOptions(['check', 'h:1', '-u', 'redis://u:p@h:1'])).toMatchObject({ login: ['u', 'p'] });
-    expect(parseOptions(['check', 'h:1', '--user', 'u'])).toMatchObject({ login: [] });
+    expect(parse(['check', 'h:1', '-a', 'p'])).toMatchObject({ login: ['p'], warning });
+    expect(parse(['check', 'h:1'], ['--user', 'u', '--pass', 'p', '--no-auth-warning'])).toMatchObject({
+      login: ['u', 'p'],
+      warning: '',
+    });
+    expect(parse(['check', 'h:1', '-u', 'redis://u:p@h:1'])).toMatchObject({ login: ['u', 'p'] });
+    expect(parse(['check', 'h:1', '--user', 'u'])).toMatchObject({ login: [] });
   });
 
   test.each([
@@ -126,7 +125,7 @@ describe('[O1] a command line', () => {
     [['backup', 'h:1'], '[ERR] Wrong number of arguments for specified --cluster sub command\n'],
     [['check', 'h:1', '-u', 'http://h'], 'Invalid URI scheme\n'],
   ])('%j is refused', (argv, said) => {
-    expect(parseOptions(argv)).toEqual({ said, ok: false });
+    expect(parse(argv)).toEqual({ said, ok: false });
   });
 
   test('an address is one word or two', () => {
@@ -146,9 +145,9 @@ test('[O7] masters that claim more slots together than there are keep rebalance 
       line('b', 7001, 'master - 0 1 2 connected 8000-16383'),
     ].join('\n'),
   );
-  const options = parseOptions(['rebalance', '127.0.0.1:7000']);
+  const options = parse(['rebalance', '127.0.0.1:7000']);
   if ('said' in options) throw new Error(options.said);
-  const program = rebalance({ nodes, unreachableMasters: 0 }, options);
+  const program = rebalance({ nodes, unreachableMasters: 0, silent: [] }, options);
   const steps = Array.from({ length: 20 }, () => program.next('the same for everybody').value);
   expect(new Set(steps.slice(-5).map((step) => JSON.stringify(step)))).toEqual(
     new Set(['{"type":"sleep","seconds":1}']),

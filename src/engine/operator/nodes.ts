@@ -88,16 +88,22 @@ const openSlots = (words: readonly string[], arrow: string): OpenSlot[] =>
       return { slot: Number(slot), other };
     });
 
-/** `[0-5460],[6000]`: the runs of a set of slots. */
-export function slotsText(slots: Iterable<number>): string {
+/** The first and last slot of each run. */
+export function runsOf(slots: Iterable<number>): [first: number, last: number][] {
   const runs: [number, number][] = [];
   for (const slot of slots) {
     const last = runs.at(-1);
     if (last && last[1] === slot - 1) last[1] = slot;
     else runs.push([slot, slot]);
   }
-  return runs.map(([first, last]) => (first === last ? `[${first}]` : `[${first}-${last}]`)).join(',');
+  return runs;
 }
+
+/** `[0-5460],[6000]`: the runs of a set of slots. */
+export const slotsText = (slots: Iterable<number>): string =>
+  runsOf(slots)
+    .map(([first, last]) => (first === last ? `[${first}]` : `[${first}-${last}]`))
+    .join(',');
 
 /** How a node is shown: two or three lines, without a line end. */
 export function nodeText(node: FoundNode, nodes: readonly FoundNode[], indent = 0): string {
@@ -117,11 +123,14 @@ export const replicasOf = ({ id }: FoundNode, nodes: readonly FoundNode[]): Foun
 export const nodeById = (nodes: readonly FoundNode[], id: string): FoundNode | undefined =>
   nodes.find((node) => node.id === id.toLowerCase());
 
-/** The first of the masters that have the fewest replicas. */
-export function leastReplicated(nodes: readonly FoundNode[]): FoundNode | undefined {
+/** The first of the masters that have the fewest replicas, except those with these ids. */
+export function leastReplicated(
+  nodes: readonly FoundNode[],
+  but: readonly string[] = [],
+): FoundNode | undefined {
   let least: FoundNode | undefined;
   for (const node of nodes) {
-    if (isReplica(node)) continue;
+    if (isReplica(node) || but.includes(node.id)) continue;
     if (!least || replicasOf(node, nodes).length < replicasOf(least, nodes).length) least = node;
   }
   return least;

@@ -4,7 +4,11 @@ import type { NoteBody, NoteNumber, Outbox } from '../kernel/process';
 export type OperatorNote = NoteBody &
   (
     | { readonly type: 'operatorSaid'; readonly text: string }
-    | { readonly type: 'operatorDone'; readonly ok: boolean }
+    /** O14. The exit code is 0 if it went well and else 1, unless `exit` says otherwise. */
+    | { readonly type: 'operatorDone'; readonly ok: boolean; readonly exit?: number }
   );
 
 export const note = (out: Outbox, body: OperatorNote): NoteNumber => out.note(body);
+
+export const exitCodeOf = ({ ok, exit }: Extract<OperatorNote, { type: 'operatorDone' }>): number =>
+  exit ?? Number(!ok);

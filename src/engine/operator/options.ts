@@ -1,10 +1,23 @@
 // What stands behind `redis-cli --cluster`: the subcommand, its arguments and its options. Source: parseOptions and
 // validateClusterManagerCommand of redis-cli 7.0.15. Boundary: whether it makes sense for the cluster is the programs' business.
 import type { Address } from '../kernel/process';
-import { HELP } from './help';
+import { helpOf } from './help';
 import { toFloat, toInt } from './numbers';
+import { cliName, cliVersion, rolesOf, schemeOf } from './words';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
+
+export interface CommandLine {
+  readonly argv: readonly string[];
+  /** What stood before --cluster. */
+  readonly ahead?: readonly string[];
+  /** Of the client. */
+  readonly version: Version;
+}
 
 export interface Options {
+  /** Of the client. */
+  readonly version: Version;
   readonly subcommand: string;
   readonly args: readonly string[];
   readonly yes: boolean;
@@ -19,6 +32,7 @@ export interface Options {
   readonly timeout: number;
   readonly pipeline: number;
   readonly replace: boolean;
+  readonly atomic: boolean;
   readonly slave: boolean;
   readonly masterId: string | null;
   readonly searchMultipleOwners: boolean;
@@ -65,6 +79,19 @@ const flags: Readonly<Record<string, readonly [keyof Options, Value]>> = {
   '--verbose': ['verbose', 'flag'],
 };
 
+/** A client with other words for the roles takes these too. */
+function flagOf(word: string, version: Version): readonly [keyof Options, Value] | undefined {
+  if (word === '--cluster-use-atomic-slot-migration' && traitsOf({ version }).movesRanges)
+    return ['atomic', 'flag'];
+  const { master, masters, slave } = rolesOf({ version });
+  const respelled = (name: string): string =>
+    name
+      .replace(/masters$/, masters)
+      .replace(/master(?=-id$)/, master)
+      .replace(/slave$/, slave);
+  return Object.entries(flags).find(([name]) => name === word || respelled(name) === word)?.[1];
+}
+
 /** Options that redis-cli reads and that change nothing about a cluster: without a value, and with one. */
 const idle: ReadonlySet<string> = new Set(
   (
@@ -80,7 +107,7 @@ const idleWithValue: ReadonlySet<string> = new Set(
 );
 const notSimulated: ReadonlySet<string> = new Set('--askpass --cluster-from-askpass --tls --help'.split(' '));
 
-const presets: Options = {
+const presets: Omit<Options, 'version'> = {
   subcommand: '',
   args: [],
   yes: false,
@@ -95,6 +122,7 @@ const presets: Options = {
   timeout: 60_000, // ms, of one MIGRATE
   pipeline: 10, // keys of one MIGRATE
   replace: false,
+  atomic: false,
   slave: false,
   masterId: null,
   searchMultipleOwners: false,
@@ -110,7 +138,6 @@ const presets: Options = {
 
 /** Number of arguments; negative: at least that many. */
 const arities: Readonly<Record<string, number>> = {
-  create: -2,
   check: -1,
   info: -1,
   fix: -1,
@@ -127,6 +154,7 @@ const arities: Readonly<Record<string, number>> = {
 const fails = (said: string): Said => ({ said, ok: false });
 
 interface Reading {
+  readonly version: Version;
   readonly options: Record<string, unknown>;
   args: readonly string[];
   user: string | null;
@@ -134,11 +162,12 @@ interface Reading {
   warns: boolean;
 }
 
-/** The options, or what redis-cli says instead of beginning. `argv` begins with the subcommand, `ahead` stood before --cluster. */
-export function parseOptions(argv: readonly string[], ahead: readonly string[] = []): Options | Said {
+/** The options, or what redis-cli says instead of beginning. `argv` begins with the subcommand. */
+export function parseOptions({ argv, ahead = [], version }: CommandLine): Options | Said {
   const [subcommand = '', ...words] = argv;
   const read: Reading = {
-    options: { ...presets, subcommand },
+    version,
+    options: { ...presets, subcommand, version },
     args: [],
     user: null,
     password: null,
@@ -148,8 +177,9 @@ export function parseOptions(argv: readonly string[], ahead: readonly string[] =
   if (said !== null) return said;
   const { options, args, user, password, warns } = read;
   const warning = password !== null && warns ? UNSAFE_PASSWORD : '';
-  if (subcommand === 'help') return fails(warning + HELP);
-  const arity = Object.hasOwn(arities, subcommand) ? arities[subcommand] : undefined;
+  if (subcommand === 'help') return fails(warning + helpOf(version));
+  const all: typeof arities = { ...arities, create: -traitsOf({ version }).fewestCreateArguments };
+  const arity = Object.hasOwn(all, subcommand) ? all[subcommand] : undefined;
   if (arity === undefined) return fails(`${warning}Unknown --cluster subcommand\n`);
   if (arity < 0 ? args.length < -arity : args.length !== arity)
     return fails(`${warning}[ERR] Wrong number of arguments for specified --cluster sub command\n`);
@@ -171,8 +201,8 @@ function readWords(read: Reading, words: readonly string[]): Said | null {
       const end = following.findIndex((each) => each.startsWith('-'));
       read.args = [word, ...(end === -1 ? following : following.slice(0, end))];
       i += read.args.length - 1;
-    } else if (word === '-v' || word === '--version') return { said: 'redis-cli 7.0.15\n', ok: true };
-    else if (notSimulated.has(word)) return fails(`redis-cli: ${word} is not simulated.\n`);
+    } else if (word === '-v' || word === '--version') return { said: `${cliVersion(read)}\n`, ok: true };
+    else if (notSimulated.has(word)) return fails(`${cliName(read)}: ${word} is not simulated.\n`);
     else {
       const taken = readOption(read, word, following);
       if (typeof taken !== 'number') return taken;
@@ -185,10 +215,12 @@ function readWords(read: Reading, words: readonly string[]): Said | null {
 /** Returns how many of the following words belong to the option. */
 function readOption(read: Reading, word: string, following: readonly string[]): number | Said {
   const [value] = following;
-  const [name, kind] = (Object.hasOwn(flags, word) ? flags[word] : undefined) ?? [];
+  const [name, kind] = flagOf(word, read.version) ?? [];
   if (name !== undefined && kind === 'flag') read.options[name] = true;
   if (word === '--no-auth-warning') read.warns = false;
   if (kind === 'flag' || idle.has(word) || word === '--no-auth-warning') return 0;
+  const isLater = traitsOf(read).cliChecksConnection;
+  if (isLater && (word === '-4' || word === '-6')) return 0;
   if (value === undefined) return fails(`Unrecognized option or bad number of args for: '${word}'\n`);
   if (word === '--cluster-weight') return readWeights(read, following);
   if (word === '-u') return readUri(read, value);
@@ -196,7 +228,7 @@ function readOption(read: Reading, word: string, following: readonly string[]): 
   else if (word === '-a' || word === '--pass') read.password = value;
   else if (name !== undefined)
     read.options[name] = kind === 'text' ? value : kind === 'integer' ? toInt(value) : toFloat(value);
-  else if (!idleWithValue.has(word))
+  else if (!idleWithValue.has(word) && !(isLater && (word === '-t' || word === '--count')))
     return fails(`Unrecognized option or bad number of args for: '${word}'\n`);
   return 1;
 }
@@ -214,8 +246,8 @@ function readWeights({ options }: Reading, following: readonly string[]): number
 
 /** Only the login counts: redis://[[user:]password@]… */
 function readUri(read: Reading, uri: string): 1 | Said {
-  if (!/^redis:\/\//i.test(uri)) return fails('Invalid URI scheme\n');
-  const login = /^.{8}([^@]*)@/.exec(uri)?.[1];
+  if (schemeOf(read, uri.toLowerCase()) === null) return fails('Invalid URI scheme\n');
+  const login = /^\w+:\/\/([^@]*)@/.exec(uri)?.[1];
   if (login === undefined) return 1;
   const colon = login.indexOf(':');
   if (colon !== -1) read.user = login.slice(0, colon);

@@ -4,7 +4,8 @@
 import type { Address } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import type { FoundNode, ReshardItem, SlotChange } from './nodes';
-import type { Options } from './options';
+import type { CommandLine, Options } from './options';
+import type { Version } from '../versions';
 
 /** A wish. Its outcome is named behind it. */
 export type Step =
@@ -30,19 +31,25 @@ export type Program<Result> = Generator<Step, Result, unknown>;
 
 /** Programs that others run by name: input and result are plain data. */
 export interface Programs {
-  main: { input: { readonly argv: readonly string[]; readonly ahead?: readonly string[] }; result: boolean };
-  moveRange: { input: { readonly argv: readonly string[] }; result: boolean };
+  main: { input: CommandLine; result: Ending };
+  moveRange: { input: CommandLine; result: Ending };
   /** Reads one node; null: it cannot be read, and that has been said where redis-cli says it. */
   loadNode: { input: LoadNode; result: LoadedNode | null };
   /** How the node there sees all slots, as one text to compare; null when it does not answer or knows none. */
   signature: { input: { readonly at: Address }; result: string | null };
   /** Waits for the nodes to agree, but not for ever → whether they do. */
-  awaitJoin: { input: { readonly nodes: readonly Address[] }; result: boolean };
-  moveBatch: { input: MoveSlots; result: boolean };
-  improveAffinity: { input: readonly FoundNode[]; result: FoundNode[] };
+  awaitJoin: { input: { readonly nodes: readonly Address[]; readonly version: Version }; result: boolean };
+  /** true, or how many slots had moved when one failed. */
+  moveBatch: { input: MoveSlots; result: number | true };
+  migrateRanges: { input: MigrateRanges; result: string | true };
+  watchMigration: { input: MigrateRanges; result: string | true | null };
+  improveAffinity: {
+    input: { readonly planned: readonly FoundNode[]; readonly version: Version };
+    result: FoundNode[];
+  };
   moveSlot: { input: MoveSlot; result: string | true };
   fixOpenSlot: { input: FixSlot; result: Fixed };
-  tableOrder: { input: { readonly keys: readonly string[] }; result: string[] };
+  tableOrder: { input: { readonly keys: readonly string[]; readonly version: Version }; result: string[] };
   holdersOf: {
     input: { readonly masters: readonly FoundNode[]; readonly slots: readonly number[] };
     result: Held[] | null;
@@ -65,6 +72,19 @@ export interface Programs {
   };
 }
 export type ProgramName = keyof Programs;
+
+/** Whether it went well. O14: 'failedWithZero' did not, although the exit code is 0. */
+export type Ending = boolean | 'failedWithZero';
+
+export interface MigrateRanges {
+  readonly source: FoundNode;
+  readonly target: FoundNode;
+  /** The ranges as the source prints them, and the number of their slots. */
+  readonly text: string;
+  readonly count: number;
+  /** Says a dot for each look at it. */
+  readonly dots: boolean;
+}
 
 export interface LoadNode {
   readonly at: Address;

@@ -7,9 +7,11 @@ import { main } from './main';
 import { moveBatch, moveSlot } from './move';
 import { moveRange } from './moveRange';
 import { searchOwners } from './owners';
+import { migrateRanges, watchMigration } from './ranges';
 import { tableOrder } from './table';
 import { improveAffinity } from './affinity';
 import type { Program, ProgramName, Programs } from './program';
+import { traitsOf } from '../versions';
 
 type All = {
   readonly [N in ProgramName]: (input: Programs[N]['input']) => Program<Programs[N]['result']>;
@@ -23,14 +25,16 @@ const programs: All = {
   awaitJoin,
   moveBatch,
   moveSlot,
+  migrateRanges,
+  watchMigration,
   improveAffinity,
   fixOpenSlot,
   holdersOf,
   coverBatch,
   searchOwners,
   // oxlint-disable-next-line require-yield -- nobody is asked: it is a program so that its result is remembered
-  *tableOrder({ keys }) {
-    return tableOrder(keys);
+  *tableOrder({ keys, version }) {
+    return tableOrder(keys, traitsOf({ version }).cliRehashesOwnBucket);
   },
 };
 

@@ -8,8 +8,10 @@ import { toFloat, twoDigits } from './numbers';
 import type { Options } from './options';
 import { moveSlots } from './move';
 import { say, sleep } from './program';
-import type { Program } from './program';
+import type { Ending, Program } from './program';
 import { SLOTS } from '../server/keyspace/slot';
+import { rolesOf } from './words';
+import { traitsOf } from '../versions';
 
 interface Share {
   readonly node: FoundNode;
@@ -18,9 +20,9 @@ interface Share {
   balance: number;
 }
 
-export function* rebalance(found: Found, options: Options): Program<boolean> {
+export function* rebalance(found: Found, options: Options): Program<Ending> {
   const { nodes } = found;
-  const weights = yield* readWeights(nodes, options.weights);
+  const weights = yield* readWeights(nodes, options);
   if (weights === null) return false;
   const shares = nodes
     .filter((node) => isMaster(node) && (options.useEmptyMasters || slotCount(node) > 0))
@@ -47,10 +49,10 @@ export function* rebalance(found: Found, options: Options): Program<boolean> {
 /** `id=weight`, where the beginning of the id is enough. */
 function* readWeights(
   nodes: readonly FoundNode[],
-  words: readonly string[],
+  options: Options,
 ): Program<ReadonlyMap<string, number> | null> {
   const weights = new Map<string, number>();
-  for (const word of words) {
+  for (const word of options.weights) {
     const [name = '', value] = word.split('=');
     if (value === undefined) {
       yield* say(`*** invalid input ${word}\n`);
@@ -58,7 +60,7 @@ function* readWeights(
     }
     const node = nodes.find(({ id }) => id.startsWith(name.toLowerCase()));
     if (node === undefined) {
-      yield* say(`*** No such master node ${name}\n`);
+      yield* say(`*** No such ${rolesOf(options).master} node ${name}\n`);
       return null;
     }
     weights.set(node.id, toFloat(value));
@@ -97,10 +99,11 @@ function settleRounding(shares: readonly Share[]): boolean {
 }
 
 /** Whoever lacks most takes from whoever has most too many. */
-function* move(sorted: readonly Share[], masters: readonly FoundNode[], options: Options): Program<boolean> {
+function* move(sorted: readonly Share[], masters: readonly FoundNode[], options: Options): Program<Ending> {
   let taker = 0;
   let giver = sorted.length - 1;
   const gone = new Map<string, number>();
+  let ending: Ending = true;
   while (taker < giver) {
     const [to, from] = [sorted[taker] as Share, sorted[giver] as Share];
     const count = Math.min(Math.abs(to.balance), Math.abs(from.balance));
@@ -108,18 +111,22 @@ function* move(sorted: readonly Share[], masters: readonly FoundNode[], options:
       yield* say(`Moving ${count} slots from ${nameOf(from.node)} to ${nameOf(to.node)}\n`);
       const before = gone.get(from.node.id) ?? 0;
       const items = reshardTable([from.node], before + count).slice(before);
-      gone.set(from.node.id, before + count);
       if (items.length !== count) {
         yield* say('*** Assertion failed: Reshard table != number of slots');
         return false;
       }
       if (options.simulate) yield* say(`${'#'.repeat(count)}\n`);
-      else if (!(yield* moveSlots({ items, target: to.node, masters, options, marks: true }))) return false;
+      const moved = options.simulate
+        ? count
+        : yield* moveSlots({ items, target: to.node, masters, options, marks: true });
+      gone.set(from.node.id, before + moved);
+      if (moved < count && !traitsOf(options).movesRanges) return false;
+      if (moved < count) ending = 'failedWithZero'; // O14: it goes on with the next two masters
     }
     to.balance += count;
     from.balance -= count;
     if (to.balance === 0) taker += 1;
     if (from.balance === 0) giver -= 1;
   }
-  return true;
+  return ending;
 }

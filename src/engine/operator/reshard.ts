@@ -8,9 +8,12 @@ import type { Options } from './options';
 import { moveSlots } from './move';
 import { read, say } from './program';
 import { toInt } from './numbers';
-import type { Program } from './program';
+import type { Ending, Program } from './program';
+import { rangesBySource } from './ranges';
+import { rolesOf } from './words';
+import { traitsOf } from '../versions';
 
-export function* reshard(found: Found, options: Options): Program<boolean> {
+export function* reshard(found: Found, options: Options): Program<Ending> {
   const { nodes } = found;
   if ((yield* check(found, options)).errors) {
     yield* say('*** Please fix your cluster problems before resharding\n');
@@ -20,12 +23,12 @@ export function* reshard(found: Found, options: Options): Program<boolean> {
   const slots = options.slots || (yield* slotsToMove());
   const to = slots === null ? null : (options.to ?? (yield* receiver()));
   if (slots === null || to === null) return false;
-  const target = yield* masterNamed(nodes, to);
+  const target = yield* masterNamed(nodes, to, options);
   if (target === null) return false;
   const sources =
     options.from === null
-      ? yield* sourcesAsked(nodes, target)
-      : yield* sourcesOf(nodes, options.from, target);
+      ? yield* sourcesAsked(nodes, target, options)
+      : yield* sourcesOf(nodes, target, options);
   if (sources === null) return false;
   if (sources.length === 0) {
     yield* say('*** No source nodes given, operation aborted.\n');
@@ -35,12 +38,17 @@ export function* reshard(found: Found, options: Options): Program<boolean> {
   yield* say(`\nReady to move ${slots} slots.\n  Source nodes:\n`);
   for (const source of sources) yield* say(`${nodeText(source, nodes, 4)}\n`);
   yield* say(`  Destination node:\n${nodeText(target, nodes, 4)}\n  Resharding plan:\n`);
-  for (const { source, slot } of items) yield* say(`    Moving slot ${slot} from ${source.id}\n`);
+  const { movesRanges } = traitsOf(options);
+  const plan = movesRanges
+    ? rangesBySource(items).map(({ source, text }) => `range ${text} from ${source.id}`)
+    : items.map(({ source, slot }) => `${slot} from ${source.id}`);
+  for (const line of plan) yield* say(`    Moving slot ${line}\n`);
   if (!options.yes) {
     yield* say('Do you want to proceed with the proposed reshard plan (yes/no)? ');
     if ((yield* read(4))?.slice(0, 3) !== 'yes') return false;
   }
-  return yield* moveSlots({ items, target, masters: nodes.filter(isMaster), options, marks: false });
+  const moved = yield* moveSlots({ items, target, masters: nodes.filter(isMaster), options, marks: false });
+  return moved === items.length || (movesRanges && 'failedWithZero');
 }
 
 /** What the person says to it; null when there is nobody (any more): redis-cli would ask on and on. */
@@ -71,7 +79,11 @@ function* receiver(): Program<string | null> {
   }
 }
 
-function* sourcesAsked(nodes: readonly FoundNode[], target: FoundNode): Program<FoundNode[] | null> {
+function* sourcesAsked(
+  nodes: readonly FoundNode[],
+  target: FoundNode,
+  options: Options,
+): Program<FoundNode[] | null> {
   yield* say('Please enter all the source node IDs.\n');
   yield* say("  Type 'all' to use all the nodes as source nodes for the hash slots.\n");
   yield* say("  Type 'done' once you entered all the source nodes IDs.\n");
@@ -80,7 +92,7 @@ function* sourcesAsked(nodes: readonly FoundNode[], target: FoundNode): Program<
     const answer = yield* asked(`Source node #${sources.length + 1}: `, LONGEST_ID);
     if (answer === null || answer === 'done') return answer === null ? null : sources;
     if (answer === 'all') return mastersBut(nodes, target);
-    const source = yield* masterNamed(nodes, answer);
+    const source = yield* masterNamed(nodes, answer, options);
     if (source === null) return null;
     if (source.id === target.id) yield* say(OWN_SOURCE);
     else sources.push(source);
@@ -91,25 +103,27 @@ const OWN_SOURCE = '*** It is not possible to use the target node as source node
 const mastersBut = (nodes: readonly FoundNode[], target: FoundNode): FoundNode[] =>
   nodes.filter((node) => isMaster(node) && node.id !== target.id);
 
-function* masterNamed(nodes: readonly FoundNode[], id: string): Program<FoundNode | null> {
+function* masterNamed(nodes: readonly FoundNode[], id: string, options: Options): Program<FoundNode | null> {
   const node = nodeById(nodes, id);
   if (node !== undefined && !isReplica(node)) return node;
-  yield* say(`*** The specified node (${id}) is not known or not a master, please retry.\n`);
+  yield* say(
+    `*** The specified node (${id}) is not known or not a ${rolesOf(options).master}, please retry.\n`,
+  );
   return null;
 }
 
 /** Ids with commas between them, or `all` for every other master. Only behind the last comma there may be nothing. */
 function* sourcesOf(
   nodes: readonly FoundNode[],
-  from: string,
   target: FoundNode,
+  options: Options,
 ): Program<FoundNode[] | null> {
   const sources: FoundNode[] = [];
-  const words = from.split(',');
+  const words = (options.from ?? '').split(',');
   if (words.at(-1) === '') words.pop();
   for (const word of words) {
     if (word === 'all') return mastersBut(nodes, target);
-    const source = yield* masterNamed(nodes, word);
+    const source = yield* masterNamed(nodes, word, options);
     if (source === null) return null;
     if (source.id === target.id) yield* say(OWN_SOURCE);
     else sources.push(source);

@@ -13,6 +13,7 @@ const idOptions: ReadonlySet<string> = new Set([
   '--cluster-from',
   '--cluster-to',
   '--cluster-master-id',
+  '--cluster-primary-id',
   '--cluster-weight',
 ]);
 

@@ -27,7 +27,7 @@ const has = ({ buckets }: Table, { key, hash }: Entry): boolean =>
   buckets[hash & (buckets.length - 1)]?.some((other) => other.key === key) === true;
 
 /** The keys in the order of the table, after they have been put in one after the other; each once. */
-export function tableOrder(keys: readonly string[]): string[] {
+export function tableOrder(keys: readonly string[], ownBucketFirst = false): string[] {
   let table = createTable(SMALLEST);
   /** It grows: each key that comes moves one bucket to the larger one. */
   let larger: Table | null = null;
@@ -35,7 +35,9 @@ export function tableOrder(keys: readonly string[]): string[] {
   for (const key of keys) {
     const entry = { key, hash: siphash(key) };
     if (larger !== null) {
-      next = moveBucket(table, larger, next);
+      const own = entry.hash & (table.buckets.length - 1);
+      if (ownBucketFirst && table.buckets[own]?.length !== 0) moveBucket(table, larger, own);
+      else next = moveBucket(table, larger, next);
       if (table.used === 0) [table, larger] = [larger, null];
     }
     if (larger === null && table.used >= table.buckets.length) {

@@ -27,7 +27,7 @@ export function readConf(turn: Turn): BadLine | null {
     const words = splitArguments(text);
     if (words === null) return { line: text, why: 'Unbalanced quotes in configuration line' };
     const [name = '', ...rest] = words;
-    if (!isDirective(name.toLowerCase()))
+    if (!isDirective(name.toLowerCase(), turn.process.server.version))
       return { line: text, why: 'Bad directive or wrong number of arguments' };
     if (name.toLowerCase() === 'sentinel' && rest.length > 0) lines.push({ text, words: rest });
   }

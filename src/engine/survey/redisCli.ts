@@ -8,15 +8,14 @@ import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { parseOptions } from '../operator/options';
-import type { Programs } from '../operator/program';
+import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext } from '../record';
 import type { Running, TerminalState } from '../terminal/state';
 
 function creates({ program, input }: Job): boolean {
   if (program !== 'main') return false;
-  const { argv, ahead } = input as Programs['main']['input'];
-  const options = parseOptions(argv, ahead);
+  const options = parseOptions(input as CommandLine);
   return !('said' in options) && options.subcommand === 'create';
 }
 
@@ -72,7 +71,8 @@ export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
 
 /** The last line of redis-cli is a replica's refusal of SETSLOT, and no node has a slot open. */
 export function isRefusedByReplica({ processes }: RunState, last: Note | null): boolean {
-  if (last?.type !== 'operatorSaid' || !last.text.includes('SETSLOT only with masters')) return false;
+  if (last?.type !== 'operatorSaid' || !/SETSLOT only with (?:masters|primaries)/.test(last.text))
+    return false;
   return processes.every(({ kind, state }) => {
     const cluster = kind === 'node' ? (state as Partial<NodeState> | null)?.cluster : undefined;
     return !cluster || cluster.migrating.size + cluster.importing.size === 0;

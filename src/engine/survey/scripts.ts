@@ -4,7 +4,7 @@ import type { Frame, ShellJob } from '../terminal/sh/job';
 import type { TerminalState } from '../terminal/state';
 
 const intervenes =
-  /\b(?:shutdown|p?kill|killall|redis-server|redis-sentinel|failover|replicaof|slaveof|debug)\b/i;
+  /\b(?:shutdown|p?kill|killall|(?:redis|valkey)-(?:server|sentinel)|failover|replicaof|slaveof|debug)\b/i;
 
 /** The syntax that a frame may still run. */
 const restOf = ({ node, at }: Frame): unknown =>

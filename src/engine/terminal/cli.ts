@@ -2,12 +2,15 @@
 // screen, a pipe or a file. Source: main of redis-cli 7.0.15. Boundary: session.ts and operator/ talk to the servers.
 import { NO_NOTE } from '../kernel/process';
 import type { Input, NoteNumber, Outbox } from '../kernel/process';
+import { versionOfProgram } from '../machine/programs';
 import { systemOf } from '../machine/system';
 import { operator } from '../operator';
+import { exitCodeOf } from '../operator/notes';
 import type { OperatorNote } from '../operator/notes';
 import { spelledOut } from '../operator/spelling';
 import { MOVE_SLOTS, createOperator, isAtWork } from '../operator/state';
 import type { OperatorState } from '../operator/state';
+import { cliName } from '../operator/words';
 import type { PushMessage, ReplyMessage } from '../server/messages';
 import { formatPiped } from './format';
 import { hintOnError } from './hints';
@@ -44,7 +47,12 @@ export const programOf = ({ terminal, job }: Context): Running | undefined =>
 /** T1, T10. */
 export function startCli(call: Call): number | Wait {
   const { terminal, job, streams } = call;
-  const started = readOptions(call.args, () => takeInput(call), streams.output.to === 'screen');
+  const version = versionOfProgram(call.name, terminal.version);
+  const started = readOptions(
+    { version, words: call.args },
+    () => takeInput(call),
+    streams.output.to === 'screen',
+  );
   if (started.type === 'said') {
     write(call, started.status === 0 ? streams.output : streams.errors, `${started.text}\n`);
     return started.status;
@@ -54,7 +62,7 @@ export function startCli(call: Call): number | Wait {
     const argv = spelledOut(terminal.nodes.all, started.argv);
     const answers = linesOf(input ?? '');
     const interactive = input === null || argv[0] === MOVE_SLOTS; // only an action may move slots by hand
-    const action = { type: 'operate', argv, ahead: started.ahead, answers, interactive };
+    const action = { type: 'operate', argv, ahead: started.ahead, version, answers, interactive };
     terminal.programs.push({ ...createOperator(), owner: job.id });
     toCli(call, { type: 'action', action, cause: job.cause });
   } else {
@@ -69,7 +77,7 @@ function startSession(call: Call, options: SessionOptions): void {
   const input = argv.length === 0 ? takeInput(call) : null;
   const isEndless = repeat < 0 || /^(?:monitor|[ps]?subscribe)$/i.test(argv[0] ?? '');
   if (call.streams.output.to === 'buffer' && (isEndless || (argv.length === 0 && input === null)))
-    refuse('redis-cli: a command that does not end is not supported in a pipe or $(...). Use > FILE &.');
+    refuse(`${call.name}: a command that does not end is not supported in a pipe or $(...). Use > FILE &.`);
   const session = openSession(call, options);
   if (input !== null) session.script = { input: { immutable: true, lines: linesOf(input) }, at: 0 };
   const task = { why: isInteractive(session) ? 'begin' : 'command', argv, repeat } as const;
@@ -109,7 +117,7 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
 
 function deliver(context: Context, body: TerminalNote | OperatorNote | OutputLine): NoteNumber {
   const { terminal, job, out } = context;
-  if (body.type === 'operatorDone') scopeOf(context).status = Number(!body.ok);
+  if (body.type === 'operatorDone') scopeOf(context).status = exitCodeOf(body);
   if (
     body.type !== 'answered' &&
     body.type !== 'printed' &&
@@ -123,7 +131,9 @@ function deliver(context: Context, body: TerminalNote | OperatorNote | OutputLin
     body.type === 'answered' && (body.reply.type === 'help' || body.reply.type === 'documents');
   if (sink.to === 'screen' && (!continuesLine || isDocument))
     return out.note(body.type === 'output' ? { ...body, type: 'printed' } : body);
-  if (isDocument) refuse('redis-cli: this text cannot go into a pipe or a file. Run the command alone.');
+  const session = isDocument ? programOf(context) : undefined;
+  if (session?.kind === 'session')
+    refuse(`${cliName(session.options)}: this text cannot go into a pipe or a file. Run the command alone.`);
   write(
     context,
     sink,

@@ -65,7 +65,7 @@ function openImplied(terminal: TerminalState, pasted: CliLine, out: Outbox): voi
   const context = { terminal, job: addJob(terminal, terminal.cause), out };
   const to = pasted.to ?? { ip: '127.0.0.1', port: 6379 };
   const options = { to, db: pasted.db, follows: false, resp3: false, login: [], argv: [], repeat: 1 };
-  const session = openSession(context, { immutable: true, ...options });
+  const session = openSession(context, { immutable: true, version: terminal.version, ...options });
   session.implied = true;
   toSession(context, session, pasted);
 }
@@ -87,7 +87,7 @@ function toSession(context: Context, session: Session, { to, command }: Omit<Cli
 /** T13. True if the line belongs in a file. That is said once for a block. */
 function skipConfig(terminal: TerminalState, line: string, out: Outbox): boolean {
   if (/^[ \t]*(?:#|$)/.test(line)) return false;
-  const text = adviceOnConfig(line);
+  const text = adviceOnConfig(line, terminal.version);
   if (text !== null && !terminal.inConfig) note(out, { type: 'printed', text, causes: [terminal.cause] });
   if (text !== null) terminal.scope.status = 127;
   return (terminal.inConfig = text !== null);

@@ -3,6 +3,7 @@
 import type { NoteBody, NoteNumber, Outbox } from '../kernel/process';
 import type { Output } from './outputs';
 import type { Reply } from '../server/reply';
+import type { Version } from '../versions';
 
 export type TerminalNote = NoteBody &
   (
@@ -11,6 +12,8 @@ export type TerminalNote = NoteBody &
     | {
         readonly type: 'prompted';
         readonly prompt: string;
+        /** Of the client that shows the prompt, unless that is redis-cli 7.0. */
+        readonly version?: Version;
         /** Instead of a prompt: this server runs in the foreground, and so many lines wait for its end. */
         readonly server?: string;
         readonly waiting?: number;

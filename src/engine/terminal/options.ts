@@ -4,9 +4,14 @@ import type { Address } from '../kernel/process';
 import type { Duration } from '../kernel/time';
 import type { Output } from './outputs';
 import { refuse } from './sh/limits';
+import { cliName, cliVersion, schemeOf } from '../operator/words';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
 
 export interface SessionOptions {
   readonly immutable: true;
+  /** Of the client. */
+  readonly version: Version;
   readonly to: Address;
   /** -c */
   readonly follows: boolean;
@@ -31,7 +36,6 @@ type Started =
   /** redis-cli only prints this text and ends. */
   | { readonly type: 'said'; readonly text: string; readonly status: number };
 
-const URI = 'redis://';
 const UNSAFE_PASSWORD =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.";
 
@@ -43,10 +47,14 @@ const notSimulated: ReadonlySet<string> = new Set(
     '--intrinsic-latency --eval --ldb --ldb-sync-mode --askpass --tls --sni --cacert --cert --key --insecure --help'
   ).split(' '),
 );
+const laterNotSimulated: ReadonlySet<string> = new Set(
+  '--name --keystats --keystats-samples --cursor --top --vset-recall --mptcp --hotkeys-count'.split(' '),
+);
 const SIMULATED =
   '-h -p -u -a --user --pass --no-auth-warning -n -r -i -x -c -2 -3 --raw --no-raw --csv --json --quoted-json --scan --pattern --cluster --version';
 
 interface Reading {
+  readonly version: Version;
   ip: string;
   port: number;
   follows: boolean;
@@ -58,6 +66,9 @@ interface Reading {
   interval: number;
   scans: boolean;
   pattern: string | null;
+  count: number | null;
+  /** -4 and -6. The lab has only IPv4. */
+  readonly families: Set<string>;
   /** -x */
   takesInput: boolean;
   password: string | null;
@@ -74,11 +85,12 @@ const integer = (text: string): number => Number(/^[+-]?\d{1,9}/.exec(text)?.[0]
 
 /** `words` are the words after redis-cli; `input` takes what is piped into it. Without a terminal it prints raw. */
 export function readOptions(
-  words: readonly string[],
+  { version, words }: { readonly version: Version; readonly words: readonly string[] },
   input: () => string | null,
   isTerminal: boolean,
 ): Started {
   const read: Reading = {
+    version,
     ip: '127.0.0.1',
     port: 6379,
     follows: false,
@@ -90,6 +102,8 @@ export function readOptions(
     interval: 0,
     scans: false,
     pattern: null,
+    count: null,
+    families: new Set(),
     takesInput: false,
     password: null,
     user: null,
@@ -99,15 +113,26 @@ export function readOptions(
     const word = words[i] ?? '';
     if (word === '--cluster') return { type: 'cluster', argv: words.slice(i + 1), ahead: words.slice(0, i) };
     if (!word.startsWith('-')) return begun(read, words.slice(i), input);
-    if (word === '-v' || word === '--version') return said('redis-cli 7.0.15', 0);
-    if (notSimulated.has(word)) refuse(`redis-cli: ${word} is not simulated. What is: ${SIMULATED}`);
-    if (word === '-u' && !(words[i + 1] ?? URI).startsWith(URI)) return said('Invalid URI scheme');
+    if (word === '-v' || word === '--version') return said(cliVersion(read), 0);
+    if (notSimulated.has(word) || (isLater(read) && laterNotSimulated.has(word)))
+      refuse(`${cliName(read)}: ${word} is not simulated. What is: ${SIMULATED}`);
     if (readFlag(read, word)) continue;
     const value = words[i + 1];
+    const objection = value === undefined ? null : objectionTo(read, word, value);
+    if (objection !== null) return said(objection);
     if (value === undefined || !readValue(read, word, value)) return unrecognized(word);
     i += 1;
   }
   return begun(read, [], input);
+}
+
+const isLater = (read: Reading): boolean => traitsOf(read).cliChecksConnection;
+
+function objectionTo(read: Reading, word: string, value: string): string | null {
+  if (word === '-u' && schemeOf(read, value) === null) return 'Invalid URI scheme';
+  if (!isLater(read)) return null;
+  if (word === '-p' && (integer(value) < 0 || integer(value) > 65_535)) return 'Invalid server port.';
+  return word === '-t' && !(Number(value) >= 0) ? 'Invalid connection timeout for -t.' : null;
 }
 
 function readFlag(read: Reading, word: string): boolean {
@@ -124,6 +149,10 @@ function readFlag(read: Reading, word: string): boolean {
       return (read.scans = true);
     case '--verbose':
       return true;
+    case '-4':
+    case '-6':
+      read.families.add(word);
+      return isLater(read);
     case '--no-raw':
       read.output = null;
       return true;
@@ -158,6 +187,11 @@ function readValue(read: Reading, word: string, value: string): boolean {
     case '-i':
       read.interval = Math.trunc(Number(/^\d*\.?\d*/.exec(value)?.[0] ?? 0) * 1_000_000);
       return true;
+    case '-t': // a server on this machine accepts or refuses at once
+      return isLater(read);
+    case '--count':
+      read.count = integer(value);
+      return isLater(read);
     case '--pattern':
       read.pattern = value;
       return true;
@@ -178,8 +212,7 @@ function readValue(read: Reading, word: string, value: string): boolean {
 
 /** redis://[[user:]password@]host[:port][/database] */
 function readUri(read: Reading, uri: string): void {
-  const [, login, host, port, db] =
-    /^redis:\/\/(?:([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(uri) ?? [];
+  const [, login, host, port, db] = /^\w+:\/\/(?:([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(uri) ?? [];
   if (login !== undefined) {
     const colon = login.indexOf(':');
     if (colon > 0) read.user = login.slice(0, colon);
@@ -194,14 +227,17 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
   const input = read.takesInput ? takeInput() : null;
   const { ip, port, follows, resp2, db, repeat, password, user, warns, output, interval, scans } = read;
   if (resp2 && read.resp3) return said('Options -2 and -3 are mutually exclusive.');
+  if (read.families.size > 1) return said('Options -4 and -6 are mutually exclusive.');
+  const name = cliName(read);
   if (read.takesInput && input === null)
-    return said('redis-cli: -x takes what is piped in, as in: echo hello | redis-cli -x set greeting');
+    return said(`${name}: -x takes what is piped in, as in: echo hello | ${name} -x set greeting`);
   const argv = commandOf(read, words, input);
-  if (/^(?:help|\?)$/i.test(argv[0] ?? '')) return said('redis-cli: help is asked for at its own prompt.');
+  if (/^(?:help|\?)$/i.test(argv[0] ?? '')) return said(`${name}: help is asked for at its own prompt.`);
   const login = password === null ? [] : user === null ? [password] : [user, password];
   const resp3 = read.resp3 || (output?.endsWith('json') === true && !resp2);
   const options: SessionOptions = {
     immutable: true,
+    version: read.version,
     to: { ip, port },
     follows,
     resp3,
@@ -218,10 +254,16 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
 
 /** T10. -x adds the piped input as the last argument. */
 function commandOf(
-  { scans, pattern }: Reading,
+  { scans, pattern, count }: Reading,
   words: readonly string[],
   input: string | null,
 ): readonly string[] {
-  if (scans) return ['SCAN', '0', ...(pattern === null ? [] : ['MATCH', pattern])];
+  if (scans)
+    return [
+      'SCAN',
+      '0',
+      ...(pattern === null ? [] : ['MATCH', pattern]),
+      ...(count === null ? [] : ['COUNT', String(count)]),
+    ];
   return input === null ? words : [...words, input];
 }

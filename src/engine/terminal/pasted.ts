@@ -1,12 +1,14 @@
 // What is pasted together with a tutorial's commands: prompts, and lines of configuration. Source: SPEC T13 (ours).
 import type { Address } from '../kernel/process';
 import { isDirective } from '../machine/conf';
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
 
 /** `$ `, `user@host:~/dir$ ` and `[root@host dir]# `. A bare `# ` begins a comment. */
 const SHELL_PROMPT =
   /^[ \t]*(?:\$|[\w.-]{1,40}@[\w.-]{1,60}:[^ $#]{0,200} ?[$#]|\[[\w.-]{1,40}@[^\]]{1,200}\][$#])(?:[ \t]|\xc2\xa0|$)/;
 const CLI_PROMPT =
-  /^[ \t]*(?:redis|(?:redis )?([\w.-]{1,60}):(\d{1,5})(?:\[(\d{1,4})\])?(?:\(TX\))?)>(?:[ \t]|\xc2\xa0|$)/;
+  /^[ \t]*(?:redis|valkey|(?:redis |valkey )?([\w.-]{1,60}):(\d{1,5})(?:\[(\d{1,4})\])?(?:\(TX\))?)>(?:[ \t]|\xc2\xa0|$)/;
 
 /** The line without the prompt of a shell, or null if it has none. */
 export function afterShellPrompt(line: string): string | null {
@@ -39,7 +41,7 @@ const OF_SENTINEL =
   /^(?:monitor|down-after-|failover-timeout|parallel-syncs|auth-|announce-|resolve-|deny-|known-|sentinel-|master-reboot-|[\w-]+-(?:script|epoch)$)/;
 
 /** What to say if the line belongs in a file. Commands of the same name are mostly written in capitals. */
-export function adviceOnConfig(line: string): string | null {
+export function adviceOnConfig(line: string, version: Version): string | null {
   const [name = '', first, second] = line.trim().split(/[ \t]+/, 3);
   if (first === undefined) return null;
   const isCommand =
@@ -47,8 +49,8 @@ export function adviceOnConfig(line: string): string | null {
     /^no one$/i.test(`${first} ${second}`) ||
     (name === 'timeout' && second !== undefined);
   const isForSentinel = name.toLowerCase() === 'sentinel' && OF_SENTINEL.test(first);
-  if (!isForSentinel && (isCommand || !isDirective(name))) return null;
-  const file = isForSentinel ? 'sentinel.conf' : 'redis.conf';
+  if (!isForSentinel && (isCommand || !isDirective(name, version))) return null;
+  const file = isForSentinel ? 'sentinel.conf' : `${traitsOf({ version }).programPrefix}.conf`;
   return `${name}: command not found. These lines belong in a file. Type vi ${file} and paste them there.`;
 }
 
@@ -62,5 +64,5 @@ export const opensBlock = (line: string): boolean =>
 export const isShellLine = (line: string): boolean =>
   afterShellPrompt(line) !== null ||
   opensBlock(line) ||
-  /^[ \t]*(?:[\w.~/-]{0,200}\/)?redis-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
-  (/^[ \t]*echo\b/.test(line) && /\|[ \t]*redis-cli(?:[ \t]|$)/.test(line));
+  /^[ \t]*(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
+  (/^[ \t]*echo\b/.test(line) && /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/.test(line));

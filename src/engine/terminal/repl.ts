@@ -4,6 +4,7 @@ import { splitArguments } from '../server/quoting';
 import { print, takeUp } from './session';
 import type { Outcome } from './session';
 import type { Session, TerminalState } from './state';
+import { cliName } from '../operator/words';
 
 /** T3. A line at redis-cli's prompt. */
 export function onCommandLine(state: TerminalState, session: Session, line: string, out: Outbox): Outcome {
@@ -26,7 +27,7 @@ export function onCommandLine(state: TerminalState, session: Session, line: stri
   if (!repeats) return ask(state, session, words, 1, out);
   if (Number(first) > 0 && Number(first) < 2 ** 63)
     return ask(state, session, words.slice(1), Number(first), out);
-  print('Invalid redis-cli repeat command option value.', session, out);
+  print(`Invalid ${cliName(session.options)} repeat command option value.`, session, out);
   return 'prompt';
 }
 
@@ -45,7 +46,8 @@ const ask = (
 /** `:set hints` changes only the screen, so there is nothing to do for it here. */
 function setPreference(session: Session, word: string, value: string, out: Outbox): Outcome {
   if (!/^:set$/i.test(word) || value === '')
-    print(`unknown redis-cli internal command '${word}'`, session, out);
-  else if (!/^(?:no)?hints$/i.test(value)) print(`unknown redis-cli preference '${value}'`, session, out);
+    print(`unknown ${cliName(session.options)} internal command '${word}'`, session, out);
+  else if (!/^(?:no)?hints$/i.test(value))
+    print(`unknown ${cliName(session.options)} preference '${value}'`, session, out);
   return 'prompt';
 }

@@ -11,6 +11,8 @@ import type { Reply } from '../server/reply';
 import { note } from './notes';
 import { represent } from '../server/quoting';
 import type { Job, Session, TerminalState } from './state';
+import { couldNotConnect } from '../operator/words';
+import { traitsOf } from '../versions';
 
 /** What the session does next: it continues its job, waits for a line, or ends. */
 export type Outcome = 'on' | 'prompt' | 'exit';
@@ -149,7 +151,8 @@ function send(session: Session, job: Job, out: Outbox): Outcome {
   const [name = ''] = job.argv;
   if (/^shutdown$/i.test(name)) session.shutdown = true;
   const step = /^monitor$/i.test(name) ? 'monitor' : /^[ps]?subscribe$/i.test(name) ? 'listen' : 'reply';
-  if (step === 'listen') print(LISTENING, job, out);
+  if (step === 'listen' && (isInteractive(session) || traitsOf(session.options).cliAlwaysSaysListening))
+    print(LISTENING, job, out);
   return say(session, job, step, job.argv, out, job.exchange);
 }
 
@@ -161,7 +164,7 @@ export function onLost(session: Session, job: Job, out: Outbox): Outcome {
     case 'connect': {
       const { ip, port } = session.to;
       const why = out.resolve(ip) === null ? 'Name or service not known' : 'Connection refused';
-      print(`Could not connect to Redis at ${ip}:${port}: ${why}`, job, out);
+      print(couldNotConnect(session.options, `${ip}:${port}`, why), job, out);
       return finish(session, job, out);
     }
     case 'listen':

@@ -9,6 +9,7 @@ import type { Reply } from '../server/reply';
 import type { SessionOptions } from './options';
 import { createScope } from './sh/job';
 import type { Scope, ShellJob } from './sh/job';
+import type { Version } from '../versions';
 
 /** What a session is doing while it does not wait for a line. */
 export interface Job {
@@ -90,6 +91,8 @@ export interface Draft {
 
 export interface TerminalState {
   readonly kind: 'terminal';
+  /** T16. The world's, which redis-cli and redis-server have. */
+  readonly version: Version;
   open: boolean;
   /** The last one that is not in the background has the keyboard. */
   jobs: ShellJob[];
@@ -114,8 +117,9 @@ export interface TerminalState {
   cause: NoteNumber;
 }
 
-export const createTerminal = (): TerminalState => ({
+export const createTerminal = (version: Version): TerminalState => ({
   kind: 'terminal',
+  version,
   open: false,
   jobs: [],
   jobsBegun: 0,

@@ -4,6 +4,7 @@ import type { Behaviour, ConnectionId, Input, Outbox } from '../kernel/process';
 import { writeFile } from '../machine/files';
 import { systemOf } from '../machine/system';
 import type { ChildNotice, Signal } from '../machine/system';
+import { DEFAULT_VERSION } from '../versions';
 import { goOn, outboxOf, programOf, stopJob, toCli } from './cli';
 import { foreground, onLine } from './lines';
 import { note } from './notes';
@@ -24,7 +25,7 @@ type Order =
   | ChildNotice;
 
 /** A terminal is never killed, so `crash` is never called. */
-export const terminal: Behaviour<TerminalState> = { handle, crash: () => createTerminal() };
+export const terminal: Behaviour<TerminalState> = { handle, crash: ({ version }) => createTerminal(version) };
 
 function handle(state: TerminalState, input: Input, out: Outbox): void {
   if (input.type === 'action') onOrder(state, input.action as Order, out);
@@ -83,8 +84,11 @@ function promptFor(state: TerminalState, out: Outbox): Prompt | null {
   if (waits?.for === 'server') return { prompt: '', server: waits.program, waiting: state.typed.length };
   if (waits?.for === 'editor') return { prompt: '', file: waits.path, text: waits.text };
   const program = programOf(context);
-  if (program?.kind === 'session') return program.job === null ? { prompt: promptOf(program) } : null;
-  return program?.asks ? { prompt: program.question } : null;
+  if (program?.kind !== 'session') return program?.asks ? { prompt: program.question } : null;
+  const { version } = program.options;
+  return program.job === null
+    ? { prompt: promptOf(program), ...(version !== DEFAULT_VERSION && { version }) }
+    : null;
 }
 
 function showPrompt(state: TerminalState, out: Outbox): Prompt | null {
@@ -125,7 +129,7 @@ function onHangup(state: TerminalState, out: Outbox): void {
   if (!state.open) return;
   for (const job of state.jobs) stopJob({ terminal: state, job, out });
   const { exchanges, writesSent, jobsBegun } = state;
-  Object.assign(state, { ...createTerminal(), exchanges, writesSent, jobsBegun });
+  Object.assign(state, { ...createTerminal(state.version), exchanges, writesSent, jobsBegun });
   note(out, { type: 'hungUp' });
 }
 

@@ -1,7 +1,52 @@
 // The traits of the programs in a terminal: the client, its --cluster, and a server's start. Boundary: values only; a rule reads them where it is.
 import { row } from './names';
 
+const OLD_ROLES = { master: 'master', masters: 'masters', slave: 'slave', slaves: 'slaves' } as const;
+const NEW_ROLES = { master: 'primary', masters: 'primaries', slave: 'replica', slaves: 'replicas' } as const;
+
 export const cliTraits = {
   /** How the names of the programs begin: valkey-server, valkey-cli. */
   programPrefix: row('redis', 'redis', 'valkey'),
+  /** Of the builds that were measured, as --version and the log name it. */
+  buildCommit: row(null, '46690297', '30d80890'),
+  /** What the client and the log call the roles. The client's options take both spellings. */
+  roleWords: row<Readonly<Record<keyof typeof OLD_ROLES, string>>>(OLD_ROLES, OLD_ROLES, NEW_ROLES),
+  /** T1. The client knows -t, -4, -6 and --count, and checks the port. */
+  cliChecksConnection: row(false, true, true),
+  /** The client's hash tables move the bucket of a new key first while they grow, which changes their order. */
+  cliRehashesOwnBucket: row(false, true, true),
+  /** O4. How many addresses `create` needs to begin. */
+  fewestCreateArguments: row(2, 1, 1),
+  /** O4. `create` makes fewer than three masters if the person agrees. */
+  createsSmallClusters: row(false, false, true),
+  /** O14. Slots are planned as ranges for each source, and may move atomically. A failed move ends with exit code 0. */
+  movesRanges: row(false, false, true),
+  /** O5. Beginnings of the source's errors that do not matter once the target has the slot. */
+  toleratedAtSource: row<readonly string[]>(
+    ['ERR Please use SETSLOT only with masters.'],
+    ['ERR Please use SETSLOT only with masters.'],
+    [
+      'ERR Please use SETSLOT only with masters.',
+      'ERR Please use SETSLOT only with primaries.',
+      'UNBLOCKED',
+      'NOREPLICAS',
+    ],
+  ),
+  /** The client says what to do when it cannot compare two keys without DEBUG. */
+  advisesOnValueCheck: row(false, false, true),
+  /** O15. `del-node` also removes a node that does not answer. */
+  deletesUnreachable: row(false, false, true),
+  /** T7. The client says that it listens also when it was started with the command. */
+  cliAlwaysSaysListening: row(true, false, false),
+  /** L8. The log has routine events as notices, names the listener's type, and has the mode before the node's id. */
+  logsRoutineAsNotice: row(false, true, true),
+  /** L8. The letter of the log's lines before the server has begun. */
+  firstLogRole: row('C', 'C', 'M'),
+  /** L8. What stands before the release in an error of the configuration, and in the report of a crash. */
+  nameInConfError: row('Redis', 'Redis', 'Version'),
+  nameInCrash: row('Redis', 'Redis', 'valkey'),
+  /** L8. An unknown directive may be a module's, so the server gives up only when no module has taken it. */
+  defersUnknownDirectives: row(false, true, false),
+  /** L8. Later versions replace nodes.conf when they save it, and their lock stays on the old file. */
+  keepsNodesConfLocked: row(true, false, false),
 } as const;

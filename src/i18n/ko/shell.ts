@@ -19,7 +19,7 @@ const advice: ReadonlyMap<string, string> = new Map([
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
     '여기서는 네트워크를 쓸 수 없고, Redis는 이미 설치돼 있습니다. 그 밖에 필요한 파일은 vi FILE로 열어 붙여 넣으세요.',
   ],
-  ...['redis.conf', 'sentinel.conf'].map(
+  ...['redis.conf', 'valkey.conf', 'sentinel.conf'].map(
     (file) =>
       [
         `These lines belong in a file. Type vi ${file} and paste them there.`,
@@ -72,6 +72,7 @@ const help: readonly (readonly [start: string, title: string])[] = [
   ['Processes  ps  kill', '프로세스   '],
   ['Scripts    sh FILE', '스크립트   '],
   ['Programs   redis-cli  sleep', '프로그램   '],
+  ['Programs   valkey-cli  sleep', '프로그램   '],
   ['Text       echo  seq', '텍스트     '],
   ['Commands   a; b', '명령       '],
   ['Values     X=1', '값         '],
@@ -101,8 +102,8 @@ export function shellLine(printed: string): string {
   if (title !== undefined)
     return (title + line.slice(TITLE_COLUMNS))
       .replace(
-        'the scenario "lab" also has files and redis-server',
-        '"lab" 시나리오에는 파일과 redis-server도 있습니다',
+        /the scenario "lab" also has files and (\w+-server)/,
+        '"lab" 시나리오에는 파일과 $1도 있습니다',
       )
       .replace('# comment', '# 주석');
   const [, step, why = ''] = /^([\w-]+): skipped\. (.*)$/.exec(line) ?? [];

@@ -80,6 +80,10 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     'the lab runs one deployment at a time, and servers without a cluster are running. To stop them: %1',
     '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 아닌 서버가 실행 중입니다. 종료하려면: %1',
   ],
+  [
+    'Redis 8 and Valkey in one cluster are not simulated. Stop the other nodes first.',
+    'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 다른 노드를 먼저 종료하세요.',
+  ],
   // The shell
   ['1 waiting line was not run, from: %1', '대기 중이던 1줄을 실행하지 않았습니다: %1'],
   ['%1 waiting lines were not run, from: %2', '대기 중이던 %1줄을 실행하지 않았습니다. 첫 줄: %2'],
@@ -123,8 +127,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ['use export NAME=value.', 'export NAME=value 형식으로 쓰세요.'],
   ['use ps aux or ps -ef.', 'ps aux 또는 ps -ef를 쓰세요.'],
   [
-    'REDISCLI_AUTH is not supported. Use redis-cli -a PASSWORD.',
-    'REDISCLI_AUTH는 지원하지 않습니다. redis-cli -a PASSWORD를 쓰세요.',
+    '%1 is not supported. Use %2-cli -a PASSWORD.',
+    '%1 변수는 지원하지 않습니다. %2-cli -a PASSWORD를 쓰세요.',
   ],
   ['. is not supported. Use DIRECTORY/*.', '. 경로는 지원하지 않습니다. DIRECTORY/* 형식으로 쓰세요.'],
   [

@@ -1,7 +1,10 @@
 // What redis-cli makes of COMMAND DOCS: HELP, completion with Tab, and hints for the arguments that are still to be typed.
 // Source: cliInitHelp, cliAddArgument, cliOutputHelp, completionCallback and hintsCallback of redis-cli 7.0.15.
 // Boundary: the descriptions are our own words, as in COMMAND DOCS; everything else is as redis-cli prints it.
+import { cliVersion } from '../../engine/printing';
 import { splitArguments } from '../../engine/quoting';
+import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import { readDocuments } from './parse';
 import type { Argument, Document } from './parse';
 
@@ -17,6 +20,7 @@ interface Entry {
 /** The help of a server or of a sentinel: each has commands that the other lacks. */
 export interface CommandHelp {
   readonly entries: readonly Entry[];
+  readonly version: Version;
 }
 
 const VALUES = new Set(['key', 'string', 'integer', 'double', 'pattern', 'unix-time', 'token']);
@@ -53,36 +57,43 @@ const WITH_SENTINELS = new Set(
   ),
 );
 
-export function readCommandHelp(of: 'server' | 'sentinel' = 'server'): CommandHelp {
-  const documents = [...readDocuments().values()].filter(({ group, name }) =>
-    of === 'server'
-      ? group !== 'sentinel'
-      : group === 'sentinel' || WITH_SENTINELS.has(name.split('|')[0] ?? ''),
+export function readCommandHelp(
+  of: 'server' | 'sentinel' = 'server',
+  version: Version = DEFAULT_VERSION,
+): CommandHelp {
+  const documents = [...readDocuments(traitsOf({ version }).changeLists).values()].filter(
+    ({ group, name }) =>
+      of === 'server'
+        ? group !== 'sentinel'
+        : group === 'sentinel' || WITH_SENTINELS.has(name.split('|')[0] ?? ''),
   );
   const groups = new Set(documents.map(({ group }) => group));
   const named = [...groups].map((group) => ({ name: `@${group}`, words: [], params: '', document: null }));
-  return { entries: [...documents.map(entryOf), ...named].toSorted(byName) };
+  return { entries: [...documents.map(entryOf), ...named].toSorted(byName), version };
 }
 
-const GENERIC = `redis-cli 7.0.15
-To get help about Redis commands type:
+function genericHelp(client: CommandHelp): string {
+  const { product, programPrefix } = traitsOf(client);
+  return `${cliVersion(client)}
+To get help about ${product} commands type:
       "help @<group>" to get a list of commands in <group>
       "help <command>" for help on <command>
       "help <tab>" to get a list of possible help topics
       "quit" to exit
 
-To set redis-cli preferences:
+To set ${programPrefix}-cli preferences:
       ":set hints" enable online hints
       ":set nohints" disable online hints
-Set your preferences in ~/.redisclirc`;
+Set your preferences in ~/.${programPrefix}clirc`;
+}
 
 /** The lines that HELP prints; `topic` are the words behind it. */
-export function helpLines({ entries }: CommandHelp, topic: readonly string[]): string[] {
+export function helpLines(help: CommandHelp, topic: readonly string[]): string[] {
   const [first] = topic;
-  if (first === undefined) return GENERIC.split('\n');
+  if (first === undefined) return genericHelp(help).split('\n');
   const group = first.startsWith('@') ? first.slice(1).toLowerCase() : null;
   const wanted = topic.map((word) => word.toUpperCase());
-  const lines = entries.flatMap(({ name, words, params, document }) => {
+  const lines = help.entries.flatMap(({ name, words, params, document }) => {
     if (document === null) return [];
     const isMeant =
       group === null

@@ -1,4 +1,5 @@
 // Reads the lines of texts/ into the fields of COMMAND DOCS. Source: the fields of commandDocs in server.c 7.0.
+import type { ChangeList } from '../../engine/versions';
 import { bitmap } from './texts/bitmap';
 import { cluster } from './texts/cluster';
 import { connection } from './texts/connection';
@@ -6,6 +7,7 @@ import { generic } from './texts/generic';
 import { geo } from './texts/geo';
 import { hash } from './texts/hash';
 import { hyperloglog } from './texts/hyperloglog';
+import { later } from './texts/later';
 import { list } from './texts/list';
 import { pubsub } from './texts/pubsub';
 import { scripting } from './texts/scripting';
@@ -63,14 +65,16 @@ const groups: Readonly<Record<string, string>> = {
   transactions,
 };
 
-/** By full name. */
-export function readDocuments(): ReadonlyMap<string, Document> {
-  const lines = Object.entries(groups).flatMap(([group, text]) =>
+/** By full name. A line of a later list replaces the one of its name. */
+export function readDocuments(lists: readonly ChangeList[] = []): ReadonlyMap<string, Document> {
+  const texts = [groups, ...lists.map((name) => later[name])].flatMap((each) => Object.entries(each));
+  const all = texts.flatMap(([group, text]) =>
     text
       .trim()
       .split('\n')
       .map((line) => readLine(line, group)),
   );
+  const lines = [...new Map(all.map((document) => [document.name, document])).values()];
   const withSubcommands = lines.map((document) => ({
     ...document,
     subcommands: lines.filter(({ name }) => name.startsWith(`${document.name}|`)),

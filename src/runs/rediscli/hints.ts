@@ -8,7 +8,7 @@ export const HINT_ON_WAITING =
   'hint: The cluster needs a moment before it serves. Try again in a few seconds.';
 
 const TAKES_NODE_ID =
-  /del-node|--cluster-(?:master-id|from|to|weight)|cluster +(?:replica|forget|setslot|slaves|count-failure)/i;
+  /del-node|--cluster-(?:master-id|primary-id|from|to|weight)|cluster +(?:replica|forget|setslot|slaves|count-failure)/i;
 
 /** The shell takes `<name>` for two redirections: a syntax error at the end of a command, elsewhere a missing file. */
 export function hintOnPlaceholder(typed: string, printed: string): string | null {
@@ -19,7 +19,7 @@ export function hintOnPlaceholder(typed: string, printed: string): string | null
   const causes = ['syntax error near', `${name.split(' ')[0]}: No such file`];
   if (!causes.some((cause) => printed.startsWith(`sh: ${cause}`))) return null;
   const hint = `hint: <${name}> is a placeholder. Replace it, with its brackets, by`;
-  return TAKES_NODE_ID.test(typed) && /(?:^|[ _-]|node|master)id(?![a-z])/i.test(name)
+  return TAKES_NODE_ID.test(typed) && /(?:^|[ _-]|node|master|primary)id(?![a-z])/i.test(name)
     ? `${hint} the node's id: redis-cli -p PORT CLUSTER MYID`
     : `${hint} your own value.`;
 }

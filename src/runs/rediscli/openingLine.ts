@@ -1,7 +1,13 @@
-// How redis-cli is started for a server. A command may follow on the same line.
-export function openingLine({ address }: { readonly address: string }, follows = false): string {
+// How a server's own client is started for it. A command may follow on the same line.
+import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+
+export function openingLine(
+  { address, version = DEFAULT_VERSION }: { readonly address: string; readonly version?: Version },
+  follows = false,
+): string {
   const colon = address.lastIndexOf(':');
   const ip = address.slice(0, colon);
   const options = [...(follows ? ['-c'] : []), ...(ip === '127.0.0.1' ? [] : ['-h', ip])];
-  return ['redis-cli', ...options, '-p', address.slice(colon + 1)].join(' ');
+  return [`${traitsOf({ version }).programPrefix}-cli`, ...options, '-p', address.slice(colon + 1)].join(' ');
 }

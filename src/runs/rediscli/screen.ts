@@ -7,6 +7,7 @@ import { splitArguments } from '../../engine/quoting';
 import { echoed } from './echo';
 import { HINT_ON_WAITING, hintOnCut, hintOnPlaceholder } from './hints';
 import type { Reply } from './reply';
+import type { Version } from '../../engine/versions';
 
 export interface ScreenLine {
   /** Identifies the line on its screen. */
@@ -22,6 +23,8 @@ export interface Screen {
   lines: ScreenLine[];
   /** The prompt that waits for a line; null while a program runs. */
   prompt: string | null;
+  /** Of the client at that prompt, unless it is redis-cli 7.0. */
+  version?: Version;
   /** The server that runs in the foreground, and how many typed lines wait for its end. */
   held?: { readonly server: string; readonly waiting: number };
   /** The file that is open in the editor. */
@@ -44,7 +47,7 @@ export type Screens = Map<string, Screen>;
 /** Texts that a screen shows and that no run contains. */
 export interface Texts {
   /** The lines of HELP for a topic. The prompt tells a sentinel from a server, since their commands differ. */
-  help(topic: readonly string[], prompt: string): readonly string[];
+  help(topic: readonly string[], prompt: string, client?: Version): readonly string[];
   /** An answer with its texts. */
   documented(reply: Reply): Reply;
 }
@@ -149,6 +152,8 @@ const linesOf = (reply: Reply, argv: readonly string[] | null, output: Output | 
 function onPrompted(screen: Screen, note: Extract<Note, { type: 'prompted' }>): void {
   const { prompt, server, waiting = 0, file, text = '' } = note;
   screen.prompt = prompt;
+  if (note.version) screen.version = note.version;
+  else delete screen.version;
   screen.held = server === undefined ? undefined : { server, waiting };
   screen.editor = file === undefined ? undefined : { file, text };
   screen.closed = false;
@@ -175,7 +180,8 @@ function onSessionWords(
   const [first = '', second = ''] = words.map((word) => word.toLowerCase());
   if (first === ':set' && /^(?:no)?hints$/.test(second)) screen.hints = second === 'hints';
   const at = words.length > 1 && /^\+?\d*[1-9]\d*$/.test(first) ? 1 : 0;
-  if (/^(?:help|\?)$/i.test(words[at] ?? '')) put(screen, texts.help(words.slice(at + 1), prompt));
+  if (/^(?:help|\?)$/i.test(words[at] ?? ''))
+    put(screen, texts.help(words.slice(at + 1), prompt, screen.version));
 }
 
 function put(screen: Screen, lines: readonly string[], prompt: string | null = null): void {

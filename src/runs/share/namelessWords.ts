@@ -79,13 +79,15 @@ function hideText(text: string, known: Known): string {
   return (
     exact ??
     text
-      .replace(/^(rediss?:\/\/)([^:@/]*:)?([^@/]*)@/, (_, scheme: string, user = '', password: string) =>
-        [
-          scheme,
-          user && `${user === 'default:' ? 'default' : known.secret(String(user).slice(0, -1))}:`,
-          known.secret(password),
-          '@',
-        ].join(''),
+      .replace(
+        /^((?:redis|valkey)s?:\/\/)([^:@/]*:)?([^@/]*)@/,
+        (_, scheme: string, user = '', password: string) =>
+          [
+            scheme,
+            user && `${user === 'default:' ? 'default' : known.secret(String(user).slice(0, -1))}:`,
+            known.secret(password),
+            '@',
+          ].join(''),
       )
       .replaceAll(NODE_ID, (id) => known.id(id))
       .replaceAll(piece, hidePiece)
@@ -99,9 +101,10 @@ function isSecret(lower: readonly string[], at: number, word: string): boolean {
   if (/^(?:-a|--pass|--user|--cluster-from-(?:user|pass)|(?:auth|sentinel)-(?:pass|user))$/.test(before))
     return true;
   const auth = lower.findIndex((each) => each === 'auth' || each === 'auth2');
-  const isLogin = auth === 0 || lower.some((each) => /^(?:redis-cli|hello|migrate)$/.test(each));
+  const isLogin = auth === 0 || lower.some((each) => /^(?:redis-cli|valkey-cli|hello|migrate)$/.test(each));
   const isAfter =
-    auth >= 0 && (at === auth + 1 || (at === auth + 2 && !/^(?:keys|redis-cli)$/.test(lower[at] ?? '')));
+    auth >= 0 &&
+    (at === auth + 1 || (at === auth + 2 && !/^(?:keys|redis-cli|valkey-cli)$/.test(lower[at] ?? '')));
   if (isLogin && isAfter) return true;
   const acl = lower.indexOf('setuser');
   if (lower[acl - 1] === 'acl' && at > acl) return at === acl + 1 || /^[<>#!]/.test(word);

@@ -177,10 +177,17 @@ const declared: {
 
   replicasCounted: { replicas: 'number', offset: 'number' },
   operatorSaid: { text: 'text' },
-  operatorDone: { ok: 'flag' },
+  operatorDone: { ok: 'flag', exit: 'number' },
 
   typed: { line: 'word' },
-  prompted: { prompt: 'word', server: 'word', waiting: 'aside', file: 'word', text: 'aside' },
+  prompted: {
+    prompt: 'word',
+    version: 'aside',
+    server: 'word',
+    waiting: 'aside',
+    file: 'word',
+    text: 'aside',
+  },
   answered: { argv: 'aside', reply: 'reply', output: 'aside' },
   printed: { text: 'text' },
   hungUp: {},

@@ -18,7 +18,7 @@ export function harmlessClauses(at: Evidence, node?: string): Clauses {
     clusterOf(at, name).migrating.size + clusterOf(at, name).importing.size === 0;
   return {
     'a replica has refused SETSLOT': since(at, 'operatorSaid').some(({ text }) =>
-      text.includes('SETSLOT only with masters'),
+      /SETSLOT only with (?:masters|primaries)/.test(text),
     ),
     'it has become a replica without slots': since(at, 'demoted').some(
       ({ process }) => process === (node ?? process) && (!isOver || isEmpty(process)),

@@ -9,24 +9,40 @@ import type { Context } from '../context';
 import type { Refusal } from '../refusals';
 import { removeSaved } from './disks';
 import { start } from './start';
+import { programIn } from '../../machine/programs';
+import { whyNotVersion } from '../restart';
+import type { Action } from '../../record';
+import type { Version } from '../../versions';
 
 function launchAlone(context: Context, machine: Machine, launch: Launch, keepsDisk = true): Refusal {
   const { why } = start(context, machine, launch, keepsDisk ? 'action' : 'wipingAction');
   return why === undefined ? null : refuse('cannotStart', why);
 }
 
-/** With the command line and in the directory of its last start. */
-export function restartInLab(context: Context, machine: Machine, index: number, keepsDisk: boolean): Refusal {
+/** With the command line and in the directory of its last start. Another version is another program. */
+export function restartInLab(
+  context: Context,
+  machine: Machine,
+  index: number,
+  { disk, version }: Extract<Action, { type: 'restart' }>,
+): Refusal {
+  const keepsDisk = disk !== false;
   const instance = machine.instances.find((each) => each.index === index);
   if (!instance) return refuse('unknown', String(index));
   if (!keepsDisk) removeSaved(machine.files, instance.settings);
-  return launchAlone(context, machine, instance.launch, keepsDisk);
+  const { launch } = instance;
+  const other = version &&
+    version !== launch.version && { version, program: programIn(version, launch.program) };
+  return launchAlone(context, machine, { ...launch, ...other }, keepsDisk);
 }
 
 /** A server like the last one, on the next free port, in a directory of its own. */
-export function addInLab(context: Context, machine: Machine): Refusal {
+export function addInLab(context: Context, machine: Machine, wanted?: Version): Refusal {
   const servers = machine.instances.filter(({ settings }) => settings.kind !== 'sentinel');
   const last = servers.at(-1)?.settings;
+  const version = wanted ?? last?.version ?? context.config.version;
+  const mixed = wanted && whyNotVersion(context.run, wanted);
+  if (mixed) return mixed;
   const isTaken = (port: number): boolean =>
     holderOf(context.run, -1, { ip: '127.0.0.1', port }) !== null || machine.files.has(`${HOME}/${port}`);
   let port = last ? Math.max(...servers.map(({ settings }) => settings.port)) + 1 : 6379;
@@ -43,5 +59,5 @@ export function addInLab(context: Context, machine: Machine): Refusal {
     requirepass: parameters?.requirepass,
     masterauth: parameters?.masterauth,
   }).flatMap(([name, value]) => (value ? [`--${name}`, String(value)] : []));
-  return launchAlone(context, machine, { program: 'redis-server', argv, cwd, cause: NO_NOTE });
+  return launchAlone(context, machine, { program: programIn(version), version, argv, cwd, cause: NO_NOTE });
 }

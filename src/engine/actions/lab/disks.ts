@@ -14,12 +14,12 @@ import type { SentinelProcess } from '../../sentinel';
 import { rewritten } from '../../sentinel/rewrite';
 import type { Setting } from '../../sentinel/rewrite';
 import type { Parameters, ServerProcess } from '../../server';
-import { definitionOf } from '../../server/config/definitions';
-import { defaultParameters, parameterNames, printValue } from '../../server/config/parameters';
+import { defaultsOf, definitionsOf, printValue } from '../../server/config/parameters';
 import { createDatabase, keysIn } from '../../server/keyspace/dataset';
 import { diskAt } from '../../server/persistence/disk';
 import type { AppendOnlyFile, Disk, RdbFile } from '../../server/persistence/shapes';
 import { represent } from '../../server/quoting';
+import { traitsOf } from '../../versions';
 
 const RDB_TEXT = 'REDIS0010 (binary data)\n';
 
@@ -83,25 +83,26 @@ const bare: readonly string[] = [
 ];
 
 /** X4. CONFIG REWRITE. */
-function rewriteConf(files: Files, { confPath }: Settings, parameters: Parameters): void {
+function rewriteConf(files: Files, { confPath, version }: Settings, parameters: Parameters): void {
   if (confPath === null) return;
   const lineOf = (name: string, value: string): string => {
     const isBare =
       /^[\w.:-]+$/.test(value) || (value !== '' && (bare.includes(name) || name.startsWith('latency-')));
     return `${name} ${isBare ? value : represent(value)}`;
   };
-  const settings = parameterNames.flatMap((option): Setting[] => {
-    const value = parameters[option];
-    const isUsual = value === defaultParameters[option];
-    const own = option === 'replicaof' && isUsual ? {} : { line: lineOf(option, printValue(value)), isUsual };
-    return [{ option, ...own }, { option: definitionOf(option).alias ?? option }];
+  const settings = [...definitionsOf(version)].flatMap(([name, { alias = name, writesAlias }]): Setting[] => {
+    const [option, other] = writesAlias ? [alias, name] : [name, alias];
+    const value = parameters[name];
+    const isUsual = value === defaultsOf(version)[name];
+    const own = name === 'replicaof' && isUsual ? {} : { line: lineOf(option, printValue(value)), isUsual };
+    return [{ option, ...own }, { option: other }];
   });
   const kept = Object.entries(parameters.kept).map(([option, value]) => ({
     option,
     line: lineOf(option, value),
   }));
   const old = readFile(files, confPath);
-  writeFile(files, confPath, rewritten('text' in old ? old.text : '', [...kept, ...settings]));
+  writeFile(files, confPath, rewritten('text' in old ? old.text : '', [...kept, ...settings], version));
 }
 
 export interface Saved {
@@ -128,7 +129,7 @@ export function readSaved(files: Files, settings: Settings): Saved | string {
   const disk = { rdb: snapshot as RdbFile | null, aof: log as AppendOnlyFile | null };
   const loaded = parameters.appendonly ? disk.aof : disk.rdb;
   if (loaded?.dataset.databases.slice(count).some((database) => keysIn(database) > 0))
-    return `# FATAL: Data file was created with a Redis server configured to handle more than ${count} databases. Exiting`;
+    return `# FATAL: Data file was created with a ${traitsOf(settings).product} server configured to handle more than ${count} databases. Exiting`;
   return {
     disk: { immutable: true, rdb: fitted(disk.rdb, count), aof: fitted(disk.aof, count), orphan: null },
     nodes: nodes as NodesConf | null,

@@ -12,7 +12,8 @@ import { HOME, makeDirectory, readFile, remove, writeFile } from '../../machine/
 import type { Files } from '../../machine/files';
 import { machineOf } from '../../machine/state';
 import { systemOf } from '../../machine/system';
-import type { ChildNotice, Program, Signal, System } from '../../machine/system';
+import type { Program } from '../../machine/programs';
+import type { ChildNotice, Signal, System } from '../../machine/system';
 import { operator } from '../../operator';
 import type { Note } from '../../record';
 import { sentinel } from '../../sentinel';
@@ -58,7 +59,7 @@ function openLab() {
     start(line: string, cwd = HOME) {
       const [program, ...argv] = line.split(' ') as [Program, ...string[]];
       makeDirectory(files(), cwd, true);
-      return call((system) => system.start({ program, argv, cwd, cause: NO_NOTE }));
+      return call((system) => system.start({ program, version: 'redis-7.0', argv, cwd, cause: NO_NOTE }));
     },
     signal(port: number, signal: Signal): void {
       const pid = processes().find(({ title }) => title.includes(`:${port}`))?.pid ?? 0;

@@ -1,4 +1,4 @@
-// What a server of the lab prints, and where that goes. Source: SPEC L5; the serverLog calls of 7.0.15 at a start and an end.
+// What a server of the lab prints, and where that goes. Source: SPEC L5; the serverLog calls at a start and an end.
 import type { NodeState } from '../../cluster/cluster';
 import { processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
@@ -12,6 +12,8 @@ import type { SentinelProcess } from '../../sentinel';
 import { isReplica } from '../../server';
 import type { ServerProcess } from '../../server';
 import { pathOf } from './disks';
+import { traitsOf } from '../../versions';
+import type { Launch } from '../../machine/system';
 
 export const isDaemon = (settings: Settings): boolean => valueIn(settings, 'daemonize') === 'yes';
 
@@ -38,19 +40,53 @@ export function roleOf(run: RunState, { index }: Instance): LogRole {
   return isReplica((processAtIndex(run, index).state as ServerProcess).server) ? 'S' : 'M';
 }
 
-export const greeting = (pid: number): string[] => [
-  '# oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
-  `# Redis version=7.0.15, bits=64, commit=00000000, modified=0, pid=${pid}, just started`,
-];
+/** The level of an entry that 7.0 has as a warning. */
+const routine = (settings: Settings): string => (traitsOf(settings).logsRoutineAsNotice ? '*' : '#');
+
+const commitOf = (program: Launch | Settings): string => traitsOf(program).buildCommit ?? '00000000';
+
+/** What --version and --help print. */
+export function versionLine(launch: Launch): string {
+  const { product, release } = traitsOf(launch);
+  return `${product} server v=${release} sha=${commitOf(launch)}:0 malloc=libc bits=64 build=0`;
+}
+
+export function usageOf(launch: Launch): string[] {
+  const name = traitsOf(launch).programPrefix;
+  return [
+    `Usage: ${name}-server [/path/to/${name}.conf] [options]`,
+    `       ${name}-server --port 7777 --replicaof 127.0.0.1 8888`,
+    `       ${name}-server /etc/sentinel.conf --sentinel`,
+  ];
+}
+
+export function greeting(pid: number, settings: Settings): string[] {
+  const { product, release } = traitsOf(settings);
+  return [
+    `${routine(settings)} oO0OoO0OoO0Oo ${product} is starting oO0OoO0OoO0Oo`,
+    `${routine(settings)} ${product} version=${release}, bits=64, commit=${commitOf(settings)}, modified=0, pid=${pid}, just started`,
+  ];
+}
+
+/** The entry for a note of the server, if it has one. */
+export function entryFor(type: string, settings: Settings): string | null {
+  if (type === 'clusterUp') return `${routine(settings)} Cluster state changed: ok`;
+  if (type === 'clusterDown') return '# Cluster state changed: fail';
+  return type === 'becameMaster'
+    ? `* ${traitsOf(settings).roleWords.master.toUpperCase()} MODE enabled`
+    : null;
+}
 
 export function startEntries(run: RunState, { index, settings }: Instance, isKnown: boolean): string[] {
   const { kind, port } = settings;
   const { state } = processAtIndex(run, index);
   const mode = `* Running mode=${kind === 'node' ? 'cluster' : kind === 'server' ? 'standalone' : kind}, port=${port}.`;
-  if (kind === 'sentinel') return [mode, `# Sentinel ID is ${(state as SentinelProcess).sentinel.myId}`];
+  if (kind === 'sentinel')
+    return [mode, `${routine(settings)} Sentinel ID is ${(state as SentinelProcess).sentinel.myId}`];
   if (kind === 'server') return [mode];
   const found = isKnown ? 'Node configuration loaded' : 'No cluster configuration found';
-  return [`* ${found}, I'm ${run.texts[(state as NodeState).cluster.id]}`, mode];
+  const id = `* ${found}, I'm ${run.texts[(state as NodeState).cluster.id]}`;
+  return traitsOf(settings).logsRoutineAsNotice ? [mode, id] : [id, mode];
 }
 
 /** What the running server has to say since the last call. */
@@ -59,13 +95,15 @@ export function takeEntries(run: RunState, instance: Instance): readonly string[
   const entries = server.launched?.log.splice(0) ?? [];
   if (instance.isReady || server.persistence.loading !== null) return entries;
   instance.isReady = true;
-  return instance.settings.kind === 'sentinel' ? entries : [...entries, '* Ready to accept connections'];
+  const ready = `* Ready to accept connections${traitsOf(server).logsRoutineAsNotice ? ' tcp' : ''}`;
+  return instance.settings.kind === 'sentinel' ? entries : [...entries, ready];
 }
 
 export function farewell({ ending, settings }: Instance): readonly string[] {
-  if (ending === 'SEGV') return ['# Redis 7.0.15 crashed by signal: 11'];
-  const who = settings.kind === 'sentinel' ? 'Sentinel' : 'Redis';
+  const { product, nameInCrash, release } = traitsOf(settings);
+  if (ending === 'SEGV') return [`# ${nameInCrash} ${release} crashed by signal: 11`];
+  const who = settings.kind === 'sentinel' ? 'Sentinel' : product;
   return ending === 'shutdown'
-    ? ['# User requested shutdown...', `# ${who} is now ready to exit, bye bye...`]
+    ? [`${routine(settings)} User requested shutdown...`, `# ${who} is now ready to exit, bye bye...`]
     : [];
 }

@@ -1,4 +1,4 @@
-// Starts redis-server or redis-sentinel on the lab's machine. Source: SPEC L2 to L4; main, initServer, clusterInit.
+// Starts a server or a sentinel on the lab's machine. Source: SPEC L2 to L4, L8; main, initServer, clusterInit.
 // Boundary: machine/conf.ts reads the settings, disks.ts the saved data.
 import { crashNode } from '../../cluster/disk';
 import { freshNode } from '../../cluster/fresh';
@@ -15,8 +15,9 @@ import { readSettings, valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
 import { fatal, confLinesOf, readConfFile } from '../../machine/confLines';
 import type { Failure } from '../../machine/confLines';
-import { resolvePath, writeFile } from '../../machine/files';
+import { installStockFiles, resolvePath, writeFile } from '../../machine/files';
 import { logLine } from '../../machine/log';
+import type { LogRole } from '../../machine/log';
 import { MAX_PROCESSES, MAX_SERVERS } from '../../machine/state';
 import type { Instance, Machine } from '../../machine/state';
 import type { Launch, Launched } from '../../machine/system';
@@ -32,15 +33,21 @@ import type { Context } from '../context';
 import { beginDeployment, followServers } from './deployment';
 import { pathOf, readSaved, writeSaved } from './disks';
 import type { Saved } from './disks';
-import { greeting, isDaemon, log, takeEntries, roleOf, startEntries, unixMs } from './output';
+import {
+  greeting,
+  isDaemon,
+  log,
+  takeEntries,
+  roleOf,
+  startEntries,
+  unixMs,
+  usageOf,
+  versionLine,
+} from './output';
+import { canShareCluster, traitsOf } from '../../versions';
+import type { Version } from '../../versions';
 
 const IP = '127.0.0.1';
-const VERSION = 'Redis server v=7.0.15 sha=00000000:0 malloc=libc bits=64 build=0';
-const USAGE: readonly string[] = [
-  'Usage: redis-server [/path/to/redis.conf] [options]',
-  '       redis-server --port 7777 --replicaof 127.0.0.1 8888',
-  '       redis-server /etc/sentinel.conf --sentinel',
-];
 
 /** `why` is the last word of a start that failed, also if a daemon has kept it to itself. */
 export type Started = Launched & { readonly why?: string };
@@ -58,11 +65,18 @@ export type Starter = number | 'action' | 'wipingAction';
 export function start(context: Context, machine: Machine, launch: Launch, by: Starter): Started {
   const { run } = context;
   const [first = ''] = launch.argv;
-  if (first === '-v' || first === '--version') return { type: 'exited', status: 0, lines: [VERSION] };
-  if (first === '-h' || first === '--help') return failed(USAGE);
+  if (launch.version !== context.config.version) installStockFiles(machine.files, launch.version);
+  if (first === '-v' || first === '--version')
+    return { type: 'exited', status: 0, lines: [versionLine(launch)] };
+  if (first === '-h' || first === '--help') return failed(usageOf(launch));
   const pid = machine.nextPid++;
-  const failWith = (failure: Failure, role: 'C' | 'X' = 'C'): Started => ({
-    ...failed('lines' in failure ? failure.lines : [logLine(pid, role, unixMs(run, machine), failure.entry)]),
+  const { firstLogRole } = traitsOf(launch);
+  const failWith = (failure: Failure, role: LogRole = firstLogRole): Started => ({
+    ...failed(
+      'lines' in failure
+        ? failure.lines
+        : failure.entries.map((entry) => logLine(pid, role, unixMs(run, machine), entry)),
+    ),
     pid,
   });
   const settings = readSettings(machine.files, launch);
@@ -71,7 +85,7 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   if (wrong) return failWith(wrong, 'X');
   const refusal = whyNotInLab(run, machine, settings);
   if (refusal) return failed([`${launch.program}: ${refusal}`]);
-  const lines = log(run, machine, { pid, settings, role: 'C' }, greeting(pid));
+  const lines = log(run, machine, { pid, settings, role: firstLogRole }, greeting(pid, settings));
   const status = isDaemon(settings) ? 0 : 1;
   const obstacle = whyNotListening(run, machine, settings);
   const saved = obstacle ?? readSaved(machine.files, settings);
@@ -104,6 +118,12 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
     const what = isNode ? 'servers without a cluster are running' : 'a cluster is running';
     return `the lab runs one deployment at a time, and ${what}. To stop ${isNode ? 'them' : 'it'}: ${programs}`;
   }
+  const members = [
+    settings,
+    ...others.filter((other) => other.settings.port !== settings.port).map((other) => other.settings),
+  ];
+  if (isNode && !canShareCluster(members.map(({ version }) => version)))
+    return 'Redis 8 and Valkey in one cluster are not simulated. Stop the other nodes first.';
   if (indexOf(run, nameOf(settings)) !== -1 && others.length > 0) return null;
   if (run.processes.length >= MAX_PROCESSES) return 'this lab has started too many servers. Open a new one.';
   const isFull = others.length > 0 && machine.instances.length >= MAX_SERVERS;
@@ -114,11 +134,11 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
 function checkSentinelConf({ loop, run }: Context, machine: Machine, settings: Settings): Failure | null {
   if (settings.kind !== 'sentinel') return null;
   if (settings.confPath === null)
-    return { entry: '# Sentinel needs config file on disk to save state. Exiting...' };
+    return { entries: ['# Sentinel needs config file on disk to save state. Exiting...'] };
   const server = serverFor(run, machine, settings, null);
   const bad = readConf(turnOf(sentinelFor(machine, settings, server), loop.outboxFor(0)));
   const line = settings.sentinelLines.find(({ text }) => text === bad?.line);
-  return bad && fatal(bad.why, line);
+  return bad && fatal(settings, bad.why, line);
 }
 
 const isLocal = (address: string): boolean =>
@@ -127,12 +147,13 @@ const isLocal = (address: string): boolean =>
 /** The entries of the log with which it gives up. */
 function whyNotListening(run: RunState, machine: Machine, settings: Settings): string[] | null {
   const { kind, port, busPort } = settings;
+  const { product, logsRoutineAsNotice } = traitsOf(settings);
   if (port === 0) return ['# Configured to not listen anywhere, exiting.'];
   const addresses = valueIn(settings, 'bind').split(' ');
   const foreign = addresses.find((address) => !isLocal(address));
   const refusedAt = (wanted: number, name: string): string[] | null => {
     const isTaken =
-      holderOf(run, -1, { ip: IP, port: wanted }) !== null || (name !== 'TCP' && wanted === port);
+      holderOf(run, -1, { ip: IP, port: wanted }) !== null || (name === 'cluster' && wanted === port);
     const why = foreign
       ? 'Cannot assign requested address'
       : wanted < 1024
@@ -144,16 +165,18 @@ function whyNotListening(run: RunState, machine: Machine, settings: Settings): s
       `# Failed listening on port ${wanted} (${name}), aborting.`,
     ];
   };
-  const refused = refusedAt(port, 'TCP');
+  const refused = refusedAt(port, logsRoutineAsNotice ? 'tcp' : 'TCP');
   if (refused || kind !== 'node') return refused;
   const file = pathOf(settings, 'cluster-config-file');
-  if (running(run, machine).some((other) => pathOf(other.settings, 'cluster-config-file') === file))
+  const holds = ({ settings: other }: Instance): boolean =>
+    traitsOf(other).keepsNodesConfLocked && pathOf(other, 'cluster-config-file') === file;
+  if (running(run, machine).some(holds))
     return [
-      `# Sorry, the cluster configuration file ${valueIn(settings, 'cluster-config-file')} is already used by a different Redis Cluster node. Please make sure that different nodes use different cluster configuration files.`,
+      `# Sorry, the cluster configuration file ${valueIn(settings, 'cluster-config-file')} is already used by a different ${product} Cluster node. Please make sure that different nodes use different cluster configuration files.`,
     ];
   if (busPort <= 65_535) return refusedAt(busPort, 'cluster');
   return [
-    '# Redis port number too high. Cluster communication port is 10,000 port numbers higher than your Redis port. Your Redis port number must be 55535 or less.',
+    `# ${product} port number too high. Cluster communication port is 10,000 port numbers higher than your ${product} port. Your ${product} port number must be 55535 or less.`,
   ];
 }
 
@@ -166,6 +189,7 @@ const addressesOf = ({ port, busPort }: Settings): Record<Port, Address> => ({
 function serverFor(run: RunState, machine: Machine, settings: Settings, saved: Saved | null): ServerState {
   const { config } = machine.followed;
   const fresh = freshServer({
+    version: settings.version,
     address: addressesOf(settings).client,
     parameters: settings.parameters,
     cronPhase: milliseconds(1),
@@ -198,6 +222,7 @@ function stateFor(
   if (settings.kind === 'server') return { kind: 'server', server } as ServerProcess;
   const fresh = freshNode({
     ...addressesOf(settings),
+    version: settings.version,
     parameters: settings.parameters,
     startTime: 0,
     cronPhase: milliseconds(1),
@@ -229,9 +254,16 @@ function placeFor(
   return null;
 }
 
-function startNote({ instances }: Machine, isKnown: boolean, isEmpty: boolean): KernelNote {
-  if (isKnown) return isEmpty ? { type: 'restarted', disk: 'empty' } : { type: 'restarted' };
-  return instances.length === 1 ? { type: 'added', deployment: 'new' } : { type: 'added' };
+/** It names a version that is not the one of the server's last life, or for a new server not the lab's. */
+function startNote(
+  machine: Machine,
+  { version }: Settings,
+  before: Version | null,
+  isEmpty: boolean,
+): KernelNote {
+  const other = version !== (before ?? machine.followed.config.version) && { version };
+  if (before !== null) return { type: 'restarted', ...(isEmpty && { disk: 'empty' as const }), ...other };
+  return { type: 'added', ...(machine.instances.length === 1 && { deployment: 'new' as const }), ...other };
 }
 
 function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: Starter): Instance {
@@ -260,7 +292,11 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
   followServers(run, machine);
   const isEmpty = by === 'wipingAction' || (kind === 'node' && saved.nodes === null);
-  const cause = noteAction(context, name, startNote(machine, before !== null, isEmpty));
+  const cause = noteAction(
+    context,
+    name,
+    startNote(machine, settings, before?.server.version ?? null, isEmpty),
+  );
   powerUp(run, index);
   loop.give(index, { type: 'boot', cause });
   followServers(run, machine);
@@ -271,6 +307,8 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
 }
 
 export function pidfileOf(settings: Settings): string | null {
-  const path = valueIn(settings, 'pidfile') || (isDaemon(settings) ? '/var/run/redis.pid' : '');
+  const path =
+    valueIn(settings, 'pidfile') ||
+    (isDaemon(settings) ? `/var/run/${traitsOf(settings).programPrefix}.pid` : '');
   return path === '' ? null : resolvePath(settings.dir, path);
 }

@@ -17,7 +17,7 @@ import { act } from '../act';
 import type { Context } from '../context';
 import { followServers, markFormed } from './deployment';
 import { writeSaved } from './disks';
-import { farewell, isDaemon, log, takeEntries, roleOf } from './output';
+import { entryFor, farewell, isDaemon, log, takeEntries, roleOf } from './output';
 import { mustWait } from './stopping';
 import { pidfileOf, running, start } from './start';
 
@@ -38,11 +38,7 @@ export interface Lab {
 /** After these, the deployment or what describes it may be another. */
 const reshapes: ReadonlySet<string> = new Set(['becameReplica', '+monitor', '+set']);
 
-const entries: Readonly<Record<string, string>> = {
-  clusterUp: '# Cluster state changed: ok',
-  clusterDown: '# Cluster state changed: fail',
-  becameMaster: '* MASTER MODE enabled',
-};
+const logged: ReadonlySet<string> = new Set(['clusterUp', 'clusterDown', 'becameMaster']);
 
 export function createLab(held: { readonly run: RunState }, host: LabHost): Lab {
   const machine = (): Machine => machineOf(held.run) as Machine;
@@ -81,11 +77,11 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
 
 function onNote(run: RunState, machine: Machine, name: string, body: NoteBody): void {
   const fails = body.type === 'simulatedFailure' || body.type === 'confRefused';
-  const entry = Object.hasOwn(entries, body.type) ? entries[body.type] : undefined;
-  if (!fails && body.type !== 'exited' && entry === undefined) return;
+  if (!fails && body.type !== 'exited' && !logged.has(body.type)) return;
   const instance = machine.instances.find(({ index }) => processAtIndex(run, index).name === name);
   if (!instance) return;
   const note = body as ServerNote;
+  const entry = entryFor(body.type, instance.settings);
   if (entry) (processAtIndex(run, instance.index).state as ServerProcess).server.launched?.log.push(entry);
   else
     instance.ending =

@@ -6,6 +6,7 @@ import { refuse } from '../sh/limits';
 import { complain, print } from './call';
 import type { Call } from './call';
 import { ADMINISTERS, INSTALLS } from './names';
+import { traitsOf } from '../../versions';
 
 const IN_THE_LAB = `Redis      redis-server  redis-sentinel  redis-cli
 Files      mkdir  cd  pwd  ls  cp  mv  rm  touch  cat  vi  nano
@@ -20,8 +21,12 @@ Values     X=1   $X   $(command)   $((X + 1))   {7000..7005}
 Loops      for port in 7000 7001; do redis-cli -p $port ping; done
 `;
 
+/** With the names of the world's own programs. */
+const spelled = (text: string, { terminal }: Call): string =>
+  text.replaceAll(/redis(?=-(?:cli|server|sentinel))/g, traitsOf(terminal).programPrefix);
+
 export const help = (call: Call): number =>
-  print(call, (systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE);
+  print(call, spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call));
 
 type Advice = string | ((system: System) => string);
 
@@ -45,7 +50,7 @@ const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
   [/^redis-trib/, 'Use redis-cli --cluster.'],
   [/^create-cluster$/, (system) => `To make a cluster, use: ${commandForCluster(system)}`],
   [
-    /^(?:ruby|python3?|node|java|go|php|redis-benchmark)$/,
+    /^(?:ruby|python3?|node|java|go|php|(?:redis|valkey)-benchmark)$/,
     withMaster((cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`),
   ],
   [/\.sh$/, 'Save the script with vi FILE, and run it with sh FILE.'],

@@ -24,8 +24,8 @@ function exportVariables(call: Call): number {
   for (const word of call.args.length > 0 ? call.args : ['']) {
     const [, name, value] = /^([A-Za-z_]\w*)(?:=([^]*))?$/.exec(word) ?? [];
     if (name === undefined) refuse('export: use export NAME=value.');
-    if (name === 'REDISCLI_AUTH')
-      refuse('export: REDISCLI_AUTH is not supported. Use redis-cli -a PASSWORD.');
+    const client = /^(REDIS|VALKEY)CLI_AUTH$/.exec(name)?.[1]?.toLowerCase();
+    if (client) refuse(`export: ${name} is not supported. Use ${client}-cli -a PASSWORD.`);
     const scope = scopeOf(call);
     assign(call, name, value ?? scope.variables.get(name) ?? '');
     if (!scope.exported.includes(name)) scope.exported = [...scope.exported, name];
@@ -39,6 +39,9 @@ const programs: Readonly<Record<ProgramName, Program>> = {
   'redis-cli': startCli,
   'redis-server': server,
   'redis-sentinel': server,
+  'valkey-cli': startCli,
+  'valkey-server': server,
+  'valkey-sentinel': server,
   cd,
   pwd,
   ls,

@@ -2,8 +2,10 @@
 // Boundary: the machine starts servers and delivers signals (machine/system.ts).
 import { after } from '../../kernel/time';
 import type { Duration } from '../../kernel/time';
+import { versionOfProgram } from '../../machine/programs';
+import type { Program } from '../../machine/programs';
 import { signals } from '../../machine/system';
-import type { Listed, Program, Signal } from '../../machine/system';
+import type { Listed, Signal } from '../../machine/system';
 import { stopJob } from '../cli';
 import { hintOnDaemon } from '../hints';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
@@ -32,7 +34,8 @@ export function server(call: Call): number | Wait {
   const system = systemFor(call, name);
   if (args.includes('-'))
     refuse(`${name}: cannot read its configuration from a pipe. Use a file or options.`);
-  const launch = { program: name as Program, argv: args, cwd: scopeOf(call).cwd, cause: job.cause };
+  const version = versionOfProgram(name, call.terminal.version);
+  const launch = { program: name as Program, version, argv: args, cwd: scopeOf(call).cwd, cause: job.cause };
   if (system.mustWait(launch)) {
     call.out.setTimer(SLEEP, job.id, after(call.out.now, RETRY_US));
     return { for: 'shutdown', name, args };

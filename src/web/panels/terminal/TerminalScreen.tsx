@@ -3,6 +3,7 @@ import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ClipboardEvent, KeyboardEvent } from 'react';
 import { withoutOutput } from '../../../engine/pasting';
 import type { TerminalTexts } from '../../../i18n';
+import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 import type { Screen, ScreenLine } from '../../../runs/rediscli';
 import { toText } from '../../../runs/transcript/bytes';
 import { hintsOn, hintsOnShell } from '../../../runs/transcript/hints';
@@ -10,7 +11,7 @@ import type { Hint } from '../../../runs/transcript/hints';
 import { useCatchingUp } from '../../ui/useCatchingUp';
 import { complete, emptyLine, hint, lineOf, pastedLines, recall } from './line';
 import type { Line } from './line';
-import { helpAt } from './screens';
+import { useHelp } from './screens';
 import { awaitsAnswer } from './windows';
 
 const SHOWN = 1000;
@@ -100,7 +101,7 @@ export function TerminalScreen(props: Props) {
     setSkipped(output);
     const isShell = !/.> $/.test(prompt ?? '');
     const hintsFor = (line: string) =>
-      (isShell || /^\s*(?:\$ |redis-cli )/.test(line) ? hintsOnShell : hintsOn)(line);
+      (isShell || /^\s*(?:\$ |(?:redis|valkey)-cli )/.test(line) ? hintsOnShell : hintsOn)(line);
     setOdd(typed.flatMap(hintsFor)[0] ?? null);
     for (const line of typed) props.type(line);
   };
@@ -147,7 +148,8 @@ function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryP
     if (isNew) field.current?.focus();
   }, [isNew]);
   const [line, setLine] = useState<Line>(emptyLine);
-  const shownHint = screen.hints ? hint(line, helpAt(screen.prompt), screen.prompt) : '';
+  const help = useHelp(screen.prompt);
+  const shownHint = screen.hints ? hint(line, help, screen.prompt) : '';
   const done = (press: () => void) => () => {
     press();
     setLine(emptyLine);
@@ -156,7 +158,16 @@ function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryP
     if (event.nativeEvent.isComposing) return;
     const typed = screen.typed.map(readable);
     const [enter, stop] = [done(() => typeAll([line.text])), done(interrupt)];
-    const press = pressFor(event, { line, prompt: screen.prompt, typed, set: setLine, enter, stop, clear });
+    const press = pressFor(event, {
+      line,
+      prompt: screen.prompt,
+      help,
+      typed,
+      set: setLine,
+      enter,
+      stop,
+      clear,
+    });
     if (!press) return;
     event.preventDefault();
     press();
@@ -197,6 +208,7 @@ function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryP
 interface Doing {
   readonly line: Line;
   readonly prompt: string | null;
+  readonly help: CommandHelp;
   readonly typed: readonly string[];
   readonly set: (line: Line) => void;
   readonly enter: () => void;
@@ -207,7 +219,7 @@ interface Doing {
 /** The terminal's action for a key, or null if the key does what it usually does. */
 function pressFor(
   event: KeyboardEvent,
-  { line, prompt, typed, set, enter, stop, clear }: Doing,
+  { line, prompt, help, typed, set, enter, stop, clear }: Doing,
 ): (() => void) | null {
   const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
   if (altKey || metaKey) return null;
@@ -222,7 +234,7 @@ function pressFor(
     case 'ArrowDown':
       return () => set(recall(line, typed, key === 'ArrowUp'));
     case 'Tab': {
-      const offered = shiftKey || prompt === '$ ' || prompt === '> ' ? null : complete(line, helpAt(prompt));
+      const offered = shiftKey || prompt === '$ ' || prompt === '> ' ? null : complete(line, help);
       return offered && (() => set(offered));
     }
     case 'Escape':

@@ -11,6 +11,7 @@ import { Editor } from './Editor';
 import { TerminalScreen } from './TerminalScreen';
 import { useWindows } from './useWindows';
 import { isClientName, isSentinelName } from '../../../engine/names';
+import { traitsOf } from '../../../engine/versions';
 import { useWords } from '../../ui/words';
 
 type Windows = ReturnType<typeof useWindows>;
@@ -162,7 +163,6 @@ function TouchKeys({ texts, interrupt }: Pick<Props, 'texts'> & { readonly inter
 const worthTrying = {
   cluster: ['SET foo bar', 'CLUSTER NODES', 'CLUSTER SLOTS'],
   servers: ['SET foo bar', 'ROLE', 'INFO replication'],
-  lab: ['redis-server --port 7000 &', 'help'],
   sentinels: ['SENTINEL MASTERS', 'SENTINEL CKQUORUM mymaster'],
 } as const;
 
@@ -170,7 +170,8 @@ const worthTrying = {
 function Suggestions({ of: { target, type, isLab }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const kind = slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers';
-  const lines = worthTrying[isLab ? 'lab' : kind];
+  const prefix = useRunState(({ run }) => (run ? traitsOf(run.config).programPrefix : 'redis'));
+  const lines = isLab ? [`${prefix}-server --port 7000 &`, 'help'] : worthTrying[kind];
   return (
     <p className="terminal-try">
       {texts.try}{' '}

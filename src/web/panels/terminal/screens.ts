@@ -1,6 +1,8 @@
 // The screens of a run's terminals at its present instant. New lines are asked for when something has happened, and all of them
 // after a jump back in time. Boundary: fetches notes; src/runs/rediscli makes lines of them.
 import { useEffect, useState } from 'react';
+import { DEFAULT_VERSION, perVersion } from '../../../engine/versions';
+import type { Version } from '../../../engine/versions';
 import { helpLines, readCommandHelp } from '../../../runs/commandDocs/commandHelp';
 import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 import { withDocuments } from '../../../runs/commandDocs';
@@ -8,16 +10,25 @@ import { showNotes } from '../../../runs/rediscli';
 import type { Screen, Screens, Texts } from '../../../runs/rediscli';
 import { controls } from '../../store';
 import type { Latest, RunStores } from '../../store';
+import { useRunState } from '../../ui/runStores';
+import { versionAt } from './windows';
 
-const [ofServers, ofSentinels] = [readCommandHelp(), readCommandHelp('sentinel')];
+const ofServers = perVersion((version) => readCommandHelp('server', version));
+const ofSentinels = perVersion((version) => readCommandHelp('sentinel', version));
 const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
 
 /** The help of the process in the prompt: a server or a sentinel. */
-export const helpAt = (prompt: string | null): CommandHelp =>
-  prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers;
+const helpAt = (prompt: string | null, version: Version = DEFAULT_VERSION): CommandHelp =>
+  (prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers)(version);
+
+/** With the commands of that process's version. */
+export function useHelp(prompt: string | null): CommandHelp {
+  const version = useRunState(({ nodes, run }) => versionAt(prompt, nodes) ?? run?.config.version);
+  return helpAt(prompt, version);
+}
 
 const commands = new Set(
-  [ofServers, ofSentinels].flatMap(({ entries }) => entries.map(({ words }) => words[0])),
+  [ofServers, ofSentinels].flatMap((of) => of(DEFAULT_VERSION).entries.map(({ words }) => words[0])),
 );
 
 /** Whether a line begins with a command of Redis. In small letters, `echo` is the shell's. */
@@ -26,7 +37,10 @@ export function isCommand(line: string): boolean {
   return first !== 'echo' && commands.has(first.toUpperCase());
 }
 
-const texts: Texts = { help: (topic, prompt) => helpLines(helpAt(prompt), topic), documented: withDocuments };
+const texts: Texts = {
+  help: (topic, prompt, client) => helpLines(helpAt(prompt, client), topic),
+  documented: withDocuments,
+};
 
 export interface Seen {
   readonly screens: readonly Screen[];

@@ -4,17 +4,19 @@ import { openingLine } from '../../../runs/rediscli';
 import type { Screen } from '../../../runs/rediscli';
 import type { NodeView } from '../../store';
 import { isClientName } from '../../../engine/names';
+import type { Version } from '../../../engine/versions';
 
 export interface Target {
   readonly name: string;
   /** Empty for a client, which finds the servers itself. */
   readonly address: string;
+  readonly version?: Version;
 }
 
 const CLIENT = 'c1';
 
 export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
-  ...nodes.map(({ name, address }) => ({ name, address })),
+  ...nodes.map(({ name, address, version }) => ({ name, address, version })),
   { name: CLIENT, address: '' },
 ];
 
@@ -59,6 +61,10 @@ function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]):
     (isOwnPrompt(prompt) ? prompt : lines.findLast((line) => isOwnPrompt(line.prompt))?.prompt) ?? '';
   return targets.find(({ address }) => address !== '' && shown.startsWith(address));
 }
+
+/** Of the process whose address is in the prompt. */
+export const versionAt = (prompt: string | null, nodes: readonly Target[]): Version | undefined =>
+  nodes.find(({ address }) => address === /^[^[(>]*/.exec(prompt ?? '')?.[0])?.version;
 
 /** The titles of the windows: the process, and a number if that is not enough. */
 export function namesOf(windows: readonly Screen[], targets: readonly Target[]): ReadonlyMap<string, string> {

@@ -1,0 +1,86 @@
+// Moving slots as ranges, source after source: slot by slot, or atomically. Source: SPEC O14; valkey-cli 9.1.0.
+// Boundary: one slot is move.ts; an atomic migration is the servers' work, which is only started and watched here.
+import type { Reply } from '../server/reply';
+import { textOf } from './load';
+import { nameOf, runsOf } from './nodes';
+import type { FoundNode, ReshardItem } from './nodes';
+import { ask, run, say, sleep } from './program';
+import type { MoveSlots, Program, Programs } from './program';
+
+export interface SlotRanges {
+  readonly source: FoundNode;
+  readonly items: readonly ReshardItem[];
+  /** `0-2 7-7`, as GETSLOTMIGRATIONS prints them. */
+  readonly text: string;
+}
+
+export function rangesBySource(all: readonly ReshardItem[]): SlotRanges[] {
+  return [...new Set(all.map(({ source }) => source))].map((source) => {
+    const items = all.filter((item) => item.source === source);
+    const runs = runsOf(items.map(({ slot }) => slot));
+    return { source, items, text: runs.map((run) => run.join('-')).join(' ') };
+  });
+}
+
+const POLL_SECONDS = 0.1;
+/** A program is run again over its outcomes for every new one: so a long wait is several short ones. */
+const POLLS = 64;
+
+/** Returns how many slots have moved. */
+export function* moveAtomically({ items, target, marks }: MoveSlots): Program<number> {
+  let moved = 0;
+  for (const ranges of rangesBySource(items)) {
+    const { source, text } = ranges;
+    const count = ranges.items.length;
+    if (!marks)
+      yield* say(
+        `Moving slot range ${text} from ${nameOf(source)} to ${nameOf(target)} via atomic slot migration`,
+      );
+    const ended = yield* run('migrateRanges', { source, target, text, count, dots: !marks });
+    if (ended !== true) {
+      yield* say(`Atomic slot migration failed: ${ended}\n`);
+      return moved;
+    }
+    yield* say('#'.repeat(count));
+    moved += count;
+  }
+  return moved;
+}
+
+type Migration = Programs['migrateRanges']['input'];
+
+/** true, or why it failed. */
+export function* migrateRanges(migration: Migration): Program<string | true> {
+  const { source, target, text } = migration;
+  const words = ['SLOTSRANGE', ...text.split(/[ -]/), 'NODE', target.id];
+  const reply = yield* ask(source, 'CLUSTER', 'MIGRATESLOTS', ...words);
+  if (reply === null) return 'CLUSTER MIGRATESLOTS failed to run';
+  if (reply.type === 'error') return reply.text;
+  for (;;) {
+    const ended = yield* run('watchMigration', migration);
+    if (ended !== null) return ended;
+  }
+}
+
+function fieldOf(entry: Reply, name: string): string {
+  const words = entry.type === 'array' ? (entry.items ?? []).map(textOf) : [];
+  return words.find((_, at) => at % 2 === 1 && words[at - 1] === name) ?? '';
+}
+
+/** null while it goes on. The source lists its latest migration first. */
+export function* watchMigration({ source, text, dots }: Migration): Program<string | true | null> {
+  for (let polls = 0; polls < POLLS; polls++) {
+    if (dots) yield* say('.');
+    const reply = yield* ask(source, 'CLUSTER', 'GETSLOTMIGRATIONS');
+    if (reply?.type === 'error') return reply.text;
+    if (reply?.type !== 'array') return 'CLUSTER GETSLOTMIGRATIONS failed to run';
+    const entry = reply.items?.find((each) => fieldOf(each, 'slot_ranges') === text);
+    if (entry === undefined) return 'Slot migration not found in GETSLOTMIGRATIONS';
+    const state = fieldOf(entry, 'state');
+    if (state === 'success') return true;
+    if (state === 'cancelled') return 'Slot migration was cancelled';
+    if (state === 'failed') return fieldOf(entry, 'message');
+    yield* sleep(POLL_SECONDS);
+  }
+  return null;
+}

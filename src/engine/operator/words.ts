@@ -1,0 +1,25 @@
+// What each version's client calls itself, its server and the roles. Source: SPEC O1; the real programs.
+import { traitsOf } from '../versions';
+import type { Version } from '../versions';
+
+interface Versioned {
+  readonly version: Version;
+}
+
+export const rolesOf = (program: Versioned) => traitsOf(program).roleWords;
+
+/** redis-cli or valkey-cli. */
+export const cliName = (program: Versioned): string => `${traitsOf(program).programPrefix}-cli`;
+
+/** What --version prints. */
+export function cliVersion(program: Versioned): string {
+  const { release, buildCommit } = traitsOf(program);
+  return `${cliName(program)} ${release}${buildCommit === null ? '' : ` (git:${buildCommit})`}`;
+}
+
+export const couldNotConnect = (program: Versioned, address: string, why: string): string =>
+  `Could not connect to ${traitsOf(program).product} at ${address}: ${why}`;
+
+/** The beginning of a URI that the client takes, or null. */
+export const schemeOf = (program: Versioned, uri: string): string | null =>
+  ['redis://', `${traitsOf(program).programPrefix}://`].find((scheme) => uri.startsWith(scheme)) ?? null;
