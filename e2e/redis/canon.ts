@@ -7,6 +7,7 @@ import { masks } from './rules';
 import type { Moment } from './rules';
 import { inOrder } from './replies';
 import type { Arrival, Story, Told } from './replies';
+import { firstShardId } from '../../src/engine/cluster/shardIds';
 
 /** One line of a scenario as it is compared, recorded and shown. */
 export interface Block {
@@ -77,10 +78,12 @@ function put(told: readonly Told[]): Told[] {
 function print(canon: Canon, { reply, argv }: Arrival, moment: Moment): string {
   if (typeof reply === 'string') return `(${reply})`;
   const command = (argv ?? []).join(' ');
-  const by = (item: Reply): string => hideIds(canon, masked(formatReply(item), command, moment));
+  // Made-up shard ids are numbered after the sorting: the order of shards is chance.
+  const sorting = (): Canon => (/^cluster shards/i.test(command) ? { ...canon, strangers: new Map() } : canon);
+  const by = (item: Reply): string => hideIds(sorting(), masked(formatReply(item), command, moment));
   const sorted = unordered
     .filter(({ of }) => of.test(command))
-    .reduce((sorting, { sort }) => sort(sorting, by), withAddress(reply, canon.ip));
+    .reduce((whole, { sort }) => sort(whole, by), withAddress(reply, canon.ip));
   const text = hideIds(canon, masked(formatReply(sorted, argv), command, moment));
   return text.replaceAll('\r\n', '\n').replace(/\n+$/, '');
 }
@@ -130,6 +133,8 @@ function hideIds({ names, strangers }: Canon, text: string): string {
     if (id === ZEROS) return id;
     const name = names.get(id);
     if (name !== undefined) return `<${name}>`;
+    const founder = names.get(firstShardId(id));
+    if (founder !== undefined) return `<shard of ${founder}>`;
     const stranger = strangers.get(id) ?? `<id ${strangers.size + 1}>`;
     strangers.set(id, stranger);
     return stranger;

@@ -9,6 +9,7 @@ import { openConnection } from './connection';
 import { createServer, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 import type { Setting } from './setting';
+import { firstShardId } from '../../src/engine/cluster/shardIds';
 
 const SLOTS = 16384;
 const FIRST_OFFSET = 14; // one ping
@@ -97,8 +98,6 @@ function slotsOf({ masters }: Setting, index: number): string {
   return `${first}-${last}`;
 }
 
-const shardIdOf = (masterId: string): string => [...masterId].toReversed().join('');
-
 function nodesConf(setting: Setting, ipOf: (index: number) => string, self: number): string {
   const formed = setting.masters * (1 + setting.replicas);
   const alone = !setting.formed || self >= formed;
@@ -107,7 +106,7 @@ function nodesConf(setting: Setting, ipOf: (index: number) => string, self: numb
     const address = `${alone ? '' : ipOf(index)}:${7000 + index}@${17000 + index}`;
     const master = alone ? null : masterOf(setting, index);
     const shard = traitsOf(setting).shardIds
-      ? `,,shard-id=${shardIdOf(setting.ids[master ?? index] ?? '')}`
+      ? `,,shard-id=${firstShardId(setting.ids[master ?? index] ?? '')}`
       : '';
     const epoch = alone ? 0 : (master ?? index) + 1;
     const flags = `${index === self ? 'myself,' : ''}${master === null ? 'master' : 'slave'}`;

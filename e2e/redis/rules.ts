@@ -98,12 +98,12 @@ export const masks: readonly Mask[] = [
     why: 'who does not answer is connected to again and again, and counts as connected while it is tried',
   },
   {
-    of: /^cluster info/i,
+    of: /^(?:cluster )?info/i,
     find: /^cluster_stats_messages_[\w-]+_(?:sent|received):\d+\n?/gm,
     show: '',
     why: 'how many heartbeats there were is chance, and a kind that was never sent has no line',
   },
-  numbersOf('cluster_stats_messages_sent|cluster_stats_messages_received', 'heartbeats are drawn by chance'),
+  numbersOf('cluster_stats_(?:messages|bytes)_(?:sent|received)', 'heartbeats are drawn by chance'),
   {
     of: /^cluster links/i,
     find: /(?<="(?:create-time|send-buffer-allocated|send-buffer-used)"\n? *(?:\d+\))? ?\(integer\) |"(?:create-time|send-buffer-allocated|send-buffer-used)" => \(integer\) )\d+/g,
