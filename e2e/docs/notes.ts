@@ -55,6 +55,7 @@ const hows: Choices<'how'> = {
   tampered: { drop: true, delay: true, duplicate: true },
   manualFailoverStarted: { FAILOVER: true, FORCE: true, TAKEOVER: true },
   nodeReset: { soft: true, hard: true },
+  openSlotInherited: { migrating: true, importing: true },
   slotsFound: { taken: true, importing: true },
   slotOpened: { migrating: true, importing: true },
   redirected: { MOVED: true, ASK: true },

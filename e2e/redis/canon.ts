@@ -79,7 +79,8 @@ function print(canon: Canon, { reply, argv }: Arrival, moment: Moment): string {
   if (typeof reply === 'string') return `(${reply})`;
   const command = (argv ?? []).join(' ');
   // Made-up shard ids are numbered after the sorting: the order of shards is chance.
-  const sorting = (): Canon => (/^cluster shards/i.test(command) ? { ...canon, strangers: new Map() } : canon);
+  const sorting = (): Canon =>
+    /^cluster shards/i.test(command) ? { ...canon, strangers: new Map() } : canon;
   const by = (item: Reply): string => hideIds(sorting(), masked(formatReply(item), command, moment));
   const sorted = unordered
     .filter(({ of }) => of.test(command))

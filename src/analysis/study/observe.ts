@@ -35,6 +35,8 @@ const turns: ReadonlySet<string> = new Set([
   'slotsFound',
   'forgotten',
   'nodeReset',
+  'leftShard',
+  'openSlotInherited',
   'met',
   '+switch-master',
   '+monitor',

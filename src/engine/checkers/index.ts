@@ -118,6 +118,7 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
       return;
     case 'keysDeleted':
     case 'nodeReset':
+    case 'leftShard':
       state.ledger.past.upheavals.set(process, note);
       return;
     case 'restarted':

@@ -18,6 +18,7 @@ import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import { isDeletion } from './write';
 import type { Write } from './write';
+import { hasOpenSlots } from '../cluster/cluster';
 
 type Acting = () => SeenServer | undefined;
 
@@ -71,9 +72,7 @@ export function reviewRisk(ledger: Ledger, world: Observed): void {
   const isOverdue = world.now - (ledger.pending[0]?.at ?? world.now) > OVERDUE_US;
   if (!ledger.isShaken && !isOverdue) return;
   const servers = serversOf(world);
-  const isMoving = servers.some(
-    ({ cluster }) => cluster && cluster.migrating.size + cluster.importing.size > 0,
-  );
+  const isMoving = servers.some(({ cluster }) => cluster && hasOpenSlots(cluster));
   if (isMoving || !isCalm(world, servers)) ledger.isShaken = true;
   else if (ledger.isShaken) ledger.isShaken = countAll(ledger, riskInCalm(ledger, world)) > 0;
   else ledger.isShaken = ledger.pending.some(riskInCalm(ledger, world));

@@ -7,6 +7,10 @@ import type { NodeAddress } from './links';
 import { addressText, peerAddress } from './links';
 import { hostnameOf, setHostname } from './hostnames';
 import { addressOf, setAddress } from './table';
+import type { Rows } from './table';
+import { profileOf, setProfile } from './profiles';
+import type { Profile } from './profiles';
+import type { Parameters } from '../server';
 
 const LONGEST_IP = 45;
 
@@ -32,6 +36,22 @@ export function announce({ cluster, server: { parameters } }: NodeState, out: Ou
   const own = out.intern(addressText({ ip, port, cport }));
   if (own !== addressOf(table, id)) setAddress(table, id, own);
   setHostname(table, id, parameters['cluster-announce-hostname']);
+  setProfile(table, id, announcedProfile(parameters));
+}
+
+export const announcedProfile = (parameters: Readonly<Parameters>): Profile => ({
+  immutable: true,
+  nodename: parameters['cluster-announce-human-nodename'],
+  clientIp: parameters['cluster-announce-client-ipv4'],
+  clientPort: parameters['cluster-announce-client-port'],
+  zone: parameters['availability-zone'],
+});
+
+/** S35. The address of a node as clients are told it. */
+export function clientAddress(table: Rows, id: number, texts: Pick<Outbox, 'textOf'>): NodeAddress {
+  const { ip, port, cport } = peerAddress(table, id, texts);
+  const { clientIp, clientPort } = profileOf(table, id);
+  return { ip: clientIp || ip, port: clientPort || port, cport };
 }
 
 /** S28. What this node calls a peer to its clients. Null: the address that the client has used for this node. */
@@ -46,6 +66,6 @@ export function endpointOf(
     case 'unknown-endpoint':
       return null;
     default:
-      return peerAddress(table, id, texts).ip;
+      return clientAddress(table, id, texts).ip;
   }
 }

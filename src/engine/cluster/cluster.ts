@@ -37,7 +37,11 @@ export interface ClusterState {
   readonly migrating: Map<number, OpenSlot>;
   readonly importing: Map<number, OpenSlot>;
   /** Forgotten ids, and the second of the node's clock until which gossip cannot bring them back. */
-  readonly forgotten: Map<number, number>;
+  readonly forgotten: Map<number, { readonly until: number; readonly why: NoteNumber }>;
+  /** S31. Peers that answer but have no link of their own, and since when or their last MEET. */
+  oneSided: Map<number, number>;
+  /** S12. Masters whose line in nodes.conf had no shard id, and the one that was made up for them. */
+  unlisted: Map<number, string>;
   currentEpoch: number;
   lastVoteEpoch: number;
   /** Masters with slots, as last counted when the state was updated. */
@@ -62,6 +66,8 @@ export interface ClusterState {
   /** Packets by type number. */
   readonly sent: Float64Array;
   readonly received: Float64Array;
+  readonly bytesSent: ByteCounts;
+  readonly bytesReceived: ByteCounts;
   /** The node has restarted from its disk. The times of its peers are set at boot, when the clock is known. */
   loading: boolean;
   readonly why: Whys;
@@ -80,6 +86,11 @@ export interface NodesConf {
   readonly importing: ReadonlyMap<number, OpenSlot>;
   readonly currentEpoch: number;
   readonly lastVoteEpoch: number;
+}
+
+interface ByteCounts {
+  all: number;
+  published: number;
 }
 
 export interface OpenSlot {
@@ -102,6 +113,10 @@ interface Todo {
   state: boolean;
   /** S13. nodes.conf is to be written. */
   save: boolean;
+  /** S32. All nodes are to get a PONG. */
+  broadcast: boolean;
+  /** M8. The master to follow, once the stream that has said so is carried out. */
+  follow: { readonly master: number; readonly why: NoteNumber } | null;
   /** Slots that this node's shard has lost, and why: who listens to a channel there is to be told. */
   left: { readonly slots: SlotSet; readonly why: NoteNumber } | null;
 }
@@ -187,6 +202,8 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
   migrating: new Map(),
   importing: new Map(),
   forgotten: new Map(),
+  oneSided: noEntries(),
+  unlisted: noEntries(),
   firstUpdateAt: 0,
   amongMinorityAt: 0,
   election: noElection(),
@@ -194,11 +211,21 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
   votedAt: new Map(),
   cronTicks: 0,
   suspectsAtCron: 0,
-  todo: { manual: false, failover: false, state: false, save: false, left: null },
+  todo: {
+    manual: false,
+    failover: false,
+    state: false,
+    save: false,
+    broadcast: false,
+    follow: null,
+    left: null,
+  },
   conf: null,
   unacknowledged: noEntries(),
   sent: new Float64Array(messageTypes.length),
   received: new Float64Array(messageTypes.length),
+  bytesSent: { all: 0, published: 0 },
+  bytesReceived: { all: 0, published: 0 },
   loading: false,
   why: { pfail: new Map(), fail: new Map(), claim: new Map(), down: NO_NOTE, relief: NO_NOTE },
   header: null,
@@ -221,5 +248,13 @@ export const myMaster = (cluster: ClusterState): number => masterOf(cluster.tabl
 
 /** The node whose slots and config epoch my packets show: my master if I have one, else myself. */
 export const myShard = (cluster: ClusterState): number => myMaster(cluster) || cluster.id;
+
+const NONE_OPEN: Pick<NodesConf, 'migrating' | 'importing'> = { migrating: new Map(), importing: new Map() };
+
+/** The slots that this node has open. M8. The marks of a replica only repeat its master's, for the time after a promotion. */
+export const openAt = (cluster: ClusterState): typeof NONE_OPEN => (iAmMaster(cluster) ? cluster : NONE_OPEN);
+
+export const hasOpenSlots = (cluster: ClusterState): boolean =>
+  cluster.migrating.size + cluster.importing.size > 0 && iAmMaster(cluster);
 
 export const quorum = (cluster: ClusterState): number => Math.floor(cluster.size / 2) + 1;

@@ -14,6 +14,7 @@ export function saveConf(cluster: ClusterState): void {
       addresses: table.addresses,
       hostnames: table.hostnames,
       shardIds: table.shardIds,
+      profiles: table.profiles,
       facts: table.facts.slice(),
       master: table.master.slice(),
       configEpoch: table.configEpoch.slice(),

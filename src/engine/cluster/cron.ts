@@ -16,6 +16,7 @@ import { NOBODY } from './slots';
 import { updateState } from './state';
 import { becomeReplicaOf } from './takeover';
 import { HANDSHAKE, LINKED, MYSELF, NOADDR, addressOf, eachOldPong, hasFlag, pongReceived } from './table';
+import { meetOneSided } from './meetAgain';
 
 const RANDOM_PING_EVERY = 10; // ticks: one second
 const RANDOM_PING_CANDIDATES = 5;
@@ -25,6 +26,7 @@ export function clusterCron(node: NodeState, out: Outbox): void {
   const now = clock(out.now);
   cluster.suspectsAtCron = cluster.table.suspects.length;
   expireHandshakes(node, now, out);
+  if (cluster.oneSided.size > 0) meetOneSided(node, now, out);
   openLinks(node, out);
   cluster.cronTicks += 1;
   if (cluster.cronTicks % RANDOM_PING_EVERY === 0) pingOldestOfFew(node, out);

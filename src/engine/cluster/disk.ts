@@ -91,6 +91,7 @@ function tableOf(rows: Rows, desk: Desk): PeerTable {
   const table = createTable({ immutable: true, ids }, rows.addresses, desk);
   table.hostnames = rows.hostnames;
   table.shardIds = rows.shardIds;
+  table.profiles = rows.profiles;
   eachNode(table, (id) => {
     const flags = flagsOf(rows, id) & ~(LINKED | MIGRATE_TO | MYSELF | MEET);
     table.facts[id] = flags;

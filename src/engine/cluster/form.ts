@@ -32,6 +32,8 @@ import {
 import type { Version } from '../versions';
 import { DEFAULT_VERSION, traitsOf } from '../versions';
 import { firstShardId } from './shardIds';
+import { announcedProfile } from './announce';
+import { setProfile } from './profiles';
 
 /** A node and its part in the cluster. */
 export interface Placed {
@@ -106,7 +108,7 @@ export function formCluster(options: FormOptions): NodeState[] {
   const common = commonBelief(options, ids);
   common.shardIds = shardIdsOf(options, names, ids);
   const nodes = ids.map((id, index) =>
-    settledNode(options, index, ownBelief(options, id, common), { ids, ownership }),
+    settledNode(options, index, ownBelief(options, index, id, common), { ids, ownership }),
   );
   writeConf(nodes, common);
   connectBus(options, nodes);
@@ -118,8 +120,20 @@ export function formCluster(options: FormOptions): NodeState[] {
 /** S13. All files say the same, so they share it: it is large in a cluster of a thousand nodes. */
 function writeConf(nodes: readonly NodeState[], common: PeerTable): void {
   eachNode(common, (id) => setPong(common, id, CLOCK_BASE_MS)); // everyone has been heard
-  const { members, addresses, hostnames, shardIds, facts, master, configEpoch, pingSent, pongAt } = common;
-  const table = { members, addresses, hostnames, shardIds, facts, master, configEpoch, pingSent, pongAt };
+  const { members, addresses, hostnames, shardIds, profiles, facts, master, configEpoch, pingSent, pongAt } =
+    common;
+  const table = {
+    members,
+    addresses,
+    hostnames,
+    shardIds,
+    profiles,
+    facts,
+    master,
+    configEpoch,
+    pingSent,
+    pongAt,
+  };
   const open = new Map<number, never>();
   for (const { cluster } of nodes) {
     const { id, ownership, currentEpoch, lastVoteEpoch } = cluster;
@@ -219,6 +233,7 @@ function commonBelief(options: FormOptions, ids: readonly number[]): PeerTable {
     table.dataReceived[id] = CLOCK_BASE_MS;
     table.linkedAt[id] = table.inboundAt[id] = LINKED_AT;
     setHostname(table, id, node.parameters['cluster-announce-hostname']);
+    setProfile(table, id, announcedProfile(node.parameters));
     if (master !== null) table.master[id] = ids[master] as number;
     else table.slots[id] = slotCount(node);
   });
@@ -250,15 +265,23 @@ const copied = [
 ] as const;
 
 /** What one node believes: the same, except about itself, and with pong times of its own. */
-function ownBelief({ parameters, random }: FormOptions, id: number, common: PeerTable): PeerTable {
+function ownBelief(
+  { nodes, parameters, random }: FormOptions,
+  index: number,
+  id: number,
+  common: PeerTable,
+): PeerTable {
   const table = createTable(common.members, common.addresses, common.desk);
   table.hostnames = common.hostnames;
   table.shardIds = common.shardIds;
+  table.profiles = common.profiles;
   for (const column of copied) table[column].set(common[column]);
   clearFlag(table, id, LINKED);
   setFlag(table, id, MYSELF);
   table.dataReceived[id] = table.linkedAt[id] = table.inboundAt[id] = 0;
-  if (hasFlag(table, id, REPLICA)) table.configEpoch[id] = 0;
+  const { hearsOnlyMasters } = traitsOf({ version: nodes[index]?.version ?? DEFAULT_VERSION });
+  for (const peer of hearsOnlyMasters ? table.members.ids : [id])
+    if (hasFlag(table, peer, REPLICA)) table.configEpoch[peer] = 0;
   const halfTimeout = parameters['cluster-node-timeout'] >> 1;
   eachNode(table, (peer) => {
     // The mean of two draws is close to what long runs show, whatever the number of nodes.

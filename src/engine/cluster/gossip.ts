@@ -14,10 +14,9 @@ import {
   gossipFlags,
   gossipId,
   gossipSecond,
-  hostnameBytes,
-  shardIdBytes,
+  extensionBytes,
 } from './messages';
-import { isForgotten } from './membership';
+import { bansToTell, isForgotten } from './bans';
 import { note } from './notes';
 import { buildHeader, sendTo } from './send';
 import { NOBODY } from './slots';
@@ -47,6 +46,7 @@ import {
   withLaterPong,
 } from './table';
 import { makeUpShardId } from './shardIds';
+import { traitsOf } from '../versions';
 
 /** How far in the future a gossiped pong may lie: clocks of different machines differ. */
 const CLOCK_TOLERANCE_MS = 500;
@@ -67,11 +67,11 @@ export function sendPing(node: NodeState, id: number, out: Outbox): void {
   sendTo(cluster, id, heartbeat(node, 'ping', out), out);
 }
 
-/** S15. Asks the receiver to add this node. MEET is sent once, whatever becomes of it, and no wait begins. */
+/** S15. Asks the receiver to add this node. No wait begins. MEET is sent once, or S31. on each new link. */
 export function sendMeet(node: NodeState, id: number, out: Outbox): void {
   const { cluster } = node;
   const { table } = cluster;
-  clearFlag(table, id, MEET);
+  if (!traitsOf(node.server).meetsAgain) clearFlag(table, id, MEET);
   const meet = heartbeat(node, 'meet', out);
   const aside = { ...meet.aside, meeting: table.handshakes.get(id)?.why };
   sendTo(cluster, id, { ...meet, aside }, out);
@@ -93,13 +93,15 @@ export function heartbeat(node: NodeState, kind: Heartbeat['kind'], out: Outbox)
   const gossip = gossipSection(cluster, out.random('gossip', 0x1_0000_0000));
   const failing = notesOfFailures(cluster, gossip);
   const header = buildHeader(node);
+  const bans = bansToTell(node, out);
   return {
     immutable: true,
     kind,
-    bytes: HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES + hostnameBytes(header) + shardIdBytes(header),
+    bytes: HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES + extensionBytes(header, bans),
     header,
     gossip,
     addresses: cluster.table.addresses,
+    bans,
     aside: failing === null ? NONE_FAILING : { failing },
   };
 }

@@ -29,8 +29,11 @@ export function parseAddress(text: string): NodeAddress {
   };
 }
 
-export const peerAddress = (table: PeerTable, id: number, names: Pick<Outbox, 'textOf'>): NodeAddress =>
-  parseAddress(names.textOf(addressOf(table, id)));
+export const peerAddress = (
+  table: Pick<PeerTable, 'addresses'>,
+  id: number,
+  names: Pick<Outbox, 'textOf'>,
+): NodeAddress => parseAddress(names.textOf(addressOf(table, id)));
 
 // ── Our own connections ────────────────────────────────────────────────────────────────────────────────────────
 

@@ -6,7 +6,7 @@ import { randomId, replicateFrom } from '../server';
 import type { ClusterState, NodeState } from './cluster';
 import { clock, myMaster } from './cluster';
 import type { NodeAddress } from './links';
-import { addressText, dropLink, peerAddress } from './links';
+import { addressText, bindInbound, dropLink, peerAddress } from './links';
 import { removeNode } from './membership';
 import type { Header, Heartbeat } from './messages';
 import { messageTypes } from './messages';
@@ -18,6 +18,7 @@ import {
   MASTER,
   MEET,
   NOADDR,
+  NO_CONNECTION,
   REPLICA,
   addRow,
   addressOf,
@@ -31,8 +32,12 @@ import {
   setFlag,
 } from './table';
 import { makeUpShardId } from './shardIds';
+import { traitsOf } from '../versions';
 
 const LEAST_HANDSHAKE_TIMEOUT_MS = 1000;
+
+export const handshakeTimeout = ({ server }: NodeState): number =>
+  Math.max(server.parameters['cluster-node-timeout'], LEAST_HANDSHAKE_TIMEOUT_MS);
 
 // ── Beginning ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -51,9 +56,15 @@ export function startHandshake(
 }
 
 /** S16. An unknown node wants to be known. It gets a row under a made-up id, and its real id with its PONG. */
-export function onMeet({ cluster }: NodeState, { header, aside }: Heartbeat, out: Outbox): void {
+export function onMeet(
+  { cluster, server }: NodeState,
+  connection: ConnectionId,
+  { header, aside }: Heartbeat,
+  out: Outbox,
+): void {
   const { address } = header;
-  addStranger(cluster, { flags: HANDSHAKE, address, why: aside.meeting ?? NO_NOTE }, out);
+  const id = addStranger(cluster, { flags: HANDSHAKE, address, why: aside.meeting ?? NO_NOTE }, out);
+  if (traitsOf(server).meetsAgain) bindInbound(cluster.table, id, connection, out); // S31. a second MEET finds the row
   cluster.todo.save = true; // of the others: the new one is not in the file yet
 }
 
@@ -63,10 +74,11 @@ interface Stranger {
   readonly why: NoteNumber;
 }
 
-function addStranger({ table }: ClusterState, { flags, address, why }: Stranger, out: Outbox): void {
+function addStranger({ table }: ClusterState, { flags, address, why }: Stranger, out: Outbox): number {
   const id = out.intern(randomId(out));
   addRow(table, id, flags, address);
   table.handshakes = put(table.handshakes, id, { since: clock(out.now), why });
+  return id;
 }
 
 /** S15. A node that meets its own address does not use the network. The answer would only show that it knows itself already. */
@@ -83,10 +95,11 @@ export function meetMyself({ cluster }: NodeState, id: number, out: Outbox): voi
 // ── End ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** S15. A handshake that has led nowhere for a node timeout, at least a second, is given up. */
-export function expireHandshakes({ cluster, server }: NodeState, now: number, out: Outbox): void {
+export function expireHandshakes(node: NodeState, now: number, out: Outbox): void {
+  const { cluster } = node;
   const { table } = cluster;
   if (table.handshakes.size === 0) return;
-  const timeout = Math.max(server.parameters['cluster-node-timeout'], LEAST_HANDSHAKE_TIMEOUT_MS);
+  const timeout = handshakeTimeout(node);
   for (const [id, { since, why }] of table.handshakes) {
     if (now - since <= timeout) continue;
     const address = out.textOf(addressOf(table, id));
@@ -118,6 +131,9 @@ function rename(cluster: ClusterState, id: number, header: Header, out: Outbox):
   table.linkedAt[sender] = table.linkedAt[id] as number;
   out.tag(link, sender);
   clearFlag(table, id, LINKED);
+  const inbound = table.inbound[id] as ConnectionId;
+  table.inbound[id] = NO_CONNECTION;
+  if (inbound !== NO_CONNECTION) bindInbound(table, sender, inbound, out);
   removeRow(table, id);
   endPing(table, sender, clock(out.now));
   todo.save = true;

@@ -1,16 +1,13 @@
-// Nodes that leave a node's view, and stay out of it for a while. Source: SPEC S19; clusterDelNode, clusterBlacklistAddNode.
-// Boundary: a command or the end of a handshake decides which node goes.
+// Nodes that leave a node's view. Source: SPEC S19; clusterDelNode.
+// Boundary: a command, a ban or the end of a handshake decides which node goes.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import type { ClusterState } from './cluster';
-import { clock } from './cluster';
 import { onFailureDenied } from './failure';
 import { dropInbound, dropLink } from './links';
 import { disown } from './ownership';
 import { unfollow } from './roles';
 import { NOBODY } from './slots';
 import { eachNode, masterOf, removeRow, setMaster } from './table';
-
-const FORGOTTEN_FOR_S = 60; // enough time to tell all other nodes to forget it as well
 
 /** S19. Removes a node from the table, with everything that belongs to it: slots, open slots, reports, links. */
 export function removeNode(cluster: ClusterState, id: number, why: NoteNumber, out: Outbox): void {
@@ -28,17 +25,6 @@ export function removeNode(cluster: ClusterState, id: number, why: NoteNumber, o
   removeRow(table, id);
   cluster.unacknowledged.delete(id);
   cluster.votedAt.delete(id);
+  cluster.oneSided.delete(id);
   for (const notes of [cluster.why.pfail, cluster.why.fail, cluster.why.claim]) notes.delete(id);
 }
-
-/** S19. For 60 s, gossip cannot bring this node back. */
-export function blacklist({ forgotten }: ClusterState, id: number, out: Outbox): void {
-  const now = wholeSeconds(out);
-  for (const [other, until] of forgotten) if (until < now) forgotten.delete(other);
-  forgotten.set(id, now + FORGOTTEN_FOR_S);
-}
-
-export const isForgotten = ({ forgotten }: ClusterState, id: number, out: Outbox): boolean =>
-  (forgotten.get(id) ?? -1) >= wholeSeconds(out);
-
-const wholeSeconds = (out: Outbox): number => Math.floor(clock(out.now) / 1000);

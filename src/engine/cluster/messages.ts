@@ -4,6 +4,7 @@ import type { Message, NoteNumber } from '../kernel/process';
 import type { Ownership, SlotSet, Transfer } from './slots';
 import type { AddressBook } from './table';
 import { FLAG_BITS, WIRE_FLAGS } from './table';
+import type { Profile } from './profiles';
 
 /** What every packet says about its sender. A replica shows the slots and the config epoch of its master. */
 export interface Header {
@@ -16,6 +17,8 @@ export interface Header {
   readonly hostname: string;
   /** Only heartbeats carry it. Empty from a node of 7.0. */
   readonly shardId: string;
+  /** Only heartbeats carry it. */
+  readonly profile: Profile;
   readonly currentEpoch: number;
   readonly configEpoch: number;
   readonly offset: number;
@@ -39,12 +42,22 @@ interface BusPacket extends Message {
   readonly header: Header;
 }
 
+/** S30. A forgotten id, for how long it stays so, and the note that explains it (simulation only). */
+export interface Ban {
+  readonly id: number;
+  readonly seconds: number;
+  readonly why: NoteNumber;
+}
+
+export const NO_BANS: readonly Ban[] = [];
+
 /** Heartbeat. `gossip` holds a number for each entry. */
 export interface Heartbeat extends BusPacket {
   readonly kind: 'ping' | 'pong' | 'meet';
   readonly gossip: readonly number[];
   /** The sender's address book, which has the addresses of the gossip entries. */
   readonly addresses: AddressBook;
+  readonly bans: readonly Ban[];
   readonly aside: {
     /** For entries that are shown as failing: id -> note of the sender's own suspicion or verdict. */
     readonly failing: ReadonlyMap<number, NoteNumber> | null;
@@ -120,12 +133,20 @@ export const UPDATE_BYTES = HEADER_BYTES + 8 + 40 + 2048;
 
 const EXTENSION_HEAD = 8;
 
-/** A host name travels behind the gossip, with a zero at its end and as many as make it a multiple of 8 bytes. */
-export const hostnameBytes = ({ hostname }: Pick<Header, 'hostname'>): number =>
-  hostname === '' ? 0 : EXTENSION_HEAD + Math.ceil((hostname.length + 1) / 8) * 8;
+/** An extension is padded to a multiple of 8 bytes. */
+export const paddedBytes = (length: number): number => EXTENSION_HEAD + Math.ceil(length / 8) * 8;
 
-export const shardIdBytes = ({ shardId }: Pick<Header, 'shardId'>): number =>
-  shardId === '' ? 0 : EXTENSION_HEAD + shardId.length;
+/** A text ends with a zero, and an empty one is not sent. */
+const textBytes = (text: string): number => (text === '' ? 0 : paddedBytes(text.length + 1));
+
+/** What travels behind the gossip. */
+export function extensionBytes({ hostname, shardId, profile }: Header, bans: readonly Ban[]): number {
+  if (shardId === '') return textBytes(hostname);
+  const texts =
+    textBytes(hostname) + textBytes(profile.nodename) + textBytes(profile.clientIp) + textBytes(profile.zone);
+  const port = profile.clientPort === 0 ? 0 : paddedBytes(2);
+  return texts + port + paddedBytes(shardId.length) + bans.length * paddedBytes(48);
+}
 
 /** Names and order of CLUSTER INFO's message statistics; an index is the type number on the wire. */
 export const messageTypes = [

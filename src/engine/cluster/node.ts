@@ -13,7 +13,7 @@ import { saveConf } from './conf';
 import { clusterCron } from './cron';
 import { crashNode, loadNode, wipeNode } from './disk';
 import { stepElection } from './election';
-import { sendMeet, sendPing } from './gossip';
+import { broadcastPong, sendMeet, sendPing } from './gossip';
 import { inboundLost, linkLost } from './links';
 import { stepManualFailover } from './manual';
 import type { BusMessage } from './messages';
@@ -26,6 +26,8 @@ import { updateState } from './state';
 import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, restorePing, setFlag } from './table';
 import { completeShardIds } from './shardIds';
+import { yieldTo } from './takeover';
+import { traitsOf } from '../versions';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -59,6 +61,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
       out.claim(cluster.id);
       cluster.why.relief = input.cause;
       completeShardIds(node, out);
+      if (cluster.firstUpdateAt === 0) cluster.size = traitsOf(node.server).firstClusterSize;
       if (cluster.loading) loadNode(cluster, out);
       announce(node, out);
       showNoFailover(node);
@@ -116,6 +119,8 @@ function beforeSleep(node: NodeState, out: Outbox): void {
   const { manual, state } = todo;
   todo.manual = false;
   todo.state = false;
+  if (todo.follow !== null) yieldTo(node, todo.follow.master, todo.follow.why, out);
+  todo.follow = null;
   tellListeners(node, out);
   if (manual) stepManualFailover(node, out);
   for (let again = manual || todo.failover; again; again = todo.failover) {
@@ -124,4 +129,6 @@ function beforeSleep(node: NodeState, out: Outbox): void {
   }
   if (state || todo.state) updateState(node, out);
   if (todo.save) saveConf(node.cluster);
+  if (todo.broadcast) broadcastPong(node, out, () => true);
+  todo.broadcast = false;
 }

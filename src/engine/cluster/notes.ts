@@ -92,7 +92,19 @@ export type ClusterNote = NoteBody &
     /** Gossip has told this node about an unknown one. */
     | { readonly type: 'nodeLearned'; readonly about: string; readonly from: string }
     | { readonly type: 'addressUpdated'; readonly about: string; readonly address: string }
-    | { readonly type: 'forgotten'; readonly about: string }
+    /** By a command, or because the heartbeat of `from` has told it. */
+    | { readonly type: 'forgotten'; readonly about: string; readonly from?: string }
+    /** A known peer answers but opens no link, so it gets a MEET. */
+    | { readonly type: 'meetRepeated'; readonly to: string }
+    /** By CLUSTER REPLICATE NO ONE: a replica has become an empty master. */
+    | { readonly type: 'leftShard'; readonly master: string }
+    /** The other end of an open slot has been replaced by `with`. */
+    | {
+        readonly type: 'openSlotInherited';
+        readonly slot: number;
+        readonly how: 'migrating' | 'importing';
+        readonly with: string;
+      }
     | { readonly type: 'nodeReset'; readonly how: 'soft' | 'hard' }
     /** A node begins to copy another master: by command, or because that master has the slots of its shard. */
     | { readonly type: 'replicates'; readonly master: string; readonly why: 'told' | 'followed' }

@@ -7,7 +7,7 @@ import type { BusMessage } from './messages';
 import { note } from './notes';
 import type { BusRefusal } from './notes';
 import type { OutsideState, RealLink } from './outsideState';
-import { decode, isUnreadable } from './wire/decode';
+import { decode, isUnreadable, showsExtensions } from './wire/decode';
 import { encode } from './wire/encode';
 import type { Wire } from './wire/encode';
 
@@ -89,6 +89,7 @@ interface Said {
 /** N16. A real server has sent a packet to a node. */
 function onSaid(state: OutsideState, { socket, link, packet, cause }: Said, out: Outbox): void {
   const names = namesOf(state, out);
+  if (showsExtensions(packet)) link.isExtended = true;
   const message = decode(packet, { ...wireOf(state, names), ip: link.ip, cause });
   const wrong = isUnreadable(message) ? message.wrong : wrongWith(state, message, names, out);
   if (wrong === null) return out.send(link.connection, message as BusMessage);
@@ -135,7 +136,7 @@ const wireOf = ({ startTime }: OutsideState, names: Wire['names']): Wire => ({
 });
 
 function onHeard(state: OutsideState, socket: number, message: BusMessage, out: Outbox): void {
-  const packet = encode(message, wireOf(state, out));
+  const packet = encode(message, { ...wireOf(state, out), isPlain: !state.links.get(socket)?.isExtended });
   const by = out.ownerName(message.header.sender);
   note(out, { type: 'busHeard', socket, by, kind: message.kind, packet });
 }

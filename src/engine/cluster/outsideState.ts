@@ -8,6 +8,8 @@ export interface RealLink {
   readonly ip: string;
   /** A node is connecting, and the real server has not accepted or refused yet. */
   isAwaited: boolean;
+  /** The real server has shown that it understands extensions. */
+  isExtended?: true;
 }
 
 export interface OutsideState {

@@ -133,6 +133,7 @@ function messageOf(one: Step, head: Header, { names }: Wire, id: (index: number)
         bytes: HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES,
         gossip: gossip.map(([about, flag, pong]) => gossipEntry(about, factsOf(flag, pong))),
         addresses: { immutable: true, of },
+        bans: [],
         aside: { failing: null },
       };
     }
@@ -185,6 +186,7 @@ test('[N16] a flood of unknown names does not reach the nodes', () => {
     header: header(at.wire),
     gossip: gossip.map((id) => gossipEntry(id, MASTER)),
     addresses: { immutable: true, of: new Int32Array(0) },
+    bans: [],
     aside: { failing: null },
   };
   at.say(1, encode(packet, at.wire));

@@ -12,16 +12,13 @@ import type { BusMessage, Header, Heartbeat } from './messages';
 import { typeNumber } from './messages';
 import { partEpochs } from './epochs';
 import { onMasterPaused, onMfStart } from './manual';
-import { disown } from './ownership';
-import { follow, markMaster, markReplica } from './roles';
 import { onPublish } from './publish';
-import { answer, onAcknowledged } from './send';
+import { answer, countBytes, onAcknowledged } from './send';
 import { NOBODY, ownsExactly } from './slots';
 import type { PeerTable } from './table';
-import { setHostname } from './hostnames';
 import {
   HANDSHAKE,
-  MASTER,
+  REPLICA,
   NOADDR,
   NOFAILOVER,
   clearFlag,
@@ -35,7 +32,10 @@ import {
 } from './table';
 import { answerStaleClaim, onClaim, onUpdate } from './update';
 import { onAuthRequest } from './voting';
-import { joinShard, learnShardId } from './shardIds';
+import { onExtensions } from './extensions';
+import { learnRole } from './learnRole';
+import { onMeetOfKnown, watchInbound } from './meetAgain';
+import { traitsOf } from '../versions';
 
 /** `tag` as links.ts sets it: > 0 on our own connection, < 0 on a peer's, 0 if we do not know yet whose connection it is. */
 export function onPacket(
@@ -49,12 +49,13 @@ export function onPacket(
   const { table } = cluster;
   const type = typeNumber(message);
   cluster.received[type] = (cluster.received[type] as number) + 1;
+  countBytes(cluster.bytesReceived, message);
   const { header } = message;
   const sender = senderOf(table, tag, header);
   if (sender !== NOBODY) {
     if (tag === 0) bindInbound(table, sender, connection, out);
     table.dataReceived[sender] = clock(out.now);
-    learnEpochs(cluster, sender, header);
+    learnEpochs(node, sender, header);
     if (header.paused) onMasterPaused(node, sender, header);
   }
   switch (message.kind) {
@@ -62,9 +63,9 @@ export function onPacket(
     case 'meet':
       learnOwnAddress(cluster, message.kind, out);
       if (message.kind === 'meet' && sender === NOBODY) {
-        onMeet(node, message, out);
+        if (tag === 0) onMeet(node, connection, message, out);
         onGossip(node, NOBODY, message, out);
-      }
+      } else if (message.kind === 'meet') onMeetOfKnown(node, sender, out);
       answer(cluster, connection, heartbeat(node, 'pong', out), out);
       return onHeartbeat(node, sender, message, tag, out);
     case 'pong':
@@ -108,11 +109,15 @@ function onDirected(
   }
 }
 
+/** S33. Whether the config epoch and the slots in a header count. */
+const isHeard = (server: NodeState['server'], { replicaOf }: Header): boolean =>
+  replicaOf === NOBODY || !traitsOf(server).hearsOnlyMasters;
+
 /** G10. Epochs only grow. Ours becomes the greatest that any node shows. */
-function learnEpochs(cluster: ClusterState, sender: number, header: Header): void {
+function learnEpochs({ cluster, server }: NodeState, sender: number, header: Header): void {
   const { table } = cluster;
   if (header.currentEpoch > cluster.currentEpoch) cluster.currentEpoch = header.currentEpoch;
-  if (header.configEpoch > (table.configEpoch[sender] as number)) {
+  if (header.configEpoch > (table.configEpoch[sender] as number) && isHeard(server, header)) {
     table.configEpoch[sender] = header.configEpoch;
     cluster.todo.save = true;
   }
@@ -122,7 +127,7 @@ function learnEpochs(cluster: ClusterState, sender: number, header: Header): voi
 /**
  * G10. 1) On our own connection, S17. a handshake ends, or a PONG proves that the peer is alive.
  * Then a heartbeat tells 2) S18. the peer's address, 3) its role, 4) its slots, 5) which of our
- * slots it does not know of, 6) equal epochs, 7) gossip, 8) its host name and its shard.
+ * slots it does not know of, 6) equal epochs, 7) gossip, 8) its extensions.
  */
 function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: number, out: Outbox): void {
   const { cluster } = node;
@@ -135,17 +140,18 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
     if (message.kind === 'pong') {
       endPing(table, tag, clock(out.now));
       onAlive(node, tag, out);
+      watchInbound(node, tag, header, out);
     }
   }
   if (sender === NOBODY) return;
   copyFlag(table, sender, NOFAILOVER, header.flags);
   if (message.kind === 'ping' && tag <= 0) updateAddress(node, sender, header, out);
-  learnRole(cluster, sender, header);
-  onSlotsShown(node, sender, header, out);
+  const wasReplica = hasFlag(table, sender, REPLICA);
+  if (!learnRole(node, sender, header, out)) return;
+  if (isHeard(node.server, header)) onSlotsShown(node, sender, header, wasReplica, out);
   partEpochs(cluster, header, out);
   onGossip(node, sender, message, out);
-  setHostname(table, sender, header.hostname);
-  learnShardId(cluster, sender, header.shardId);
+  onExtensions(node, sender, message, out);
 }
 
 /** G3. Another node lives at this address. So we know no address of the node that we looked for. */
@@ -161,31 +167,25 @@ function copyFlag(table: PeerTable, id: number, flag: number, shown: number): vo
   else clearFlag(table, id, flag);
 }
 
-/** G10. A master that shows a master of its own has become a replica and owns nothing; one that shows none is a master. */
-function learnRole(cluster: ClusterState, sender: number, { replicaOf, aside }: Header): void {
-  const { table } = cluster;
-  if (replicaOf === NOBODY) return markMaster(cluster, sender);
-  if (hasFlag(table, sender, MASTER)) {
-    disown(cluster, sender, aside.claim);
-    markReplica(cluster, sender);
-    cluster.todo.save = true;
-  }
-  if (!knows(table, replicaOf) || masterOf(table, sender) === replicaOf) return;
-  follow(table, sender, replicaOf);
-  joinShard(cluster, sender);
-  cluster.todo.save = true;
-}
-
 /** S2, S4. Acts only if the slots shown differ from those that the sender, or the master that it copies, has here. */
-function onSlotsShown(node: NodeState, sender: number, header: Header, out: Outbox): void {
+function onSlotsShown(
+  node: NodeState,
+  sender: number,
+  header: Header,
+  wasReplica: boolean,
+  out: Outbox,
+): void {
   const { cluster } = node;
   const { table } = cluster;
   const { configEpoch, slots } = header;
   const shard = isMaster(table, sender) ? sender : masterOf(table, sender);
   if (shard === NOBODY) return;
   const { claim: why, map, transfer } = header.aside;
-  if (map === cluster.ownership && shard === (header.replicaOf || header.sender)) return;
-  if (ownsExactly(cluster.ownership, shard, table.slots[shard] as number, slots)) return;
+  const isPromoted = wasReplica && traitsOf(node.server).hearsOnlyMasters; // S33. even without slots
+  if (!isPromoted) {
+    if (map === cluster.ownership && shard === (header.replicaOf || header.sender)) return;
+    if (ownsExactly(cluster.ownership, shard, table.slots[shard] as number, slots)) return;
+  }
   if (shard === sender) onClaim(node, { by: sender, configEpoch, slots, why, transfer }, out);
   answerStaleClaim(node, header, out);
 }

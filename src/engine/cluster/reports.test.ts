@@ -71,9 +71,11 @@ describe('[S12] reports', () => {
     expect(shown).toEqual([7000, 7001, 7002, 7004]);
   });
 
-  test('every subcommand is in the table', () => {
+  test('every subcommand of 7.0 is in the table', () => {
     const known = commandSpecs.get('cluster')?.subcommands.map(({ name }) => name.slice('cluster|'.length));
-    expect(Object.keys(clusterCommand.subcommands ?? {}).toSorted()).toEqual(known?.toSorted());
+    expect(Object.keys(clusterCommand.subcommands ?? {}).toSorted()).toEqual(
+      expect.arrayContaining(known ?? ['none']),
+    );
   });
 });
 

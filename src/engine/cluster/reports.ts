@@ -1,10 +1,10 @@
-// What CLUSTER NODES and INFO print: this node's view in the exact words of 7.0.
+// What CLUSTER NODES and INFO print: this node's view in the exact words of its version.
 // Source: SPEC S12; clusterGenNodeDescription, clusterCommand. Boundary: reads, changes nothing.
 import type { Outbox } from '../kernel/process';
 import type { ServerState } from '../server/state';
 import type { ClusterState, NodeState, NodesConf } from './cluster';
 import { CLOCK_BASE_MS, myMaster } from './cluster';
-import { messageTypes } from './messages';
+import { HEADER_BYTES, messageTypes } from './messages';
 import { NOBODY, eachRange, eachRun, slotsOf } from './slots';
 import { hostnameOf } from './hostnames';
 import {
@@ -20,9 +20,16 @@ import {
   addressOf,
   eachNode,
   hasFlag,
+  isVoter,
   masterOf,
   pongReceived,
 } from './table';
+import { traitsOf } from '../versions';
+import type { Rows } from './table';
+import { clientAddress } from './announce';
+import { addressText } from './links';
+import { profileOf } from './profiles';
+import { shardIdOf } from './shardIds';
 
 type Texts = Pick<Outbox, 'textOf'>;
 
@@ -58,22 +65,49 @@ export function confText({ cluster: { conf }, server }: NodeState, texts: Texts)
   if (conf === null) return '';
   const lines: string[] = [];
   eachNode(conf.table, (id) => {
-    if (!hasFlag(conf.table, id, HANDSHAKE)) lines.push(nodeLine({ cluster: conf, server }, id, texts));
+    if (!hasFlag(conf.table, id, HANDSHAKE))
+      lines.push(nodeLine({ cluster: conf, server }, id, texts, savedAddress(conf.table, id, texts)));
   });
   const { currentEpoch, lastVoteEpoch } = conf;
   return [...lines, `vars currentEpoch ${currentEpoch} lastVoteEpoch ${lastVoteEpoch}`, ''].join('\n');
 }
 
-export function nodeLine({ cluster, server }: Listed, id: number, texts: Texts): string {
+/** S13. The newer servers write further fields behind the host name. */
+function savedAddress(table: Rows, id: number, texts: Texts): string {
+  const address = texts.textOf(addressOf(table, id));
+  const [hostname, shardId] = [hostnameOf(table, id), shardIdOf(table, id)];
+  if (shardId === '') return address + (hostname && `,${hostname}`);
+  const { nodename, clientIp, clientPort, zone } = profileOf(table, id);
+  const fields = [
+    zone && `availability-zone=${zone}`,
+    clientPort && `client-tcp-port=${clientPort}`,
+    clientIp && `client-ipv4=${clientIp}`,
+    'tls-port=0',
+    nodename && `nodename=${nodename}`,
+    `shard-id=${shardId}`,
+  ];
+  return [address, hostname, ...fields.filter(Boolean)].join(',');
+}
+
+function shownAddress(table: Rows, id: number, texts: Texts): string {
+  const hostname = hostnameOf(table, id);
+  return addressText(clientAddress(table, id, texts)) + (hostname && `,${hostname}`);
+}
+
+export function nodeLine(
+  { cluster, server }: Listed,
+  id: number,
+  texts: Texts,
+  address = shownAddress(cluster.table, id, texts),
+): string {
   const { table, ownership } = cluster;
   const isOwn = id === cluster.id;
   const words = flagWords.filter(([flag]) => (flag === MYSELF ? isOwn : hasFlag(table, id, flag)));
   const master = masterOf(table, id);
-  const hostname = hostnameOf(table, id);
   const unixMs = (at: number): number => (at === 0 ? 0 : at - CLOCK_BASE_MS + server.startTimeMs);
   const fields: (string | number)[] = [
     texts.textOf(id),
-    texts.textOf(addressOf(table, id)) + (hostname && `,${hostname}`),
+    address,
     words.map(([, word]) => word).join(',') || 'noflags',
     master === NOBODY ? '-' : texts.textOf(master),
     unixMs(table.pingSent[id] as number),
@@ -102,7 +136,8 @@ function openSlots({ migrating, importing }: Listed['cluster'], texts: Texts): s
 
 // ── CLUSTER INFO ───────────────────────────────────────────────────────────────────────────────────────────────
 
-export function infoText({ cluster }: NodeState): string {
+export function infoText({ cluster, server }: NodeState): string {
+  const { countsFailingNodes } = traitsOf(server);
   const { table } = cluster;
   const slots = countSlots(cluster);
   const lines = [
@@ -111,15 +146,56 @@ export function infoText({ cluster }: NodeState): string {
     `cluster_slots_ok:${slots.assigned - slots.pfail - slots.fail}`,
     `cluster_slots_pfail:${slots.pfail}`,
     `cluster_slots_fail:${slots.fail}`,
+    ...(countsFailingNodes ? failingLines(cluster) : []),
     `cluster_known_nodes:${table.members.ids.length}`,
     `cluster_size:${cluster.size}`,
     `cluster_current_epoch:${cluster.currentEpoch}`,
     `cluster_my_epoch:${table.configEpoch[myMaster(cluster) || cluster.id]}`,
     ...messageLines('sent', cluster.sent),
     ...messageLines('received', cluster.received),
+    ...(countsFailingNodes ? byteLines(cluster) : []),
     'total_cluster_links_buffer_limit_exceeded:0',
   ];
   return lines.map((line) => `${line}\r\n`).join('');
+}
+
+function failingLines({ table }: ClusterState): string[] {
+  const all = [...table.members.ids];
+  const lines = (name: string, ids: readonly number[]): string[] => [
+    `cluster_${name}_pfail:${ids.filter((id) => hasFlag(table, id, PFAIL)).length}`,
+    `cluster_${name}_fail:${ids.filter((id) => hasFlag(table, id, FAIL)).length}`,
+  ];
+  return [
+    ...lines('nodes', all),
+    ...lines(
+      'voting_nodes',
+      all.filter((id) => isVoter(table, id)),
+    ),
+  ];
+}
+
+const LIGHT_HEADER_BYTES = 16;
+
+/** Valkey sends a published message with a short header. */
+function lighter({ all, published }: ClusterState['bytesSent'], counts: Float64Array) {
+  const packets = (['publish', 'publishshard'] as const).map(
+    (type) => counts[messageTypes.indexOf(type)] ?? 0,
+  );
+  const saved = packets.reduce((sum, count) => sum + count * (HEADER_BYTES - LIGHT_HEADER_BYTES), 0);
+  return { all: all - saved, published: published - saved };
+}
+
+function byteLines(cluster: ClusterState): string[] {
+  const bytesSent = lighter(cluster.bytesSent, cluster.sent);
+  const bytesReceived = lighter(cluster.bytesReceived, cluster.received);
+  return [
+    `cluster_stats_bytes_sent:${bytesSent.all}`,
+    `cluster_stats_bytes_received:${bytesReceived.all}`,
+    `cluster_stats_pubsub_bytes_sent:${bytesSent.published}`,
+    `cluster_stats_pubsub_bytes_received:${bytesReceived.published}`,
+    'cluster_stats_module_bytes_sent:0',
+    'cluster_stats_module_bytes_received:0',
+  ];
 }
 
 /** Types that have not been seen are left out; the sum never is. */

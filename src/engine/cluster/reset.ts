@@ -22,7 +22,11 @@ import {
   setFlag,
   setPong,
 } from './table';
-import { firstShardId, setShardId, shardIdOf } from './shardIds';
+import { drawShardId, firstShardId, setShardId, shardIdOf } from './shardIds';
+import { traitsOf } from '../versions';
+import { noEntries } from '../kernel/rare';
+import { closeAllSlots } from './takeover';
+import { profileOf, setProfile } from './profiles';
 
 /**
  * S21. 1) A replica becomes an empty master, 2) all slots are closed and without an owner, 3) all other nodes are
@@ -31,18 +35,23 @@ import { firstShardId, setShardId, shardIdOf } from './shardIds';
 export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
   const reset = note(out, { type: 'nodeReset', how, causes: [cause] });
-  if (!iAmMaster(cluster)) {
-    markMaster(cluster, cluster.id);
-    stopReplicating(server, reset, out);
-    emptyDataset(server);
-  }
+  if (!iAmMaster(cluster)) becomeEmptyMaster(node, reset, out);
+  if (traitsOf(server).spreadsForget) cluster.forgotten.clear();
+  cluster.unlisted = noEntries();
   resetManualFailover(node, out);
-  cluster.migrating.clear();
-  cluster.importing.clear();
+  closeAllSlots(cluster);
   setOwner(cluster, slotRange(0, SLOTS - 1), NOBODY, reset);
   for (const id of cluster.table.members.ids) if (id !== cluster.id) removeNode(cluster, id, reset, out);
   if (how === 'hard') becomeSomebodyElse(cluster, out);
   cluster.todo.state = cluster.todo.save = true;
+}
+
+/** S21, S23. A replica leaves its master and drops its data. */
+export function becomeEmptyMaster({ cluster, server }: NodeState, cause: NoteNumber, out: Outbox): void {
+  markMaster(cluster, cluster.id);
+  stopReplicating(server, cause, out);
+  emptyDataset(server);
+  if (traitsOf(server).resetLeavesShard) setShardId(cluster.table, [cluster.id], drawShardId(out));
 }
 
 /** S21. The node's own row goes on under a new id. */
@@ -52,6 +61,7 @@ function becomeSomebodyElse(cluster: ClusterState, out: Outbox): void {
   addRow(table, id, flagsOf(table, old) & ~(KNOWN | LINKED), addressOf(table, old));
   setHostname(table, id, hostnameOf(table, old));
   if (shardIdOf(table, old) !== '') setShardId(table, [id], firstShardId(out.textOf(id)));
+  setProfile(table, id, profileOf(table, old));
   table.unlinked.splice(table.unlinked.indexOf(id), 1);
   setFlag(table, id, KNOWN);
   setPong(table, id, pongReceived(table, old));

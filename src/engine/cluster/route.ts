@@ -4,11 +4,11 @@ import type { Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import type { Query, Verdict } from '../server/deployment';
 import { holdsKey, keySlot } from '../server';
-import { endpointOf } from './announce';
+import { clientAddress, endpointOf } from './announce';
 import type { ClusterState, NodeState, OpenSlot } from './cluster';
-import { iAmMaster, myMaster } from './cluster';
-import { peerAddress } from './links';
+import { iAmMaster, myMaster, myShard } from './cluster';
 import { NOBODY, ownerOf } from './slots';
+import { traitsOf } from '../versions';
 
 type Names = Pick<Outbox, 'now' | 'textOf' | 'ownerName'>;
 
@@ -24,8 +24,9 @@ export function route(node: NodeState, query: Query, names: Names): Verdict {
   if (first === undefined) return { type: 'here' };
   const slot = keySlot(first);
   const owner = ownerOf(cluster.ownership, slot);
+  const isAcross = keys.length > 1 && keys.some((key) => keySlot(key) !== slot);
+  if (isAcross && (owner !== NOBODY || traitsOf(node.server).checksSlotsFirst)) return { type: 'crossslot' };
   if (owner === NOBODY) return { type: 'down', why: 'unserved', cause: cluster.why.down };
-  if (keys.length > 1 && keys.some((key) => keySlot(key) !== slot)) return { type: 'crossslot' };
   return (
     whileDown(node, query) ?? whileOpen(node, query, slot, names) ?? whenClosed(node, query, slot, names)
   );
@@ -51,11 +52,14 @@ function whileDown({ cluster, server }: NodeState, query: Query): Verdict | null
 function whileOpen(node: NodeState, query: Query, slot: number, names: Names): Verdict | null {
   const { cluster } = node;
   if (cluster.migrating.size === 0 && cluster.importing.size === 0) return null;
-  const isMine = ownerOf(cluster.ownership, slot) === cluster.id;
+  if (!iAmMaster(cluster) && !query.readonlyClient) return null; // M8. a replica's marks
+  const isMine = ownerOf(cluster.ownership, slot) === myShard(cluster);
   const giving = isMine ? cluster.migrating.get(slot) : undefined;
   if (giving === undefined && !cluster.importing.has(slot)) return null;
-  if (query.name === 'migrate') return { type: 'here' };
-  const missing = query.shardChannels ? 0 : countMissing(node, query, names);
+  if (query.name === 'migrate' && iAmMaster(cluster)) return { type: 'here' };
+  const isAtExec = traitsOf(node.server).checksOpenSlotAtExec;
+  if (isAtExec && query.changesDatabase) return { type: 'tryagain' };
+  const missing = query.shardChannels || (isAtExec && query.queued) ? 0 : countMissing(node, query, names);
   if (giving !== undefined) {
     if (missing === 0) return null;
     return missing < query.keys.length ? { type: 'tryagain' } : elsewhere(node, 'ask', slot, giving, names);
@@ -101,7 +105,7 @@ function elsewhere(
   { peer, why: cause }: OpenSlot,
   names: Names,
 ): Verdict {
-  const { port } = peerAddress(node.cluster.table, peer, names);
+  const { port } = clientAddress(node.cluster.table, peer, names);
   return {
     type,
     slot,

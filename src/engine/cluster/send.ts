@@ -14,8 +14,15 @@ import { slotsOf } from './slots';
 import { hostnameOf } from './hostnames';
 import { WIRE_FLAGS, flagsOf } from './table';
 import { shardIdOf } from './shardIds';
+import { profileOf } from './profiles';
 
 const DELAYED_ACK = milliseconds(40); // TCP_DELACK_MIN of Linux
+
+/** S12. All bytes of one direction, and those of published messages. */
+export function countBytes(counts: ClusterState['bytesSent'], { kind, bytes }: BusMessage): void {
+  counts.all += bytes;
+  if (kind === 'publish' || kind === 'publishShard') counts.published += bytes;
+}
 
 /** G3. Sends an answer on the connection of the request. */
 export function answer(
@@ -26,6 +33,7 @@ export function answer(
 ): void {
   const type = typeNumber(message);
   cluster.sent[type] = (cluster.sent[type] as number) + 1;
+  countBytes(cluster.bytesSent, message);
   out.send(connection, message);
 }
 
@@ -66,6 +74,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
   const configEpoch = table.configEpoch[shard] as number;
   const hostname = hostnameOf(table, id);
   const shardId = shardIdOf(table, id);
+  const profile = profileOf(table, id);
   const sameSlots = last !== null && last.aside.map === cluster.ownership;
   if (
     sameSlots &&
@@ -78,7 +87,8 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     last.replicaOf === myMaster(cluster) &&
     last.address === cluster.address &&
     last.hostname === hostname &&
-    last.shardId === shardId
+    last.shardId === shardId &&
+    last.profile === profile
   )
     return last;
   const header: Header = {
@@ -88,6 +98,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     address: cluster.address,
     hostname,
     shardId,
+    profile,
     currentEpoch: cluster.currentEpoch,
     configEpoch,
     offset,

@@ -8,6 +8,8 @@ import { replicasOf } from './roles';
 import { NOBODY } from './slots';
 import type { PeerTable } from './table';
 import { NO_SHARD_IDS, masterOf } from './table';
+import { put } from '../kernel/rare';
+import { NO_PROFILES } from './profiles';
 
 type Sharded = Pick<PeerTable, 'shardIds'>;
 
@@ -37,18 +39,26 @@ export function makeUpShardId({ table }: ClusterState, id: number, out: Outbox):
 /** S29. At the start: masters without a shard id get a made-up one, and replicas their master's. 7.0 drops all. */
 export function completeShardIds({ cluster, server }: NodeState, out: Outbox): void {
   const { table } = cluster;
-  if (!traitsOf(server).shardIds) return void (table.shardIds = NO_SHARD_IDS);
+  if (!traitsOf(server).shardIds) {
+    table.shardIds = NO_SHARD_IDS;
+    table.profiles = NO_PROFILES;
+    return;
+  }
   const lacking = [...table.members.ids].filter((id) => !table.shardIds.of.has(id));
   if (lacking.length === 0) return;
   const of = new Map(table.shardIds.of);
   for (const id of lacking) {
     const head = masterOf(table, id) || id;
     const isNew = table.members.ids.length === 1;
-    if (!of.has(head)) of.set(head, isNew ? firstShardId(out.textOf(id)) : drawShardId(out));
+    if (!of.has(head)) {
+      const shardId = isNew ? firstShardId(out.textOf(id)) : drawShardId(out);
+      of.set(head, shardId);
+      if (cluster.loading) cluster.unlisted = put(cluster.unlisted, head, shardId);
+    }
     of.set(id, of.get(head) as string);
   }
   table.shardIds = { immutable: true, of };
-  if (table.members.ids.length === 1 || cluster.loading) cluster.todo.save = true;
+  cluster.todo.save = true;
 }
 
 /** S29. A master's word holds for its replicas too. A replica is believed only if it names the shard of its master. */

@@ -4,15 +4,18 @@ import type { Outbox } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import { array, bulk, integer, map } from '../server/reply';
 import { replicationOffset } from '../server';
-import { endpointOf } from './announce';
+import { clientAddress, endpointOf } from './announce';
 import type { NodeState } from './cluster';
 import { CLOCK_BASE_MS } from './cluster';
-import { peerAddress } from './links';
 import { nodeLine } from './reports';
 import { replicasInOrder } from './roles';
-import { NOBODY, eachRange, eachRun, slotsOf } from './slots';
+import { NOBODY, eachRun, slotsOf } from './slots';
 import { hostnameOf } from './hostnames';
-import { FAIL, LINKED, NO_CONNECTION, REPLICA, eachNode, hasFlag, isMaster } from './table';
+import { FAIL, LINKED, NO_CONNECTION, REPLICA, HANDSHAKE, eachNode, hasFlag, isMaster } from './table';
+import { traitsOf } from '../versions';
+import type { PeerTable } from './table';
+import { profileOf } from './profiles';
+import { shardIdOf } from './shardIds';
 
 type Texts = Pick<Outbox, 'textOf'>;
 
@@ -33,13 +36,23 @@ export function slotsReply(node: NodeState, texts: Texts): Reply {
 /** S28. Where clients find a node, and then what else is known of its place. */
 function nodeReply(node: NodeState, id: number, texts: Texts): Reply {
   const { table } = node.cluster;
-  const { ip, port } = peerAddress(table, id, texts);
+  const { ip, port } = clientAddress(table, id, texts);
   const type = node.server.parameters['cluster-preferred-endpoint-type'];
   const hostname = hostnameOf(table, id);
   const others: (readonly [Reply, Reply])[] = [];
   if (type !== 'ip') others.push([bulk('ip'), bulk(ip)]);
   if (type !== 'hostname' && hostname !== '') others.push([bulk('hostname'), bulk(hostname)]);
-  return array([bulk(endpointOf(node, id, texts)), integer(port), bulk(texts.textOf(id)), map(others)]);
+  return array([
+    bulk(endpointOf(node, id, texts)),
+    integer(port),
+    bulk(texts.textOf(id)),
+    map([...others, ...zoneOf(table, id)]),
+  ]);
+}
+
+function zoneOf(table: PeerTable, id: number): (readonly [Reply, Reply])[] {
+  const { zone } = profileOf(table, id);
+  return zone === '' ? [] : [[bulk('availability-zone'), bulk(zone)]];
 }
 
 /** A replica that is FAIL or has no data yet is not shown to clients. */
@@ -51,28 +64,39 @@ const offsetOf = ({ cluster, server }: NodeState, id: number): number =>
 
 // ── CLUSTER SHARDS ─────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Every master with its slots, even if it has none, and its replicas, even if they are down. */
+/** Every shard with its slots, even if it has none, and its nodes, even if they are down. */
 export function shardsReply(node: NodeState, texts: Texts): Reply {
   const { ownership, table } = node.cluster;
-  const shards: Reply[] = [];
-  eachNode(table, (master) => {
-    if (!isMaster(table, master)) return;
-    const bounds: Reply[] = [];
-    eachRange(slotsOf(ownership, master), (first, last) => void bounds.push(integer(first), integer(last)));
-    const nodes = [master, ...replicasInOrder(table, master)].map((id) => memberReply(node, id, texts));
-    shards.push(
-      map([
-        [bulk('slots'), array(bounds)],
-        [bulk('nodes'), array(nodes)],
-      ]),
-    );
+  const { shardIds, printsShardIds } = traitsOf(node.server);
+  const shards = (shardIds ? byShardId(node) : byMaster(table)).map((members) => {
+    const owner = members.find((id) => table.slots[id] !== 0 && (printsShardIds || isMaster(table, id)));
+    const bounds = owner === undefined ? [] : slotsOf(ownership, owner).bounds;
+    return map([
+      [bulk('slots'), array(bounds.map((slot) => integer(slot)))],
+      [bulk('nodes'), array(members.map((id) => memberReply(node, id, texts)))],
+      ...(printsShardIds ? [[bulk('id'), bulk(shardIdOf(table, members[0] as number))] as const] : []),
+    ]);
   });
   return array(shards);
 }
 
+const byMaster = (table: PeerTable): number[][] =>
+  [...table.members.ids].filter((id) => isMaster(table, id)).map((id) => [id, ...replicasInOrder(table, id)]);
+
+function byShardId({ cluster: { table, unlisted }, server }: NodeState): number[][] {
+  const shards = new Map<string, number[]>();
+  eachNode(table, (id) => {
+    const shardId = shardIdOf(table, id);
+    if (hasFlag(table, id, HANDSHAKE)) return;
+    if (traitsOf(server).printsShardIds && unlisted.get(id) === shardId) return;
+    shards.set(shardId, [...(shards.get(shardId) ?? []), id]);
+  });
+  return [...shards.values()];
+}
+
 function memberReply(node: NodeState, id: number, texts: Texts): Reply {
   const { table } = node.cluster;
-  const { ip, port } = peerAddress(table, id, texts);
+  const { ip, port } = clientAddress(table, id, texts);
   const hostname = hostnameOf(table, id);
   const isReplica = hasFlag(table, id, REPLICA);
   const offset = offsetOf(node, id);
@@ -86,6 +110,7 @@ function memberReply(node: NodeState, id: number, texts: Texts): Reply {
     [bulk('role'), bulk(isReplica ? 'replica' : 'master')],
     [bulk('replication-offset'), integer(offset)],
     [bulk('health'), bulk(health)],
+    ...zoneOf(table, id),
   ]);
 }
 

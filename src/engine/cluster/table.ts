@@ -6,6 +6,8 @@ import type { Columns } from './columns';
 import { NO_HOSTNAMES, setHostname } from './hostnames';
 import type { Hostnames } from './hostnames';
 import { noEntries } from '../kernel/rare';
+import { NO_PROFILE, NO_PROFILES, setProfile } from './profiles';
+import type { Profiles } from './profiles';
 
 export { NO_CONNECTION } from './columns';
 
@@ -97,6 +99,7 @@ export interface PeerTable extends Columns {
   addresses: AddressBook;
   hostnames: Hostnames;
   shardIds: ShardIds;
+  profiles: Profiles;
   readonly desk: Desk;
   /** Rows with an unanswered ping. */
   pending: number[];
@@ -142,6 +145,7 @@ export function createTable(members: Members, addresses: AddressBook, desk = cre
     addresses,
     hostnames: NO_HOSTNAMES,
     shardIds: NO_SHARD_IDS,
+    profiles: NO_PROFILES,
     desk,
     pending: [],
     suspects: [],
@@ -166,6 +170,7 @@ export type Rows = Pick<
   | 'addresses'
   | 'hostnames'
   | 'shardIds'
+  | 'profiles'
   | 'facts'
   | 'master'
   | 'configEpoch'
@@ -252,6 +257,7 @@ export function removeRow(table: PeerTable, id: number): void {
   ] as const)
     table[column][id] = 0;
   setHostname(table, id, '');
+  setProfile(table, id, NO_PROFILE);
   table.replicaCount = null;
   for (const rare of [table.reports, table.failedAt, table.handshakes, table.orphanedAt]) rare.delete(id);
   table.members = { immutable: true, ids: table.members.ids.filter((other) => other !== id) };

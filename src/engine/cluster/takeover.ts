@@ -4,7 +4,7 @@ import type { NoteNumber, Outbox } from '../kernel/process';
 import { replicateFrom, stopReplicating } from '../server';
 import { note as serverNote } from '../server/notes';
 import { resetManualFailover } from './attempt';
-import type { Election, NodeState } from './cluster';
+import type { ClusterState, Election, NodeState } from './cluster';
 import { iAmMaster, myMaster } from './cluster';
 import { broadcastPong } from './gossip';
 import { peerAddress } from './links';
@@ -13,7 +13,12 @@ import { setOwner } from './ownership';
 import { follow, markMaster, markReplica } from './roles';
 import { slotsOf, slotsText } from './slots';
 import { updateState } from './state';
-import { joinShard } from './shardIds';
+import { inSameShard, joinShard } from './shardIds';
+import { masterOf } from './table';
+import { routeWaiting } from './route';
+import { redirectWaiting } from '../server/clients/redirectWaiting';
+import { forgetOldMaster } from '../server/replication/link';
+import { traitsOf } from '../versions';
 
 /**
  * E8. The winner 1) takes the election's epoch as its config epoch, 2) becomes a master with a history of its own, 3)
@@ -44,19 +49,28 @@ export function takeOver(node: NodeState, causes: readonly NoteNumber[], out: Ou
   resetManualFailover(node, out);
 }
 
-/** S6. A master that has lost its last slot copies the new owner. A replica follows the slots of its shard. */
-export function yieldTo(node: NodeState, master: number, cause: NoteNumber, out: Outbox): void {
+/** S6. A master that has lost its last slot copies the new owner. A replica follows the slots of its shard.
+ * `closes`: its open slots are closed even if it stays in its shard. */
+export function yieldTo(
+  node: NodeState,
+  master: number,
+  cause: NoteNumber,
+  out: Outbox,
+  closes = false,
+): void {
   const name = out.ownerName(master);
   const causes = [cause];
   const order = iAmMaster(node.cluster)
     ? note(out, { type: 'demoted', master: name, causes })
     : note(out, { type: 'replicates', master: name, why: 'followed', causes });
   node.cluster.todo.save = true;
+  if (closes) closeAllSlots(node.cluster);
   becomeReplicaOf(node, master, order, out);
 }
 
 /**
- * S6. From now on this node copies `master`. Slots that a master had open are closed. Returns false when the node ends: a replica
+ * S6. From now on this node copies `master`. Slots that a master had open are closed, or M9. those of another shard.
+ * Returns false when the node ends: a replica
  * that was given slots by hand may not follow anyone, and the server's own check ends the process (clusterSetMaster).
  */
 export function becomeReplicaOf(node: NodeState, master: number, order: NoteNumber, out: Outbox): boolean {
@@ -66,16 +80,23 @@ export function becomeReplicaOf(node: NodeState, master: number, order: NoteNumb
     out.exit(serverNote(out, { type: 'exited', how: 'crash', causes: [order] }));
     return false;
   }
-  if (iAmMaster(cluster)) {
-    markReplica(cluster, id);
-    cluster.migrating.clear();
-    cluster.importing.clear();
-  }
+  const traits = traitsOf(server);
+  const isStranger = traits.followsByShardId && !inSameShard(table, id, master);
+  if (traits.replicatesOpenSlots ? isStranger : iAmMaster(cluster)) closeAllSlots(cluster);
+  if (traits.announcesNewMaster && masterOf(table, id) !== master) cluster.todo.broadcast = true;
+  if (iAmMaster(cluster)) markReplica(cluster, id);
   follow(table, id, master);
   joinShard(cluster, id);
   cluster.todo.state = true;
   const { ip, port } = peerAddress(table, master, out);
   replicateFrom(server, { ip, port }, order, out);
+  if (isStranger) forgetOldMaster(server);
+  if (traits.redirectsWaitingClients) redirectWaiting(node, { routeWaiting }, out);
   resetManualFailover(node, out);
   return true;
+}
+
+export function closeAllSlots({ migrating, importing }: ClusterState): void {
+  migrating.clear();
+  importing.clear();
 }

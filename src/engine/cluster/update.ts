@@ -26,6 +26,9 @@ import {
 } from './slots';
 import { yieldTo } from './takeover';
 import { REPLICA, hasFlag, knows, masterOf } from './table';
+import { traitsOf } from '../versions';
+import { reviewOpenSlots } from './openSlots';
+import { inSameShard } from './shardIds';
 
 interface Claim {
   readonly by: number;
@@ -37,25 +40,35 @@ interface Claim {
   readonly transfer: Transfer | null;
 }
 
+/** The slots that a claim has taken from the master of this node's shard, and from this node itself. */
+interface Lost {
+  readonly shard: number;
+  readonly ours: SlotSet;
+  readonly mine: SlotSet;
+}
+
 /** S2. A master claims other slots than it has here. If it takes the slots of our shard, this node may follow it. */
 export function onClaim(node: NodeState, claim: Claim, out: Outbox): void {
   const { cluster } = node;
   if (claim.by === cluster.id) return;
   const shard = myShard(cluster);
-  const taken = believable(cluster, claim);
+  const taken = believable(node, claim);
   const ours = intersection(taken, slotsOf(cluster.ownership, shard));
   const mine = shard === cluster.id ? ours : NO_SLOTS;
   const doubt = without(slotsOf(cluster.ownership, claim.by), claim.slots);
   cluster.unclaimed = union(without(cluster.unclaimed, claim.slots), doubt);
   const cause = taken.count === 0 ? claim.why : adopt(cluster, claim, taken, out);
-  followSlots(node, claim, { shard, ours, mine }, cause, out);
+  if (traitsOf(node.server).replicatesOpenSlots) reviewOpenSlots(cluster, { ...claim, taken, cause }, out);
+  const follow = traitsOf(node.server).followsByShardId ? followShard : followSlots;
+  follow(node, claim, { shard, ours, mine }, cause, out);
 }
 
 /**
  * S2. The claimer gets a slot if it has no owner, if its owner has stopped claiming it, or if its owner has a smaller
- * config epoch. M3. A slot that we import stays as it is: a person closes it.
+ * config epoch. M3. A slot that we import stays as it is: a person closes it. Not so M9. on Valkey.
  */
-function believable({ ownership, table, unclaimed, importing }: ClusterState, claim: Claim): SlotSet {
+function believable({ cluster, server }: NodeState, claim: Claim): SlotSet {
+  const { ownership, table, unclaimed, importing } = cluster;
   let taken = NO_SLOTS;
   eachPiece(ownership, claim.slots, (first, last, owner) => {
     if (owner === claim.by) return;
@@ -63,6 +76,7 @@ function believable({ ownership, table, unclaimed, importing }: ClusterState, cl
     const older = owner === NOBODY || (table.configEpoch[owner] as number) < claim.configEpoch;
     taken = union(taken, older ? piece : intersection(piece, unclaimed));
   });
+  if (traitsOf(server).replicatesOpenSlots) return taken;
   for (const slot of importing.keys()) taken = without(taken, slotRange(slot, slot));
   return taken;
 }
@@ -91,7 +105,7 @@ function adopt(cluster: ClusterState, claim: Claim, taken: SlotSet, out: Outbox)
 function followSlots(
   node: NodeState,
   { by: claimer, slots }: Claim,
-  lost: { readonly shard: number; readonly ours: SlotSet; readonly mine: SlotSet },
+  lost: Lost,
   cause: NoteNumber,
   out: Outbox,
 ): void {
@@ -106,7 +120,28 @@ function followSlots(
   else deleteLostKeys(server, lost.mine, cause, out);
 }
 
-function deleteLostKeys(server: NodeState['server'], lost: SlotSet, cause: NoteNumber, out: Outbox): void {
+/**
+ * S6. On Valkey the shard id decides: a node follows the heir of its shard, even one without slots. It follows another
+ * shard's master only with cluster-allow-replica-migration.
+ */
+function followShard(node: NodeState, claim: Claim, lost: Lost, cause: NoteNumber, out: Outbox): void {
+  const { cluster, server } = node;
+  const { table, id } = cluster;
+  const isHeir = inSameShard(table, claim.by, id);
+  const isNewer = claim.by !== lost.shard && (table.configEpoch[lost.shard] as number) < claim.configEpoch;
+  const hasTaken =
+    lost.ours.count > 0 || (isHeir && isNewer && claim.slots.count === 0 && table.slots[id] === 0);
+  const follows = isHeir || server.parameters['cluster-allow-replica-migration'];
+  if (hasTaken && table.slots[lost.shard] === 0 && follows) yieldTo(node, claim.by, cause, out);
+  else deleteLostKeys(server, lost.mine, cause, out);
+}
+
+export function deleteLostKeys(
+  server: NodeState['server'],
+  lost: SlotSet,
+  cause: NoteNumber,
+  out: Outbox,
+): void {
   const dirty: number[] = [];
   eachRange(lost, (first, last) => {
     for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) dirty.push(slot);

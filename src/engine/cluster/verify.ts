@@ -6,10 +6,12 @@ import { iAmMaster } from './cluster';
 import { note } from './notes';
 import { setOwner } from './ownership';
 import { NOBODY, eachRange, ownerOf, slotsText, slotsWhere } from './slots';
+import { traitsOf } from '../versions';
+import { deleteLostKeys } from './update';
 
 /**
  * S26. If there are keys of a slot that this node neither owns nor imports, it
- * takes a slot without an owner and imports any other.
+ * takes a slot without an owner and imports any other. The newer servers delete the keys of those instead.
  */
 export function verifyData({ cluster, server }: NodeState, out: Outbox): void {
   if (!iAmMaster(cluster) || keyCount(server) === 0) return;
@@ -26,7 +28,8 @@ export function verifyData({ cluster, server }: NodeState, out: Outbox): void {
       );
     });
   const others = strays(false);
-  if (others.count > 0) {
+  if (traitsOf(server).strayKeys === 'delete') deleteLostKeys(server, others, why.relief, out);
+  else if (others.count > 0) {
     todo.save = true;
     const found = note(out, { type: 'slotsFound', how: 'importing', slots: slotsText(others), causes });
     eachRange(others, (first, last) => {

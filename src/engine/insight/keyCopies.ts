@@ -2,7 +2,7 @@
 // Boundary: reads without touching: no key expires by it, and none counts as accessed.
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
 import type { Observed, SeenServer } from '../checkers/world';
-import { myMaster } from '../cluster/cluster';
+import { myMaster, openAt } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { Instant } from '../kernel/time';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
@@ -57,7 +57,7 @@ export function keyCopies(run: Observed, key: string): KeyCopy[] {
       const { name, server, cluster } = seen;
       const follows = masterOf(seen)?.name ?? null;
       const isMaster = server.master === null && follows === null;
-      const target = cluster?.migrating.get(slot)?.peer;
+      const target = cluster && openAt(cluster).migrating.get(slot)?.peer;
       return {
         name,
         stored: storedIn(seen, key, run.now),

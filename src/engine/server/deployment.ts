@@ -37,6 +37,10 @@ export interface Query {
   readonly readonlyClient: boolean;
   /** The client has sent ASKING before this command, or the command implies it (RESTORE-ASKING). */
   readonly asking: boolean;
+  /** The command is about to be queued in a transaction. */
+  readonly queued?: boolean;
+  /** MOVE, or COPY to another database. */
+  readonly changesDatabase?: boolean;
 }
 
 /** What all servers without a cluster have in common: no other nodes, and every key is here. */

@@ -12,7 +12,6 @@ import { tellKeyEvents } from './clients/keyEvents';
 import { endPauses } from './clients/pause';
 import { broadcastChanges } from './clients/tracking';
 import { execute, readUnread } from './commands/execute';
-import type { Library } from './commands/table';
 import { serverCron } from './cron';
 import type { NewlineMessage, Request } from './messages';
 import { flushAppendOnlyFile } from './persistence/aof';
@@ -61,7 +60,7 @@ function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deploymen
   if (blocking.forReplicas.length > 0) answerThoseWhoWaitForReplicas(server, out);
   if (server.pauses.size > 0) endPauses(server, out);
   if (server.master !== null && server.master.unread.length > 0)
-    resumeStream(server, out, receiverOf(deployment.library));
+    resumeStream(server, out, receiverOf(process, deployment));
   if (server.keyEvents.length > 0) tellKeyEvents(server, null, out);
   if (blocking.ended.length > 0) readUnread(process, out, deployment);
   if (blocking.askReplicas && server.pauses.size === 0) {
@@ -136,14 +135,14 @@ function handleInput<P extends ServerProcess>(
   }
   if (input.port === 'bus') return deployment.handleBus(process, input, out);
   if (isMasterLink(server, input.connection))
-    return handleMasterLink(server, input, out, receiverOf(deployment.library));
+    return handleMasterLink(server, input, out, receiverOf(process, deployment));
   if (server.migrations.sockets.size > 0 && isMigrationSocket(server, input.connection))
     return onMigrationSocket(process, input, out);
   handleClient(process, input, out, deployment);
 }
 
-const receiverOf = (library: Library): Receiver => ({
-  carryOut: (server, commands, out) => applyStream(server, commands, library, out),
+const receiverOf = <P extends ServerProcess>(process: P, deployment: Deployment<P>): Receiver => ({
+  carryOut: (_, commands, out) => applyStream(process, commands, deployment, out),
   onSnapshot,
   onFailoverAnswer,
   untilPause,

@@ -26,6 +26,7 @@ import { countGoodReplicas, createAttachedReplica } from './replication/attached
 import { PING } from './replication/stream';
 import { DEFAULT_VERSION } from '../versions';
 import type { Version } from '../versions';
+import { traitsOf } from '../versions';
 
 export interface ServerOptions {
   readonly runId: string;
@@ -168,14 +169,16 @@ const joinedWith = (replica: ServerState): RdbFile =>
 export function attachReplica(
   master: ServerState,
   connection: ConnectionId,
-  { address: from, parameters }: ServerState,
+  { address: from, parameters, version }: ServerState,
 ): void {
+  const { announcesVersion, release } = traitsOf({ version });
   const client = createClient(connection, from, { id: master.nextClientId++, now: ZERO });
   client.replica = {
     ...createAttachedReplica(ZERO),
     state: 'online',
     listeningPort: parameters['replica-announce-port'] || from.port,
     announcedIp: parameters['replica-announce-ip'],
+    ...(announcesVersion && { release }),
     ackOffset: master.offset,
     from: master.offset,
   };

@@ -1,7 +1,7 @@
 // What travels between a client (or a replica) and a server's client port. A replica is a client too: it sends
 // PING, REPLCONF and PSYNC as requests and then receives `stream` messages. Boundary: no bus packets.
 import type { Message, NoteNumber } from '../kernel/process';
-import type { Change, Mark, RdbFile } from './persistence/shapes';
+import type { Erasure, Change, Mark, RdbFile } from './persistence/shapes';
 import type { Reply } from './reply';
 
 /** One command. Arguments are byte strings; `bytes` is its RESP length. */
@@ -57,7 +57,11 @@ export interface StreamMessage extends Message {
   readonly commands: readonly (readonly string[])[];
   readonly offset: number;
   /** The block of the sender's backlog that ends with this message. A receiver whose own block is equal can share it. */
-  readonly aside: { readonly block: BacklogBlock | null };
+  readonly aside: {
+    readonly block: BacklogBlock | null;
+    /** Only for the ledger: the lost slots whose keys these commands delete. */
+    readonly erased?: readonly Erasure[];
+  };
 }
 
 /** A part of the stream that will not change. Checkpoints share it, and so do a master and its replicas. */

@@ -15,6 +15,7 @@ import { countKeys } from '../server/persistence/rdbFile';
 import { atRiskOf, ledgerOf } from './observers';
 import { unreplicatedWrites } from './unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
+import { openAt } from '../cluster/cluster';
 
 /** Losses are shown until there has been none for so long, µs. */
 const LOSS_SHOWN_US = 60_000_000;
@@ -62,7 +63,7 @@ function binsOf(servers: readonly SeenServer[], views: readonly ServerView[]): n
   const owners = new Set(views.flatMap(({ index, slots }) => (slots.length > 0 ? index : [])));
   const bins = Array.from({ length: BINS }, () => 0);
   for (const { index, server, cluster } of servers) {
-    if (!owners.has(index) && !cluster?.importing.size) continue;
+    if (!owners.has(index) && !(cluster && openAt(cluster).importing.size)) continue;
     databaseAt(server.dataset, 0).groups.forEach((group, bin) => {
       if (group) bins[bin] = (bins[bin] ?? 0) + sizeOf(group);
     });

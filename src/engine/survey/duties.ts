@@ -9,6 +9,7 @@ import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { MoveSlot } from '../operator/program';
 import type { ServerView } from './view';
+import { openAt } from '../cluster/cluster';
 
 export function downBecause({ status, cluster, server }: SeenNode): ServerView['downBecause'] {
   const { table, ownership, id, state, size } = cluster;
@@ -31,8 +32,8 @@ export function slotMoves(run: RunState, nodes: readonly SeenNode[]): ReadonlyMa
   const add = (source: number | undefined, target: number | undefined, isResharded: boolean): void =>
     void moves.set(source ?? -1, { movesSlotsTo: run.processes[target ?? -1]?.name ?? null, isResharded });
   for (const { index, cluster } of nodes) {
-    for (const { peer } of cluster.migrating.values()) add(index, run.claims.get(peer), false);
-    for (const { peer } of cluster.importing.values()) add(run.claims.get(peer), index, false);
+    for (const { peer } of openAt(cluster).migrating.values()) add(index, run.claims.get(peer), false);
+    for (const { peer } of openAt(cluster).importing.values()) add(run.claims.get(peer), index, false);
   }
   for (const { program, input } of operatorsIn(run).flatMap(({ jobs }) => jobs)) {
     const move = program === 'moveSlot' ? (input as MoveSlot) : null;

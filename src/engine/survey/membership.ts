@@ -2,7 +2,7 @@
 // Boundary: reads only. Nodes share their lists of members and their slot maps, so each of these is read once.
 import { nodeAt, nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
-import { clock, myMaster } from '../cluster/cluster';
+import { clock, myMaster, openAt } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
 import { gossipFlags, gossipId } from '../cluster/messages';
 import type { BusMessage } from '../cluster/messages';
@@ -113,7 +113,8 @@ const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
 
 /** S6. A master drops the keys of a slot that it loses, and its replicas keep theirs. */
 function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
-  const { id, migrating, ownership } = source.cluster;
+  const { id, ownership } = source.cluster;
+  const { migrating } = openAt(source.cluster);
   const isLeft = (slot: number): boolean =>
     ownerOf(ownership, slot) !== id &&
     !hasKeysIn(source, slot) &&
@@ -191,8 +192,8 @@ export function membershipIn(
       listsStaleId: lostIds.some(
         (one) => !hasFlag(table, one, NOADDR | HANDSHAKE) && answering.has(addressOf(table, one)),
       ),
-      migrating: [...cluster.migrating.keys()],
-      importing: [...cluster.importing.keys()],
+      migrating: [...openAt(cluster).migrating.keys()],
+      importing: [...openAt(cluster).importing.keys()],
       hasLeftKeys: hasLeftKeys(seen, nodes),
       standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),

@@ -81,6 +81,8 @@ const turns: ReadonlySet<string> = new Set([
   'slotsFound',
   'forgotten',
   'nodeReset',
+  'leftShard',
+  'openSlotInherited',
   'clusterDown',
   'clusterUp',
   'exited',

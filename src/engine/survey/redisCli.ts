@@ -12,6 +12,7 @@ import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext } from '../record';
 import type { Running, TerminalState } from '../terminal/state';
+import { hasOpenSlots } from '../cluster/cluster';
 
 function creates({ program, input }: Job): boolean {
   if (program !== 'main') return false;
@@ -75,7 +76,7 @@ export function isRefusedByReplica({ processes }: RunState, last: Note | null): 
     return false;
   return processes.every(({ kind, state }) => {
     const cluster = kind === 'node' ? (state as Partial<NodeState> | null)?.cluster : undefined;
-    return !cluster || cluster.migrating.size + cluster.importing.size === 0;
+    return !cluster || !hasOpenSlots(cluster);
   });
 }
 

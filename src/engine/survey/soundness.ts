@@ -7,6 +7,7 @@ import { NOBODY, SLOTS, lastOfRun, ownerOf } from '../cluster/slots';
 import { isCut, pathBetween } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import type { ServerView } from './view';
+import { iAmMaster } from '../cluster/cluster';
 
 /** A replica that is so far behind does not keep up, µs. */
 const TOO_LATE = 1_000_000;
@@ -43,7 +44,7 @@ const openSlotsOf = ({ migrating, importing, ownership, id }: ClusterState): rea
 /** The slots that a running node has open for a move, or for which two running nodes name different owners. */
 export function countUnsettled(run: RunState): number {
   const clusters = nodesOf(run).flatMap(({ status, cluster }) => (status === 'dead' ? [] : [cluster]));
-  const open = new Set(clusters.flatMap(openSlotsOf));
+  const open = new Set(clusters.filter(iAmMaster).flatMap(openSlotsOf));
   // A new node that has met no other is not part of the cluster, and knows no owners.
   const maps = clusters
     .map(({ ownership }) => ownership)

@@ -15,6 +15,7 @@ import { MASTER } from '../cluster/table';
 import { decode, isUnreadable } from '../cluster/wire/decode';
 import { encode } from '../cluster/wire/encode';
 import type { Wire } from '../cluster/wire/encode';
+import { NO_PROFILE } from '../cluster/profiles';
 
 const START = 1_767_225_600; // the world's usual start, seconds since 1970
 export const ID = 'abcdef0123'.repeat(4);
@@ -95,6 +96,7 @@ export function header({ names }: Wire, said: Said = {}): Header {
     address: names.intern(addressText({ ip: IP, port, cport: port + 10_000 })),
     hostname: '',
     shardId: '',
+    profile: NO_PROFILE,
     currentEpoch: epoch,
     configEpoch: epoch,
     offset: 0,
@@ -115,6 +117,7 @@ export const heartbeat = (wire: Wire, kind: 'ping' | 'pong' | 'meet', said: Said
       header: header(wire, said),
       gossip: [],
       addresses: { immutable: true, of: new Int32Array(0) },
+      bans: [],
       aside: { failing: null },
     },
     wire,

@@ -4,4 +4,42 @@ import { row } from './names';
 export const membershipTraits = {
   /** S29. A shard has an id, which a replaced master keeps. */
   shardIds: row(false, true, true),
+  /** S29. A replica that is reset founds a shard of its own. */
+  resetLeavesShard: row(false, false, true),
+  /** S12. CLUSTER SHARDS prints the id of each shard, and misses masters whose line in nodes.conf had none. */
+  printsShardIds: row(false, false, true),
+  /** S12. CLUSTER INFO counts failing nodes and the bytes of the bus. */
+  countsFailingNodes: row(false, false, true),
+  /** S12. `cluster_size` until the state is first updated. */
+  firstClusterSize: row(1, 0, 0),
+  /** S22. The order of GETKEYSINSLOT. On the newer servers it is a hash table's, which is this for a few keys on Valkey. */
+  listsOldestKeyFirst: row(false, false, true),
+  /** S15. How CLUSTER MEET words a wrong port. */
+  portWord: row('TCP ', '', ''),
+  /** S15. CLUSTER MEET checks the range of each port by itself. */
+  checksMeetPorts: row(false, false, true),
+  /** S30. Heartbeats carry the forgotten ids. */
+  spreadsForget: row(false, true, true),
+  /** S31. A peer that answers but does not connect gets a MEET. */
+  meetsAgain: row(false, false, true),
+  /** S32. A node that follows another master tells all nodes at once. */
+  announcesNewMaster: row(false, true, true),
+  /** S33. Only a master's packet tells a config epoch and claims slots. */
+  hearsOnlyMasters: row(false, false, true),
+  /** S6. A node follows the new owner of its slots by shard id, and does not try to continue another shard's history. */
+  followsByShardId: row(false, false, true),
+  /** S6. The replicas also delete the keys of a lost slot, with this command. */
+  lostKeysDeletion: row(null, 'DEL', 'UNLINK'),
+  /** S26. What a master does at its start with keys of another's slot. */
+  strayKeys: row('import', 'delete', 'delete'),
+  /** S22. The keys of a slot that its shard neither owns nor imports are not counted or listed. */
+  hidesStrayKeys: row(false, true, false),
+  /** M8, M9. SETSLOT goes to the replicas, and the marks of open slots follow a failover. */
+  replicatesOpenSlots: row(false, false, true),
+  /** M4. A transaction is asked about an open slot only at EXEC. MOVE and COPY to another database get TRYAGAIN. */
+  checksOpenSlotAtExec: row(false, false, true),
+  /** S11. Keys of several slots are refused before the first one's owner is looked up. */
+  checksSlotsFirst: row(false, false, true),
+  /** C50. Waiting clients of a node that follows another master are redirected, and keep their connections. */
+  redirectsWaitingClients: row(false, false, true),
 } as const;

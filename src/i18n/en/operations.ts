@@ -29,7 +29,16 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   handshakeFailed: ({ address }) => say`gives up: ${address} did not answer`,
   nodeLearned: ({ about, from }) => say`hears of ${about} from ${from} (${term('gossip', 'gossip')})`,
   addressUpdated: ({ about, address }) => say`sees that ${about} has moved to ${address}`,
-  forgotten: ({ about }) => say`forgets ${about}, and ignores gossip about it for a minute`,
+  forgotten: ({ about, from }) =>
+    from === undefined
+      ? say`forgets ${about}, and ignores gossip about it for a while`
+      : say`forgets ${about}, because ${from} has forgotten it`,
+  meetRepeated: ({ to }) => say`sends MEET to ${to}, which answers but does not connect back`,
+  leftShard: ({ master }) => say`leaves ${master}, drops its data and becomes a master without slots`,
+  openSlotInherited: (note) =>
+    note.how === 'migrating'
+      ? say`keeps slot ${note.slot} open: its keys now go to ${note.with}`
+      : say`keeps slot ${note.slot} open: its keys now come from ${note.with}`,
   nodeReset: ({ how }) =>
     how === 'hard'
       ? say`forgets the cluster, and its own ID and epochs`

@@ -37,7 +37,16 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   nodeLearned: ({ about, from }) =>
     say`${from}의 ${term('gossip', '가십')}에서 ${josa(about, '을/를')} 발견했습니다`,
   addressUpdated: ({ about, address }) => say`${about}의 주소를 ${josa(address, '으로/로')} 갱신했습니다`,
-  forgotten: ({ about }) => say`${josa(about, '을/를')} 노드 목록에서 제거했습니다(1분 동안 가십도 무시)`,
+  forgotten: ({ about, from }) =>
+    from === undefined
+      ? say`${josa(about, '을/를')} 노드 목록에서 제거했습니다(한동안 가십도 무시)`
+      : say`${josa(from, '을/를')} 따라 ${josa(about, '을/를')} 노드 목록에서 제거했습니다`,
+  meetRepeated: ({ to }) => say`응답만 하고 연결해 오지 않는 ${to}에 MEET를 보냈습니다`,
+  leftShard: ({ master }) => say`${master} 복제를 멈추고 데이터를 지운 뒤 슬롯 없는 마스터가 됐습니다`,
+  openSlotInherited: (note) =>
+    note.how === 'migrating'
+      ? say`슬롯 ${note.slot}의 키를 받을 노드를 ${josa(note.with, '으로/로')} 바꿨습니다`
+      : say`슬롯 ${note.slot}의 키를 보낼 노드를 ${josa(note.with, '으로/로')} 바꿨습니다`,
   nodeReset: ({ how }) =>
     how === 'hard'
       ? say`ID와 에포크를 포함한 클러스터 정보를 모두 지웠습니다`

@@ -9,16 +9,18 @@ import { iAmMaster, myMaster } from '../cluster';
 import { bumpEpoch } from '../epochs';
 import { startManualFailover } from '../manual';
 import { startHandshake } from '../meet';
-import { blacklist, removeNode } from '../membership';
+import { LONGEST_BAN_S, forgetNode, isForgotten } from '../bans';
 import { note } from '../notes';
 import type { ManualHow } from '../notes';
-import { resetNode } from '../reset';
+import { becomeEmptyMaster, resetNode } from '../reset';
 import { NOBODY } from '../slots';
-import { becomeReplicaOf } from '../takeover';
+import { becomeReplicaOf, closeAllSlots } from '../takeover';
 import { FAIL, LINKED, REPLICA, hasFlag } from '../table';
 import { parseIp } from './ip';
 import type { NodeCall, NodeCommand } from './subcommand';
 import { SYNTAX_ERROR, nodeNamed, subcommand, unknownNode, wrongArguments } from './subcommand';
+import { resetManualFailover } from '../attempt';
+import { traitsOf } from '../../versions';
 
 const BUS_OFFSET = 10_000n;
 
@@ -27,9 +29,12 @@ function meet({ argv, process, out, cause }: NodeCall): Reply {
   if (argv.length > 5) return wrongArguments(argv);
   const [, , host = '', portText = '', busText] = argv;
   const port = parseLong(portText);
-  if (port === null) return refusal`ERR Invalid TCP base port specified: ${portText}`;
+  const { portWord, checksMeetPorts } = traitsOf(process.server);
+  if (port === null) return refusal`ERR Invalid ${portWord}base port specified: ${portText}`;
+  if (checksMeetPorts && !isPort(port)) return error('ERR Port number is out of range');
   const cport = busText === undefined ? port + BUS_OFFSET : parseLong(busText);
-  if (cport === null) return refusal`ERR Invalid TCP bus port specified: ${busText}`;
+  if (cport === null) return refusal`ERR Invalid ${portWord}bus port specified: ${busText}`;
+  if (checksMeetPorts && !isPort(cport)) return error('ERR Cluster bus port number is out of range');
   const ip = parseIp(host);
   const ports = [port, cport].map(asInt);
   if (ip === null || ports.some((number) => number <= 0 || number > 65_535))
@@ -38,22 +43,27 @@ function meet({ argv, process, out, cause }: NodeCall): Reply {
   return OK;
 }
 
+const isPort = (given: bigint): boolean => given > 0n && given <= 65_535n;
+
 /** A long long as C passes it to an int: the low 32 bits. */
 const asInt = (given: bigint): number => Number(BigInt.asIntN(32, given));
 
 /** S19. A node cannot forget itself, and a replica cannot forget its master. */
 function forget(call: NodeCall): Reply {
   const { argv, process, out, cause } = call;
-  const { cluster } = process;
+  const { cluster, server } = process;
   const text = argv[2] ?? '';
   const id = nodeNamed(call, text);
-  if (id === NOBODY) return unknownNode(text);
+  const isBanned = (other: number): boolean => out.textOf(other) === text && isForgotten(cluster, other, out);
+  if (id === NOBODY)
+    return traitsOf(server).spreadsForget && [...cluster.forgotten.keys()].some(isBanned)
+      ? OK
+      : unknownNode(text);
   if (id === cluster.id) return error("ERR I tried hard but I can't forget myself...");
   if (!iAmMaster(cluster) && myMaster(cluster) === id) return error("ERR Can't forget my master!");
   const forgotten = note(out, { type: 'forgotten', about: out.ownerName(id), causes: [cause] });
-  blacklist(cluster, id, out);
-  removeNode(cluster, id, forgotten, out);
-  cluster.todo.state = cluster.todo.save = true;
+  const ttl = server.parameters['cluster-blacklist-ttl'];
+  forgetNode(cluster, { id, seconds: ttl < 0 ? -1 : Math.min(ttl, LONGEST_BAN_S), why: forgotten }, out);
   return OK;
 }
 
@@ -61,6 +71,7 @@ function forget(call: NodeCall): Reply {
 function replicate(call: NodeCall): Reply | null {
   const { argv, process, out, cause } = call;
   const { cluster, server } = process;
+  if (argv.length > 3) return replicateNoOne(call);
   const text = argv[2] ?? '';
   const master = nodeNamed(call, text);
   if (master === NOBODY) return unknownNode(text);
@@ -69,6 +80,7 @@ function replicate(call: NodeCall): Reply | null {
     return error('ERR I can only replicate a master, not a replica.');
   if (iAmMaster(cluster) && (cluster.table.slots[cluster.id] !== 0 || keyCount(server) > 0))
     return error('ERR To set a master the node must be empty and without assigned slots.');
+  if (myMaster(cluster) === master && traitsOf(server).followsByShardId) return OK;
   const order = note(out, {
     type: 'replicates',
     master: out.ownerName(master),
@@ -76,7 +88,22 @@ function replicate(call: NodeCall): Reply | null {
     causes: [cause],
   });
   cluster.todo.save = true;
+  closeAllSlots(cluster);
   return becomeReplicaOf(process, master, order, out) ? OK : null;
+}
+
+/** S23. On Valkey a replica can become an empty master, and stay in the cluster. */
+function replicateNoOne({ argv, process, out, cause }: NodeCall): Reply {
+  const { cluster } = process;
+  if (argv.length > 4 || argv[2]?.toLowerCase() !== 'no' || argv[3]?.toLowerCase() !== 'one')
+    return wrongArguments(argv);
+  if (iAmMaster(cluster)) return OK;
+  const master = out.ownerName(myMaster(cluster));
+  becomeEmptyMaster(process, note(out, { type: 'leftShard', master, causes: [cause] }), out);
+  closeAllSlots(cluster);
+  resetManualFailover(process, out);
+  cluster.todo.broadcast = true;
+  return OK;
 }
 
 /** S21. A master must be empty; a replica becomes a master and drops what it has. */

@@ -1,7 +1,7 @@
 // The subcommands that add and delete slots in this node's own map (ADDSLOTS, DELSLOTS, their ranges, FLUSHSLOTS), and
 // those that read the keys of a slot. Source: SPEC S22; clusterCommand, checkSlotAssignmentsOrReply,
 // clusterUpdateSlots. Boundary: SETSLOT is setslot.ts.
-import { SLOTS as ALL, countKeysInSlot, keyCount, keysInSlot } from '../../server';
+import { SLOTS as ALL, keyCount, keysInSlot } from '../../server';
 import { NOT_AN_INTEGER, parseLong } from '../../server/commands/integers';
 import { wrongArity } from '../../server/render';
 import type { Reply } from '../../server/reply';
@@ -10,7 +10,13 @@ import { note } from '../notes';
 import { disown, setOwner } from '../ownership';
 import { NOBODY, ownerOf, slotsOf, slotsText, slotsWhere } from '../slots';
 import type { NodeCall, NodeCommand } from './subcommand';
-import { INVALID_SLOT, parseSlot, subcommand } from './subcommand';
+import { INVALID_SLOT, SYNTAX_ERROR, parseSlot, subcommand, wrongArguments } from './subcommand';
+import { traitsOf } from '../../versions';
+import type { NodeState } from '../cluster';
+import { myShard } from '../cluster';
+import { deleteKey } from '../../server/keyspace/changes';
+import { notify } from '../../server/keyspace/events';
+import { propagateChange } from '../../server/replication/stream';
 
 type Range = readonly [first: number, last: number];
 type Change = 'add' | 'delete';
@@ -91,10 +97,17 @@ function flushSlots({ process: { cluster, server }, out, cause }: NodeCall): Rep
 
 const inRange = (slot: bigint): boolean => slot >= 0n && slot < BigInt(ALL);
 
+function shownKeys({ cluster, server }: NodeState, slot: number): string[] {
+  const isStray = ownerOf(cluster.ownership, slot) !== myShard(cluster) && !cluster.importing.has(slot);
+  const { hidesStrayKeys, listsOldestKeyFirst } = traitsOf(server);
+  const keys = isStray && hidesStrayKeys ? [] : keysInSlot(server, slot);
+  return listsOldestKeyFirst ? keys.toReversed() : keys;
+}
+
 function countKeys({ argv, process }: NodeCall): Reply {
   const slot = parseLong(argv[2] ?? '');
   if (slot === null) return NOT_AN_INTEGER;
-  return inRange(slot) ? integer(countKeysInSlot(process.server, Number(slot))) : error('ERR Invalid slot');
+  return inRange(slot) ? integer(shownKeys(process, Number(slot)).length) : error('ERR Invalid slot');
 }
 
 function getKeys({ argv, process }: NodeCall): Reply {
@@ -102,7 +115,24 @@ function getKeys({ argv, process }: NodeCall): Reply {
   const most = parseLong(argv[3] ?? '');
   if (slot === null || most === null) return NOT_AN_INTEGER;
   if (!inRange(slot) || most < 0n) return error('ERR Invalid slot or number of keys');
-  return array(keysInSlot(process.server, Number(slot)).slice(0, Number(most)).map(bulk));
+  return array(shownKeys(process, Number(slot)).slice(0, Number(most)).map(bulk));
+}
+
+/** S22. Deletes the keys of a slot, whoever owns it. The replicas get the command itself. */
+function flushSlot(call: NodeCall): Reply {
+  const { argv, process } = call;
+  if (argv.length > 4) return wrongArguments(argv);
+  const slot = parseSlot(argv[2] ?? '');
+  if (slot === null) return INVALID_SLOT;
+  if (!['sync', 'async'].includes(argv[3]?.toLowerCase() ?? 'sync')) return SYNTAX_ERROR;
+  const keys = keysInSlot(process.server, slot);
+  for (const key of keys) {
+    deleteKey(call, key);
+    notify(call, 'g', 'del', key);
+  }
+  call.wrote = keys[0] ?? null;
+  if (keys.length > 0) propagateChange(call, keys.length);
+  return OK;
 }
 
 export const slotCommands: readonly NodeCommand[] = [
@@ -111,6 +141,7 @@ export const slotCommands: readonly NodeCommand[] = [
   subcommand('delslots', (call) => changeSlots(call, 'delete')),
   subcommand('delslotsrange', (call) => changeRanges(call, 'delete')),
   subcommand('flushslots', flushSlots),
+  subcommand('flushslot', flushSlot),
   subcommand('countkeysinslot', countKeys),
   subcommand('getkeysinslot', getKeys),
 ];

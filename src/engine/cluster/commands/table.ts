@@ -14,6 +14,8 @@ import { setSlotCommand } from './setslot';
 import { slotCommands } from './slots';
 import type { NodeCall, NodeCommand } from './subcommand';
 import { clusterCommandOf, nodeNamed, subcommand, unknownNode } from './subcommand';
+import { slotStatsCommand } from './slotStats';
+import { shardIdOf } from '../shardIds';
 
 function replicas(call: NodeCall): Reply {
   const { argv, process, out } = call;
@@ -47,12 +49,14 @@ const subcommands: readonly NodeCommand[] = [
   ...memberCommands,
   ...slotCommands,
   setSlotCommand,
+  slotStatsCommand,
   subcommand('count-failure-reports', countFailureReports),
   subcommand('help', () => ({ type: 'help', command: 'cluster' })),
   subcommand('info', ({ process }) => verbatim(infoText(process))),
   subcommand('keyslot', ({ argv }) => integer(keySlot(argv[2] ?? ''))),
   subcommand('links', ({ process, out }) => linksReply(process, out)),
   subcommand('myid', ({ process, out }) => bulk(out.textOf(process.cluster.id))),
+  subcommand('myshardid', ({ process: { cluster } }) => bulk(shardIdOf(cluster.table, cluster.id))),
   subcommand('nodes', ({ process, out }) => verbatim(nodesText(process, out))),
   subcommand('replicas', replicas),
   subcommand('saveconfig', saveConfig),

@@ -159,6 +159,7 @@ export function heartbeatOf(
     header: { ...own, aside: { ...own.aside, map: null }, ...header },
     gossip: gossip.map(({ about, flags, pong = 0 }) => gossipEntry(about, factsOf(flags, toSeconds(pong)))),
     addresses: from.cluster.table.addresses,
+    bans: [],
     aside: { failing: null },
   };
 }

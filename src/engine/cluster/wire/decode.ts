@@ -23,15 +23,15 @@ import {
   EXTENSION_BYTES,
   EXTENSION_TYPE,
   FORCE_ACK,
-  HOSTNAME,
   ID_BYTES,
   IP_BYTES,
   MAX_EPOCH,
   PAUSED,
-  SHARD_ID,
   SIGNATURE,
   VERSION,
 } from './layout';
+import { readBans, readSaid } from './extensions';
+import type { Extension } from './extensions';
 
 /** What is wrong with a packet; a wrong `frame` (signature or length) ends the connection, all else only loses the packet. */
 interface Unreadable {
@@ -112,7 +112,7 @@ function lengthOf(view: DataView): number | null {
   }
 }
 
-/** Extensions (a host name, in this version) are measured. -1 if one of them is malformed. */
+/** Extensions are measured. -1 if one of them is malformed. */
 function heartbeatLength(view: DataView): number {
   let end = HEADER_BYTES + view.getUint16(AT.entries) * GOSSIP_ENTRY_BYTES;
   if (!(view.getUint8(AT.marks) & EXTENDED)) return end;
@@ -137,8 +137,8 @@ function readMessage(found: Found): BusMessage | null {
     case 1:
       return { ...packet, kind: 'pong', ...readGossip(found) };
     case 2: {
-      const { gossip, addresses, aside } = readGossip(found);
-      return { ...packet, kind: 'meet', gossip, addresses, aside: { ...aside, meeting: cause } };
+      const { aside, ...said } = readGossip(found);
+      return { ...packet, kind: 'meet', ...said, aside: { ...aside, meeting: cause } };
     }
     case 3:
       return { ...packet, kind: 'fail', about: readId(found, HEADER_BYTES), aside: { fail: cause } };
@@ -175,8 +175,7 @@ function readHeader(found: Found): Header {
     sender: readId(found, AT.sender),
     flags: view.getUint16(AT.flags) & WIRE_FLAGS,
     address: readAddress(found, { ip: AT.ip, port: AT.port, cport: AT.cport }, received.ip),
-    hostname: readExtension(view, HOSTNAME),
-    shardId: /^[0-9a-f]{40}$/.exec(readExtension(view, SHARD_ID))?.[0] ?? '',
+    ...readSaid(readExtensions(view)),
     currentEpoch: readNumber(found, AT.currentEpoch, MAX_EPOCH),
     configEpoch: readNumber(found, AT.configEpoch, MAX_EPOCH),
     offset: readNumber(found, AT.offset, Number.MAX_SAFE_INTEGER),
@@ -188,22 +187,25 @@ function readHeader(found: Found): Header {
   };
 }
 
-/** The last text of a type among the extensions of a heartbeat. Its length is known to be right. */
-function readExtension(view: DataView, type: number): string {
-  let text = '';
-  if (view.getUint16(AT.type) > 2 || !(view.getUint8(AT.marks) & EXTENDED)) return text;
+/** Those of a heartbeat. Their lengths are known to be right. */
+function readExtensions(view: DataView): Extension[] {
+  const extensions: Extension[] = [];
+  if (view.getUint16(AT.type) > 2 || !(view.getUint8(AT.marks) & EXTENDED)) return extensions;
   let at = HEADER_BYTES + view.getUint16(AT.entries) * GOSSIP_ENTRY_BYTES;
   for (let left = view.getUint16(AT.extensions); left > 0; left--) {
     const length = view.getUint32(at);
-    if (view.getUint16(at + EXTENSION_TYPE) === type)
-      [text = ''] = readText(view, at + EXTENSION_BYTES, length - EXTENSION_BYTES).split('\0', 1);
+    const data = readText(view, at + EXTENSION_BYTES, length - EXTENSION_BYTES);
+    extensions.push([view.getUint16(at + EXTENSION_TYPE), data]);
     at += length;
   }
-  return text;
+  return extensions;
 }
 
+/** Whether the sender of a packet shows that it understands extensions. */
+export const showsExtensions = (packet: string): boolean => (packet.charCodeAt(AT.marks) & EXTENDED) !== 0;
+
 /** G7. Times are whole seconds since 1970 on the wire, and of the node's clock here. */
-function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'aside'> {
+function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'bans' | 'aside'> {
   const { view, received } = found;
   const gossip: number[] = [];
   const addresses: [id: number, address: number][] = [];
@@ -219,7 +221,8 @@ function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'asi
   const of = new Int32Array(addresses.reduce((most, [id]) => Math.max(most, id + 1), 0));
   for (const [id, address] of addresses) of[id] = address;
   const failing = new Map(addresses.map(([id]) => [id, received.cause] as const));
-  return { gossip, addresses: { immutable: true, of }, aside: { failing } };
+  const bans = found.wrong === null ? readBans(readExtensions(view), received.names, received.cause) : [];
+  return { gossip, addresses: { immutable: true, of }, bans, aside: { failing } };
 }
 
 function readPublished({ view, received }: Found) {

@@ -11,8 +11,7 @@ import {
   gossipFlags,
   gossipId,
   gossipSecond,
-  hostnameBytes,
-  shardIdBytes,
+  paddedBytes,
   typeNumber,
 } from '../messages';
 import { NOBODY, eachRange } from '../slots';
@@ -24,18 +23,19 @@ import {
   EXTENSION_BYTES,
   EXTENSION_TYPE,
   FORCE_ACK,
-  HOSTNAME,
   ID_BYTES,
   PAUSED,
-  SHARD_ID,
   SIGNATURE,
   VERSION,
 } from './layout';
+import { extensionsOf } from './extensions';
 
 export interface Wire {
   readonly names: Pick<Outbox, 'intern' | 'textOf'>;
   /** Seconds since 1970 at the zero of the node's clock. */
   readonly clockZero: number;
+  /** The receiver has not shown that it understands extensions, so a newer node sends none. */
+  readonly isPlain?: boolean;
 }
 
 /** G13. The packet as it travels between real servers. What a real packet has no field for is left out. */
@@ -44,7 +44,7 @@ export function encode(message: BusMessage, wire: Wire): string {
   const view = new DataView(bytes.buffer);
   putHeader(view, message, wire);
   putData(view, message, wire);
-  return byteString(bytes);
+  return byteString(bytes.subarray(0, view.getUint32(AT.length)));
 }
 
 function putHeader(view: DataView, message: BusMessage, { names }: Wire): void {
@@ -78,7 +78,7 @@ function putData(view: DataView, message: BusMessage, wire: Wire): void {
     case 'pong':
     case 'meet':
       putGossip(view, message, wire);
-      return putExtensions(view, message);
+      return putExtensions(view, message, wire);
     case 'fail':
       return putText(view, HEADER_BYTES, names.textOf(message.about));
     case 'update':
@@ -113,21 +113,20 @@ function putGossip(view: DataView, { gossip, addresses }: Heartbeat, { names, cl
   }
 }
 
-/** The last bytes of the packet. */
-function putExtensions(view: DataView, { header, gossip }: Heartbeat): void {
-  let at = HEADER_BYTES + gossip.length * GOSSIP_ENTRY_BYTES;
-  for (const [type, length, data] of [
-    [HOSTNAME, hostnameBytes(header), header.hostname],
-    [SHARD_ID, shardIdBytes(header), header.shardId],
-  ] as const) {
-    if (length === 0) continue;
-    view.setUint8(AT.marks, view.getUint8(AT.marks) | EXTENDED);
-    view.setUint16(AT.extensions, view.getUint16(AT.extensions) + 1);
-    view.setUint32(at, length);
+/** The last bytes of the packet. A newer node shows that it understands extensions even if it sends none. */
+function putExtensions(view: DataView, message: Heartbeat, { names, isPlain }: Wire): void {
+  const extensions = isPlain && message.header.shardId !== '' ? [] : extensionsOf(message, names);
+  let at = HEADER_BYTES + message.gossip.length * GOSSIP_ENTRY_BYTES;
+  for (const [type, data] of extensions) {
+    view.setUint32(at, paddedBytes(data.length));
     view.setUint16(at + EXTENSION_TYPE, type);
     putText(view, at + EXTENSION_BYTES, data);
-    at += length;
+    at += paddedBytes(data.length);
   }
+  if (extensions.length > 0 || message.header.shardId !== '')
+    view.setUint8(AT.marks, view.getUint8(AT.marks) | EXTENDED);
+  view.setUint16(AT.extensions, extensions.length);
+  view.setUint32(AT.length, at);
 }
 
 /** Interned 0 stands for no address. */

@@ -32,10 +32,8 @@ export const ID_BYTES = 40;
 export const IP_BYTES = 46;
 /** The length and the type of an extension. Its data follow, padded to a multiple of 8 bytes. */
 export const EXTENSION_BYTES = 8;
-/** Offset of the type of an extension, and the types. */
+/** Offset of the type of an extension. */
 export const EXTENSION_TYPE = 4;
-export const HOSTNAME = 0;
-export const SHARD_ID = 3;
 
 /** Bits of the first byte of marks. */
 export const PAUSED = 1;

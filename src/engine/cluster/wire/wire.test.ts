@@ -15,7 +15,7 @@ import {
   gossipId,
   gossipEntry,
   gossipSecond,
-  hostnameBytes,
+  extensionBytes,
 } from '../messages';
 import { SLOTS, slotRange, slotsText, slotsWhere, union } from '../slots';
 import { WIRE_FLAGS, factsOf } from '../table';
@@ -24,6 +24,7 @@ import type { Received } from './decode';
 import { encode } from './encode';
 import { MAX_EPOCH } from './layout';
 import packets from './testdata/packets.json';
+import { NO_PROFILE } from '../profiles';
 
 /** A table of names of its own, and what is known of a received packet. */
 function received(): Received {
@@ -54,6 +55,19 @@ const slots = fc.array(fc.tuple(fc.nat(SLOTS - 1), fc.nat(300)), { maxLength: 6 
 /** A message with ids and addresses as texts. `build` makes the message that a node would send, which has interned ones. */
 const header = fc.record({
   hostname: fc.constantFrom('', 'a', 'cache-0', 'cache-0.shop', 'h'.repeat(255)),
+  newer: fc.option(
+    fc.record({
+      shardId: id,
+      profile: fc.record({
+        immutable: fc.constant(true as const),
+        nodename: fc.constantFrom('', 'one'),
+        clientIp: fc.constantFrom('', '10.0.0.1'),
+        clientPort: fc.nat(65_535),
+        zone: fc.constantFrom('', 'east-1a'),
+      }),
+      bans: fc.array(fc.record({ id, seconds: fc.nat() }), { maxLength: 2 }),
+    }),
+  ),
   sender: id,
   flags: fc.nat(WIRE_FLAGS),
   address,
@@ -91,12 +105,15 @@ type Drawn = { readonly header: typeof header extends fc.Arbitrary<infer T> ? T 
 };
 const drawn: fc.Arbitrary<Drawn> = fc.record({ header, body });
 
-function build({ header: said, body: of }: Drawn, { names, cause }: Received): BusMessage {
+function build({ header: { newer, ...said }, body: of }: Drawn, { names, cause }: Received): BusMessage {
+  const extended = 'entries' in of ? newer : null;
+  const bans = (extended?.bans ?? []).map((ban) => ({ ...ban, id: names.intern(ban.id), why: cause }));
   const head: Header = {
     immutable: true,
     ...said,
     hostname: 'entries' in of ? said.hostname : '',
-    shardId: '',
+    shardId: extended?.shardId ?? '',
+    profile: extended?.profile ?? NO_PROFILE,
     sender: names.intern(said.sender),
     address: names.intern(said.address),
     replicaOf: said.replicaOf === null ? 0 : names.intern(said.replicaOf),
@@ -118,7 +135,8 @@ function build({ header: said, body: of }: Drawn, { names, cause }: Received): B
       return {
         ...packet,
         kind: of.kind,
-        bytes: HEADER_BYTES + entries.length * GOSSIP_ENTRY_BYTES + hostnameBytes(head),
+        bytes: HEADER_BYTES + entries.length * GOSSIP_ENTRY_BYTES + extensionBytes(head, bans),
+        bans,
         gossip: entries.map((one) => gossipEntry(one.id, factsOf(one.flags, one.pong))),
         addresses: { immutable: true, of: book },
         aside: { failing, ...(of.kind === 'meet' && { meeting: cause }) },

@@ -16,6 +16,7 @@ import { answer } from './answer';
 import type { AwaitedType, Blocked } from './shapes';
 import { countError } from './statistics';
 import { join, leave, placeOf } from './touch';
+import { tellReplicas } from '../replication/stream';
 
 const TIMER = 'blocked';
 
@@ -63,6 +64,35 @@ export function blockForReplicas(
   blocking.askReplicas = true;
   block(call, { type: 'replicas', needed, offset, request: requestOf(call), until });
   return null;
+}
+
+/** M8. Sends the command to the replicas, and carries it out again when that many have acknowledged it. */
+export function replicateFirst(
+  call: Call<ServerProcess>,
+  { needed, timeout }: { readonly needed: number; readonly timeout: number },
+): null {
+  const { server } = call.process;
+  tellReplicas(server, call.argv);
+  server.blocking.forReplicas.unshift(call.client.connection);
+  server.blocking.askReplicas = true;
+  const until = deadline(timeout, call.out);
+  block(call, {
+    type: 'replicas',
+    needed,
+    offset: server.offset,
+    request: requestOf(call),
+    until,
+    resumes: true,
+  });
+  return null;
+}
+
+/** M8. Whether this is the second time. Asking uses the answer up. */
+export function hasBeenReplicated({ process: { server }, client }: Call<ServerProcess>): boolean {
+  const { blocking } = server;
+  if (!blocking.replicated.includes(client.connection)) return false;
+  blocking.replicated = blocking.replicated.filter((other) => other !== client.connection);
+  return true;
 }
 
 /** How many replicas have acknowledged that offset. Source: replicationCountAcksByOffset. */
@@ -113,6 +143,8 @@ export function unblock(server: ServerState, client: Connected, out: Outbox): vo
 export function endWaiting(server: ServerState, client: Connected, out: Outbox): void {
   const { blocked } = client;
   if (blocked?.type !== 'keys' && blocked?.type !== 'replicas') return;
+  if (blocked.type === 'replicas' && blocked.resumes)
+    return endWaitingWith(server, client, error('NOREPLICAS Not enough good replicas to write.'), out);
   const reply = blocked.type === 'keys' ? blocked.nothing : countedReply(server, blocked.offset, out);
   endWaitingWith(server, client, reply, out);
 }
@@ -152,7 +184,11 @@ export function answerThoseWhoWaitForReplicas(server: ServerState, out: Outbox):
       if (replicas < needed) continue;
       last = { offset, replicas };
     }
-    endWaitingWith(server, client, countedReply(server, offset, out, last.replicas), out);
+    if (client.blocked.resumes) {
+      client.unread.unshift(client.blocked.request);
+      server.blocking.replicated.push(connection);
+      unblock(server, client, out);
+    } else endWaitingWith(server, client, countedReply(server, offset, out, last.replicas), out);
   }
 }
 

@@ -10,7 +10,7 @@ import { endWaitingWith } from './blocking';
 /** M7. The first key decides, because all keys of a command are in one slot. */
 export function redirectWaiting<P extends ServerProcess>(
   process: P,
-  deployment: Deployment<P>,
+  deployment: Pick<Deployment<P>, 'routeWaiting'>,
   out: Outbox,
 ): void {
   const { server } = process;

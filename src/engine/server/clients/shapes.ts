@@ -39,6 +39,8 @@ export type Blocked =
       readonly needed: number;
       /** The offset of the client's last write. */
       readonly offset: number;
+      /** M8. The command is carried out again instead of being answered. */
+      readonly resumes?: true;
       readonly request: Request;
       readonly until: Instant | null;
     }
@@ -112,6 +114,8 @@ export interface Blocking {
   forReplicas: ConnectionId[];
   /** Replicas are to be asked for an acknowledgement before the turn ends. Source: server.get_ack_from_slaves. */
   askReplicas: boolean;
+  /** M8. The clients whose next command has been to the replicas already. */
+  replicated: ConnectionId[];
   /** Clients that have stopped waiting in this turn. The requests that they have sent meanwhile come next. */
   ended: ConnectionId[];
 }
@@ -152,6 +156,7 @@ export const createBlocking = (): Blocking => ({
   ready: [],
   forReplicas: [],
   askReplicas: false,
+  replicated: [],
   ended: [],
 });
 

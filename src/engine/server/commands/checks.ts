@@ -88,6 +88,9 @@ const notInTransaction: Check = ({ found, call: { client } }) =>
 
 const shardCommands: ReadonlySet<string> = new Set(['ssubscribe', 'sunsubscribe', 'spublish']);
 
+const namesOtherDatabase = (argv: readonly string[]): boolean =>
+  argv.some((word, i) => i >= 3 && word.toLowerCase() === 'db' && (argv[i + 1] ?? '0') !== '0');
+
 /** S11. Asks the deployment about commands with keys. For EXEC these are the keys of all queued commands. */
 const redirection: Check = (asked) => {
   const { call, found, queued, deployment } = asked;
@@ -105,6 +108,8 @@ const redirection: Check = (asked) => {
     shardChannels: shardCommands.has(found.name),
     readonlyClient: call.client.readonly,
     asking: call.client.asking || hasFlag(found, 'asking'),
+    queued: call.client.transaction !== null && found.name !== 'exec',
+    changesDatabase: found.name === 'move' || (found.name === 'copy' && namesOtherDatabase(call.argv)),
   };
   const verdict = deployment.route(call.process, query, call.out);
   if (verdict.type === 'here') return null;

@@ -4,6 +4,9 @@ import type { ServerState } from '../state';
 import { dropKeys } from './changes';
 import { databaseAt, keysIn, removeEntry, slotEntries } from './dataset';
 import { markOf } from '../persistence/rdbFile';
+import { traitsOf } from '../../versions';
+import { touchKey } from '../clients/touch';
+import { commitEach, propagate } from '../replication/stream';
 
 /** In all databases. */
 export const keyCount = ({ dataset }: ServerState): number =>
@@ -17,17 +20,25 @@ export const keysInSlot = (server: ServerState, slot: number): string[] =>
   (slotEntries(databaseAt(server.dataset, 0), slot) ?? []).map(({ key }) => key).toReversed();
 
 /**
- * S6. Deletes the keys of slots that went to another node. This is not
+ * S6. Deletes the keys of slots that went to another node. In 7.0 this is not
  * propagated, and transactions that watch a key do not fail.
  */
 export function deleteKeysInSlots(server: ServerState, slots: readonly number[]): number {
   const database = databaseAt(server.dataset, 0);
-  let deleted = 0;
-  for (const slot of slots) {
-    for (const key of keysInSlot(server, slot)) if (removeEntry(database, key)) deleted += 1;
+  const { lostKeysDeletion } = traitsOf(server);
+  const keys = slots.flatMap((slot) => keysInSlot(server, slot));
+  const upTo = markOf(server);
+  for (const key of keys) {
+    removeEntry(database, key);
+    if (lostKeysDeletion === null) continue;
+    touchKey(server, 0, key);
+    propagate(server, [lostKeysDeletion, key]);
+    server.dirty += 1;
   }
-  server.erased = [...server.erased, { immutable: true, upTo: markOf(server), slots }];
-  return deleted;
+  if (lostKeysDeletion !== null) commitEach(server);
+  const told = lostKeysDeletion === null ? {} : { told: markOf(server) };
+  server.erased = [...server.erased, { immutable: true, upTo, slots, ...told }];
+  return keys.length;
 }
 
 /** Drops all keys without propagating that: the node is going to copy another one. */

@@ -33,6 +33,8 @@ export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;
   readonly slots: readonly number[] | null;
+  /** Where the deletions end, if they are in the stream. */
+  readonly told?: Mark;
   /** What a client has deleted on a writable replica: `0 key` for a key of database 0, and `0` for all its keys. */
   readonly deleted?: ReadonlySet<string>;
 }

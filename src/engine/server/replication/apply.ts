@@ -7,12 +7,14 @@ import { feedMonitors } from '../clients/monitor';
 import { timeFor, workOf } from '../clients/serviceTime';
 import { countError } from '../clients/statistics';
 import { createCall } from '../commands/call';
-import type { Reports, Library } from '../commands/table';
+import type { Command, Reports } from '../commands/table';
 import { recordCall } from '../diagnosis/recording';
 import { respBytes } from '../resp';
 import type { CommandFlag } from '../specs/parse';
 import type { Connected, ServerProcess, ServerState } from '../state';
 import { commitCall } from './stream';
+import { findCommand, isReply } from '../commands/lookup';
+import type { Commands } from '../commands/lookup';
 
 const ourMaster: Connected = createClient(
   -1 as ConnectionId,
@@ -32,6 +34,16 @@ const noReports: Reports<ServerProcess> = {
   publish: () => undefined,
 };
 
+/** M8. One that this version lacks fails, as any other command of the stream may. */
+function subcommandOf<P extends ServerProcess>(
+  known: Commands<P>,
+  server: ServerState,
+  argv: readonly string[],
+): Pick<Command<P>, 'flags' | 'run'> {
+  const found = findCommand(known, server, argv);
+  return isReply(found) ? { flags: [], run: () => found } : found.command;
+}
+
 const bytesOf = (commands: readonly (readonly string[])[]): number =>
   commands.reduce((sum, argv) => sum + respBytes(argv), 0);
 
@@ -39,13 +51,13 @@ const bytesOf = (commands: readonly (readonly string[])[]): number =>
  * R4, D6, C60. Carries out the commands in order. A transaction is appended to our own file as a whole. FLUSHALL writes a file
  * that says how far the stream was carried out, which is up to FLUSHALL itself or its transaction.
  */
-export function applyStream(
-  server: ServerState,
+export function applyStream<P extends ServerProcess>(
+  process: P,
   commands: readonly (readonly string[])[],
-  library: Library,
+  known: Commands<P>,
   out: Outbox,
 ): void {
-  const process = { server };
+  const { server } = process;
   const { statistics, offset: begins } = server;
   const from = server.master?.at ?? ourMaster.from;
   const client = { ...ourMaster, from };
@@ -69,11 +81,11 @@ export function applyStream(
       continue;
     }
     if (name === 'select') continue;
-    const command = library.get(name);
+    const command = name === 'cluster' ? subcommandOf(known, server, argv) : known.library.get(name);
     if (command === undefined) throw new Error(`the stream carries an unknown command: ${name}`);
     client.db = server.selectedByMaster;
     if (name === 'flushall') server.offset = begins + bytesOf(commands.slice(0, unit));
-    const call = createCall({ process, reports: noReports, argv, client, out });
+    const call = createCall<P>({ process, reports: noReports, argv, client, out });
     const reply = command.run(call);
     const time = timeFor(server.serviceTime, workOf(call.work, argv, reply));
     if (time > 0) out.spend(time);

@@ -9,6 +9,7 @@ import { startAppendOnly } from '../persistence/aof';
 import type { ServerState } from '../state';
 import { renameHistory } from './history';
 import { connectToMaster, countAsClient, dropLink } from './replica';
+import { traitsOf } from '../../versions';
 
 export const isReplica = (server: ServerState): boolean => server.master !== null;
 
@@ -38,7 +39,8 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
   const downSince = before === null ? null : before.state === 'connected' ? out.now : before.downSince;
   if (before !== null) dropLink(server, out);
   const continues = before === null || before.continues;
-  for (const client of endAllWaiting(server, out)) closeClient(server, client, out);
+  if (!server.parameters['cluster-enabled'] || !traitsOf(server).redirectsWaitingClients)
+    for (const client of endAllWaiting(server, out)) closeClient(server, client, out);
   const link = createLink(address, out.now, cause);
   if (before === null) countAsClient(server, link, out);
   else {
@@ -48,6 +50,11 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
   server.master = { ...link, downSince, continues, ...(before?.hasLostOffset && { hasLostOffset: true }) };
   server.parameters.replicaof = `${address.ip} ${address.port}`;
   connectToMaster(server, out);
+}
+
+/** S6. The new master is of another shard, so the replica does not ask to continue its history. */
+export function forgetOldMaster({ master }: ServerState): void {
+  if (master !== null) master.continues = false;
 }
 
 /** R7. Makes this server a master. It begins a new history, and replicas can continue the old one up to here. */

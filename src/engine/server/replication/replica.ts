@@ -251,6 +251,7 @@ export function readStream(
     at += respBytes(argv);
   }
   server.offset = offset;
+  if (message.aside.erased) server.erased = [...server.erased, ...message.aside.erased];
   feedReplicas(server, message, out);
 }
 

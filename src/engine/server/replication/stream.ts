@@ -61,6 +61,12 @@ function select(server: ServerState, db: number): void {
   server.selected = db;
 }
 
+/** M8. A command for the replicas alone, and not for the append-only file. */
+export function tellReplicas(server: ServerState, argv: readonly string[]): void {
+  select(server, 0);
+  append(server, argv);
+}
+
 /** Adds a command to the stream as it is. */
 export function append(server: ServerState, argv: readonly string[]): void {
   server.unsent.push(argv);
@@ -72,7 +78,14 @@ export function flushStream(server: ServerState, out: Outbox): void {
   if (server.unsent.length === 0) return;
   const message = createStream(server.unsent, server.offset);
   server.unsent = [];
-  feedReplicas(server, message, out);
+  feedReplicas(server, server.erased.length === 0 ? message : withErasures(server, message), out);
+}
+
+function withErasures({ erased: all, replid }: ServerState, message: StreamMessage): StreamMessage {
+  const erased = all.filter(
+    ({ told }) => told?.replid === replid && told.offset > message.offset - message.bytes,
+  );
+  return erased.length === 0 ? message : { ...message, aside: { ...message.aside, erased } };
 }
 
 /** R4. Adds a message to the backlog and sends it to every replica. It is held back for a replica that has no copy yet. */
@@ -82,7 +95,7 @@ export function feedReplicas(server: ServerState, message: StreamMessage, out: O
   const block = backlog && feedBacklog(backlog, message, parameters['repl-backlog-size']);
   if (bufferEnd(backlog) !== buffered) server.hasNewBlock = true;
   if (server.replicas === 0) return;
-  const sent = block === message.aside.block ? message : { ...message, aside: { block } };
+  const sent = block === message.aside.block ? message : { ...message, aside: { ...message.aside, block } };
   for (const { connection, replica } of server.clients.values()) {
     if (replica === null) continue;
     if (replica.held !== null) replica.held.push(sent);

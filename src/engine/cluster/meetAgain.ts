@@ -1,0 +1,47 @@
+// Valkey's cure for a one-sided acquaintance: a peer that answers but opens no link of its own gets a MEET.
+// Source: SPEC S31; clusterNodeCronHandleReconnect. Boundary: the handshake is meet.ts.
+import type { Outbox } from '../kernel/process';
+import { put } from '../kernel/rare';
+import { traitsOf } from '../versions';
+import type { NodeState } from './cluster';
+import { clock } from './cluster';
+import { heartbeat } from './gossip';
+import { dropLink } from './links';
+import { handshakeTimeout } from './meet';
+import type { Header } from './messages';
+import { note } from './notes';
+import { sendTo } from './send';
+import { FAILING, LINKED, NO_CONNECTION, hasFlag, knows } from './table';
+
+/** S31. A PONG has come. A peer of 7.0, which tells no shard, would not understand a second MEET. */
+export function watchInbound({ cluster, server }: NodeState, id: number, header: Header, out: Outbox): void {
+  if (header.shardId === '' || cluster.table.inbound[id] !== NO_CONNECTION) return;
+  if (traitsOf(server).meetsAgain && !cluster.oneSided.has(id))
+    cluster.oneSided = put(cluster.oneSided, id, clock(out.now));
+}
+
+/** S31. At every cron. Each peer gets one MEET in a handshake timeout. */
+export function meetOneSided(node: NodeState, now: number, out: Outbox): void {
+  const { cluster } = node;
+  const { table, oneSided } = cluster;
+  for (const [id, since] of oneSided) {
+    if (!knows(table, id) || table.inbound[id] !== NO_CONNECTION) oneSided.delete(id);
+    else if (
+      now - since > handshakeTimeout(node) &&
+      hasFlag(table, id, LINKED) &&
+      !hasFlag(table, id, FAILING)
+    ) {
+      oneSided.set(id, now);
+      const meeting = note(out, { type: 'meetRepeated', to: out.ownerName(id) });
+      const meet = heartbeat(node, 'meet', out);
+      sendTo(cluster, id, { ...meet, aside: { ...meet.aside, meeting } }, out);
+    }
+  }
+}
+
+/** S31. A known peer misses our link. It is made anew, unless the handshake may still be under way. */
+export function onMeetOfKnown(node: NodeState, id: number, out: Outbox): void {
+  const { cluster, server } = node;
+  const age = clock(out.now) - (cluster.table.linkedAt[id] as number);
+  if (traitsOf(server).meetsAgain && age > handshakeTimeout(node)) dropLink(cluster, id, out);
+}

@@ -1,0 +1,88 @@
+// On Valkey the marks of open slots follow what other masters claim. Source: SPEC M9; clusterUpdateSlotsConfigWith,
+// clusterMoveNodeSlots. Boundary: commands/setslot.ts sets the marks, and route.ts obeys them.
+import type { NoteNumber, Outbox } from '../kernel/process';
+import type { ClusterState } from './cluster';
+import { iAmMaster } from './cluster';
+import { bumpEpoch } from './epochs';
+import { note } from './notes';
+import { setOwner } from './ownership';
+import { inSameShard } from './shardIds';
+import { contains, ownerOf, slotRange } from './slots';
+import type { SlotSet } from './slots';
+import { REPLICA, hasFlag } from './table';
+import { NO_NOTE } from '../kernel/process';
+
+type How = 'migrating' | 'importing';
+
+interface Heard {
+  readonly by: number;
+  readonly configEpoch: number;
+  readonly slots: SlotSet;
+  /** Those of them that it has just been given here. */
+  readonly taken: SlotSet;
+  readonly cause: NoteNumber;
+}
+
+/** M9. The other end of an open slot has been replaced: the mark names its heir. */
+function redirect(
+  cluster: ClusterState,
+  how: How,
+  slot: number,
+  heard: Pick<Heard, 'by' | 'cause'>,
+  out: Outbox,
+) {
+  const causes = [heard.cause, cluster[how].get(slot)?.why ?? NO_NOTE];
+  const why = iAmMaster(cluster)
+    ? note(out, { type: 'openSlotInherited', slot, how, with: out.ownerName(heard.by), causes })
+    : heard.cause;
+  cluster[how].set(slot, { peer: heard.by, why });
+  cluster.todo.save = true;
+}
+
+function close(cluster: ClusterState, how: How, slot: number, { by, cause }: Heard, out: Outbox): void {
+  cluster[how].delete(slot);
+  if (iAmMaster(cluster)) note(out, { type: 'slotClosed', slot, owner: out.ownerName(by), causes: [cause] });
+}
+
+/** M9. A master has claimed other slots than it had here. */
+export function reviewOpenSlots(cluster: ClusterState, heard: Heard, out: Outbox): void {
+  const { table, id, migrating, importing } = cluster;
+  const { by, slots, taken } = heard;
+  for (const [slot, { peer }] of migrating) {
+    if (contains(taken, slot) && !inSameShard(table, by, id)) close(cluster, 'migrating', slot, heard, out);
+    if (contains(slots, slot) || peer === by || !inSameShard(table, peer, by)) continue;
+    if ((table.configEpoch[peer] as number) < heard.configEpoch || hasFlag(table, peer, REPLICA))
+      redirect(cluster, 'migrating', slot, heard, out);
+  }
+  for (const [slot, { peer }] of importing) {
+    if (peer !== by && contains(taken, slot))
+      (inSameShard(table, peer, by) ? redirect : close)(cluster, 'importing', slot, heard, out);
+    else if (peer === by && !contains(slots, slot) && iAmMaster(cluster))
+      finishImport(cluster, slot, heard, out);
+  }
+}
+
+/** M9. The source has let the slot go, so the target takes it, as SETSLOT NODE would. */
+function finishImport(cluster: ClusterState, slot: number, { cause }: Heard, out: Outbox): void {
+  const { id, importing } = cluster;
+  const causes = [cause, importing.get(slot)?.why ?? NO_NOTE];
+  const owner = out.ownerName(id);
+  importing.delete(slot);
+  if (ownerOf(cluster.ownership, slot) === id)
+    return void note(out, { type: 'slotClosed', slot, owner, causes });
+  const assigned = note(out, { type: 'slotsAssigned', owner, slots: `${slot}`, causes });
+  setOwner(cluster, slotRange(slot, slot), id, assigned);
+  bumpEpoch(cluster, 'SETSLOT', assigned, out);
+  cluster.todo.save = true;
+}
+
+/** M9. The marks that name a master which has handed over to its replica. */
+export function inheritOpenSlots(
+  cluster: ClusterState,
+  old: number,
+  heir: Pick<Heard, 'by' | 'cause'>,
+  out: Outbox,
+): void {
+  for (const how of ['migrating', 'importing'] as const)
+    for (const [slot, { peer }] of cluster[how]) if (peer === old) redirect(cluster, how, slot, heir, out);
+}
