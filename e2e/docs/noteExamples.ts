@@ -47,8 +47,13 @@ const failover = {
   failureReported: ['n2', { about, by: 'n3', reports: 2, needed }],
   fail: ['n2', { about, by: 'quorum' }],
   failCleared: ['n2', { about }],
-  electionScheduled: ['n4', { delay: 700_000, rank: 0, offset }],
-  electionPostponed: ['n4', { delay: 1_000_000, rank: 1 }],
+  electionScheduled: [
+    'n4',
+    { delay: 700_000, rank: 0, offset, step: 500_000, random: 200_000, shardRank: 0, first: false },
+  ],
+  electionPostponed: ['n4', { delay: 1_000_000, rank: 1, shardRank: 0 }],
+  electionAdvanced: ['n4', { delay: 300_000, rank: 0, shardRank: 0, first: true }],
+  electionAbandoned: ['n4', { epoch, for: 'n5' }],
   electionRefused: ['n4', { why: 'dataTooOld', age: 45_000_000, limit: 30_000_000 }],
   electionStarted: ['n4', { epoch, needed }],
   electionExpired: ['n4', { epoch, votes: 1, needed }],
@@ -61,10 +66,11 @@ const failover = {
   updateSent: ['n2', { to: 'n1', owner: 'n4', epoch }],
   clusterDown: ['n2', { why: 'uncovered' }],
   clusterUp: ['n2', {}],
-  manualFailoverStarted: ['n4', { master, how: 'FAILOVER' }],
+  manualFailoverStarted: ['n4', { master, how: 'FAILOVER', byMaster: false }],
   writesPaused: ['n1', { for: 'n4' }],
   manualFailoverReady: ['n4', { offset }],
   manualFailoverTimedOut: ['n4', {}],
+  handoverSkipped: ['n1', { why: 'noReplica' }],
   writesResumed: ['n1', {}],
 } as const;
 

@@ -69,6 +69,7 @@ const whys: Choices<'why'> = {
   electionRefused: { dataTooOld: true, noSlots: true, forbidden: true },
   voteRefused: {
     notMaster: true,
+    starting: true,
     oldEpoch: true,
     alreadyVoted: true,
     notReplica: true,
@@ -76,6 +77,7 @@ const whys: Choices<'why'> = {
     tooSoon: true,
     slotEpoch: true,
   },
+  handoverSkipped: { oldReplica: true, noReplica: true },
   clusterDown: { uncovered: true, minority: true },
   replicates: { told: true, followed: true },
   epochBumped: { BUMPEPOCH: true, SETSLOT: true, TAKEOVER: true },

@@ -1,5 +1,6 @@
 // What a person might do next to a run: faults, repairs, commands and operations, as lines of a transcript.
 // Boundary: pure. It looks at the survey only to choose targets; the engine refuses what makes no sense.
+import { traitsOf } from '../../src/engine';
 import type { Config, NodeView, Survey } from '../../src/engine';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { oneOf } from './randomWorld';
@@ -149,6 +150,13 @@ const operations: Readonly<Record<Config['deployment'], readonly Move[]>> = {
   ],
 };
 
+/** Commands that only Valkey has take the place of some drawn ones, so that a seed needs no further draw. */
+const inDialect = (line: string, { nodes }: Survey, deployment: Config['deployment']): string =>
+  deployment === 'cluster' &&
+  nodes.some((node) => line === `node ${node.name} SHUTDOWN` && traitsOf(node).failoverOnShutdown)
+    ? `${line} FAILOVER`
+    : line;
+
 export function drawLines(draw: Draw): readonly string[] {
   const own = operations[draw.config.deployment];
   const moves = oneOf(draw.chance, [
@@ -162,6 +170,8 @@ export function drawLines(draw: Draw): readonly string[] {
     own,
     own,
   ]);
-  const lines = [oneOf(draw.chance, moves)(draw)].flat();
+  const lines = [oneOf(draw.chance, moves)(draw)]
+    .flat()
+    .map((line) => inDialect(line, draw.survey, draw.config.deployment));
   return draw.config.lab ? lines.map((line) => line.replace(/\bn1\b/, '7000')) : lines;
 }

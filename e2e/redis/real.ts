@@ -1,5 +1,5 @@
 // The world of a scenario as real redis-server and redis-sentinel processes. Boundary: kill is SIGKILL, freeze SIGSTOP.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Line } from '../../src/runs/transcript';
@@ -29,7 +29,8 @@ async function openReal(setting: Setting, program: string, ip: string): Promise<
     all.push(...sentinels);
     const serverOf = (id: string): Server =>
       (id.startsWith('s') ? sentinels : servers)[Number(id.slice(1)) - 1] as Server;
-    const does: Opened['does'] = (verb, id, version) => {
+    const does: Opened['does'] = (verb, id, { version, disk } = {}) => {
+      if (disk === false) emptyDisk(serverOf(id));
       if (version) serverOf(id).program = programOf(version);
       return how[verb](serverOf(id));
     };
@@ -38,6 +39,12 @@ async function openReal(setting: Setting, program: string, ip: string): Promise<
     await end();
     throw error;
   }
+}
+
+/** D13. Only the configuration and the log stay. */
+function emptyDisk({ folder }: Server): void {
+  for (const name of readdirSync(folder))
+    if (name !== 'redis.conf' && name !== 'log') rmSync(join(folder, name), { recursive: true });
 }
 
 const how: Readonly<Record<Parameters<Opened['does']>[0], (server: Server) => Promise<void>>> = {

@@ -34,7 +34,13 @@ export interface Place {
   readonly names: ReadonlyMap<string, string>;
   /** What stands for 127.0.0.1 in this run. */
   readonly ip: string;
-  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string, version?: Version): Promise<void>;
+  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string, anew?: Anew): Promise<void>;
+}
+
+/** How a restart differs from the last start. */
+interface Anew {
+  readonly version?: Version;
+  readonly disk?: boolean;
 }
 
 interface Address {
@@ -127,7 +133,7 @@ async function carryOut(stage: Stage, statement: Statement): Promise<Arrival | n
 async function perform(stage: Stage, action: Action): Promise<Arrival | null> {
   switch (action.type) {
     case 'restart':
-      await stage.does(action.type, action.id, action.version);
+      await stage.does(action.type, action.id, action);
       return null;
     case 'kill':
     case 'freeze':

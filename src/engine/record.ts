@@ -63,6 +63,8 @@ export interface NoteContext {
   readonly isMaster?: boolean;
   readonly master?: string;
   readonly allowsReads?: boolean;
+  /** G2. How long it waits between attempts to connect to the peer that it suspects, µs. */
+  readonly retryPause?: number;
   /** Why it holds another process down. */
   readonly symptom?: 'silence' | 'oldAddress' | 'error' | 'isReplica' | 'pausedAll' | 'pausedWrites';
   /** A cut is between a sentinel and the process that it holds down, or between a client and the node that is given a command. */

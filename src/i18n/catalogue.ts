@@ -73,6 +73,7 @@ export type OperationNote =
   | 'writesPaused'
   | 'manualFailoverReady'
   | 'manualFailoverTimedOut'
+  | 'handoverSkipped'
   | 'writesResumed'
   | 'epochBumped'
   | 'configEpochSet';

@@ -98,6 +98,8 @@ export type ChapterSummary =
       /** Only the masters: suspicions of replicas do not count. */
       readonly by: readonly string[];
       readonly silence: number;
+      /** G2. The first of them tries to reconnect only after such a pause, µs. */
+      readonly retryPause?: number;
     }
   | {
       readonly type: 'cleared';
@@ -114,6 +116,8 @@ export type ChapterSummary =
       readonly node: string;
       readonly have: number;
       readonly masters: number;
+      /** G3. Nobody has counted: another id answers at its address. */
+      readonly isStranger?: true;
     }
   | {
       readonly type: 'election';
@@ -126,6 +130,10 @@ export type ChapterSummary =
       readonly unanswered: readonly string[];
       /** The masters that did not know it when it asked. */
       readonly strangers?: readonly string[];
+      /** E3. It asked without a delay. E13. It waits for other shards. E14. It starts anew because of that master's epoch. */
+      readonly isFirst?: true;
+      readonly yields?: true;
+      readonly winner?: string;
     }
   | {
       readonly type: 'standsNot';
@@ -171,6 +179,7 @@ export type ChapterSummary =
       readonly master: string;
       readonly how: 'FAILOVER' | 'FORCE' | 'TAKEOVER';
       readonly timedOut: boolean;
+      readonly byMaster?: true;
     }
   // Failover by sentinels
   | {

@@ -5,7 +5,7 @@ import { functionsIn, saidBy, stringsIn, wrongSaid } from './testdata/probe';
 import { wrongParticles } from './testdata/wrong';
 
 const files = import.meta.glob(
-  ['./{en,ko}/**/*.ts', '!./**/{index,part,notes,operations,sentinel,lostWrites}.ts'],
+  ['./{en,ko}/**/*.ts', '!./**/{index,part,notes,delays,operations,sentinel,lostWrites}.ts'],
   {
     eager: true,
   },

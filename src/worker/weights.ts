@@ -48,6 +48,8 @@ export const weights: Readonly<
   // Election.
   electionScheduled: { hold: 500, from: 0.2 },
   electionPostponed: { hold: 500, from: 0.2 },
+  electionAdvanced: { hold: 500, from: 0.2 },
+  electionAbandoned: { hold: 1000, from: 0.2 },
   electionRefused: { hold: 1300, from: 0.1 },
   electionStarted: { hold: 800, from: VOTE_PACE },
   electionExpired: { hold: 1000, from: 0.2 },
@@ -84,6 +86,7 @@ export const weights: Readonly<
   writesPaused: { hold: 1200, from: FLIGHT_PACE },
   manualFailoverReady: { hold: 1000, from: FLIGHT_PACE },
   manualFailoverTimedOut: { hold: 1200, from: 0.1 },
+  handoverSkipped: { hold: 1200, from: 0.1 },
   writesResumed: { hold: 500, from: 0.05 },
   replicaMigrated: { hold: 1600, from: 0.01 },
   slotClosed: { hold: 700, from: 0.05, maxShown: SOME },

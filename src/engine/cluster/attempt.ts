@@ -1,7 +1,10 @@
-// The end of a manual failover. Source: SPEC E9; resetManualFailover. Boundary: its beginning and its course are manual.ts.
+// The end of a manual failover, and of an election. Source: SPEC E9, E14; resetManualFailover.
+// Boundary: their beginning and their course are manual.ts and election.ts.
 import type { Outbox } from '../kernel/process';
 import { unpauseClients } from '../server';
+import { traitsOf } from '../versions';
 import type { NodeState } from './cluster';
+import { noElection } from './cluster';
 import { note } from './notes';
 import { NOBODY } from './slots';
 
@@ -12,4 +15,9 @@ export function resetManualFailover({ cluster, server }: NodeState, out: Outbox)
   if (attempt === null || attempt.replica === NOBODY) return;
   note(out, { type: 'writesResumed', causes: [attempt.why] });
   unpauseClients(server, 'failover', out);
+}
+
+/** E14. The next election need not wait for the time of this one. Redis keeps it. */
+export function endElection({ cluster, server }: NodeState): void {
+  if (traitsOf(server).resetsElection) cluster.election = { ...noElection(), epoch: cluster.election.epoch };
 }

@@ -55,6 +55,10 @@ export interface ClusterState {
   attempt: Attempt | null;
   /** By master: when this node last voted for one of its replicas. */
   votedAt: Map<number, number>;
+  /** E3. The nodes whose packets say that they have seen their master FAIL. This node says so from then on, until it ends. */
+  sawMasterFail: Map<number, true>;
+  /** G12. Its own connections have TCP_NODELAY. */
+  noDelay: boolean;
   cronTicks: number;
   /** How many nodes were suspected when the last cron began. A heartbeat names at most that many of them. */
   suspectsAtCron: number;
@@ -142,6 +146,8 @@ export interface Election {
   asked: boolean;
   expired: boolean;
   rank: number;
+  /** E13. 0 on Redis. */
+  shardRank: number;
   epoch: number;
   /** The votes for this node. `note` is its own voteCounted. */
   votes: { readonly from: number; readonly note: NoteNumber }[];
@@ -168,6 +174,7 @@ export const noElection = (): Election => ({
   asked: false,
   expired: false,
   rank: 0,
+  shardRank: 0,
   epoch: 0,
   votes: [],
   refusal: null,
@@ -209,6 +216,8 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
   election: noElection(),
   attempt: null,
   votedAt: new Map(),
+  sawMasterFail: noEntries(),
+  noDelay: false,
   cronTicks: 0,
   suspectsAtCron: 0,
   todo: {

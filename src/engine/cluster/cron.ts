@@ -8,14 +8,24 @@ import { clock, iAmMaster, myMaster } from './cluster';
 import { stepElection } from './election';
 import { suspectIfSilent } from './failure';
 import { sendPing } from './gossip';
-import { addressText, connectTo, dropLink } from './links';
+import { addressText, connectTo, dropLink, reconnectLimit } from './links';
 import { expireManualFailover, stepManualFailover } from './manual';
 import { expireHandshakes, meetMyself } from './meet';
 import { stepReplicaMigration } from './orphans';
 import { NOBODY } from './slots';
 import { updateState } from './state';
 import { becomeReplicaOf } from './takeover';
-import { HANDSHAKE, LINKED, MYSELF, NOADDR, addressOf, eachOldPong, hasFlag, pongReceived } from './table';
+import {
+  HANDSHAKE,
+  LINKED,
+  MYSELF,
+  NOADDR,
+  NO_CONNECTION,
+  addressOf,
+  eachOldPong,
+  hasFlag,
+  pongReceived,
+} from './table';
 import { meetOneSided } from './meetAgain';
 
 const RANDOM_PING_EVERY = 10; // ticks: one second
@@ -27,7 +37,7 @@ export function clusterCron(node: NodeState, out: Outbox): void {
   cluster.suspectsAtCron = cluster.table.suspects.length;
   expireHandshakes(node, now, out);
   if (cluster.oneSided.size > 0) meetOneSided(node, now, out);
-  openLinks(node, out);
+  openLinks(node, now, out);
   cluster.cronTicks += 1;
   if (cluster.cronTicks % RANDOM_PING_EVERY === 0) pingOldestOfFew(node, out);
   watchPendingPings(node, now, out);
@@ -43,18 +53,39 @@ export function clusterCron(node: NodeState, out: Outbox): void {
   if (cluster.todo.state || cluster.state === 'fail') updateState(node, out);
 }
 
-/** G2. Opens a link to every peer that has none, and tries again at every cron. */
-function openLinks(node: NodeState, out: Outbox): void {
+/** G2. Opens a link to every peer that has none, and tries again at every cron, unless there is a limit. */
+function openLinks(node: NodeState, now: number, out: Outbox): void {
   const { cluster } = node;
   const { table } = cluster;
   if (table.unlinked.length === 0) return;
   const isMe = (id: number): boolean =>
     (hasFlag(table, id, HANDSHAKE) || out.ownerName(id) === out.nameOf(out.self)) && // an id that it had before
     out.textOf(addressOf(table, id)) === addressText(ownAddress(out));
-  for (const id of table.unlinked.filter((id) => !hasFlag(table, id, NOADDR))) {
+  const missing = table.unlinked.filter((id) => !hasFlag(table, id, NOADDR));
+  for (const id of withinBudget(node, missing, now)) {
     if (isMe(id)) meetMyself(node, id, out);
     else connectTo(cluster, id, out);
   }
+}
+
+/**
+ * G2. Each attempt takes one from the cron's budget. A peer is skipped if 1) it has no connection to this node, 2) it was tried
+ * less than a twentieth of the node timeout ago, and 3) the budget is exactly 0: an overdrawn one holds nothing back.
+ */
+function withinBudget(node: NodeState, missing: number[], now: number): number[] {
+  const limit = reconnectLimit(node);
+  if (limit === null) return missing;
+  const { table } = node.cluster;
+  const { pause } = limit;
+  let { budget } = limit;
+  const tried: number[] = [];
+  for (const id of missing.toSorted((a, b) => a - b)) {
+    if (table.inbound[id] === NO_CONNECTION && now - (table.linkedAt[id] as number) < pause && budget === 0)
+      continue;
+    budget -= 1;
+    tried.push(id);
+  }
+  return tried;
 }
 
 /** G11. Once a second: draws five peers and pings the one with the oldest pong. */

@@ -1,43 +1,43 @@
 // How a replica replaces its failed master: wait a little, ask every master once, and take over with a majority.
-// Source: SPEC E1 to E8; clusterHandleSlaveFailover. Boundary: votes are voting.ts, and the winner's part is takeover.ts.
+// Source: SPEC E1 to E8, E14; clusterHandleSlaveFailover. Boundary: the delay is delay.ts, votes are voting.ts, the win is takeover.ts.
 import type { Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { milliseconds } from '../kernel/time';
 import { replicaLink, replicationOffset } from '../server';
+import { traitsOf } from '../versions';
+import { endElection } from './attempt';
 import type { ClusterState, Election, NodeState } from './cluster';
 import { clock, iAmMaster, myMaster, noElection, quorum } from './cluster';
+import { delayStep, emptyDelay, isFirstInLine, isScaled, rankDelay, ranksOf } from './delay';
 import { broadcastPong } from './gossip';
-import type { AuthAck, AuthRequest } from './messages';
+import type { AuthAck, AuthRequest, Header } from './messages';
 import { HEADER_BYTES } from './messages';
 import { note } from './notes';
 import { buildHeader, sendTo } from './send';
 import { NOBODY } from './slots';
-import { FAIL, NOFAILOVER, eachNode, hasFlag, isVoter, masterOf } from './table';
+import { FAIL, eachNode, hasFlag, isVoter, masterOf } from './table';
 import { replaceMaster } from './takeover';
 
-const DELAY_MS = 500; // lets the FAIL message travel before a replica asks for votes
-const RANDOM_DELAY_MS = 500; // keeps replicas of equal rank from asking at the same time and splitting the votes
-const RANK_DELAY_MS = 1000; // lets the replica with the most data go first
 const LEAST_TIMEOUT_MS = 2000;
 
 /**
  * One step of a replica's attempt, taken at every cron and after every vote. In this order:
  * 1) E1. it may stand at all, 2) E3. an attempt is scheduled, again if the last one is long over, 3) E4. the attempt is
- * postponed if other replicas turn out to have more data, 4) its time has come, 5) E5. and is not too long ago, 6) all
+ * moved if the replica's rank has changed, 4) its time has come, 5) E5. and is not too long ago, 6) all
  * nodes have been asked, 7) E7. a majority has voted for it: E8. it takes over.
  */
 export function stepElection(node: NodeState, out: Outbox): void {
   const { cluster } = node;
   if (!mayStand(node, out)) return;
-  const { election } = cluster;
   const now = clock(out.now);
   const { timeout, retry } = deadlines(node);
-  const age = now - election.startsAt;
-
-  if (age > retry) return schedule(node, now, out);
-  if (!election.asked && cluster.attempt === null) postponeIfOutranked(node, out);
+  if (now - cluster.election.startsAt > retry) {
+    schedule(node, now, out);
+    if (!traitsOf(node.server).electsInSameTurn) return;
+  } else if (!cluster.election.asked && cluster.attempt === null) rankAgain(node, now, out);
+  const { election } = cluster;
   if (now < election.startsAt) return;
-  if (age > timeout) return expire(cluster, out);
+  if (now - election.startsAt > timeout) return expire(cluster, out);
   if (!election.asked) return askForVotes(node, out);
   if (election.votes.length >= quorum(cluster)) replaceMaster(node, election, out);
 }
@@ -50,7 +50,7 @@ export function deadlines({ server }: NodeState): { readonly timeout: number; re
 
 /**
  * E1. A replica stands when 1) it knows its master, 2) that master is FAIL, 3) the configuration does not forbid it, 4) the
- * master is responsible for slots, and 5) E2. its own data are young enough. E11. A manual failover needs only 1) and 4).
+ * master has slots (not on Valkey), and 5) E2. its own data are young enough. E11. A manual failover needs only 1) and 4).
  */
 function mayStand(node: NodeState, out: Outbox): boolean {
   const { cluster, server } = node;
@@ -62,7 +62,8 @@ function mayStand(node: NodeState, out: Outbox): boolean {
   }
   if (server.parameters['cluster-replica-no-failover'] && !isManual)
     return refuse(cluster, { why: 'forbidden', age: 0, limit: 0 }, out);
-  if (cluster.table.slots[master] === 0) return refuse(cluster, { why: 'noSlots', age: 0, limit: 0 }, out);
+  if (cluster.table.slots[master] === 0 && !traitsOf(server).electsWithoutSlots)
+    return refuse(cluster, { why: 'noSlots', age: 0, limit: 0 }, out);
   const age = dataAge(node, out);
   const limit = oldestData(node);
   if (age > limit && !isManual) return refuse(cluster, { why: 'dataTooOld', age, limit }, out);
@@ -105,52 +106,78 @@ export function oldestData({ server: { parameters } }: NodeState): number {
 }
 
 /**
- * E3. The attempt begins after a fixed delay, a random one and one for the rank. E11. A manual one begins at
- * once. The other replicas of the master learn our offset.
+ * E3. The attempt begins after a fixed delay, a random one and one for the ranks. E11. A manual one begins at
+ * once, and so does that of a replica that is first in line. The other replicas of the master learn our offset.
  */
 function schedule(node: NodeState, now: number, out: Outbox): void {
-  const { cluster } = node;
+  const { cluster, server } = node;
   const { attempt } = cluster;
-  const byChance = DELAY_MS + out.random('election', RANDOM_DELAY_MS);
-  const rank = attempt === null ? myRank(node) : 0;
-  const delay = attempt === null ? byChance + rank * RANK_DELAY_MS : 0;
+  const step = delayStep(server);
+  const random = out.random('election', Math.max(1, step));
+  const ranks = attempt === null ? ranksOf(node, now, out) : { rank: 0, shardRank: 0 };
+  const isFirst = attempt === null && isFirstInLine(node, ranks);
+  const waits = attempt === null && !isFirst;
+  const delay = waits ? step + random + rankDelay(server, ranks) + emptyDelay(server) : 0;
   cluster.todo.failover = attempt !== null;
-  const election = { ...noElection(), startsAt: now + delay, rank, epoch: cluster.election.epoch };
+  const election = { ...noElection(), ...ranks, startsAt: now + delay, epoch: cluster.election.epoch };
   const master = myMaster(cluster);
   cluster.election = election;
+  const parts = { step: milliseconds(step), random: milliseconds(random), shardRank: ranks.shardRank };
   election.scheduled = note(out, {
     type: 'electionScheduled',
     delay: milliseconds(delay),
-    rank,
-    offset: replicationOffset(node.server),
+    rank: ranks.rank,
+    offset: replicationOffset(server),
+    ...(waits && isScaled(server) && parts),
+    ...(isFirst && { first: true }),
     causes: [attempt?.why ?? cluster.why.fail.get(master) ?? NO_NOTE],
   });
   broadcastPong(node, out, (id) => masterOf(cluster.table, id) === master);
 }
 
-/** E4. How many other replicas of the same master are known to have more data. */
-function myRank({ cluster, server }: NodeState): number {
-  const { table, id: self } = cluster;
-  const master = myMaster(cluster);
-  const offset = replicationOffset(server);
-  let rank = 0;
-  eachNode(table, (id) => {
-    if (id === self || masterOf(table, id) !== master || hasFlag(table, id, NOFAILOVER)) return;
-    if ((table.offset[id] as number) > offset) rank += 1;
-  });
-  return rank;
+/**
+ * E4. While the replica waits, its ranks are computed again. A higher one makes the wait longer. Only a scaled
+ * delay also shrinks, and it ends when the replica is first in line.
+ */
+function rankAgain(node: NodeState, now: number, out: Outbox): void {
+  const { cluster, server } = node;
+  const { election } = cluster;
+  const ranks = ranksOf(node, now, out);
+  if (!isScaled(server) && ranks.rank <= election.rank) return;
+  const isFirst = isFirstInLine(node, ranks);
+  const before = election.startsAt;
+  election.startsAt = isFirst ? now : before + rankDelay(server, ranks) - rankDelay(server, election);
+  election.expired &&= !isFirst;
+  Object.assign(election, ranks);
+  const change = Math.max(election.startsAt, now) - Math.max(before, now);
+  const causes = [election.scheduled];
+  if (change < 0) {
+    const delay = milliseconds(-change);
+    note(out, { type: 'electionAdvanced', ...ranks, delay, ...(isFirst && { first: true }), causes });
+  } else if (!isFirst && election.startsAt > before) {
+    const delay = milliseconds(election.startsAt - before);
+    note(out, {
+      type: 'electionPostponed',
+      ...(isScaled(server) ? ranks : { rank: ranks.rank }),
+      delay,
+      causes,
+    });
+  }
 }
 
-/** E4. While the replica waits, its rank is computed again. A higher rank makes the wait longer, a lower one changes nothing. */
-function postponeIfOutranked(node: NodeState, out: Outbox): void {
-  const { election } = node.cluster;
-  const rank = myRank(node);
-  if (rank <= election.rank) return;
-  const delay = (rank - election.rank) * RANK_DELAY_MS;
-  election.startsAt += delay;
-  election.rank = rank;
-  const causes = [election.scheduled];
-  note(out, { type: 'electionPostponed', rank, delay: milliseconds(delay), causes });
+/** E14. A master shows a new config epoch. If that is at least the election's, the votes have gone to it, or are worthless. */
+export function onNewerMaster(node: NodeState, sender: number, header: Header, out: Outbox): void {
+  const { cluster, server } = node;
+  const { election, table } = cluster;
+  if (!traitsOf(server).resetsElection || !election.asked || header.configEpoch < election.epoch) return;
+  const master = myMaster(cluster);
+  const standsAgain = hasFlag(table, master, FAIL) || cluster.attempt?.canStart === true;
+  if (standsAgain && masterOf(table, sender) !== master) {
+    const causes = [election.started, header.aside.claim];
+    note(out, { type: 'electionAbandoned', epoch: election.epoch, for: out.ownerName(sender), causes });
+  }
+  endElection(node);
+  cluster.todo.failover = true;
 }
 
 /** E5. The attempt is too old to be valid. This is noted once. */
@@ -183,7 +210,7 @@ function askForVotes(node: NodeState, out: Outbox): void {
     kind: 'authRequest',
     bytes: HEADER_BYTES,
     header: buildHeader(node),
-    forceAck: cluster.attempt !== null,
+    forceAck: cluster.attempt !== null || isFirstInLine(node, election), // E3. it may be faster than the FAIL
     aside: { election: election.started },
   };
   eachNode(cluster.table, (id) => sendTo(cluster, id, request, out));

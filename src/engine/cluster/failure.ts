@@ -3,8 +3,9 @@
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { milliseconds } from '../kernel/time';
-import type { ClusterState, NodeState } from './cluster';
-import { clock, iAmMaster, quorum } from './cluster';
+import { traitsOf } from '../versions';
+import type { NodeState } from './cluster';
+import { clock, iAmMaster, myMaster, quorum } from './cluster';
 import { peerAddress } from './links';
 import type { FailPacket } from './messages';
 import { FAIL_BYTES } from './messages';
@@ -22,9 +23,11 @@ import {
   eachNode,
   hasFlag,
   knows,
+  isMaster,
   isVoter,
   openPong,
   setFlag,
+  toSeconds,
 } from './table';
 
 const REPORT_VALIDITY = 2; // node timeouts: a master that still suspects has repeated its report by then
@@ -51,6 +54,14 @@ export function suspectIfSilent(node: NodeState, id: number, now: number, out: O
     id,
     note(out, { type: 'pfail', about: out.ownerName(id), silence: milliseconds(silence), causes }),
   );
+  if (countsOwnSuspicion(node)) markFailIfQuorum(node, id, out);
+}
+
+/** F4. Otherwise it counts only when a report comes. */
+export function countsOwnSuspicion({ cluster, server }: NodeState): boolean {
+  const when = traitsOf(server).countsOwnSuspicion;
+  if (when === 'alone') return iAmMaster(cluster) && cluster.size === 1;
+  return when === 'always' && isVoter(cluster.table, cluster.id);
 }
 
 /** F2, F6. The peer has answered on our own connection. PFAIL ends at once, FAIL only under conditions. */
@@ -96,11 +107,25 @@ interface FailureReport {
   readonly why: NoteNumber | undefined;
 }
 
-/** F3. A master's gossip shows a node as failing. That adds a report or renews one, and then the reports are counted. */
-export function onFailureReported(node: NodeState, { about, by, why }: FailureReport, out: Outbox): void {
-  const { cluster } = node;
-  const { table } = cluster;
-  const now = clock(out.now);
+/** F3. Whether the suspicion of that node counts here. */
+export const isReporter = ({ cluster: { table }, server }: NodeState, id: number): boolean =>
+  traitsOf(server).reporters === 'voters' ? isVoter(table, id) : isMaster(table, id);
+
+/** F3. Whether gossip of that node is looked at for failures. Valkey counts the reports, or ends one, whoever speaks. */
+export const isHeeded = ({ cluster: { table }, server }: NodeState, id: number): boolean =>
+  traitsOf(server).reporters === 'voters' ? knows(table, id) : isMaster(table, id);
+
+/** F3. Gossip shows a node as failing. A reporter's adds a report or renews one, and then the reports are counted. */
+export function onFailureReported(node: NodeState, report: FailureReport, out: Outbox): void {
+  if (isReporter(node, report.by)) addReport(node, report, out);
+  markFailIfQuorum(node, report.about, out);
+}
+
+function addReport(node: NodeState, { about, by, why }: FailureReport, out: Outbox): void {
+  const { table } = node.cluster;
+  const { coarseReports } = traitsOf(node.server);
+  if (coarseReports && hasFlag(table, about, FAIL)) return;
+  const now = coarseReports ? (toSeconds(clock(out.now)) + 1) * 1000 : clock(out.now);
   let reports = table.reports.get(about);
   if (!reports) {
     reports = { by: [], at: [], notes: [] };
@@ -112,19 +137,19 @@ export function onFailureReported(node: NodeState, { about, by, why }: FailureRe
   else {
     reports.by.push(by);
     reports.at.push(now);
-    reports.notes.push(noteReport(cluster, { about, by, why }, out));
+    reports.notes.push(noteReport(node, { about, by, why }, out));
   }
-  markFailIfQuorum(node, about, out);
 }
 
 /** Once the node is FAIL here, further reports change nothing and are not worth a note. */
-function noteReport(cluster: ClusterState, { about, by, why }: FailureReport, out: Outbox): NoteNumber {
+function noteReport(node: NodeState, { about, by, why }: FailureReport, out: Outbox): NoteNumber {
+  const { cluster } = node;
   if (hasFlag(cluster.table, about, FAIL)) return NO_NOTE;
   return note(out, {
     type: 'failureReported',
     about: out.ownerName(about),
     by: out.ownerName(by),
-    reports: accusers(cluster, about),
+    reports: accusers(node, about),
     needed: quorum(cluster),
     causes: [why ?? NO_NOTE],
   });
@@ -164,8 +189,9 @@ export function failureReportsOf(node: NodeState, about: number, out: Outbox): n
 }
 
 /** Masters that count towards the quorum here: those that reported, and this node if it is a master that suspects. */
-export function accusers(cluster: ClusterState, about: number): number {
-  const own = iAmMaster(cluster) && hasFlag(cluster.table, about, FAILING) ? 1 : 0;
+export function accusers(node: NodeState, about: number): number {
+  const { cluster } = node;
+  const own = isReporter(node, cluster.id) && hasFlag(cluster.table, about, FAILING) ? 1 : 0;
   return own + (cluster.table.reports.get(about)?.by.length ?? 0);
 }
 
@@ -179,9 +205,16 @@ function markFailIfQuorum(node: NodeState, about: number, out: Outbox): void {
   const { cluster } = node;
   const { table, why } = cluster;
   if (!hasFlag(table, about, PFAIL)) return;
-  if (accusers(cluster, about) < quorum(cluster)) return;
+  if (accusers(node, about) < quorum(cluster)) return;
   const causes = [why.pfail.get(about) ?? NO_NOTE, ...(table.reports.get(about)?.notes ?? [])];
   markFail(node, about, out, { by: 'quorum', causes });
+  broadcastFail(node, about, out);
+}
+
+/** G3. Another id lives at the node's address, so it will not come back. This node alone decides, and tells all. */
+export function markFailOfStranger(node: NodeState, about: number, cause: NoteNumber, out: Outbox): void {
+  if (!traitsOf(node.server).strangerFails || hasFlag(node.cluster.table, about, FAIL)) return;
+  markFail(node, about, out, { by: 'stranger', causes: [cause] });
   broadcastFail(node, about, out);
 }
 
@@ -197,9 +230,10 @@ function markFail(
   node: NodeState,
   about: number,
   out: Outbox,
-  how: { readonly by: 'quorum' | 'message'; readonly causes: readonly NoteNumber[] },
+  how: { readonly by: 'quorum' | 'message' | 'stranger'; readonly causes: readonly NoteNumber[] },
 ): void {
-  const { table, todo, why } = node.cluster;
+  const { cluster, server } = node;
+  const { table, todo, why } = cluster;
   if (hasFlag(table, about, PFAIL)) clearSuspicion(table, about);
   setFlag(table, about, FAIL);
   table.failed += 1;
@@ -207,6 +241,9 @@ function markFail(
   todo.state = todo.save = true;
   why.pfail.delete(about);
   why.fail.set(about, note(out, { type: 'fail', about: out.ownerName(about), ...how }));
+  if (about !== myMaster(cluster) || !traitsOf(server).electsInSameTurn) return;
+  cluster.sawMasterFail = put(cluster.sawMasterFail, cluster.id, true);
+  todo.failover = true;
 }
 
 /** F4. Tells every node with a link, the failed one included: it may still be able to hear. */

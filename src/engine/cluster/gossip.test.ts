@@ -135,7 +135,7 @@ describe('links', () => {
     const { cluster } = world.node('n4');
     const id = world.id('n2');
     const reached = (): number => world.sent.length;
-    sendTo(cluster, id, heartbeat(world.node('n4'), 'pong', world.out), world.out);
+    sendTo(cluster, id, heartbeat(world.node('n4'), 'pong', 0, world.out), world.out);
     world.wait(1);
     sendPing(world.node('n4'), id, world.out);
     expect(reached()).toBe(1);
@@ -159,7 +159,7 @@ describe('what a section says', () => {
       const world = rehearse(sizes);
       for (let draw = 1; draw <= 50; draw++) {
         world.draws.push(draw * 0x517c_c1b7);
-        const ids = entries(heartbeat(world.node('n1'), 'ping', world.out)).map(({ id }) => id);
+        const ids = entries(heartbeat(world.node('n1'), 'ping', 0, world.out)).map(({ id }) => id);
         expect(ids.length).toBeLessThanOrEqual(sizes.size);
         expect(new Set(ids).size).toBe(ids.length);
         expect(ids).not.toContain(world.id('n1'));
@@ -173,7 +173,7 @@ describe('what a section says', () => {
     world.refresh(n1);
     suspect(n1, world.id('n2'));
     const named = (): boolean =>
-      entries(heartbeat(n1, 'ping', world.out)).some(
+      entries(heartbeat(n1, 'ping', 0, world.out)).some(
         ({ id, flags }) => id === world.id('n2') && (flags & PFAIL) !== 0,
       );
     expect(named()).toBe(false);
@@ -185,7 +185,7 @@ describe('what a section says', () => {
     const world = rehearse();
     const n4 = world.node('n4');
     world.refresh(n4);
-    const message = heartbeat(n4, 'ping', world.out);
+    const message = heartbeat(n4, 'ping', 0, world.out);
     const { header } = message;
     expect(header).toMatchObject({ sender: world.id('n4'), replicaOf: world.id('n1'), configEpoch: 1 });
     expect(header.slots.count).toBe(5461); // its master's

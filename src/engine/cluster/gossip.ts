@@ -2,9 +2,10 @@
 // Source: SPEC G4 to G9; clusterSendPing, clusterProcessGossipSection. Boundary: what a suspicion means is in failure.ts.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
+import { traitsOf } from '../versions';
 import type { ClusterState, NodeState } from './cluster';
 import { clock } from './cluster';
-import { onFailureDenied, onFailureReported, pruneReports } from './failure';
+import { isHeeded, onFailureDenied, onFailureReported, pruneReports } from './failure';
 import { dropLink, linkTo } from './links';
 import type { Heartbeat } from './messages';
 import {
@@ -36,7 +37,6 @@ import {
   clearFlag,
   eachNode,
   hasFlag,
-  isMaster,
   knows,
   openFacts,
   pongSecond,
@@ -46,7 +46,6 @@ import {
   withLaterPong,
 } from './table';
 import { makeUpShardId } from './shardIds';
-import { traitsOf } from '../versions';
 
 /** How far in the future a gossiped pong may lie: clocks of different machines differ. */
 const CLOCK_TOLERANCE_MS = 500;
@@ -64,7 +63,7 @@ export function sendPing(node: NodeState, id: number, out: Outbox): void {
   const { cluster } = node;
   if (linkTo(cluster, id) === null) return;
   startPing(cluster.table, id, clock(out.now));
-  sendTo(cluster, id, heartbeat(node, 'ping', out), out);
+  sendTo(cluster, id, heartbeat(node, 'ping', id, out), out);
 }
 
 /** S15. Asks the receiver to add this node. No wait begins. MEET is sent once, or S31. on each new link. */
@@ -72,7 +71,7 @@ export function sendMeet(node: NodeState, id: number, out: Outbox): void {
   const { cluster } = node;
   const { table } = cluster;
   if (!traitsOf(node.server).meetsAgain) clearFlag(table, id, MEET);
-  const meet = heartbeat(node, 'meet', out);
+  const meet = heartbeat(node, 'meet', id, out);
   const aside = { ...meet.aside, meeting: table.handshakes.get(id)?.why };
   sendTo(cluster, id, { ...meet, aside }, out);
 }
@@ -83,14 +82,15 @@ export function broadcastPong(node: NodeState, out: Outbox, to: (id: number) => 
   const { table } = cluster;
   eachNode(table, (id) => {
     if (linkTo(cluster, id) !== null && !hasFlag(table, id, HANDSHAKE) && to(id))
-      sendTo(cluster, id, heartbeat(node, 'pong', out), out);
+      sendTo(cluster, id, heartbeat(node, 'pong', id, out), out);
   });
 }
 
-/** G4. Each heartbeat carries a gossip section of its own. */
-export function heartbeat(node: NodeState, kind: Heartbeat['kind'], out: Outbox): Heartbeat {
+/** G4. Each heartbeat carries a gossip section of its own. `to` is NOBODY for an unknown receiver. */
+export function heartbeat(node: NodeState, kind: Heartbeat['kind'], to: number, out: Outbox): Heartbeat {
   const { cluster } = node;
-  const gossip = gossipSection(cluster, out.random('gossip', 0x1_0000_0000));
+  const leftOut = traitsOf(node.server).gossipsAboutReceiver ? NOBODY : to;
+  const gossip = gossipSection(cluster, leftOut, out.random('gossip', 0x1_0000_0000));
   const failing = notesOfFailures(cluster, gossip);
   const header = buildHeader(node);
   const bans = bansToTell(node, out);
@@ -112,12 +112,17 @@ const NONE_FAILING = { failing: null } as const;
  * G5. A tenth of the known nodes, at least 3, drawn at random; then the nodes that were suspected
  * before the last cron. One draw of the process's stream seeds the many that a section needs.
  */
-function gossipSection({ table, suspectsAtCron }: ClusterState, seed: number): readonly number[] {
+function gossipSection(
+  { table, suspectsAtCron }: ClusterState,
+  leftOut: number,
+  seed: number,
+): readonly number[] {
   const known = table.members.ids.length;
   const others = known - 2; // neither this node nor the receiver
   const wanted = Math.max(0, Math.min(Math.max(Math.floor(known / 10), LEAST_ENTRIES), others));
   const suspects = Math.min(suspectsAtCron, table.suspects.length);
   const facts = tellable(table);
+  if (leftOut !== NOBODY && !hasFlag(table, leftOut, PFAIL)) facts[leftOut] = DRAWN;
   const gossip = new Array<number>(wanted + suspects);
   let end = drawEntries(table, facts, seed, wanted, gossip);
   for (let i = 0; i < suspects; i++) {
@@ -209,7 +214,7 @@ export function onGossip(node: NodeState, sender: number, message: Heartbeat, ou
   const { facts } = table;
   const latest = toSeconds(now + CLOCK_TOLERANCE_MS);
   const mayMove = anyFailing(table);
-  const senderIsMaster = isMaster(table, sender);
+  const heeds = isHeeded(node, sender);
   for (let at = 0; at < gossip.length; at++) {
     const entry = gossip[at] as number;
     const id = gossipId(entry);
@@ -220,10 +225,10 @@ export function onGossip(node: NodeState, sender: number, message: Heartbeat, ou
       if (sender !== NOBODY && !(flags & NOADDR) && !isForgotten(cluster, id, out))
         takeIn(cluster, { id, flags, address: message.addresses.of[id] ?? 0 }, sender, out);
     } else if (flags & FAILING) {
-      if (senderIsMaster && id !== cluster.id)
+      if (heeds && id !== cluster.id)
         onFailureReported(node, { about: id, by: sender, why: message.aside.failing?.get(id) }, out);
     } else {
-      if (senderIsMaster && pongSecond(known) === CLOSED) onFailureDenied(table, id, sender);
+      if (heeds && pongSecond(known) === CLOSED) onFailureDenied(table, id, sender);
       if (pong <= latest) facts[id] = withLaterPong(facts[id] as number, pong);
       if (mayMove && hasFlag(table, id, FAILING)) onAddressHeard(cluster, id, message, out);
     }

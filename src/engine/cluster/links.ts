@@ -2,7 +2,8 @@
 // Source: SPEC G2; createClusterLink, freeClusterLink, setClusterNodeToInboundClusterLink. Boundary: sending is send.ts.
 // Tags: the peer's row on our own connections, minus that row on the peer's, 0 while we do not know whose connection it is.
 import type { ConnectionId, Outbox } from '../kernel/process';
-import type { ClusterState } from './cluster';
+import { traitsOf } from '../versions';
+import type { ClusterState, NodeState } from './cluster';
 import { clock } from './cluster';
 import type { PeerTable } from './table';
 import { LINKED, NO_CONNECTION, addressOf, clearFlag, forgetOldestPong, hasFlag, setFlag } from './table';
@@ -53,6 +54,23 @@ export function connectTo(cluster: ClusterState, id: number, out: Outbox): void 
   table.unlinked.splice(table.unlinked.indexOf(id), 1);
   setFlag(table, id, LINKED);
   forgetOldestPong(table, id);
+}
+
+const CRON_MS = 100;
+const ATTEMPTS_PER_HALF_TIMEOUT = 10;
+
+/** G2. The attempts that one cron has, and the pause (ms) for a peer when there are none. Null without a limit. */
+export function reconnectLimit({
+  cluster,
+  server,
+}: NodeState): { readonly budget: number; readonly pause: number } | null {
+  if (!traitsOf(server).limitsReconnects) return null;
+  const half = server.parameters['cluster-node-timeout'] >> 1;
+  const peersPerCron = half && Math.floor((cluster.table.members.ids.length * CRON_MS) / half);
+  return {
+    budget: ATTEMPTS_PER_HALF_TIMEOUT * peersPerCron,
+    pause: Math.floor(half / ATTEMPTS_PER_HALF_TIMEOUT),
+  };
 }
 
 /** The connection is gone already (refused, or closed by the peer). */

@@ -5,7 +5,8 @@
 import type { ConnectionId, NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds } from '../kernel/time';
 import { pauseClients, replicationOffset } from '../server';
-import { resetManualFailover } from './attempt';
+import { traitsOf } from '../versions';
+import { endElection, resetManualFailover } from './attempt';
 import type { NodeState } from './cluster';
 import { clock, iAmMaster, myMaster } from './cluster';
 import { bumpEpoch } from './epochs';
@@ -19,24 +20,36 @@ import { NOBODY } from './slots';
 import { masterOf } from './table';
 import { takeOver } from './takeover';
 
-const TIMEOUT_MS = 5000; // CLUSTER_MF_TIMEOUT
-const PAUSE_MS = 2 * TIMEOUT_MS; // the old master must not take writes again before the new one is known
+const PAUSE = 2; // time limits: the old master must not take writes again before the new one is known
+
+/** Only Valkey lets a person set it. */
+const timeLimit = ({ server }: NodeState): number => server.parameters['cluster-manual-failover-timeout'];
+
+interface Order {
+  readonly how: ManualHow;
+  readonly byMaster?: true;
+}
 
 /** E9. Begins an attempt of this replica, and gives up an earlier one. */
-export function startManualFailover(node: NodeState, how: ManualHow, cause: NoteNumber, out: Outbox): void {
+export function startManualFailover(node: NodeState, order: Order, cause: NoteNumber, out: Outbox): void {
+  const { how } = order;
   const { cluster } = node;
   const master = myMaster(cluster);
   const name = out.ownerName(master);
   resetManualFailover(node, out);
-  const why = note(out, { type: 'manualFailoverStarted', master: name, how, causes: [cause] });
+  const why = note(out, { type: 'manualFailoverStarted', master: name, ...order, causes: [cause] });
   cluster.attempt = {
-    endsAt: clock(out.now) + TIMEOUT_MS,
+    endsAt: clock(out.now) + timeLimit(node),
     replica: NOBODY,
     masterOffset: null,
     canStart: how === 'FORCE',
     why,
   };
   if (how === 'FAILOVER') sendTo(cluster, master, mfStart(node, why), out);
+  if (how === 'FORCE') {
+    endElection(node);
+    cluster.todo.manual ||= traitsOf(node.server).electsInSameTurn;
+  }
   if (how !== 'TAKEOVER') return;
   bumpEpoch(cluster, 'TAKEOVER', why, out);
   takeOver(node, [why], out);
@@ -63,10 +76,13 @@ export function onMfStart(
   resetManualFailover(node, out);
   const causes = [packet.aside.request];
   const why = note(out, { type: 'writesPaused', for: out.ownerName(sender), causes });
-  const endsAt = clock(out.now) + TIMEOUT_MS;
+  const endsAt = clock(out.now) + timeLimit(node);
   cluster.attempt = { endsAt, replica: sender, masterOffset: null, canStart: false, why };
-  pauseClients(server, 'failover', { until: after(out.now, milliseconds(PAUSE_MS)), what: 'write' });
-  answer(cluster, connection, heartbeat(node, 'ping', out), out);
+  pauseClients(server, 'failover', {
+    until: after(out.now, milliseconds(PAUSE * timeLimit(node))),
+    what: 'write',
+  });
+  answer(cluster, connection, heartbeat(node, 'ping', sender, out), out);
 }
 
 /** E10. Only the first offset that the paused master tells counts. */
@@ -79,12 +95,14 @@ export function onMasterPaused({ cluster }: NodeState, sender: number, header: H
 }
 
 /** E10. Once this replica has everything that the master had written, the election may begin. */
-export function stepManualFailover({ cluster, server }: NodeState, out: Outbox): void {
+export function stepManualFailover(node: NodeState, out: Outbox): void {
+  const { cluster, server } = node;
   const { attempt } = cluster;
   if (attempt === null || attempt.canStart || attempt.masterOffset === null) return;
   const offset = replicationOffset(server);
   if (offset === attempt.masterOffset) {
     attempt.canStart = true;
+    endElection(node);
     attempt.why = note(out, { type: 'manualFailoverReady', offset, causes: [attempt.why] });
   } else cluster.todo.manual = true; // the stream is still on its way
 }

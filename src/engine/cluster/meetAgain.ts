@@ -33,7 +33,7 @@ export function meetOneSided(node: NodeState, now: number, out: Outbox): void {
     ) {
       oneSided.set(id, now);
       const meeting = note(out, { type: 'meetRepeated', to: out.ownerName(id) });
-      const meet = heartbeat(node, 'meet', out);
+      const meet = heartbeat(node, 'meet', id, out);
       sendTo(cluster, id, { ...meet, aside: { ...meet.aside, meeting } }, out);
     }
   }

@@ -28,6 +28,8 @@ export interface Header {
   readonly state: 'ok' | 'fail';
   /** The sender is a master that has paused for a manual failover. */
   readonly paused: boolean;
+  /** E3. The sender has seen its master FAIL. Only Valkey says so. */
+  readonly sawMasterFail: boolean;
   readonly aside: {
     /** The note that made the sender (or its master) the owner of these slots. */
     readonly claim: NoteNumber;

@@ -4,6 +4,7 @@ import type { Behaviour, Input, Outbox } from '../kernel/process';
 import { handleServer, leaveSlots } from '../server';
 import { everyCommand } from '../server/commands/every';
 import type { Deployment } from '../server/deployment';
+import { traitsOf } from '../versions';
 import { announce } from './announce';
 import { iAmMaster } from './cluster';
 import type { NodeState } from './cluster';
@@ -14,6 +15,7 @@ import { clusterCron } from './cron';
 import { crashNode, loadNode, wipeNode } from './disk';
 import { stepElection } from './election';
 import { broadcastPong, sendMeet, sendPing } from './gossip';
+import { handOver } from './handover';
 import { inboundLost, linkLost } from './links';
 import { stepManualFailover } from './manual';
 import type { BusMessage } from './messages';
@@ -24,10 +26,9 @@ import { onAcknowledged } from './send';
 import { contains } from './slots';
 import { updateState } from './state';
 import { verifyData } from './verify';
-import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, restorePing, setFlag } from './table';
+import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restorePing, setFlag } from './table';
 import { completeShardIds } from './shardIds';
 import { yieldTo } from './takeover';
-import { traitsOf } from '../versions';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -48,6 +49,8 @@ const deployment: Deployment<NodeState> = {
   route,
   routeWaiting,
   verifyData,
+  hasVote: ({ cluster }) => isVoter(cluster.table, cluster.id),
+  handOver,
   startsAsReplica: ({ cluster }) => !iAmMaster(cluster),
   cron: clusterCron,
   beforeSleep,
@@ -59,6 +62,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
   switch (input.type) {
     case 'boot':
       out.claim(cluster.id);
+      cluster.noDelay = traitsOf(node.server).busNoDelay;
       cluster.why.relief = input.cause;
       completeShardIds(node, out);
       if (cluster.firstUpdateAt === 0) cluster.size = traitsOf(node.server).firstClusterSize;
@@ -122,6 +126,7 @@ function beforeSleep(node: NodeState, out: Outbox): void {
   if (todo.follow !== null) yieldTo(node, todo.follow.master, todo.follow.why, out);
   todo.follow = null;
   tellListeners(node, out);
+  if (state && todo.failover && traitsOf(node.server).electsInSameTurn) updateState(node, out); // it counts the voters
   if (manual) stepManualFailover(node, out);
   for (let again = manual || todo.failover; again; again = todo.failover) {
     todo.failover = false; // E11. a manual attempt begins in the same turn

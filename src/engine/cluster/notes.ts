@@ -5,7 +5,14 @@ import type { NoteBody, NoteNumber, Outbox } from '../kernel/process';
 import type { BusMessage } from './messages';
 
 export type VoteRefusal =
-  'notMaster' | 'oldEpoch' | 'alreadyVoted' | 'notReplica' | 'masterUp' | 'tooSoon' | 'slotEpoch';
+  | 'notMaster'
+  | 'starting'
+  | 'oldEpoch'
+  | 'alreadyVoted'
+  | 'notReplica'
+  | 'masterUp'
+  | 'tooSoon'
+  | 'slotEpoch';
 
 /** Why a node takes a config epoch without a vote. */
 export type EpochReason = 'BUMPEPOCH' | 'SETSLOT' | 'TAKEOVER';
@@ -36,16 +43,38 @@ export type ClusterNote = NoteBody &
         readonly reports: number;
         readonly needed: number;
       }
-    | { readonly type: 'fail'; readonly about: string; readonly by: 'quorum' | 'message' }
+    /** `stranger`: another id has answered at its address. */
+    | { readonly type: 'fail'; readonly about: string; readonly by: 'quorum' | 'message' | 'stranger' }
     | { readonly type: 'failCleared'; readonly about: string }
     | {
         readonly type: 'electionScheduled';
         readonly delay: Duration;
         readonly rank: number;
         readonly offset: number;
+        /** Of a scaled delay: step + random + (2 × rank + shardRank) × step, and 500 ms more with offset 0. */
+        readonly step?: Duration;
+        readonly random?: Duration;
+        readonly shardRank?: number;
+        /** There is no delay, because the replica is first in line. */
+        readonly first?: boolean;
       }
-    /** The rank grew while waiting: the election is later by `delay`. */
-    | { readonly type: 'electionPostponed'; readonly rank: number; readonly delay: Duration }
+    /** A rank grew while waiting: the election is later by `delay`. */
+    | {
+        readonly type: 'electionPostponed';
+        readonly rank: number;
+        readonly shardRank?: number;
+        readonly delay: Duration;
+      }
+    /** A rank fell, or the replica has turned out to be `first` in line: the election is earlier by `delay`. */
+    | {
+        readonly type: 'electionAdvanced';
+        readonly rank: number;
+        readonly shardRank: number;
+        readonly delay: Duration;
+        readonly first?: true;
+      }
+    /** A master of another shard has that epoch or a later one, so the replica begins anew. */
+    | { readonly type: 'electionAbandoned'; readonly epoch: number; readonly for: string }
     /** Why a replica of a failed master does not stand; once per reason and failure. */
     | {
         readonly type: 'electionRefused';
@@ -121,8 +150,15 @@ export type ClusterNote = NoteBody &
       }
     /** A replica leaves `from`, which has others, for a master that has lost its last one. */
     | { readonly type: 'replicaMigrated'; readonly master: string; readonly from: string }
-    /** A replica was told to take over from `master`, which is running. */
-    | { readonly type: 'manualFailoverStarted'; readonly master: string; readonly how: ManualHow }
+    /** A replica was told to take over from `master`, which is running, or `byMaster` as that one shut down. */
+    | {
+        readonly type: 'manualFailoverStarted';
+        readonly master: string;
+        readonly how: ManualHow;
+        readonly byMaster?: boolean;
+      }
+    /** A master was to hand over as it shut down, but a replica is too old for that, or none has all its data. */
+    | { readonly type: 'handoverSkipped'; readonly why: 'oldReplica' | 'noReplica' }
     /** A master takes no writes, to let its replica `for` catch up with it. */
     | { readonly type: 'writesPaused'; readonly for: string }
     /** The replica has everything that its paused master had written. */

@@ -1,12 +1,13 @@
 // Handles one packet of the bus: first what every header tells, then what its type asks for. Source: SPEC G3, G10;
 // clusterProcessPacket. Boundary: the order of the steps is here, and each step is in the file that it calls.
 import type { ConnectionId, Outbox } from '../kernel/process';
-import type { ClusterState, NodeState } from './cluster';
+import { put } from '../kernel/rare';
+import type { NodeState } from './cluster';
 import { clock } from './cluster';
-import { onAuthAck } from './election';
-import { onAlive, onFailPacket } from './failure';
+import { onAuthAck, onNewerMaster } from './election';
+import { markFailOfStranger, onAlive, onFailPacket } from './failure';
 import { heartbeat, onGossip } from './gossip';
-import { NO_ADDRESS, bindInbound, dropLink } from './links';
+import { NO_ADDRESS, bindInbound, dropLink, peerAddress } from './links';
 import { learnOwnAddress, onHandshakeAnswer, onMeet, updateAddress } from './meet';
 import type { BusMessage, Header, Heartbeat } from './messages';
 import { typeNumber } from './messages';
@@ -55,7 +56,9 @@ export function onPacket(
   if (sender !== NOBODY) {
     if (tag === 0) bindInbound(table, sender, connection, out);
     table.dataReceived[sender] = clock(out.now);
-    learnEpochs(node, sender, header);
+    learnEpochs(node, sender, header, out);
+    if (header.sawMasterFail) cluster.sawMasterFail = put(cluster.sawMasterFail, sender, true);
+    else if (cluster.sawMasterFail.size > 0) cluster.sawMasterFail.delete(sender);
     if (header.paused) onMasterPaused(node, sender, header);
   }
   switch (message.kind) {
@@ -66,7 +69,7 @@ export function onPacket(
         if (tag === 0) onMeet(node, connection, message, out);
         onGossip(node, NOBODY, message, out);
       } else if (message.kind === 'meet') onMeetOfKnown(node, sender, out);
-      answer(cluster, connection, heartbeat(node, 'pong', out), out);
+      answer(cluster, connection, heartbeat(node, 'pong', sender, out), out);
       return onHeartbeat(node, sender, message, tag, out);
     case 'pong':
       return onHeartbeat(node, sender, message, tag, out);
@@ -114,12 +117,14 @@ const isHeard = (server: NodeState['server'], { replicaOf }: Header): boolean =>
   replicaOf === NOBODY || !traitsOf(server).hearsOnlyMasters;
 
 /** G10. Epochs only grow. Ours becomes the greatest that any node shows. */
-function learnEpochs({ cluster, server }: NodeState, sender: number, header: Header): void {
+function learnEpochs(node: NodeState, sender: number, header: Header, out: Outbox): void {
+  const { cluster, server } = node;
   const { table } = cluster;
   if (header.currentEpoch > cluster.currentEpoch) cluster.currentEpoch = header.currentEpoch;
   if (header.configEpoch > (table.configEpoch[sender] as number) && isHeard(server, header)) {
     table.configEpoch[sender] = header.configEpoch;
     cluster.todo.save = true;
+    if (header.replicaOf === NOBODY) onNewerMaster(node, sender, header, out);
   }
   table.offset[sender] = header.offset;
 }
@@ -135,7 +140,7 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
   const { header } = message;
   if (tag > 0) {
     if (hasFlag(table, tag, HANDSHAKE)) return onHandshakeAnswer(node, tag, header, out);
-    if (header.sender !== tag) return onStranger(cluster, tag, out);
+    if (header.sender !== tag) return onStranger(node, tag, out);
     onAcknowledged(cluster, tag, out);
     if (message.kind === 'pong') {
       endPing(table, tag, clock(out.now));
@@ -155,11 +160,14 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
 }
 
 /** G3. Another node lives at this address. So we know no address of the node that we looked for. */
-function onStranger(cluster: ClusterState, id: number, out: Outbox): void {
+function onStranger(node: NodeState, id: number, out: Outbox): void {
+  const { cluster } = node;
+  const { ip, cport } = peerAddress(cluster.table, id, out);
   setFlag(cluster.table, id, NOADDR);
   setAddress(cluster.table, id, out.intern(NO_ADDRESS));
   cluster.todo.save = true;
   dropLink(cluster, id, out);
+  markFailOfStranger(node, id, out.blame({ ip, port: cport }), out);
 }
 
 function copyFlag(table: PeerTable, id: number, flag: number, shown: number): void {

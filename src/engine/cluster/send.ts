@@ -48,7 +48,7 @@ export function sendTo(cluster: ClusterState, id: number, message: BusMessage, o
     return;
   }
   answer(cluster, connection, message, out);
-  if (message.kind === 'ping' || message.kind === 'meet') return;
+  if (cluster.noDelay || message.kind === 'ping' || message.kind === 'meet') return;
   const sent = { until: after(out.now, DELAYED_ACK), waiting: [] };
   cluster.unacknowledged = put(cluster.unacknowledged, id, sent);
 }
@@ -70,6 +70,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
   const shard = myShard(cluster);
   const flags = flagsOf(table, id) & WIRE_FLAGS;
   const paused = cluster.attempt !== null && iAmMaster(cluster);
+  const sawMasterFail = cluster.sawMasterFail.size > 0 && cluster.sawMasterFail.has(id);
   const offset = replicationOffset(server);
   const configEpoch = table.configEpoch[shard] as number;
   const hostname = hostnameOf(table, id);
@@ -84,6 +85,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     last.currentEpoch === cluster.currentEpoch &&
     last.state === cluster.state &&
     last.paused === paused &&
+    last.sawMasterFail === sawMasterFail &&
     last.replicaOf === myMaster(cluster) &&
     last.address === cluster.address &&
     last.hostname === hostname &&
@@ -106,6 +108,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
     replicaOf: myMaster(cluster),
     state: cluster.state,
     paused,
+    sawMasterFail,
     aside: {
       claim: cluster.why.claim.get(shard) ?? NO_NOTE,
       map: cluster.ownership,

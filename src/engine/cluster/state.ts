@@ -8,7 +8,7 @@ import { note } from './notes';
 import { NOBODY } from './slots';
 import { FAIL, FAILING, eachNode, hasFlag, isVoter } from './table';
 
-const WRITABLE_DELAY_MS = 2000; // a restarted master first learns whether it was replaced
+const WRITABLE_DELAY_MS = 2000;
 const LEAST_REJOIN_DELAY_MS = 500;
 const LONGEST_REJOIN_DELAY_MS = 5000;
 
@@ -23,7 +23,7 @@ export function updateState(node: NodeState, out: Outbox): void {
   const now = clock(out.now);
   cluster.todo.state = false;
   if (cluster.firstUpdateAt === 0) cluster.firstUpdateAt = now;
-  if (iAmMaster(cluster) && cluster.state === 'fail' && now - cluster.firstUpdateAt < WRITABLE_DELAY_MS) {
+  if (isStarting(cluster, now)) {
     cluster.todo.state = true; // S9. again at the end of the next turn
     return;
   }
@@ -37,6 +37,10 @@ export function updateState(node: NodeState, out: Outbox): void {
     if (cluster.state === 'ok') goDown(cluster, down, out);
   } else if (cluster.state === 'fail' && mayReturn(node, now)) goUp(cluster, out);
 }
+
+/** S9. A restarted master first learns whether it was replaced. */
+export const isStarting = (cluster: ClusterState, now: number): boolean =>
+  iAmMaster(cluster) && cluster.state === 'fail' && now - (cluster.firstUpdateAt || now) < WRITABLE_DELAY_MS;
 
 /** S9, S10. It is down although it sees every slot covered and a majority: only a delay has to pass. */
 export const isOnlyWaiting = ({ cluster }: NodeState): boolean =>

@@ -3,7 +3,7 @@
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { replicateFrom, stopReplicating } from '../server';
 import { note as serverNote } from '../server/notes';
-import { resetManualFailover } from './attempt';
+import { endElection, resetManualFailover } from './attempt';
 import type { ClusterState, Election, NodeState } from './cluster';
 import { iAmMaster, myMaster } from './cluster';
 import { broadcastPong } from './gossip';
@@ -19,6 +19,7 @@ import { routeWaiting } from './route';
 import { redirectWaiting } from '../server/clients/redirectWaiting';
 import { forgetOldMaster } from '../server/replication/link';
 import { traitsOf } from '../versions';
+import { verifyData } from './verify';
 
 /**
  * E8. The winner 1) takes the election's epoch as its config epoch, 2) becomes a master with a history of its own, 3)
@@ -47,6 +48,8 @@ export function takeOver(node: NodeState, causes: readonly NoteNumber[], out: Ou
   updateState(node, out);
   broadcastPong(node, out, () => true);
   resetManualFailover(node, out);
+  if (traitsOf(server).checksKeysOnPromotion) verifyData(node, out);
+  endElection(node);
 }
 
 /** S6. A master that has lost its last slot copies the new owner. A replica follows the slots of its shard.
@@ -93,6 +96,7 @@ export function becomeReplicaOf(node: NodeState, master: number, order: NoteNumb
   if (isStranger) forgetOldMaster(server);
   if (traits.redirectsWaitingClients) redirectWaiting(node, { routeWaiting }, out);
   resetManualFailover(node, out);
+  endElection(node);
   return true;
 }
 

@@ -1,5 +1,6 @@
 // A master's vote. Source: SPEC E6; clusterSendFailoverAuthIfNeeded. Boundary: what the candidate does with it is election.ts.
 import type { NoteNumber, Outbox } from '../kernel/process';
+import { traitsOf } from '../versions';
 import type { NodeState } from './cluster';
 import { clock } from './cluster';
 import type { AuthAck, AuthRequest } from './messages';
@@ -8,9 +9,13 @@ import { note } from './notes';
 import type { VoteRefusal } from './notes';
 import { buildHeader, sendTo } from './send';
 import { NOBODY, eachPiece, intersection, without } from './slots';
+import { isStarting } from './state';
 import { FAIL, hasFlag, isMaster, isVoter, masterOf } from './table';
+import { answerStaleClaim } from './update';
 
-const VOTE_PAUSE = 2; // node timeouts between two votes about the same master: time for the first winner to be heard
+/** E6. The time between two votes about the same master, in which the first winner is heard, ms. */
+export const votePause = ({ server }: NodeState): number =>
+  traitsOf(server).votePause * server.parameters['cluster-node-timeout'];
 
 /** A replica asks for a vote. The packet's header has already raised our currentEpoch. */
 export function onAuthRequest(node: NodeState, sender: number, request: AuthRequest, out: Outbox): void {
@@ -20,6 +25,8 @@ export function onAuthRequest(node: NodeState, sender: number, request: AuthRequ
   const who = { for: out.ownerName(sender), epoch, causes: [request.aside.election] };
   if (refusal !== null) {
     note(out, { type: 'voteRefused', ...who, why: refusal });
+    if (refusal === 'slotEpoch' && traitsOf(node.server).correctsCandidates)
+      answerStaleClaim(node, request.header, out);
     return;
   }
   cluster.lastVoteEpoch = cluster.currentEpoch;
@@ -30,24 +37,25 @@ export function onAuthRequest(node: NodeState, sender: number, request: AuthRequ
 
 /**
  * E6. A master grants its vote when
- * 1) it has slots itself, because only such masters count for the majority,
+ * 1) it has slots itself, because only such masters count for the majority, and on Valkey it has not just started,
  * 2) the request is not older than its own currentEpoch,
  * 3) it has not voted in this epoch,
  * 4) the requester is a replica with a known master, 5) that master is FAIL here, unless the request is forced,
- * 6) it has not voted about that master for two node timeouts,
+ * 6) it has not voted about that master for two node timeouts (Valkey has no such pause),
  * 7) no claimed slot belongs to an owner with a greater config epoch than the request's.
  */
 function whyNotVote(node: NodeState, sender: number, request: AuthRequest, out: Outbox): VoteRefusal | null {
   const { cluster, server } = node;
   const { table } = cluster;
   if (!isVoter(table, cluster.id)) return 'notMaster';
+  if (!traitsOf(server).votesWhileStarting && isStarting(cluster, clock(out.now))) return 'starting';
   if (request.header.currentEpoch < cluster.currentEpoch) return 'oldEpoch';
   if (cluster.lastVoteEpoch === cluster.currentEpoch) return 'alreadyVoted';
   const master = masterOf(table, sender);
   if (isMaster(table, sender) || master === NOBODY) return 'notReplica';
   if (!hasFlag(table, master, FAIL) && !request.forceAck) return 'masterUp';
   const lastVote = cluster.votedAt.get(master) ?? 0;
-  if (clock(out.now) - lastVote < VOTE_PAUSE * server.parameters['cluster-node-timeout']) return 'tooSoon';
+  if (clock(out.now) - lastVote < votePause(node)) return 'tooSoon';
   return claimsAreCurrent(node, request) ? null : 'slotEpoch';
 }
 

@@ -27,7 +27,7 @@ export type Condition = { readonly met: boolean } & (
   /** `limit` is null if any age is allowed. */
   | { readonly what: 'dataAge'; readonly age: number; readonly limit: number | null }
   /** The delay before the election is over. */
-  | { readonly what: 'delay'; readonly left: number; readonly rank: number }
+  | { readonly what: 'delay'; readonly left: number; readonly rank: number; readonly shardRank?: number }
   | {
       readonly what: 'votes';
       readonly epoch: number;

@@ -10,6 +10,7 @@ import { NOBODY } from '../cluster/slots';
 import { FAIL, PFAIL, eachNode, hasFlag, isVoter } from '../cluster/table';
 import type { Instant } from '../kernel/time';
 import type { Note } from '../record';
+import { traitsOf } from '../versions';
 import type { Condition, Voter } from './conditions';
 import type { Looked } from './looked';
 import { ofError } from './refusals';
@@ -89,7 +90,7 @@ function mayStand(seen: SeenNode, run: Run): readonly Condition[] {
   const id = myMaster(cluster);
   const master = masterOf(seen, run);
   const held = hasFlag(table, id, FAIL) ? 'fail' : hasFlag(table, id, PFAIL) ? 'pfail' : 'up';
-  const reports = accusers(cluster, id);
+  const reports = accusers(node, id);
   const slots = table.slots[id] as number;
   const age = dataAge(node, { now: run.now as Instant });
   const limit = oldestData(node);
@@ -97,7 +98,9 @@ function mayStand(seen: SeenNode, run: Run): readonly Condition[] {
   return [
     { what: 'masterFails', met: fails, master, held, reports, needed: quorum(cluster) },
     { what: 'allowed', met: !node.server.parameters['cluster-replica-no-failover'] },
-    { what: 'masterHasSlots', met: slots > 0, master, slots },
+    ...(traitsOf(node.server).electsWithoutSlots
+      ? []
+      : [{ what: 'masterHasSlots', met: slots > 0, master, slots } as const]),
     { what: 'dataAge', met: age <= limit, age, limit: limit === Infinity ? null : limit },
   ];
 }
@@ -109,7 +112,14 @@ function attempt({ name, cluster, node }: SeenNode, looked: Looked): readonly Co
   const age = now - election.startsAt;
   if (election.startsAt === 0 || age > retry) return [];
   const left = Math.max(0, -age);
-  const delay: Condition = { what: 'delay', met: left === 0, left, rank: election.rank };
+  const { rank, shardRank } = election;
+  const delay: Condition = {
+    what: 'delay',
+    met: left === 0,
+    left,
+    rank,
+    ...(shardRank > 0 && { shardRank }),
+  };
   if (!election.asked) return [delay];
   const { epoch } = election;
   const [votes, needed] = [election.votes.length, quorum(cluster)];

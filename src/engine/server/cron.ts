@@ -29,7 +29,7 @@ export function serverCron<P extends ServerProcess>(
   deployment: Deployment<P>,
 ): void {
   const { server } = process;
-  cronForShutdown(server, out);
+  if (server.shutdown !== null) cronForShutdown({ process, reports: deployment, out }, server.shutdown);
   closeOverfull(server, out);
   closeIdleClients(server, out);
   redirectWaiting(process, deployment, out);

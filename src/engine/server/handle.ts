@@ -129,7 +129,7 @@ function handleInput<P extends ServerProcess>(
       return deployment.handleBus(process, input, out);
     case 'action':
       if (input.action.type === 'signal')
-        return onSignal(server, input.action as SignalOrder, input.cause, out);
+        return onSignal({ process, reports: deployment, out }, input.action as SignalOrder, input.cause);
       return deployment.handleBus(process, input, out);
     default:
   }

@@ -3,10 +3,13 @@
 import type { SeenNode } from '../checkers/world';
 import { CLOCK_BASE_MS, myMaster, quorum } from '../cluster/cluster';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
+import { reconnectLimit } from '../cluster/links';
 import { NOBODY, assign, eachPiece, slotsOf } from '../cluster/slots';
 import { FAIL, hasFlag, isVoter, knows } from '../cluster/table';
+import { votePause } from '../cluster/voting';
 import type { Instant } from '../kernel/time';
 import { replicaLink } from '../server';
+import { traitsOf } from '../versions';
 import { nodeTimeoutUs } from './bus';
 import { ELECTION_DELAY } from './detection';
 import type { Cluster, Detection } from './detection';
@@ -118,9 +121,21 @@ function holdsFailAt(failure: Failure, node: SeenNode, at: number): boolean {
   );
 }
 
+/** G2, F4. The longest time until a node has suspected a peer and told the others, µs. */
+const detectionTime = (seen: SeenNode): number =>
+  2 * nodeTimeoutUs(seen) + (reconnectLimit(seen.node)?.pause ?? 0) * 1000;
+
+/** E14. Another shard's election may end the wait for the next one. */
+const mayStartAnew = ({ running, owner }: Failure, replica: SeenNode): boolean =>
+  traitsOf(replica.server).resetsElection &&
+  running.some(({ cluster }) => {
+    const master = myMaster(cluster);
+    return master !== owner.cluster.id && (cluster.attempt !== null || hasFlag(cluster.table, master, FAIL));
+  });
+
 /** F4. The slowest voter may be needed for the majority. */
 const failedBy = ({ run, view, voters }: Failure, replica: SeenNode): number =>
-  run.now + (view.failed ? 0 : 2 * Math.max(...[replica, ...voters].map(nodeTimeoutUs)));
+  run.now + (view.failed ? 0 : Math.max(...[replica, ...voters].map(detectionTime)));
 
 function progress(failure: Failure, replica: SeenNode): Verdict {
   const { run, view, voters, bus, need, owner } = failure;
@@ -142,6 +157,7 @@ function progress(failure: Failure, replica: SeenNode): Verdict {
     ).length >= need;
   if (!isSure) return { state: 'uncertain' };
   if (!view.failed) return { state: view.state === 'suspected' ? 'suspected' : 'unnoticed' };
+  if (isRecent && due === null && mayStartAnew(failure, replica)) return { state: 'uncertain' };
   return isRecent && due === null
     ? { state: 'retry', have, due: retryAt }
     : { state: 'waitingElection', due, ...(!isFailed && isOldNews(failure) && { isUnaware: true }) };
@@ -169,6 +185,6 @@ export function mayRunOut(failure: Failure, { replica: name }: Verdict): boolean
   if (hasAsked) return run.now - startsAt >= ELECTION_DELAY / 2;
   return voters.some((voter) => {
     const votedAt = voter.cluster.votedAt.get(id);
-    return votedAt !== undefined && toInstant(votedAt) + 2 * nodeTimeoutUs(voter) > asksAt;
+    return votedAt !== undefined && toInstant(votedAt + votePause(voter.node)) > asksAt;
   });
 }

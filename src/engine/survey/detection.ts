@@ -2,9 +2,11 @@
 // Boundary: reads only; outlook.ts says what follows.
 import type { SeenNode } from '../checkers/world';
 import { myMaster, quorum } from '../cluster/cluster';
-import { FAILING, NOADDR, hasFlag, knows } from '../cluster/table';
+import { countsOwnSuspicion } from '../cluster/failure';
+import { FAILING, NOADDR, hasFlag, isVoter, knows } from '../cluster/table';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { traitsOf } from '../versions';
 import { nodeTimeoutUs } from './bus';
 import type { Bus } from './bus';
 import { monitorOf } from './observers';
@@ -48,6 +50,10 @@ function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): bool
   );
 }
 
+/** F3. Whether the report of that master counts there. */
+const counts = (node: SeenNode, { cluster }: SeenNode): boolean =>
+  traitsOf(node.server).reporters === 'masters' || isVoter(cluster.table, cluster.id);
+
 /** In a large cluster, so many nodes are asked whether they would hear enough reports. */
 const SAMPLE = 24;
 
@@ -79,9 +85,10 @@ export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean):
     isAsked(node, i) &&
     misses(node) &&
     cluster.reachOf(node) >= need &&
-    accusers.filter((other) => bus(node, other) === null).length >= Math.max(need, quorum(node.cluster)) &&
-    // F4. A node counts only when a report arrives, so its own suspicion is never enough.
-    accusers.some((other) => other !== node && bus(node, other) === null);
+    accusers.filter((other) => bus(node, other) === null && counts(node, other)).length >=
+      Math.max(need, quorum(node.cluster)) &&
+    // F4. On 7.0 a node counts only when a report arrives, so its own suspicion is never enough.
+    (countsOwnSuspicion(node.node) || accusers.some((other) => other !== node && bus(node, other) === null));
   const barrier = accusers[0] ? bus(accusers[0], owner) : null;
   const network = barrier === 'stopped' || barrier === 'unknown' ? null : barrier;
   return {

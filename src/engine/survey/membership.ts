@@ -3,6 +3,7 @@
 import { nodeAt, nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
 import { clock, myMaster, openAt } from '../cluster/cluster';
+import { votePause } from '../cluster/voting';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
 import { gossipFlags, gossipId } from '../cluster/messages';
 import type { BusMessage } from '../cluster/messages';
@@ -63,9 +64,8 @@ function rangesOf(ownership: Ownership, owner: number): Range[] {
 /** The masters about which some node has voted within two node timeouts. */
 function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   const ids = new Set<number>();
-  for (const { cluster, server } of nodes)
-    for (const [id, at] of cluster.votedAt)
-      if (now - at < 2 * server.parameters['cluster-node-timeout']) ids.add(id);
+  for (const { cluster, node } of nodes)
+    for (const [id, at] of cluster.votedAt) if (now - at < votePause(node)) ids.add(id);
   return ids;
 }
 

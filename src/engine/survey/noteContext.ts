@@ -23,6 +23,7 @@ import { holdsKey } from '../server/keyspace/lookup';
 import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
+import { agreementAt, slowRetryAt } from './failureContext';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
@@ -118,17 +119,8 @@ const replacement = (run: RunState, name: string): NoteContext =>
 const suspicion: Reader<'pfail'> = (run, note) => {
   const cluster = clusterOf(run, note);
   const symptom = hasMoved(run, cluster, cluster.table.suspects.at(-1) ?? 0) ? 'oldAddress' : 'silence';
-  return { isMaster: iAmMaster(cluster), symptom, ...replacement(run, note.about) };
-};
-
-/** F4. The report of a master without slots counts, too. */
-const agreement: Reader<'fail'> = (run, note) => {
-  if (note.by === 'message') return {};
-  const cluster = clusterOf(run, note);
-  const { reports, failedAt } = cluster.table;
-  const reported = reports.get([...failedAt.keys()].at(-1) ?? 0)?.by ?? [];
-  const accusers = iAmMaster(cluster) ? [cluster.id, ...reported] : reported;
-  return { reports: accusers.length, masters: new Set([...votersIn(cluster), ...accusers]).size };
+  const slowRetry = slowRetryAt(stateOf(run, note.process) as NodeState);
+  return { isMaster: iAmMaster(cluster), symptom, ...slowRetry, ...replacement(run, note.about) };
 };
 
 function candidacy(run: RunState, note: Note): NoteContext {
@@ -267,8 +259,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
-  fail: (run, note, previous) => ({
-    ...agreement(run, note, previous),
+  fail: (run, note) => ({
+    ...(note.by === 'quorum' && agreementAt(stateOf(run, note.process) as NodeState)),
     ...replacement(run, note.about),
     keptUntil: run.now + failUndoTime(stateOf(run, note.process) as NodeState) * 1000,
   }),

@@ -104,6 +104,7 @@ export function header({ names }: Wire, said: Said = {}): Header {
     replicaOf: replicaOf === undefined ? 0 : names.intern(replicaOf),
     state: 'ok',
     paused: false,
+    sawMasterFail: false,
     aside: { claim: 0 as NoteNumber, map: null, transfer: null },
   };
 }

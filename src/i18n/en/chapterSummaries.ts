@@ -1,6 +1,7 @@
 // What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
+import { sentences } from '../sentences';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
@@ -15,6 +16,8 @@ import {
 } from './clientChapters';
 import { conditions } from './conditions';
 import { ended } from './endedChapter';
+import { some } from './clauses';
+import { failoverChapters } from './failoverChapters';
 import { follows } from './followsChapter';
 import { at, count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
@@ -61,12 +64,8 @@ function actionTitle(did: Did, who: readonly string[], by: By): string {
   return `${by === 'you' ? 'You' : 'Chaos'} ${done[did]} ${list(who)}`;
 }
 
-const some = (names: readonly string[]): string =>
-  list(names.length > MOST_NAMES ? [...names.slice(0, 3), 'others'] : names);
 const inTurn = (names: readonly string[], first: string | null): string =>
   first === null ? some(names) : `First ${first}, then ${some(names.filter((name) => name !== first))}`;
-const sentences = (...parts: readonly (string | false | undefined)[]): string =>
-  parts.filter(Boolean).join(' ');
 const ending = (overAt?: number | null): string =>
   typeof overAt === 'number' ? `This ended at ${at(overAt)}.` : '';
 const requests = (withReads: boolean): string => (withReads ? 'all reads and writes' : 'all writes');
@@ -90,20 +89,6 @@ function cutTitle({ from, to, oneWay }: SummaryOf<'cut'>): string {
     return `The link between ${sideText(from, false)} and ${sideText(to, false)} is cut`;
   return `${sideText(from, true)} ${isOne(from) ? 'is' : 'are'} cut off from ${sideText(to, false)}`;
 }
-
-const electionSteps = {
-  waits: 'prepares to ask for votes',
-  asks: 'asks for votes',
-  won: 'asks for votes',
-  asked: 'asked for votes without success',
-  expired: 'asked for votes without success',
-} as const;
-
-const orders = {
-  FAILOVER: 'It first asks the master to pause writes, so that it can catch up.',
-  FORCE: 'It does not wait for the master.',
-  TAKEOVER: 'It does not ask for votes.',
-} as const;
 
 const keyIsBack = ({
   node,
@@ -164,39 +149,12 @@ export const summaries: ChapterTexts['summaries'] = {
       `${node} ${command === null ? conditions[condition][0] : `is busy with ${readable(command)}`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
-  suspected: {
-    title: ({ node, by }) =>
-      by.length === 0 ? `A replica suspects ${node}` : `${some(by)} suspect${s(by)} ${node}`,
-    line: ({ by, silence }) =>
-      by.length === 0
-        ? 'Only the suspicions of masters count.'
-        : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
-  },
+  ...failoverChapters,
   cleared,
   oldAddress: {
     title: ({ by }) => `${some(by)} tried an old address`,
     line: ({ by }) =>
       `The node that ${by.length === 1 ? 'it' : 'each'} looked for had come back at another one.`,
-  },
-  failed: {
-    title: ({ node, have }) =>
-      have === 1 ? `${node} counts as failed` : `The masters agree: ${node} has failed`,
-    line: ({ have, masters }) =>
-      `${number(have)} of ${count(masters, 'master', 'masters')} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
-  },
-  election: {
-    title: ({ node, step }) => `${node} ${electionSteps[step]}`,
-    line({ node, step, delay, yes, need, strangers }) {
-      if (step === 'waits')
-        return delay === 0 ? '' : `It waits ${length(delay)}, so that news of the failure can spread.`;
-      if (step === 'won') return `It got the ${need === 1 ? 'vote' : `${number(need)} votes`} that it needs.`;
-      return step !== 'asks' && yes.length < need
-        ? sentences(
-            `It got ${count(yes.length, 'vote', 'votes')} and needed ${number(need)}.`,
-            strangers && `${some(strangers)} did not know ${node}, and ignored its request.`,
-          )
-        : '';
-    },
   },
   standsNot: {
     title: ({ node }) => `${node} was not allowed to take over`,
@@ -246,11 +204,6 @@ export const summaries: ChapterTexts['summaries'] = {
   resumed: {
     title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
     line: ({ why }) => resumption(why),
-  },
-  ordered: {
-    title: ({ node, master }) => `${node} is told to take over from ${master}`,
-    line: ({ how, timedOut }) =>
-      timedOut ? 'It did not manage in time, and stayed a replica.' : orders[how],
   },
   missed: {
     title: ({ node, by, symptom }) =>

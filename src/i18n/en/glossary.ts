@@ -1,4 +1,4 @@
-// The glossary in English: two or three sentences for each term, as Redis 7.0 has it.
+// The glossary in English: two or three sentences for each term, and a variant where a version has another rule.
 import type { Glossary } from '../reading';
 
 export const glossary: Glossary = {
@@ -36,11 +36,23 @@ export const glossary: Glossary = {
     word: 'PFAIL',
     meaning:
       'Possible failure: one node’s own opinion. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough masters agree. CLUSTER NODES shows it as fail?.',
+    variant: {
+      trait: 'limitsReconnects',
+      is: true,
+      meaning:
+        'Possible failure: one node’s own opinion. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. A ping needs a connection, and a small Valkey cluster retries a closed port only every twentieth of the node timeout. So with a long timeout it suspects a killed node later than Redis does.',
+    },
   },
   fail: {
     word: 'FAIL',
     meaning:
       'Agreed failure. A node that suspects a peer marks it FAIL once a majority of masters has reported the same within twice the node timeout, and tells all nodes at once. They accept this and do not count again.',
+    variant: {
+      trait: 'strangerFails',
+      is: true,
+      meaning:
+        'Agreed failure. A node that suspects a peer marks it FAIL once a majority of the masters with slots has reported the same within twice the node timeout, and tells all nodes at once. Valkey needs no majority if a node with another ID answers at the peer’s address.',
+    },
   },
   quorum: {
     word: 'quorum',
@@ -56,16 +68,34 @@ export const glossary: Glossary = {
     word: 'election',
     meaning:
       'A replica whose master is FAIL waits 500 ms, up to 499 ms at random, and a second for each rank; then it raises the epoch and asks all masters for their vote. Without a majority in twice the node timeout (at least 2 s) it expires; a new one may start after twice that time.',
+    variant: {
+      trait: 'electionDelay',
+      is: 'scaled',
+      meaning:
+        'A replica whose master is FAIL raises the epoch and asks all masters for their vote. On Valkey the one that is first in line asks at once. Others wait one step (a thirtieth of the node timeout, at most 500 ms), up to one more at random, and more for their ranks. Without a majority the next try comes after four node timeouts (at least 4 s), or as soon as another node has won that epoch.',
+    },
   },
   rank: {
     word: 'rank',
     meaning:
       'How many other replicas of the same master have a higher replication offset. Each rank makes a replica wait a second longer, so that the one with the most data usually asks first.',
+    variant: {
+      trait: 'electionDelay',
+      is: 'scaled',
+      meaning:
+        'How many other replicas of the same master have a higher replication offset, or the same offset and a smaller node ID. Each rank costs two steps of the election’s delay. The shard rank counts failed shards with a smaller shard ID, and costs one step each. A replica with data and both ranks 0 is first in line once all replicas of its master have seen the FAIL.',
+    },
   },
   vote: {
     word: 'vote',
     meaning:
       'A master votes at most once in an epoch, and only if it sees the candidate’s master as FAIL itself, has not voted for a replica of that master within twice the node timeout, and knows no newer owner of the slots.',
+    variant: {
+      trait: 'votePause',
+      is: 0,
+      meaning:
+        'A master votes at most once in an epoch, and only if it knows no newer owner of the slots. It must see the candidate’s master as FAIL itself, unless the candidate is first in line. Valkey has no pause between votes, but a restarted master gives none in its first two seconds.',
+    },
   },
   promotion: {
     word: 'promotion',

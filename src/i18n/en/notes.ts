@@ -1,5 +1,6 @@
 // Every note in plain English: what is said of the process in which it happened.
 
+import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
@@ -17,6 +18,7 @@ const votes = term('vote', 'votes');
 
 const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
   notMaster: 'it is not a master with slots',
+  starting: 'it has just started, and first waits for news',
   oldEpoch: 'the request is from an older epoch',
   alreadyVoted: 'it has already voted in this epoch',
   notReplica: 'it does not know the candidate as a replica',
@@ -130,15 +132,14 @@ export const notes: NoteTexts = {
   pfailCleared: ({ about }) => say`gets a PONG from ${about}: no more ${pfail}`,
   failureReported: ({ about, by, reports, needed }) =>
     say`learns that ${by} suspects ${about}: ${reports} of ${needed} needed`,
-  fail: ({ about, by }) =>
-    by === 'quorum'
+  fail({ about, by }) {
+    if (by === 'message') return say`was told that ${about} is ${fail}`;
+    return by === 'quorum'
       ? say`marks ${about} as ${fail}, because a ${term('quorum', 'quorum')} agrees, and tells all nodes`
-      : say`was told that ${about} is ${fail}`,
+      : say`marks ${about} as ${fail}, because another ID answers at its address, and tells all nodes`;
+  },
   failCleared: ({ about }) => say`no longer marks ${about} as ${fail}`,
-  electionScheduled: ({ delay, rank }) =>
-    say`will start an ${term('election', 'election')} ${delay === 0 ? 'at once' : `in ${length(delay)}`} (${term('rank', 'rank')} ${rank})`,
-  electionPostponed: ({ rank, delay }) =>
-    say`waits ${length(delay)} longer: another replica has more data (${term('rank', 'rank')} ${rank})`,
+  ...delays,
   electionRefused: ({ why, age, limit }) => {
     if (why === 'forbidden') return say`may not ask for votes: cluster-replica-no-failover forbids it`;
     if (why === 'noSlots') return say`may not ask for votes: its master has no slots`;

@@ -66,7 +66,12 @@ export const operations: Pick<NoteTexts, OperationNote> = {
     say`deletes ${count(keys, 'key', 'keys')} of ${namedSlots(slots)}, which it no longer owns`,
   replicaMigrated: ({ master, from }) =>
     say`leaves ${from} for ${master}, which has no working ${term('replica', 'replica')}`,
-  manualFailoverStarted: ({ master, how }) => manual[how](master),
+  manualFailoverStarted: ({ master, how, byMaster }) =>
+    byMaster ? say`was told by ${master}, which shuts down, to replace it` : manual[how](master),
+  handoverSkipped: ({ why }) =>
+    why === 'oldReplica'
+      ? say`shuts down without a ${term('failover', 'failover')}: a replica’s version is too old for that`
+      : say`shuts down without a ${term('failover', 'failover')}: no replica has confirmed all its data`,
   writesPaused: (note) => say`takes no writes for a while, so that ${note.for} can catch up and replace it`,
   manualFailoverReady: ({ offset }) =>
     say`has everything that its master wrote, up to ${term('offset', 'offset')} ${number(offset)}`,

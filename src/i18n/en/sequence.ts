@@ -65,6 +65,7 @@ export const sequence: SequenceTexts = {
   counted: ({ node, have, masters }) => `${have} of ${count(masters, 'master', 'masters')}: ${node} failed`,
   refusals: {
     notMaster: 'no vote: has no slots',
+    starting: 'no vote: has just started',
     oldEpoch: 'no vote: old epoch',
     alreadyVoted: 'no vote: has voted already',
     notReplica: 'no vote: not known as a replica',

@@ -50,8 +50,10 @@ export const why: WhyTexts = {
         ? `its data must be at most ${ms(limit)} old · it has not reached its master since it started`
         : `its data is ${ms(age)} old, ${ms(limit)} is the limit`;
     },
-    delay: ({ met, left, rank }) =>
-      met ? `its delay is over, rank ${rank}` : `its delay must be over · ${ms(left)} to go, rank ${rank}`,
+    delay({ met, left, rank, shardRank }) {
+      const ranks = `rank ${rank}${shardRank ? `, shard rank ${shardRank}` : ''}`;
+      return met ? `its delay is over, ${ranks}` : `its delay must be over · ${ms(left)} to go, ${ranks}`;
+    },
     votes: ({ votes, needed, epoch }) =>
       `it needs ${count(needed, 'vote', 'votes')} in epoch ${epoch} · it has ${votes}`,
     inTime: ({ met, left, retryIn }) =>

@@ -1,12 +1,15 @@
 // What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
+import { sentences } from '../sentences';
 import type { ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { josa } from '../josa';
 import { readable } from '../wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
 import { conditions, endings } from './conditions';
+import { some, subject } from './clauses';
+import { failoverChapters } from './failoverChapters';
 import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
@@ -44,15 +47,10 @@ function actionTitle({ did, who, by, version }: SummaryOf<'action'>): string {
   return `${by === 'chaos' ? '카오스가 ' : ''}${josa(list(who), '을/를')} ${as}${done[did]}`;
 }
 
-const some = (names: readonly string[]): string =>
-  names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
-const subject = (names: readonly string[]): string => josa(some(names), '이/가');
 const inTurn = (names: readonly string[], first: string | null, particle: '이/가' | '은/는'): string =>
   first === null
     ? josa(some(names), particle)
     : `${first}에 이어 ${some(names.filter((name) => name !== first))}도`;
-const sentences = (...parts: readonly (string | false | undefined)[]): string =>
-  parts.filter(Boolean).join(' ');
 const refuses = (withReads: boolean, isOver = false): string =>
   `모든 ${withReads ? '읽기와 ' : ''}쓰기를 ${isOver ? '거부했습니다' : '거부합니다'}`;
 const ending = (overAt?: number | null): string =>
@@ -65,20 +63,6 @@ function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
     clients === 0 ? parts : [...parts, clients === 'all' ? '클라이언트' : `클라이언트 ${number(clients)}개`],
   );
 }
-
-const electionSteps = {
-  waits: '투표 요청을 준비합니다',
-  asks: '투표를 요청합니다',
-  won: '투표를 요청합니다',
-  asked: '투표를 요청했지만 선출되지 못했습니다',
-  expired: '투표를 요청했지만 선출되지 못했습니다',
-} as const;
-
-const orders = {
-  FAILOVER: '복제를 따라잡을 수 있도록 먼저 마스터에 쓰기 중지를 요청합니다.',
-  FORCE: '마스터를 기다리지 않습니다.',
-  TAKEOVER: '투표를 요청하지 않습니다.',
-} as const;
 
 const keyIsBack = ({
   node,
@@ -150,13 +134,7 @@ export const summaries: ChapterTexts['summaries'] = {
       `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${readable(command)} 명령을 실행합니다`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
-  suspected: {
-    title: ({ node, by }) => `${by.length === 0 ? '레플리카가' : subject(by)} ${node} 장애를 의심합니다`,
-    line: ({ by, silence }) =>
-      by.length === 0
-        ? '마스터의 판단만 집계됩니다.'
-        : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
-  },
+  ...failoverChapters,
   cleared: {
     title: ({ node, by, was }) =>
       `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,
@@ -168,21 +146,6 @@ export const summaries: ChapterTexts['summaries'] = {
   oldAddress: {
     title: ({ by }) => `${subject(by)} 이전 주소로 접속을 시도했습니다`,
     line: () => '찾는 노드는 다른 주소로 재시작했습니다.',
-  },
-  failed: {
-    title: ({ node }) => `${node} 장애가 확정됐습니다`,
-    line: ({ have, masters }) =>
-      `마스터 ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
-  },
-  election: {
-    title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,
-    line({ node, step, delay, yes, need, strangers }) {
-      if (step === 'waits') return delay === 0 ? '' : `장애 정보가 전파되도록 ${length(delay)} 기다립니다.`;
-      if (step === 'won') return `필요한 ${need}표를 모두 얻었습니다.`;
-      return step !== 'asks' && yes.length < need
-        ? `필요한 ${need}표 중 ${yes.length === 0 ? '한 표도 얻지 못했습니다' : `${yes.length}표만 얻었습니다`}.${strangers ? ` ${josa(some(strangers), '은/는')} ${josa(node, '을/를')} 알지 못해 요청을 무시했습니다.` : ''}`
-        : '';
-    },
   },
   standsNot: {
     title: ({ node }) => `${josa(node, '은/는')} 승격할 수 없었습니다`,
@@ -239,10 +202,6 @@ export const summaries: ChapterTexts['summaries'] = {
       why === 'minority'
         ? '과반수와 통신하지 못했던 마스터는 잠시 기다린 뒤 요청을 다시 처리합니다.'
         : 'cluster_state가 ok로 돌아왔습니다.',
-  },
-  ordered: {
-    title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
-    line: ({ how, timedOut }) => (timedOut ? '시한 안에 끝내지 못해 레플리카로 남았습니다.' : orders[how]),
   },
   missed: {
     title: ({ node, by, symptom }) =>

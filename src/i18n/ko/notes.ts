@@ -1,4 +1,5 @@
 // Every note in plain Korean: what is said of the process in which it happened.
+import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
@@ -16,6 +17,7 @@ const epoch = term('epoch', '에포크');
 
 const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
   notMaster: '맡은 슬롯이 없음',
+  starting: '방금 시작해 최신 정보를 기다리는 중',
   oldEpoch: '요청의 에포크가 오래됨',
   alreadyVoted: '이 에포크에 이미 투표함',
   notReplica: '후보를 레플리카로 인식하지 못함',
@@ -133,15 +135,14 @@ export const notes: NoteTexts = {
   pfailCleared: ({ about }) => say`${about}의 응답을 다시 받아 ${pfail} 표시를 해제했습니다`,
   failureReported: ({ about, by, reports, needed }) =>
     say`${by}에서 ${about} 장애를 의심한다는 보고를 받았습니다(${needed}대 필요, 현재 ${reports}대)`,
-  fail: ({ about, by }) =>
-    by === 'quorum'
+  fail({ about, by }) {
+    if (by === 'message') return say`${about} 장애 확정 알림을 받았습니다(${fail})`;
+    return by === 'quorum'
       ? say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, 마스터 ${term('quorum', '과반수')} 동의)`
-      : say`${about} 장애 확정 알림을 받았습니다(${fail})`,
+      : say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, 같은 주소에서 다른 ID가 응답)`;
+  },
   failCleared: ({ about }) => say`${about}의 ${fail} 표시를 해제했습니다`,
-  electionScheduled: ({ delay, rank }) =>
-    say`${delay === 0 ? '바로' : `${length(delay)} 뒤에`} ${term('election', '투표를 요청')}하기로 했습니다(${term('rank', '순위')} ${rank})`,
-  electionPostponed: ({ rank, delay }) =>
-    say`투표 요청을 ${length(delay)} 미뤘습니다(데이터가 더 많은 레플리카 있음, ${term('rank', '순위')} ${rank})`,
+  ...delays,
   electionRefused: ({ why, age, limit }) => {
     const reason = {
       forbidden: 'cluster-replica-no-failover 설정',

@@ -75,7 +75,10 @@ export const operations: Pick<NoteTexts, OperationNote> = {
     say`더 이상 맡지 않는 슬롯 ${slotsText(slots)}의 키 ${number(keys)}개를 삭제했습니다`,
   replicaMigrated: ({ master, from }) =>
     say`마스터를 ${from}에서 ${josa(master, '으로/로')} 바꿨습니다(${master}에 정상 ${replica} 없음)`,
-  manualFailoverStarted: ({ master, how }) => manual[how](master),
+  manualFailoverStarted: ({ master, how, byMaster }) =>
+    byMaster ? say`종료하는 ${master}에서 마스터가 되라는 명령을 받았습니다` : manual[how](master),
+  handoverSkipped: ({ why }) =>
+    say`${term('failover', '페일오버')} 없이 종료했습니다(${why === 'oldReplica' ? '이 기능이 없는 구버전 레플리카 있음' : '모든 데이터의 복제를 확인한 레플리카 없음'})`,
   writesPaused: (note) => say`${note.for}의 복제가 끝날 때까지 새 쓰기를 보류했습니다`,
   manualFailoverReady: ({ offset }) =>
     say`${term('offset', '오프셋')} ${number(offset)}까지 마스터의 쓰기를 모두 복제했습니다`,

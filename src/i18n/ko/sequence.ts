@@ -66,6 +66,7 @@ export const sequence: SequenceTexts = {
   counted: ({ node, have, masters }) => `마스터 ${masters}대 중 ${have}대: ${node} 장애 확정`,
   refusals: {
     notMaster: '투표 거부: 슬롯 없음',
+    starting: '투표 거부: 방금 시작함',
     oldEpoch: '투표 거부: 이전 에포크',
     alreadyVoted: '투표 거부: 이미 투표함',
     notReplica: '투표 거부: 레플리카로 확인 안 됨',

@@ -50,8 +50,10 @@ export const why: WhyTexts = {
       const since = wasNever(age * 1000) ? '마스터에 연결된 적 없음' : `마스터와 ${ms(age)} 동안 단절`;
       return `데이터가 오래되지 않아야 함(한도 ${ms(limit)}) · ${since}`;
     },
-    delay: ({ met, left, rank }) =>
-      met ? `대기 시간 끝남, 순위 ${rank}` : `대기 시간이 끝나야 함 · ${ms(left)} 남음, 순위 ${rank}`,
+    delay({ met, left, rank, shardRank }) {
+      const ranks = `순위 ${rank}${shardRank ? `, 샤드 순위 ${shardRank}` : ''}`;
+      return met ? `대기 시간 끝남, ${ranks}` : `대기 시간이 끝나야 함 · ${ms(left)} 남음, ${ranks}`;
+    },
     votes: ({ votes, needed, epoch }) => `에포크 ${epoch} 선거에서 ${needed}표가 필요함 · 지금 ${votes}표`,
     inTime: ({ met, left, retryIn }) =>
       met

@@ -21,6 +21,7 @@ const every: ReadonlySet<NoteType> = new Set([
   'gaveUp',
   'electionStarted',
   'electionExpired',
+  'electionAbandoned',
   'electionRefused',
   'promoted',
   'demoted',

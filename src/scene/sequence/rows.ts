@@ -92,6 +92,7 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
   failCleared: ['trusts', 'agreed'],
   '-sdown': ['trusts', 'agreed'],
   '+odown': ['declares', 'failed'],
+  electionAbandoned: ['notElected', 'failed'],
   electionExpired: ['notElected', 'failed'],
   '-failover-abort-not-elected': ['notElected', 'failed'],
   electionRefused: ['standsNot', 'failed'],
@@ -123,7 +124,7 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
       reports > 0
         ? sequence.counted({ node: note.about, have: reports, masters })
         : says.declares(note.about);
-    return note.by === 'quorum' ? [text, 'failed'] : null;
+    return note.by === 'message' ? null : [text, 'failed'];
   }
   if (note.type === '+sdown' && note.context?.isListedAsReplica)
     return [says.suspectsReplica(note.about), 'suspected'];

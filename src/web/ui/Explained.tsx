@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { TermId } from '../../i18n';
+import { Meaning } from './Meaning';
 import { usePause } from './pausing';
 import { closePopover, usePopover } from './popover';
 import { useWords } from './words';
@@ -29,7 +30,7 @@ export function Explained({ term, opener, onClose }: Props) {
       onKeyDown={({ key, currentTarget }) => key === 'Tab' && closePopover(currentTarget)}
     >
       <strong>{entry.word}</strong>
-      <span>{entry.meaning}</span>
+      <Meaning entry={entry} />
     </span>,
     document.body, // a panel would clip it
   );

@@ -27,6 +27,7 @@ import {
 } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { isVersionOf } from '../labels/version';
+import { skippedClauses } from './valkeyRules';
 
 const isBy = (at: Evidence, by: By): boolean =>
   by === 'chaos' ? stateOf(at).chaos !== null : actionsAt(at).length > 0;
@@ -177,6 +178,7 @@ export const actionClaims = {
     const { failover, master } = serverOf(at, note.process);
     if (note.type === 'failoverStarted') return { 'it hands over': failover !== null };
     if (note.type === 'failoverAborted') return { 'it is the master': failover === null && master === null };
+    if (note.type === 'handoverSkipped') return skippedClauses(at, note.process, note.why);
     if (note.type !== 'slotsReleased')
       return { 'it has ended': processOf(at, note.process).fault === note.n };
     return {

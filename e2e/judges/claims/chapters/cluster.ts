@@ -20,6 +20,7 @@ import {
   wasSent,
 } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
+import { hasShutDown, isValkey, pausesReconnects, shortcutClauses, strangerClauses } from './valkeyRules';
 
 const holds = (at: Evidence, observer: string, name: string, flag: number): boolean =>
   rowsAbout(at, observer, name).some((id) => hasFlag(clusterOf(at, observer).table, id, flag));
@@ -50,7 +51,12 @@ export function isCandidate(at: Evidence, node: string): boolean {
   );
 }
 
-const election: Claim<'election'> = ({ node, step, delay, yes, need, unanswered, strangers }, at, before) => {
+const election: Claim<'election'> = (said, at, before) => ({
+  ...course(said, at, before),
+  ...shortcutClauses(said, at, before),
+});
+
+const course: Claim<'election'> = ({ node, step, delay, yes, need, unanswered, strangers }, at, before) => {
   if (step === 'asked')
     return {
       'it had asked': since(at, 'electionStarted').some(({ process }) => process === node),
@@ -187,7 +193,7 @@ export const clusterClaims = {
   claimed,
   election,
   moved,
-  suspected({ node, by, silence }, at, before) {
+  suspected({ node, by, silence, retryPause }, at, before) {
     const observers = justNow(at, 'pfail')
       .filter(({ about }) => about === node)
       .map(({ process }) => process);
@@ -203,15 +209,19 @@ export const clusterClaims = {
         (name) => isMaster(name) && holds(at, name, node, FAILING),
       ),
       'they have heard nothing for so long': fresh.every(isSilent),
+      'it reconnects after such a pause':
+        before !== undefined || pausesReconnects(at, observers[0] ?? '', retryPause),
       'a replica suspects it':
         by.length > 0 || observers.some((name) => !isMaster(name) && holds(at, name, node, FAILING)),
     };
   },
-  failed({ node, have, masters }, at) {
+  failed({ node, have, masters, isStranger }, at) {
+    if (isStranger) return strangerClauses(at, node);
     const judge = justNow(at, 'fail').find(({ about, by }) => about === node && by === 'quorum')?.process;
     if (judge === undefined) return { 'a node has counted a majority': false };
     const { table, id } = clusterOf(at, judge);
-    const own = serverOf(at, judge).master === null ? [id] : [];
+    const isCounted = !isValkey(at, judge) || votersOf(at, judge).includes(id);
+    const own = serverOf(at, judge).master === null && isCounted ? [id] : [];
     const counts = rowsAbout(at, judge, node).map((row) => [...own, ...(table.reports.get(row)?.by ?? [])]);
     const voters = votersOf(at, judge);
     return {
@@ -270,14 +280,16 @@ export const clusterClaims = {
       return ownership.owners.some((id) => id === 0 || hasFlag(table, id, FAIL));
     }),
   }),
-  ordered: ({ node, master, how, timedOut }, at) =>
+  ordered: ({ node, master, how, timedOut, byMaster }, at) =>
     timedOut
       ? {
           'it has given up, as a replica':
             clusterOf(at, node).attempt === null && serverOf(at, node).master !== null,
         }
       : {
-          'it was told so': wasSent(at, node, new RegExp(`CLUSTER .*${how}$`, 'i')),
+          'it was told so': byMaster
+            ? hasShutDown(at, master)
+            : wasSent(at, node, new RegExp(`CLUSTER .*${how}$`, 'i')),
           'that is its master':
             how === 'TAKEOVER' ? serverOf(at, node).master === null : masterOf(at, node) === master,
           'it waits for the master, or not':

@@ -1,5 +1,6 @@
 // The subcommands that change members and roles (MEET, FORGET, REPLICATE, RESET, FAILOVER) or the config epoch.
 // Source: SPEC S15, S19 to S23; clusterCommand, clusterReset.
+import { traitsOf } from '../../versions';
 import { keyCount } from '../../server';
 import { NOT_AN_INTEGER, parseLong } from '../../server/commands/integers';
 import { refusal } from '../../server/render';
@@ -7,11 +8,11 @@ import type { Reply } from '../../server/reply';
 import { OK, error, simple } from '../../server/reply';
 import { iAmMaster, myMaster } from '../cluster';
 import { bumpEpoch } from '../epochs';
+import { onOrderOfMaster } from '../handover';
 import { startManualFailover } from '../manual';
 import { startHandshake } from '../meet';
 import { LONGEST_BAN_S, forgetNode, isForgotten } from '../bans';
 import { note } from '../notes';
-import type { ManualHow } from '../notes';
 import { becomeEmptyMaster, resetNode } from '../reset';
 import { NOBODY } from '../slots';
 import { becomeReplicaOf, closeAllSlots } from '../takeover';
@@ -20,7 +21,6 @@ import { parseIp } from './ip';
 import type { NodeCall, NodeCommand } from './subcommand';
 import { SYNTAX_ERROR, nodeNamed, subcommand, unknownNode, wrongArguments } from './subcommand';
 import { resetManualFailover } from '../attempt';
-import { traitsOf } from '../../versions';
 
 const BUS_OFFSET = 10_000n;
 
@@ -118,18 +118,23 @@ function reset({ argv, process, out, cause }: NodeCall): Reply {
 }
 
 /** E9. Only a replica can fail over. Without FORCE or TAKEOVER, it needs a link to its master, which must not be FAIL. */
-function failover({ argv, process, out, cause }: NodeCall): Reply {
-  if (argv.length > 3) return wrongArguments(argv);
-  const { cluster } = process;
-  const how = (argv[2] ?? 'failover').toUpperCase();
-  if (argv[2] !== undefined && how !== 'FORCE' && how !== 'TAKEOVER') return SYNTAX_ERROR;
+function failover({ argv, process, out, cause, client }: NodeCall): Reply {
+  const { cluster, server } = process;
+  if (argv.length > 3 && !traitsOf(server).failoverTakesOptions) return wrongArguments(argv);
+  const options = argv.slice(2).map((word) => word.toUpperCase());
+  if (client.isMaster && options[1] === 'REPLICAID') {
+    onOrderOfMaster(process, argv[4] ?? '', out);
+    return OK;
+  }
+  if (options.some((word) => word !== 'FORCE' && word !== 'TAKEOVER')) return SYNTAX_ERROR;
+  const how = options.includes('TAKEOVER') ? 'TAKEOVER' : options.length > 0 ? 'FORCE' : 'FAILOVER';
   if (iAmMaster(cluster)) return error('ERR You should send CLUSTER FAILOVER to a replica');
   const master = myMaster(cluster);
   if (master === NOBODY) return error("ERR I'm a replica but my master is unknown to me");
   const isHeard = hasFlag(cluster.table, master, LINKED) && !hasFlag(cluster.table, master, FAIL);
   if (how === 'FAILOVER' && !isHeard)
     return error('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE');
-  startManualFailover(process, how as ManualHow, cause, out);
+  startManualFailover(process, { how }, cause, out);
   return OK;
 }
 

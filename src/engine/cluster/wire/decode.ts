@@ -26,6 +26,7 @@ import {
   ID_BYTES,
   IP_BYTES,
   MAX_EPOCH,
+  MY_PRIMARY_FAIL,
   PAUSED,
   SIGNATURE,
   VERSION,
@@ -183,6 +184,7 @@ function readHeader(found: Found): Header {
     replicaOf: view.getUint8(AT.replicaOf) === 0 ? NOBODY : readId(found, AT.replicaOf),
     state: view.getUint8(AT.state) === 0 ? 'ok' : 'fail',
     paused: (view.getUint8(AT.marks) & PAUSED) !== 0,
+    sawMasterFail: (view.getUint16(AT.flags) & MY_PRIMARY_FAIL) !== 0,
     aside: { claim: received.cause, map: null, transfer: null },
   };
 }

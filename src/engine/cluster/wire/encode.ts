@@ -24,6 +24,7 @@ import {
   EXTENSION_TYPE,
   FORCE_ACK,
   ID_BYTES,
+  MY_PRIMARY_FAIL,
   PAUSED,
   SIGNATURE,
   VERSION,
@@ -63,7 +64,7 @@ function putHeader(view: DataView, message: BusMessage, { names }: Wire): void {
   if (header.replicaOf !== NOBODY) putText(view, AT.replicaOf, names.textOf(header.replicaOf));
   putText(view, AT.ip, ip);
   view.setUint16(AT.cport, cport);
-  view.setUint16(AT.flags, header.flags);
+  view.setUint16(AT.flags, header.flags | (header.sawMasterFail ? MY_PRIMARY_FAIL : 0));
   view.setUint8(AT.state, header.state === 'ok' ? 0 : 1);
   view.setUint8(AT.marks, marksOf(message, header));
 }

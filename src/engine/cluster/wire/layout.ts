@@ -45,3 +45,6 @@ export const EXTENDED = 4;
  * 32 bits, and goes on counting from those it is shown.
  */
 export const MAX_EPOCH = 0x3fff_ffff;
+
+/** E3. Among the flags of a header of Valkey. */
+export const MY_PRIMARY_FAIL = 0x2000;

@@ -78,6 +78,7 @@ const header = fc.record({
   replicaOf: fc.option(id),
   state: fc.constantFrom('ok' as const, 'fail' as const),
   paused: fc.boolean(),
+  sawMasterFail: fc.boolean(),
 });
 const entry = fc.record({
   id,

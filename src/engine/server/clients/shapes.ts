@@ -78,6 +78,9 @@ export interface Shutdown {
   readonly deadline: Instant;
   readonly save: boolean | null;
   readonly force: boolean;
+  /** E15. */
+  readonly safe: boolean;
+  readonly failover: boolean;
   /** The note that led to the shutdown. */
   readonly cause: NoteNumber;
 }

@@ -1,8 +1,9 @@
-// SHUTDOWN: the process ends by itself, on a master once its replicas have caught up. Source: SPEC C59, C86; shutdownCommand,
+// SHUTDOWN: the process ends by itself, on a master once its replicas have caught up. Source: SPEC C59, C86, E15; shutdownCommand,
 // prepareForShutdown, isReadyToShutdown, finishShutdown, serverCron. Boundary: writing to the disk is persistence/.
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { after, seconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
+import { traitsOf } from '../../versions';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { note } from '../notes';
@@ -19,6 +20,7 @@ import { endWaitingWith } from './blocking';
 import { pauseClients, pausedNow, unpauseClients } from './pause';
 
 type ServerCall = Call<ServerProcess>;
+type Ending<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'out'>;
 
 const EVER = Number.MAX_SAFE_INTEGER as Instant;
 const SYNTAX_ERROR = error('ERR syntax error');
@@ -27,22 +29,27 @@ const SYNTAX_ERROR = error('ERR syntax error');
 function shutdown(call: ServerCall): Reply | null {
   const words = call.argv.slice(1).map((word) => word.toLowerCase());
   const known = ['nosave', 'save', 'now', 'force', 'abort'];
+  if (traitsOf(call.process.server).failoverOnShutdown) known.push('safe', 'failover');
   const says = (word: string): boolean => words.includes(word);
   if (words.some((word) => !known.includes(word)) || (says('nosave') && says('save'))) return SYNTAX_ERROR;
   if (says('abort')) return words.some((word) => word !== 'abort') ? SYNTAX_ERROR : abort(call);
-  const save = says('save') ? true : says('nosave') ? false : null;
-  return begin(call, { save, now: says('now'), force: says('force') });
+  if (says('failover') && !call.reports.handOver)
+    return error('ERR SHUTDOWN FAILOVER is only supported in cluster mode.');
+  return begin(call, orderOf(words));
 }
 
-interface Order {
-  readonly save: boolean | null;
-  readonly now: boolean;
-  readonly force: boolean;
-}
+type Order = Pick<Shutdown, 'save' | 'force' | 'safe' | 'failover'> & { readonly now: boolean };
+
+const orderOf = (words: readonly string[]): Order => ({
+  save: words.includes('save') ? true : words.includes('nosave') ? false : null,
+  now: words.includes('now'),
+  force: words.includes('force'),
+  safe: words.includes('safe'),
+  failover: words.includes('failover'),
+});
 
 function begin(call: ServerCall, order: Order): Reply | null {
-  const { argv, cause, client, denyBlocking, exchange, out, process } = call;
-  const { server } = process;
+  const { argv, cause, client, denyBlocking, exchange } = call;
   if (!order.now && denyBlocking)
     return error("ERR SHUTDOWN without NOW or ABORT isn't allowed for DENY BLOCKING client");
   client.blocked = {
@@ -50,7 +57,7 @@ function begin(call: ServerCall, order: Order): Reply | null {
     request: createRequest(argv, { exchange, cause }),
     until: null,
   };
-  prepare(server, { ...order, cause }, out, client);
+  prepare(call, { ...order, cause }, client);
   return null;
 }
 
@@ -60,32 +67,41 @@ export interface SignalOrder {
 }
 
 /** L5. A second SIGINT does not wait. Source: sigShutdownHandler, sigsegvHandler. */
-export function onSignal(server: ServerState, { signal }: SignalOrder, cause: NoteNumber, out: Outbox): void {
+export function onSignal<P extends ServerProcess>(
+  ending: Ending<P>,
+  { signal }: SignalOrder,
+  cause: NoteNumber,
+): void {
+  const {
+    out,
+    process: { server },
+  } = ending;
   if (signal === 'SEGV' || (signal === 'INT' && server.shutdown !== null))
     return out.exit(
       note(out, { type: 'exited', how: signal === 'SEGV' ? 'crash' : 'shutdown', causes: [cause] }),
     );
   const words = server.parameters[signal === 'INT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm'].split(' ');
-  const save = words.includes('save') ? true : words.includes('nosave') ? false : null;
-  prepare(server, { save, now: words.includes('now'), force: words.includes('force'), cause }, out, null);
+  prepare(ending, { ...orderOf(words), cause }, null);
 }
 
-function prepare(
-  server: ServerState,
-  { save, now, force, cause }: Order & { readonly cause: NoteNumber },
-  out: Outbox,
+function prepare<P extends ServerProcess>(
+  ending: Ending<P>,
+  { save, now, ...rest }: Order & { readonly cause: NoteNumber },
   client: Connected | null,
 ): void {
+  const {
+    out,
+    process: { server },
+  } = ending;
   if (server.shutdown !== null) return;
   const timeout = server.parameters['shutdown-timeout'];
   server.shutdown = {
     immutable: true,
     deadline: after(out.now, seconds(timeout)),
     save: isLoading(server) ? false : save, // what is in memory is not the whole data set
-    force,
-    cause,
+    ...rest,
   };
-  if (now || timeout === 0 || haveCaughtUp(server)) finishShutdown(server, server.shutdown, out, client);
+  if (now || timeout === 0 || haveCaughtUp(server)) finishShutdown(ending, server.shutdown, client);
   else {
     if (pausedNow(server) === null) askForAcknowledgements(server);
     pauseClients(server, 'shutdown', { until: EVER, what: 'write' });
@@ -101,22 +117,22 @@ function haveCaughtUp(server: ServerState): boolean {
 }
 
 /** C59. Called by the cron: ends the process when the replicas have caught up, or after ten seconds. */
-export function cronForShutdown(server: ServerState, out: Outbox): void {
-  if (server.shutdown === null) return;
-  if (out.now >= server.shutdown.deadline || haveCaughtUp(server))
-    finishShutdown(server, server.shutdown, out);
+export function cronForShutdown<P extends ServerProcess>(ending: Ending<P>, begun: Shutdown): void {
+  if (ending.out.now >= begun.deadline || haveCaughtUp(ending.process.server)) finishShutdown(ending, begun);
 }
 
 /**
  * C59, C86. First it writes what the disk is to have: the data set if there are save points, or as was said; and what is appended.
  * While the first append-only file is being written the data would be lost, so only FORCE ends the server then.
+ * E15. The same holds with SAFE for a master with slots.
  */
-function finishShutdown(
-  server: ServerState,
-  { save, force, cause }: Shutdown,
-  out: Outbox,
+function finishShutdown<P extends ServerProcess>(
+  { process, reports, out }: Ending<P>,
+  { save, force, safe, failover, cause }: Shutdown,
   asker: Connected | null = null,
 ): void {
+  const { server } = process;
+  if (safe && !force && reports.hasVote?.(process)) return cancel(server, out, asker);
   const { aof, child } = server.persistence;
   killSave(server);
   if (child?.type === 'aof' && aof.state === 'waitRewrite' && !force) return cancel(server, out, asker);
@@ -124,6 +140,7 @@ function finishShutdown(
   flushAppendOnlyFile(server, out);
   server.persistence.aof.synced = null;
   if (save ?? server.parameters.save !== '') saveNow(server, out);
+  if (failover) reports.handOver?.(process, cause, out);
   out.exit(note(out, { type: 'exited', how: 'shutdown', causes: [cause] }));
 }
 

@@ -23,6 +23,9 @@ export interface Reports<P extends ServerProcess> {
   parametersSet(process: P, names: readonly ParameterName[], out: Outbox): void;
   /** C45. A client has published something here. Sends it to the other nodes of a cluster. */
   publish(process: P, published: Published, out: Outbox): void;
+  /** E15. Only in a cluster: whether this is a master with slots, and its last deed if it is to hand over as it shuts down. */
+  hasVote?(process: P): boolean;
+  handOver?(process: P, cause: NoteNumber, out: Outbox): void;
 }
 
 /** One command being carried out for one connection. */

@@ -6,19 +6,38 @@ import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 
 /** The replica whose delay ends first. A wait that came to nothing is not told. */
 const wait: Summarize<'election'> = (chapter) => {
-  const postponed = all(chapter, 'electionPostponed');
+  const moves = all(chapter, 'electionPostponed', 'electionAdvanced');
   const [first] = all(chapter, 'electionScheduled')
-    .map((note) => ({
-      ...note,
-      delay: postponed.reduce<number>(
-        (sum, { causes, delay }) => (causes.includes(note.n) ? sum + delay : sum),
-        note.delay,
-      ),
-    }))
+    .map((note) => {
+      const own = moves.filter(({ causes }) => causes.includes(note.n));
+      const moved = own.reduce(
+        (sum, { type, delay }) => sum + (type === 'electionAdvanced' ? -delay : delay),
+        0,
+      );
+      return { ...note, delay: note.delay + moved, shardRank: (own.at(-1) ?? note).shardRank ?? 0 };
+    })
     .toSorted((a, b) => a.at + a.delay - b.at - b.delay);
   if (!first || !chapter.isOpen) return null;
-  return { node: first.process, step: 'waits', delay: first.delay, yes: [], need: 0, unanswered: [] };
+  const yields = first.shardRank > 0 && { yields: true as const };
+  return {
+    node: first.process,
+    step: 'waits',
+    delay: first.delay,
+    yes: [],
+    need: 0,
+    unanswered: [],
+    ...yields,
+  };
 };
+
+/** What only Valkey does: it asks without a delay, and it gives up an epoch that another node has. */
+function shortcuts(chapter: Gathered, candidate: string) {
+  const isFirst = all(chapter, 'electionScheduled').some(
+    ({ process, first }) => first && process === candidate,
+  );
+  const winner = all(chapter, 'electionAbandoned')[0]?.for;
+  return { ...(isFirst && { isFirst }), ...(winner !== undefined && { winner }) };
+}
 
 const election: Summarize<'election'> = (chapter, scripted) => {
   const [started] = all(chapter, 'electionStarted');
@@ -33,7 +52,8 @@ const election: Summarize<'election'> = (chapter, scripted) => {
   const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
   const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
   const { strangers } = started.context ?? {};
-  return { node: started.process, step, delay: 0, yes, need, unanswered, ...(strangers && { strangers }) };
+  const rare = { ...(strangers && { strangers }), ...shortcuts(chapter, started.process) };
+  return { node: started.process, step, delay: 0, yes, need, unanswered, ...rare };
 };
 
 function clusterDown(chapter: Gathered) {
@@ -60,7 +80,9 @@ export const failovers = {
   suspected(chapter) {
     const notes = all(chapter, 'pfail');
     const by = processesOf(notes.filter(({ context }) => context?.isMaster));
-    return { node: chapter.about, by, silence: Math.min(...notes.map(({ silence }) => silence)) };
+    const retryPause = notes[0]?.context?.retryPause;
+    const silence = Math.min(...notes.map((note) => note.silence));
+    return { node: chapter.about, by, silence, ...(retryPause !== undefined && { retryPause }) };
   },
   oldAddress: (chapter) => ({ by: processesOf(chapter.notes) }),
   cleared({ about, notes }) {
@@ -72,10 +94,11 @@ export const failovers = {
       wasKept: notes.some(({ context }) => context?.hasSlots),
     };
   },
-  failed: ({ about, notes: [{ context }] }) => ({
+  failed: ({ about, notes: [note] }) => ({
     node: about,
-    have: context?.reports ?? 0,
-    masters: context?.masters ?? 0,
+    have: note.context?.reports ?? 0,
+    masters: note.context?.masters ?? 0,
+    ...(note.type === 'fail' && note.by === 'stranger' && { isStranger: true }),
   }),
   stranded(chapter) {
     const notes = all(chapter, 'slotsUpdated');
@@ -106,7 +129,9 @@ export const failovers = {
   ordered(chapter) {
     const [note] = all(chapter, 'manualFailoverStarted');
     const timedOut = has(chapter, 'manualFailoverTimedOut');
-    return note ? { node: note.process, master: note.master, how: note.how, timedOut } : null;
+    if (!note) return null;
+    const { process: node, master, how, byMaster } = note;
+    return { node, master, how, timedOut, ...(byMaster && { byMaster }) };
   },
   missed(chapter) {
     const { symptom = 'silence', quorum = 1, quorumsDiffer, othersAgree } = chapter.notes[0].context ?? {};

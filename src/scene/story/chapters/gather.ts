@@ -122,6 +122,7 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
       return those(note.process, 'election');
     case 'manualFailoverStarted':
       return waitOf(note);
+    case 'electionAbandoned':
     case 'electionExpired':
     case 'replicates':
     case 'nodeReset':

@@ -206,6 +206,7 @@ const places: Places = {
   chaosChanged: did,
   failoverStarted: did,
   failoverAborted: did,
+  handoverSkipped: did,
   simulatedFailure: did,
   slotsReleased: did,
   command: (note) => (note.process === OPERATOR ? did() : begins('asked', `${note.n}`)),
@@ -216,7 +217,7 @@ const places: Places = {
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
   pfailCleared: clearedPlace,
   fail: (note, known) =>
-    (note.by === 'quorum' && !isOldNews(note, known) && !known.agreed.has(note.about) ? opens : joins)(
+    (note.by !== 'message' && !isOldNews(note, known) && !known.agreed.has(note.about) ? opens : joins)(
       'failed',
       note.about,
     ),
@@ -227,6 +228,8 @@ const places: Places = {
     begins('election', note.process),
   ],
   electionPostponed: (note, known) => orderedIn('election', note, known),
+  electionAdvanced: (note, known) => orderedIn('election', note, known),
+  electionAbandoned: (note) => joins('election', note.process),
   voteCounted: (note) => joins('election', note.process),
   electionExpired: (note) => joins('election', note.process),
   voted: (note) => joins('election', note.for),

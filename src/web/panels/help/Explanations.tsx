@@ -2,6 +2,7 @@
 import { termIds } from '../../../i18n';
 import type { Reading } from '../../../i18n';
 import { DialogFrame } from '../../ui/DialogFrame';
+import { Meaning } from '../../ui/Meaning';
 import { useWords } from '../../ui/words';
 
 export function GlossaryDialog() {
@@ -14,7 +15,9 @@ export function GlossaryDialog() {
         {termIds.map((id) => (
           <div key={id}>
             <dt>{glossary[id].word}</dt>
-            <dd>{glossary[id].meaning}</dd>
+            <dd>
+              <Meaning entry={glossary[id]} />
+            </dd>
           </div>
         ))}
       </dl>

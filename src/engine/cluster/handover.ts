@@ -1,0 +1,51 @@
+// Failover on shutdown: a master that ends tells one replica, in the replication stream, to take over at once.
+// Source: SPEC E15; clusterAutoFailoverOnShutdown. Boundary: the shutdown is server/clients/shutdown.ts, the election manual.ts.
+import type { NoteNumber, Outbox } from '../kernel/process';
+import { append, flushStream } from '../server/replication/stream';
+import type { AttachedReplica } from '../server/state';
+import type { NodeState } from './cluster';
+import { iAmMaster, myMaster } from './cluster';
+import { peerAddress } from './links';
+import { startManualFailover } from './manual';
+import { note } from './notes';
+import { NOBODY } from './slots';
+
+const ORDER = ['CLUSTER', 'FAILOVER', 'FORCE', 'REPLICAID'] as const;
+
+/** E15. The heir is the last replica that has acknowledged the whole stream. One of 7.0 among them prevents the order. */
+export function handOver({ cluster, server }: NodeState, cause: NoteNumber, out: Outbox): void {
+  if (!iAmMaster(cluster)) return;
+  const { table } = cluster;
+  const replicas = [...server.clients.values()].flatMap(({ replica, from }) =>
+    replica === null || replica.state === 'handshake'
+      ? []
+      : [{ replica, ip: replica.announcedIp || from.ip }],
+  );
+  const idOf = (replica: AttachedReplica, ip: string): number | undefined =>
+    table.members.ids.findLast((id) => {
+      const address = peerAddress(table, id, out);
+      return address.port === replica.listeningPort && address.ip === ip;
+    });
+  const heir = replicas
+    .filter(({ replica }) => replica.state === 'online' && replica.ackOffset === server.offset)
+    .flatMap(({ replica, ip }) => idOf(replica, ip) ?? [])
+    .at(-1);
+  const hasOld = replicas.some(({ replica }) => replica.release === undefined);
+  if (hasOld || heir === undefined)
+    return void note(out, {
+      type: 'handoverSkipped',
+      why: hasOld ? 'oldReplica' : 'noReplica',
+      causes: [cause],
+    });
+  append(server, [...ORDER, out.textOf(heir)]);
+  flushStream(server, out);
+}
+
+/** E15. Every replica gets the order, and the one that it names obeys. */
+export function onOrderOfMaster(node: NodeState, heir: string, out: Outbox): void {
+  const { cluster } = node;
+  const master = myMaster(cluster);
+  if (master === NOBODY || heir !== out.textOf(cluster.id)) return;
+  const { ip, cport } = peerAddress(cluster.table, master, out);
+  startManualFailover(node, { how: 'FORCE', byMaster: true }, out.blame({ ip, port: cport }), out);
+}

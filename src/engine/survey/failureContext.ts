@@ -1,0 +1,28 @@
+// What the story needs to know of a node when it suspects a peer, or marks it FAIL. Source: SPEC G2, F4. Boundary: reads only.
+import type { NodeState } from '../cluster/cluster';
+import { reconnectLimit } from '../cluster/links';
+import { isReporter } from '../cluster/failure';
+import { LINKED, NO_CONNECTION, hasFlag, isVoter } from '../cluster/table';
+import type { NoteContext } from '../record';
+
+/** F4. On Redis the report of a master without slots counts, too. */
+export function agreementAt(node: NodeState): NoteContext {
+  const { table, id } = node.cluster;
+  const reported = table.reports.get([...table.failedAt.keys()].at(-1) ?? 0)?.by ?? [];
+  const accusers = isReporter(node, id) ? [id, ...reported] : reported;
+  const voters = table.members.ids.filter((each) => isVoter(table, each));
+  return { reports: accusers.length, masters: new Set([...voters, ...accusers]).size };
+}
+
+/** A shorter pause is hardly more than a cron, ms. */
+const NOTICEABLE_MS = 200;
+
+/** G2. The peer that it has just begun to suspect is the only one without a link, and is tried only now and then. */
+export function slowRetryAt(node: NodeState): NoteContext {
+  const { table } = node.cluster;
+  const peer = table.suspects.at(-1) ?? 0;
+  const limit = reconnectLimit(node);
+  if (limit === null || limit.budget > 0 || limit.pause < NOTICEABLE_MS) return {};
+  const isAlone = table.unlinked.length === 1 && !hasFlag(table, peer, LINKED);
+  return isAlone && table.inbound[peer] === NO_CONNECTION ? { retryPause: limit.pause * 1000 } : {};
+}

@@ -1,0 +1,17 @@
+// The meaning of a term, by the rules of the versions that run now.
+import { versions } from '../../engine/versions';
+import { meaningsOf } from '../../i18n/meanings';
+import type { GlossaryEntry } from '../../i18n/reading';
+import { useStore } from '../store';
+
+export function Meaning({ entry }: { readonly entry: GlossaryEntry }) {
+  const named = useStore(({ run, nodes }) =>
+    [...new Set((nodes.length > 0 || !run ? nodes : [run.config]).map(({ version }) => version))].join(' '),
+  );
+  const present = versions.filter((version) => named.includes(version));
+  return meaningsOf(entry, present).map((text) => (
+    <span key={text} className="meaning">
+      {text}
+    </span>
+  ));
+}
