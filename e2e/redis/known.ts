@@ -9,15 +9,25 @@ const awaited: readonly string[] = [];
 /** Why replies differ and stay so. Each has a text in every language of the page, which the compiler asks for. */
 export type Reason = 'notObeyed' | 'writableReplica' | 'publishedToOneself' | 'farInstants';
 
+/** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
+export const newerReasons = {
+  dataCommand:
+    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past.',
+  debugSubcommand: 'DEBUG subcommands that 7.0 lacks say that they are not simulated.',
+} as const;
+
 export interface Difference {
   readonly scenario: string;
   /** The line as it stands in the scenario. */
   readonly line: string;
-  readonly reason: Reason;
+  readonly reason: Reason | keyof typeof newerReasons;
 }
 
-const all = (reason: Reason, scenario: string, ...lines: readonly string[]): readonly Difference[] =>
-  lines.map((line) => ({ scenario, line, reason }));
+const all = (
+  reason: Difference['reason'],
+  scenario: string,
+  ...lines: readonly string[]
+): readonly Difference[] => lines.map((line) => ({ scenario, line, reason }));
 
 export const differences: readonly Difference[] = [
   ...all('notObeyed', 'settings', 'node n1 CONFIG SET maxmemory 100mb maxmemory-policy allkeys-lru'),
@@ -26,6 +36,28 @@ export const differences: readonly Difference[] = [
   ...all('publishedToOneself', 'odd-resp3', 'node n1#3 EXEC'),
 ];
 
-const differencesOn = row<readonly Difference[]>(differences, differences, differences);
+const onBoth: readonly Difference[] = [
+  ...differences.filter(({ reason }) => reason === 'notObeyed' || reason === 'writableReplica'),
+  ...all(
+    'dataCommand',
+    'odd-resp3',
+    'node n1 ZINCRBY z 0.1 a',
+    'node n1 ZADD z INCR 1 a',
+    'node n1 ZRANDMEMBER z 5 WITHSCORES',
+    'node n1 ZMPOP 1 z MIN',
+  ),
+  ...all('dataCommand', 'scan', 'node n1 SCAN -1 MATCH nothing', 'node n1 SCAN " 0"'),
+  ...all('debugSubcommand', 'expert', 'node n1 DEBUG DICT-RESIZING 1'),
+];
+
+const onRedis88: readonly Difference[] = [...onBoth];
+
+const onValkey91: readonly Difference[] = [
+  ...onBoth,
+  ...all('dataCommand', 'scan', 'node n1 SCAN 0 TYPE nope'),
+  ...all('dataCommand', 'expert', 'node n1 EXPIRE e3 -1'),
+];
+
+const differencesOn = row(differences, onRedis88, onValkey91);
 
 export const knownOn = (version: Version) => ({ awaited, differences: differencesOn[version] });

@@ -10,12 +10,12 @@
 // Boundary: prints and counts; the rest has files of its own.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEFAULT_VERSION } from '../../src/engine';
+import { DEFAULT_VERSION, versions } from '../../src/engine';
 import type { Version } from '../../src/engine';
 import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
-import { summaryOf, withSummary, withTiming } from './summary';
+import { summaryOf, withNewerFigures, withNewerSummary, withSummary, withTiming } from './summary';
 import { differences, knownOn } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
@@ -28,7 +28,7 @@ import { unordered } from './orders';
 import { judge, printResult, printSum, unlisted } from './result';
 import type { Result } from './result';
 import { masks } from './rules';
-import { readScenarios, recordScenario, scenarioOf, unknownScenarios } from './scenario';
+import { recordScenario, scenarioOf, unknownScenarios } from './scenario';
 import type { Scenario } from './scenario';
 import { findServer } from './server';
 import { runOnEngine } from './simulated';
@@ -54,7 +54,7 @@ async function main(options: Options): Promise<number> {
     return 2;
   }
   if (flags.has('--figures')) {
-    writeSummary();
+    for (const each of versions) writeSummary(each);
     return 0;
   }
   const program = flags.has('--recorded') ? null : findServer(version);
@@ -81,8 +81,8 @@ async function main(options: Options): Promise<number> {
   print(results, options);
   if (random) printFailed(scenarios, results);
   console.log(printSum(results, program === null ? 'recorded' : 'live', secondsSince(began), version));
-  if (flags.has('--record') && isDefault) writeSummary();
-  const isStale = program === null && isDefault && names.length === 0 && !hasSummary(results);
+  if (flags.has('--record') && isDefault) writeSummary(version);
+  const isStale = program === null && names.length === 0 && !hasSummary(results, version);
   if (isStale)
     console.log(
       'summary.json and docs/simulated.md have other figures: npm run oracle -- --figures writes them',
@@ -198,22 +198,30 @@ function judgeRecorded(scenario: Scenario): Result {
 }
 
 /** By file: what it holds when the figures of these results stand in it. */
-function filesWithSummary(results: readonly Result[]): ReadonlyMap<string, string> {
+function filesWithSummary(results: readonly Result[], version: Version): ReadonlyMap<string, string> {
   const hidden = [...masks, ...unordered].map(({ why }) => why);
+  const file = join(folder, 'summary.json');
+  const [summary, text] = [readFileSync(file, 'utf8'), readFileSync(page, 'utf8')];
+  const isDefault = version === DEFAULT_VERSION;
   return new Map([
-    [join(folder, 'summary.json'), summaryOf(results, differences, hidden)],
-    [page, withSummary(readFileSync(page, 'utf8'), results)],
+    [
+      file,
+      isDefault
+        ? summaryOf(results, differences, hidden, summary)
+        : withNewerSummary(summary, version, results),
+    ],
+    [page, isDefault ? withSummary(text, results) : withNewerFigures(text, version, results)],
   ]);
 }
 
-/** The figures of the fidelity page: the engine beside everything that is recorded now. */
-function writeSummary(): void {
-  const results = readScenarios(folder, []).map(judgeRecorded);
-  for (const [file, text] of filesWithSummary(results)) writeFileSync(file, text);
+/** The figures of the fidelity page: the engine beside everything that is recorded of that version. */
+function writeSummary(version: Version): void {
+  const results = scenariosOn(folder, version, []).map(judgeRecorded);
+  for (const [file, text] of filesWithSummary(results, version)) writeFileSync(file, text);
 }
 
-const hasSummary = (results: readonly Result[]): boolean =>
-  [...filesWithSummary(results)].every(([file, text]) => readFileSync(file, 'utf8') === text);
+const hasSummary = (results: readonly Result[], version: Version): boolean =>
+  [...filesWithSummary(results, version)].every(([file, text]) => readFileSync(file, 'utf8') === text);
 
 interface How {
   /** null where recordings stand for it. */

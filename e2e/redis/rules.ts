@@ -112,7 +112,7 @@ export const masks: readonly Mask[] = [
   },
   {
     of: /^(?:client (?:list|info))/i,
-    find: /(?<=\b(?:id|fd|age|idle|qbuf|qbuf-free|argv-mem|multi-mem|rbs|rbp|tot-mem)=)-?\d+/g,
+    find: /(?<=\b(?:id|fd|age|idle|qbuf|qbuf-free|argv-mem|multi-mem|rbs|rbp|tot-mem|tot-net-in|tot-net-out|tot-cmds|read-events|avg-pipeline-len-sum|avg-pipeline-len-cnt)=)-?\d+/g,
     show: '<n>',
     why: 'numbers of the process and its allocator',
   },
@@ -213,27 +213,31 @@ export const masks: readonly Mask[] = [
     show: '<s>',
     why: 'the second changes while the command is on its way',
   },
+  { of: /^info/i, find: /(?<=^redis_git_sha1:).+/gm, show: '00000000', why: 'machine and build' },
   inInfo(
-    'redis_build_id|os|gcc_version|process_id|executable|config_file|monotonic_clock|multiplexing_api|atomicvar_api|arch_bits',
+    'listener0|redis_build_id|os|gcc_version|process_id|executable|config_file|monotonic_clock|multiplexing_api|atomicvar_api|arch_bits',
     'machine and build',
   ),
   inInfo(
-    'server_time_usec|uptime_in_seconds|lru_clock|rdb_last_save_time|total_active_defrag_time',
+    'clients_hz|server_time_usec|uptime_in_seconds|lru_clock|rdb_last_save_time|total_active_defrag_time|paused_timeout_milliseconds(?!:0)',
     'clocks',
   ),
   inInfo(
-    'used_memory\\w*|allocator_\\w+|rss_\\w+|mem_(?!allocator)\\w+|total_system_memory\\w*|client_recent_max_\\w+|\\w+_cow_\\w+',
+    'used_memory\\w*|allocator_\\w+|rss_\\w+|mem_(?!allocator)\\w+|total_system_memory\\w*|client_recent_max_\\w+|\\w+_cow_\\w+|engine_0|engines_total_\\w+',
     'memory is approximate in the simulation, and says so',
   ),
   {
     of: /^info/i,
-    find: /(?<=^redis_mode:sentinel$[^]*^(?:hz|total_connections_received|total_error_replies):)\d+/gm,
+    find: /(?<=^(?:redis|server)_mode:sentinel$[^]*^(?:hz|total_connections_received|total_error_replies):)\d+/gm,
     show: '<n>',
     why: 'a sentinel draws its own pace anew with every tick, and forming the world takes connections',
   },
-  inInfo('used_cpu_\\w+|\\w+_cpu_milliseconds|latest_fork_usec', 'processor time is not simulated'),
   inInfo(
-    'total_commands_processed|total_net_\\w+|instantaneous_\\w+|total_(?:reads|writes)_processed|reply_buffer_\\w+',
+    'used_cpu_\\w+|used_active_time\\w+|slowlog_commands_\\w+|\\w+_cpu_milliseconds|latest_fork_usec',
+    'processor time is not simulated',
+  ),
+  inInfo(
+    'total_commands_processed|total_net_\\w+|instantaneous_\\w+|total_(?:reads|writes)_processed|reply_buffer_\\w+|eventloop_\\w+|total_client_processing_events|avg_pipeline_\\w+|io_thread_0|io_threaded_total_\\w+|active_clients',
     "heartbeats and the replicas' acknowledgements count too",
   ),
   inInfo('total_forks|rdb_last_bgsave_time_sec', 'forming the world copies memory to replicas'),
@@ -272,6 +276,12 @@ export const masks: readonly Mask[] = [
     of: /^info/i,
     find: /(?<=^cmdstat_.*)usec=\d+,usec_per_call=[\d.]+/gm,
     show: 'usec=<us>,usec_per_call=<us>',
+    why: 'processor time is not simulated',
+  },
+  {
+    of: /^info/i,
+    find: /,slowlog_count=.*/g,
+    show: '',
     why: 'processor time is not simulated',
   },
   {

@@ -1,29 +1,62 @@
 // The figures of the last run that was recorded, as the fidelity page (summary.json) and docs/simulated.md show them: generated.
 // Boundary: what differs and why is known.ts; the reasons in words are the page's.
-import type { Difference, Reason } from './known';
+import { traitsOf, versionName } from '../../src/engine';
+import type { Version } from '../../src/engine';
+import { knownOn, newerReasons } from './known';
+import type { Difference } from './known';
 import { leftOut } from './leftOut';
 import type { Result } from './result';
 import type { Timing } from './timing';
 
 const VERSION = '7.0.15';
 
-/** What is awaited is named and does not count. */
+interface Stored {
+  newer?: Record<string, unknown>;
+}
+
+/** What is awaited is named and does not count. The figures of the newer versions stay as they were `before`. */
 export function summaryOf(
   results: readonly Result[],
   differences: readonly Difference[],
   hidden: readonly string[],
+  before = '{}',
 ): string {
   const judged = results.filter(({ verdict }) => verdict !== 'awaited');
   const summary = {
     version: VERSION,
     ...totals(judged),
     awaited: results.filter((result) => !judged.includes(result)).map(({ name }) => name),
+    newer: (JSON.parse(before) as Stored).newer,
     leftOut,
     differences: byReason(differences),
     hidden: [...new Set(hidden)],
     each: judged.map(({ name, replies, differing }) => ({ name, replies, differing: differing.length })),
   };
   return `${JSON.stringify(summary, null, 2)}\n`;
+}
+
+/** summary.json with the figures of a newer version. */
+export function withNewerSummary(before: string, version: Version, results: readonly Result[]): string {
+  const summary = JSON.parse(before) as Stored;
+  const own = {
+    version: traitsOf({ version }).release,
+    ...totals(results),
+    differences: byReason(knownOn(version).differences),
+  };
+  return `${JSON.stringify({ ...summary, newer: { ...summary.newer, [version]: own } }, null, 2)}\n`;
+}
+
+/** The page of the docs with the figures of a newer version, and what differs on it alone. */
+export function withNewerFigures(page: string, version: Version, results: readonly Result[]): string {
+  const { scenarios, replies, differing } = totals(results);
+  const requests = byReason(knownOn(version).differences);
+  const reasons = Object.entries(newerReasons).flatMap(([reason, why]) => {
+    const asked = [...new Set(requests[reason])].map((request) => `\`${request}\``);
+    return asked.length === 0 ? [] : [`- ${why} (${asked.join(', ')})`];
+  });
+  const head = `**${versionName(version)}**: ${count(replies)} replies of ${scenarios} scenarios; ${count(replies - differing)} are equal, and ${differing} differ, for a reason of 7.0 or for one of these:`;
+  const region = new RegExp(`(?<=<!-- ${version} -->\\n)[^]*?(?=<!-- /${version} -->)`);
+  return page.replace(region, () => `${[head, '', ...reasons].join('\n')}\n`);
 }
 
 const totals = (judged: readonly Result[]) => ({
@@ -33,8 +66,8 @@ const totals = (judged: readonly Result[]) => ({
 });
 
 /** What was asked, without where. */
-function byReason(differences: readonly Difference[]): Partial<Record<Reason, readonly string[]>> {
-  const found: Partial<Record<Reason, string[]>> = {};
+function byReason(differences: readonly Difference[]): Record<string, readonly string[]> {
+  const found: Record<string, string[]> = {};
   for (const { reason, line } of differences) (found[reason] ??= []).push(line.replace(/^node n[\d#]+ /, ''));
   return found;
 }

@@ -5,16 +5,16 @@ import { compareBlocks } from '../compare';
 import type { Comparison } from '../compare';
 import type { Scenario } from '../scenario';
 
-/** The scenarios of one server that are about connections, parameters, reports and files. */
-const aboutServer: ReadonlySet<string> = new Set(
-  'auth config connection info matrix-connection settings shutdown standalone'.split(' '),
+/** The scenarios that are only about data commands and encodings. Single such replies in others are listed in known.ts. */
+const aboutData: ReadonlySet<string> = new Set(
+  `big-numbers collection-encodings encodings hashes lists lists-drawn odd-collections odd-expired odd-keys odd-strings payloads
+   sets sets-drawn strings zsets zsets-drawn`.split(/\s+/),
 );
 
-export const runsOnEveryVersion = ({ name, setting }: Scenario): boolean =>
-  setting.deployment !== 'standalone' || aboutServer.has(name);
+export const runsOnEveryVersion = ({ name }: Scenario): boolean => !aboutData.has(name);
 
 const followsRedis70 =
-  /^\S+ \S+ (?:\S+ HELP\b|MEMORY\b|OBJECT ENCODING\b|DEBUG OBJECT\b|COMMAND DOCS\b|LOLWUT\b)/i;
+  /^\S+ \S+ (?:\S+ HELP\b|MEMORY\b|OBJECT (?:ENCODING|REFCOUNT)\b|DEBUG OBJECT\b|COMMAND DOCS\b|LOLWUT\b)/i;
 
 /** Whether the reply to that line of a scenario is simulated for each version. */
 export const isInScope = (line: string): boolean => !followsRedis70.test(line);

@@ -1,5 +1,6 @@
 // A cluster node as a process: a server with a bus. Source: SPEC G1; the cluster's call sites in server.c, clusterBeforeSleep.
 // Boundary: hands inputs to the right file; no rule is stated here.
+import { infoText } from './reports';
 import type { Behaviour, Input, Outbox } from '../kernel/process';
 import { handleServer, leaveSlots } from '../server';
 import { everyCommand } from '../server/commands/every';
@@ -40,6 +41,7 @@ const deployment: Deployment<NodeState> = {
   library: everyCommand,
   commands: { asking: askingCommand, cluster: clusterCommand },
   infoCluster: () => ['cluster_enabled:1'],
+  clusterInfo: (process) => infoText(process).trimEnd().split('\r\n'),
   busConnections: ({ cluster }) => busConnections(cluster.table),
   publish: sendPublish,
   parametersSet(node, _, out) {

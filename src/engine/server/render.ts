@@ -43,12 +43,13 @@ export const wrongArity = (name: string): Reply =>
 const SHOWN = 128; // characters of the command, and of all arguments together
 
 /** C3. The first arguments, quoted, each followed by a blank. The limit cuts the last one short. */
-export function unknownCommand(argv: readonly string[]): Reply {
+export function unknownCommand(argv: readonly string[], omitsNoArguments = false): Reply {
   let beginning = '';
   for (let i = 1; i < argv.length && beginning.length < SHOWN; i++) {
     beginning += `'${shown(argv[i], SHOWN - beginning.length)}' `;
   }
   const name = shown(argv[0], SHOWN);
+  if (omitsNoArguments && argv.length === 1) return error(oneLine(`ERR unknown command '${name}'`));
   return error(oneLine(`ERR unknown command '${name}', with args beginning with: ${beginning}`));
 }
 

@@ -58,6 +58,17 @@ export interface Connected {
   duration: number;
   /** CLIENT NO-EVICT. */
   noEvict: boolean;
+  /** CLIENT NO-TOUCH: its commands do not count as an access to their keys. */
+  noTouch: boolean;
+  /** CLIENT CAPA redirect: outside a cluster it follows REDIRECT. */
+  followsRedirects: boolean;
+  /** CLIENT SETINFO. */
+  libraryName: string;
+  libraryVersion: string;
+  /** For CLIENT LIST: its requests, their bytes, and those of what it was sent. */
+  requests: number;
+  bytesIn: number;
+  bytesOut: number;
   monitor: boolean;
   /** null when CLIENT TRACKING is off. */
   tracking: Tracking | null;
@@ -67,6 +78,8 @@ export interface Connected {
   writeOffset: number;
   /** null outside MULTI. */
   transaction: Transaction | null;
+  /** It has ever sent MULTI or WATCH. */
+  hasTransacted: boolean;
   watching: WatchedKey[];
   /** A watched key has changed, so EXEC will answer nil. Source: CLIENT_DIRTY_CAS. */
   overtaken: boolean;

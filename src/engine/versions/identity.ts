@@ -1,7 +1,7 @@
-// The traits of what a server says about itself. Boundary: values only; a rule reads them where it is.
+// The traits of what a server says about itself and to its clients. Boundary: values only; a rule reads them where it is.
 import { row } from './names';
 
-/** A list of differences from 7.0, in commands (server/specs) and in parameters (server/config). */
+/** A list of differences from 7.0: in commands (server/specs), parameters (server/config) and fields of INFO (server/reports). */
 export type ChangeList = 'both' | 'redis' | 'valkey';
 
 export const identityTraits = {
@@ -13,4 +13,62 @@ export const identityTraits = {
   busDialect: row(null, 'redis', 'valkey'),
   /** The lists that hold for the version. A later one overrides an earlier one. */
   changeLists: row<readonly ChangeList[]>([], ['both', 'redis'], ['both', 'valkey']),
+  /** U6. `redis_version` of INFO, by which clients decide what they may ask. */
+  redisRelease: row('7.0.15', '8.8.0', '7.2.4'),
+  /** U6. The module that is part of the program. */
+  builtInModule: row(
+    null,
+    { name: 'vectorset', path: '', options: 'handle-io-errors|handle-repl-async-load' },
+    { name: 'lua', path: 'lua', options: 'handle-repl-async-load|handle-atomic-slot-migration' },
+  ),
+  /** U6. What ACL LIST says of the default user, after its password. */
+  defaultUserRules: row('~* &* +@all', 'sanitize-payload ~* &* +@all', 'sanitize-payload ~* &* alldbs +@all'),
+  /** U8. How the error for a missing ACL file calls the server. */
+  refusesAclFileAs: row('Redis ', 'Redis ', ''),
+  /** U7. The filters of CLIENT KILL: six, also MAXAGE, or many more, which CLIENT LIST takes, too. */
+  clientFilters: row('six', 'maxage', 'many'),
+  /** U7. HELLO with a wrong option changes nothing, and its refusal names the protocol version. */
+  checksHelloFirst: row(false, true, true),
+  /** U7. RESET also ends NO-EVICT. */
+  resetEndsNoEvict: row(false, true, true),
+  /** U7. CLIENT PAUSE with more than two arguments pauses everything, and is no error. */
+  ignoresLongPauseMode: row(false, false, true),
+  /** U7. READONLY and READWRITE are accepted outside a cluster. */
+  readonlyWithoutCluster: row(false, false, true),
+  /** U8. A client without the password gets NOAUTH also for a command that is unknown or has a wrong arity. */
+  asksPasswordFirst: row(false, false, true),
+  /** U8. The error for an unknown command without arguments ends after its name. */
+  omitsNoArguments: row(false, true, false),
+  /** U8. The error for a command that a transaction may not have names it. */
+  namesCommandInTransaction: row(false, false, true),
+  /** U8. A timeout whose end does not fit into 64 bits is an error. */
+  refusesEndlessTimeout: row(false, true, true),
+  /** U8. What is wrong with a number of bytes beyond 64 bits: nothing, or that it is no memory value. */
+  refusesEndlessMemory: row(false, false, true),
+  /** U8. The parameters that CONFIG SET refuses while data are being loaded. */
+  notSetWhileLoading: row<readonly string[]>(
+    ['appendonly', 'dir', 'repl-diskless-load'],
+    ['dir', 'repl-diskless-load'],
+    ['appendonly', 'dir', 'repl-diskless-load'],
+  ),
+  /** U9. The commands that a cluster refuses by name if they mean another database. To the others it is out of range. */
+  refusedForDatabases: row<readonly string[]>(['select', 'move', 'copy'], ['select', 'move'], []),
+  /** U9. In a cluster the parameter `databases` becomes 1. */
+  cutsDatabases: row(false, true, false),
+  /** U10. CLIENT UNBLOCK leaves a paused client alone, and a SHUTDOWN that was given up does no harm. */
+  survivesUnblocking: row(false, true, true),
+  /** U7. `multi` in CLIENT LIST is 0 from the first WATCH or MULTI on, and in a spoilt transaction. */
+  keepsEmptyQueue: row(false, false, true),
+  /** U6. A slow log with a length of 0 is left as it is. */
+  freezesSlowlogAtZero: row(false, true, true),
+  /** U10. A command that waits is counted when it ends; an error then counts as this. Null: when it begins. */
+  countsWaitedError: row(null, 'failed', 'rejected'),
+  /** U6. LATENCY LATEST also has the sum and the number of an event's samples. */
+  sumsLatencies: row(false, false, true),
+  /** U6. Where LATENCY DOCTOR sends the reader. Null: nowhere, and it does not call them Dave when all is well. */
+  latencyManual: row(
+    'https://redis.io/topics/latency-monitor',
+    'https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency-monitor',
+    null,
+  ),
 } as const;

@@ -1,4 +1,5 @@
 // INFO and ROLE of a sentinel. Source: SPEC Q14; sentinelInfoCommand, sentinelRoleCommand.
+import { inOwnVersion } from '../../server/reports/newerFields';
 import { clientLines, cpuLines, serverLines } from '../../server/reports/sections';
 import { statsLines } from '../../server/reports/stats';
 import { array, bulk } from '../../server/reply';
@@ -54,7 +55,9 @@ export function info(call: SentinelCall): Reply {
     words.length === 0 || words.some((word) => word === title.toLowerCase() || general.has(word));
   const texts = sections
     .filter(([title]) => isAsked(title))
-    .map(([title, lines]) => [`# ${title}`, ...lines(call)].map((line) => `${line}\r\n`).join(''));
+    .map(([title, lines]) =>
+      [`# ${title}`, ...inOwnVersion(lines(call), call)].map((line) => `${line}\r\n`).join(''),
+    );
   return bulk(texts.join('\r\n'));
 }
 

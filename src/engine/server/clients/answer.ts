@@ -27,6 +27,7 @@ function send(client: Connected, message: Message, out: Outbox): void {
   if (isOver) client.peakSince = out.now;
   client.peak = Math.max(isOver ? 0 : client.peak, message.bytes);
   client.lastInteraction = out.now;
+  client.bytesOut += message.bytes;
   out.send(client.connection, message);
 }
 

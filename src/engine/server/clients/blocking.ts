@@ -1,5 +1,6 @@
 // Clients that wait before they are answered: for a key, for replicas, for the end of a pause. Source: SPEC C48 to C52;
 // blocked.c, timeout.c, handleClientsBlockedOnKeys. Boundary: each command decides what it does when it is carried out again.
+import { recordWaited } from '../diagnosis/recording';
 import { NO_NOTE } from '../../kernel/process';
 import type { ConnectionId, NoteNumber, Outbox } from '../../kernel/process';
 import { after, milliseconds } from '../../kernel/time';
@@ -159,6 +160,7 @@ export function endWaitingWith(
 ): void {
   const { blocked } = client;
   if (blocked === null) return;
+  recordWaited(server, client, reply.type === 'error', out.now);
   unblock(server, client, out);
   countError(server.statistics, reply);
   answer(client, reply, { exchange: blocked.request.aside.exchange, cause, write: null }, out);

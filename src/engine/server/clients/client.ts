@@ -27,11 +27,19 @@ export function createClient(
     peakSince: now,
     duration: 0,
     noEvict: false,
+    noTouch: false,
+    followsRedirects: false,
+    libraryName: '',
+    libraryVersion: '',
+    requests: 0,
+    bytesIn: 0,
+    bytesOut: 0,
     monitor: false,
     tracking: null,
     closing: false,
     writeOffset: 0,
     transaction: null,
+    hasTransacted: false,
     watching: [],
     overtaken: false,
     blocked: null,
@@ -49,7 +57,8 @@ export const countClients = ({ clients, master }: ServerState): number =>
 export type ClientType = 'normal' | 'master' | 'replica' | 'pubsub';
 
 /** Source: getClientType. */
-export function typeOfClient({ replica, subscriptions }: Connected): ClientType {
+export function typeOfClient({ isMaster, replica, subscriptions }: Connected): ClientType {
+  if (isMaster) return 'master';
   if (replica !== null && replica.state !== 'handshake') return 'replica';
   return subscriptions === null ? 'normal' : 'pubsub';
 }

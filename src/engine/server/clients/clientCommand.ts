@@ -1,10 +1,11 @@
 // CLIENT: shows a connection's own data, lists other connections and acts on them. Source: SPEC C39, C49, C53, C56; clientCommand
 // in networking.c. Boundary: CLIENT KILL is close.ts, CLIENT TRACKING is trackingCommand.ts.
+import { traitsOf } from '../../versions';
 import { milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { container } from '../commands/container';
 import { LLONG_MAX, readRange } from '../commands/integers';
-import { readTimeoutMs } from '../commands/timeout';
+import { ENDLESS, readTimeoutMs } from '../commands/timeout';
 import { unixTimeMs } from '../keyspace/expiry';
 import type { Call, Command } from '../commands/table';
 import { crash } from '../diagnosis/debug';
@@ -16,8 +17,9 @@ import type { Connected, ServerProcess } from '../state';
 import { endWaiting, endWaitingWith } from './blocking';
 import { typeOfClient } from './client';
 import { kill } from './close';
-import { describeClient, describeMaster, typeNamed } from './list';
-import { setName } from './name';
+import { readFilter } from './filter';
+import { describeClient, describeMaster, masterAsClient, typeNamed } from './list';
+import { isPlainWord, setName } from './name';
 import { pauseClients, unpauseClients } from './pause';
 import { trackingSubcommands } from './trackingCommand';
 
@@ -34,6 +36,7 @@ function list(call: ServerCall): Reply {
   const all = [...process.server.clients.values()];
   const [, , option = '', ...rest] = argv;
   if (argv.length === 2) return lines(call, all, true);
+  if (traitsOf(process.server).clientFilters === 'many') return listByFilter(call);
   if (option.toLowerCase() === 'type' && rest.length === 1) {
     const type = typeNamed(rest[0] ?? '');
     if (type === null) return refusal`ERR Unknown client type '${rest[0]}'`;
@@ -42,6 +45,15 @@ function list(call: ServerCall): Reply {
   }
   if (option.toLowerCase() !== 'id' || rest.length === 0) return SYNTAX_ERROR;
   return listByIds(call, rest);
+}
+
+/** U7. */
+function listByFilter(call: ServerCall): Reply {
+  const { server } = call.process;
+  const fits = readFilter(call, { skipsMe: false });
+  if (typeof fits !== 'function') return fits;
+  const master = masterAsClient(server);
+  return lines(call, [...server.clients.values()].filter(fits), master !== null && fits(master));
 }
 
 function listByIds(call: ServerCall, words: readonly string[]): Reply {
@@ -87,22 +99,42 @@ function reply({ argv, client }: ServerCall): Reply | null {
   }
 }
 
-function noEvict({ argv, client }: ServerCall): Reply {
-  const word = argv[2]?.toLowerCase();
-  if (word !== 'on' && word !== 'off') return SYNTAX_ERROR;
-  client.noEvict = word === 'on';
+const toggle =
+  (flag: 'noEvict' | 'noTouch') =>
+  ({ argv, client }: ServerCall): Reply => {
+    const word = argv[2]?.toLowerCase();
+    if (word !== 'on' && word !== 'off') return SYNTAX_ERROR;
+    client[flag] = word === 'on';
+    return OK;
+  };
+
+/** U7. */
+function setLibrary({ argv: [, , given = '', value = ''], client }: ServerCall): Reply {
+  const option = given.toLowerCase();
+  if (option !== 'lib-name' && option !== 'lib-ver') return refusal`ERR Unrecognized option '${given}'`;
+  if (!isPlainWord(value))
+    return refusal`ERR ${given} cannot contain spaces, newlines or special characters.`;
+  client[option === 'lib-name' ? 'libraryName' : 'libraryVersion'] = value;
+  return OK;
+}
+
+/** U7. A capability that the server does not know is no error. */
+function capa({ argv, client }: ServerCall): Reply {
+  client.followsRedirects ||= argv.slice(2).some((word) => word.toLowerCase() === 'redirect');
   return OK;
 }
 
 /** C53. */
 function pause({ argv, process, out }: ServerCall): Reply {
-  if (argv.length > 4) return wrongForm(argv);
-  const mode = (argv[3] ?? 'all').toLowerCase();
+  const { ignoresLongPauseMode, refusesEndlessTimeout } = traitsOf(process.server);
+  if (argv.length > 4 && !ignoresLongPauseMode) return wrongForm(argv);
+  const mode = argv.length === 4 ? argv[3]?.toLowerCase() : 'all';
   if (mode !== 'write' && mode !== 'all') return error('ERR CLIENT PAUSE mode must be WRITE or ALL');
   const timeout = readTimeoutMs(argv[2] ?? '');
   if (typeof timeout !== 'number') return timeout;
   // The end of such a long pause overflows a 64-bit number, so it is in the past before the pause begins.
-  if (timeout + unixTimeMs(process.server, out.now) >= Number(LLONG_MAX)) return OK;
+  if (timeout + unixTimeMs(process.server, out.now) >= Number(LLONG_MAX))
+    return refusesEndlessTimeout ? ENDLESS : OK;
   const until = (out.now + milliseconds(timeout)) as Instant;
   pauseClients(process.server, 'command', { until, what: mode });
   return OK;
@@ -114,7 +146,7 @@ function unpause({ process, out }: ServerCall): Reply {
 }
 
 /**
- * C49. Answers 1 if that client was waiting. TIMEOUT ends a real server if the client waits for something without a timeout:
+ * C49. Answers 1 if that client was waiting. TIMEOUT ends a server of 7.0 if the client waits for something without a timeout:
  * the end of a pause, or of its own SHUTDOWN.
  */
 function unblockOther(call: ServerCall): Reply | null {
@@ -134,9 +166,13 @@ function unblockOther(call: ServerCall): Reply | null {
   const target = [...server.clients.values()].find((client) => client.id === id);
   const type = target?.blocked?.type;
   if (target === undefined || type === undefined) return integer(0);
-  if (how === 'timeout' && type !== 'keys' && type !== 'replicas') return crash(call);
+  const { survivesUnblocking, countsWaitedError } = traitsOf(server);
+  const hasTimeout = type !== 'pause' && type !== 'shutdown';
+  if (!hasTimeout && survivesUnblocking) return integer(0);
+  if (!hasTimeout && how === 'timeout') return crash(call);
   if (how === 'timeout') endWaiting(server, target, out);
   else endWaitingWith(server, target, error('UNBLOCKED client unblocked via CLIENT UNBLOCK'), out);
+  if (countsWaitedError !== null) return integer(1);
   // C61. It counts as failed in both cases, and the slow log has no arguments any more.
   const done = { name: target.lastCommand, flags: [], argv: [], client: target, usec: 0 };
   recordUnblocked(server, done, true, out.now);
@@ -153,7 +189,12 @@ export const clientCommand: Command<ServerProcess> = container('client', {
   pause,
   unpause,
   reply,
-  'no-evict': noEvict,
+  'no-evict': toggle('noEvict'),
+  'no-touch': toggle('noTouch'),
+  setinfo: setLibrary,
+  capa,
+  'import-source': ({ argv }) =>
+    argv[2]?.toLowerCase() === 'off' ? OK : error('ERR Server is not in import mode'),
   unblock: unblockOther,
   ...trackingSubcommands,
 });

@@ -1,5 +1,7 @@
 // A client as CLIENT LIST describes it. Source: SPEC C39; catClientInfoString, getClientType in networking.c.
 // The sizes of buffers follow from what the client has said and was told, with the constants of a 64-bit server.
+import { traitsOf } from '../../versions';
+import type { ChangeList } from '../../versions';
 import { endpoint } from '../../kernel/hosts';
 import type { ConnectionId } from '../../kernel/process';
 import { outputBufferOf } from '../replication/outputLimits';
@@ -21,8 +23,7 @@ export function typeNamed(word: string): ClientType | null {
  * C39. The link to our master is listed among the clients, as a connection
  * that we have opened ourselves. Null while it is down.
  */
-export function describeMaster(server: ServerState, now: Instant): string | null {
-  const { master, address } = server;
+export function masterAsClient({ master }: ServerState): Connected | null {
   if (master?.state !== 'connected') return null;
   const client = createClient(-1 as ConnectionId, master.at, {
     id: master.clientId,
@@ -31,6 +32,13 @@ export function describeMaster(server: ServerState, now: Instant): string | null
   });
   client.lastInteraction = master.lastInteraction;
   client.lastCommand = master.lastCommand;
+  return client;
+}
+
+export function describeMaster(server: ServerState, now: Instant): string | null {
+  const { master, address } = server;
+  const client = masterAsClient(server);
+  if (master === null || client === null) return null;
   const line = describeClient(server, client, { now });
   const ownPort = OWN_PORTS + (master.connection ?? 0);
   return line
@@ -41,7 +49,7 @@ export function describeMaster(server: ServerState, now: Instant): string | null
 const OWN_PORTS = 32_768; // ephemeral ports begin there
 
 /** C39. One letter for each flag that is set. */
-function flagsOf(client: Connected): string {
+export function flagsOf(client: Connected): string {
   const isReplica = typeOfClient(client) === 'replica';
   const letters = [
     [client.monitor, 'O'],
@@ -56,6 +64,7 @@ function flagsOf(client: Connected): string {
     [client.overtaken, 'd'],
     [client.readonly, 'r'],
     [client.noEvict, 'e'],
+    [client.noTouch, 'T'],
   ] as const;
   return letters.flatMap(([holds, letter]) => (holds ? letter : [])).join('') || 'N';
 }
@@ -109,6 +118,11 @@ function buffersOf(
   };
 }
 
+function queuedCount(server: ServerState, { hasTransacted, transaction }: Connected): number {
+  if (!traitsOf(server).keepsEmptyQueue || !hasTransacted) return transaction?.queue.length ?? -1;
+  return transaction === null || transaction.spoilt ? 0 : transaction.queue.length;
+}
+
 /** C39. `argv` is the command that is being carried out for the client, if there is one. */
 export function describeClient(
   server: ServerState,
@@ -116,8 +130,8 @@ export function describeClient(
   { now, argv = [] }: { readonly now: Instant; readonly argv?: readonly string[] },
 ): string {
   const { address } = server;
-  const { from, subscriptions, transaction, tracking } = client;
-  const fields: readonly (readonly [string, string | number])[] = [
+  const { from, subscriptions, tracking } = client;
+  const fields: readonly Field[] = [
     ['id', client.id],
     ['addr', endpoint(from)],
     ['laddr', endpoint(address)],
@@ -130,7 +144,7 @@ export function describeClient(
     ['sub', subscriptions?.channels.size ?? 0],
     ['psub', subscriptions?.patterns.size ?? 0],
     ['ssub', subscriptions?.shardChannels.size ?? 0],
-    ['multi', transaction?.queue.length ?? -1],
+    ['multi', queuedCount(server, client)],
     ...Object.entries(buffersOf(server, client, argv, now)),
     ['events', 'r'],
     ['cmd', client.lastCommand],
@@ -138,5 +152,44 @@ export function describeClient(
     ['redir', tracking === null ? -1 : tracking.redirect],
     ['resp', client.protocol],
   ];
-  return fields.map(([name, value]) => `${name}=${value}`).join(' ');
+  const added = traitsOf(server).changeLists.flatMap((list) => newerFields[list](client, fields));
+  const withFollowers = ([name, value]: Field): string[] => [
+    `${name}=${value}`,
+    ...added.filter(([after]) => after === name).flatMap(([, ...more]) => more.flatMap(withFollowers)),
+  ];
+  return fields.flatMap(withFollowers).join(' ');
 }
+
+type Field = readonly [name: string, value: string | number];
+type Added = readonly [after: string, ...fields: Field[]];
+
+const traffic = ({ bytesIn, bytesOut, requests }: Connected): Field[] => [
+  ['tot-net-in', bytesIn],
+  ['tot-net-out', bytesOut],
+  ['tot-cmds', requests],
+];
+
+/** U7. Each with the field that they follow. */
+const newerFields: Readonly<
+  Record<ChangeList, (client: Connected, fields: readonly Field[]) => readonly Added[]>
+> = {
+  both: ({ watching, libraryName, libraryVersion }) => [
+    ['multi', ['watch', watching.length]],
+    ['resp', ['lib-name', libraryName], ['lib-ver', libraryVersion]],
+  ],
+  redis: (client, fields) => [
+    ['omem', ['omem-shared', 0], ['omem-unshared', fields.find(([name]) => name === 'omem')?.[1] ?? 0]],
+    ['lib-ver', ['io-thread', 0], ...traffic(client)],
+    [
+      'tot-cmds',
+      ...['read-events', 'avg-pipeline-len-sum', 'avg-pipeline-len-cnt'].map((name): Field => [
+        name,
+        client.requests,
+      ]),
+    ],
+  ],
+  valkey: (client) => [
+    ['flags', ['capa', client.followsRedirects ? 'r' : '']],
+    ['lib-ver', ...traffic(client)],
+  ],
+};

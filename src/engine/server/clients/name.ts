@@ -3,9 +3,11 @@ import { error } from '../reply';
 import type { Reply } from '../reply';
 import type { Connected } from '../state';
 
+export const isPlainWord = (text: string): boolean => /^[!-~]*$/.test(text);
+
 /** Sets a client's name, and removes it if the new one is empty. Returns null or the error. */
-export function setName(client: Connected, name: string): Reply | null {
-  if (!/^[!-~]*$/.test(name))
+export function setName(client: Pick<Connected, 'name'>, name: string): Reply | null {
+  if (!isPlainWord(name))
     return error('ERR Client names cannot contain spaces, newlines or special characters.');
   client.name = name;
   return null;

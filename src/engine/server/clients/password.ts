@@ -1,10 +1,13 @@
 // Authentication: one user, `default`, without a password unless requirepass sets one. Source: SPEC C33, C54; authCommand,
 // helloCommand, ACLAuthenticateUser. Boundary: no other users, and no rules about what a user may do.
+import { identityOf, modulesOf } from '../identity';
+import { traitsOf } from '../../versions';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
+import { isKnown } from '../commands/checks';
 import { parseLong } from '../commands/integers';
 import { refusal } from '../render';
-import { OK, array, bulk, error, integer, map } from '../reply';
+import { OK, bulk, error, integer, map } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { setName } from './name';
@@ -16,7 +19,10 @@ const WRONGPASS = error('WRONGPASS invalid username-password pair or user is dis
 /** Null if user and password are right, else the error. */
 function authenticate({ process, client }: ServerCall, user: string, password: string): Reply | null {
   const { requirepass } = process.server.parameters;
-  if (user !== 'default' || (requirepass !== '' && password !== requirepass)) return WRONGPASS;
+  if (user !== 'default' || (requirepass !== '' && password !== requirepass)) {
+    process.server.statistics.wrongPasswords += 1;
+    return WRONGPASS;
+  }
   client.authenticated = true;
   return null;
 }
@@ -45,26 +51,44 @@ function hello(call: ServerCall): Reply {
     return error('ERR Protocol version is not an integer or out of range');
   if (version !== null && version !== 2n && version !== 3n)
     return error('NOPROTO unsupported protocol version');
-  const wrong = readOptions(call);
+  const { checksHelloFirst } = traitsOf(process.server);
+  const wrong = checksHelloFirst ? applyAtOnce(call) : readOptions(call, authenticate);
   if (wrong !== null) return wrong;
-  if (process.server.parameters.requirepass !== '' && !client.authenticated)
+  if (!isKnown(process, client))
     return error(
-      'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
+      `NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO ${checksHelloFirst ? '<proto> ' : ''}AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time`,
     );
   if (version !== null) client.protocol = version === 3n ? 3 : 2;
   return greeting(call);
 }
 
-function readOptions(call: ServerCall): Reply | null {
-  const { argv, client } = call;
+/** U7. Reads all options, then authenticates with the last password, and only then takes the last name. */
+function applyAtOnce(call: ServerCall): Reply | null {
+  const { client, process } = call;
+  const named = { name: client.name };
+  const logins: (readonly [user: string, password: string])[] = [];
+  const remember: typeof authenticate = (_, user, password) => (logins.push([user, password]), null);
+  const unreadable = readOptions(call, remember, named);
+  const login = logins.at(-1);
+  const wrong = unreadable ?? (login ? authenticate(call, ...login) : null);
+  if (wrong === null && isKnown(process, client)) client.name = named.name;
+  return wrong;
+}
+
+function readOptions(
+  call: ServerCall,
+  logIn: typeof authenticate,
+  named: { name: string } = call.client,
+): Reply | null {
+  const { argv } = call;
   for (let i = 2; i < argv.length; i++) {
     const option = argv[i]?.toLowerCase();
     let wrong: Reply | null;
     if (option === 'auth' && i + 2 < argv.length) {
-      wrong = authenticate(call, argv[i + 1] ?? '', argv[i + 2] ?? '');
+      wrong = logIn(call, argv[i + 1] ?? '', argv[i + 2] ?? '');
       i += 2;
     } else if (option === 'setname' && i + 1 < argv.length) {
-      wrong = setName(client, argv[i + 1] ?? '');
+      wrong = setName(named, argv[i + 1] ?? '');
       i += 1;
     } else wrong = refusal`ERR Syntax error in HELLO option '${argv[i]}'`;
     if (wrong !== null) return wrong;
@@ -74,15 +98,18 @@ function readOptions(call: ServerCall): Reply | null {
 
 const greeting = ({ client, process: { server }, reports: { mode } }: ServerCall): Reply =>
   map([
-    [bulk('server'), bulk('redis')],
-    [bulk('version'), bulk('7.0.15')],
+    [bulk('server'), bulk(identityOf(server).product.toLowerCase())],
+    [bulk('version'), bulk(identityOf(server).release)],
     [bulk('proto'), integer(client.protocol)],
     [bulk('id'), integer(client.id)],
     [bulk('mode'), bulk(mode ?? (server.parameters['cluster-enabled'] ? 'cluster' : 'standalone'))],
     ...(mode === undefined
       ? [[bulk('role'), bulk(server.master === null ? 'master' : 'replica')] as const]
       : []),
-    [bulk('modules'), array([])],
+    [bulk('modules'), modulesOf(server)],
+    ...[server.parameters['availability-zone']]
+      .filter((zone) => zone !== '')
+      .map((zone) => [bulk('availability_zone'), bulk(zone)] as const),
   ]);
 
 export const passwordCommands: readonly Command<ServerProcess>[] = [

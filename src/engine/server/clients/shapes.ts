@@ -141,6 +141,14 @@ export interface CommandCount {
   failed: number;
   /** Calls by bucket of their time: diagnosis/latency.ts. */
   histogram: number[];
+  /** Missing until the slow log has taken a call. */
+  slow?: SlowCount;
+}
+
+export interface SlowCount {
+  readonly count: number;
+  readonly usec: number;
+  readonly longest: number;
 }
 
 /** Counted since the start or CONFIG RESETSTAT, by full command name (`client|list`) and by the first word of an error. */
@@ -152,6 +160,10 @@ export interface Statistics {
   errorsBefore: number;
   /** Connections beyond maxclients. */
   turnedAway: number;
+  wrongPasswords: number;
+  expiredByCron: number;
+  /** Of all commands that the slow log has taken. */
+  slow: SlowCount;
 }
 
 export const createBlocking = (): Blocking => ({
@@ -175,6 +187,9 @@ export const createStatistics = (): Statistics => ({
   errorReplies: 0,
   errorsBefore: 0,
   turnedAway: 0,
+  wrongPasswords: 0,
+  expiredByCron: 0,
+  slow: { count: 0, usec: 0, longest: 0 },
 });
 
 /** K22, C64. What has happened to a key. Without an event: copies of it are old. Without a key: of all keys. */

@@ -1,5 +1,6 @@
 // SHUTDOWN: the process ends by itself, on a master once its replicas have caught up. Source: SPEC C59, C86, E15; shutdownCommand,
 // prepareForShutdown, isReadyToShutdown, finishShutdown, serverCron. Boundary: writing to the disk is persistence/.
+import { traitsOf } from '../../versions';
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { after, seconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
@@ -156,7 +157,7 @@ function cancel(server: ServerState, out: Outbox, asker: Connected | null = null
   for (const client of server.clients.values()) {
     if (client.blocked?.type !== 'shutdown') continue;
     endWaitingWith(server, client, error('ERR Errors trying to SHUTDOWN. Check logs.'), out);
-    client.isFatal = client !== asker;
+    client.isFatal = client !== asker && !traitsOf(server).survivesUnblocking;
   }
   unpauseClients(server, 'shutdown', out);
 }

@@ -16,6 +16,7 @@ type ServerCall = Call<ServerProcess>;
 function multi({ client }: ServerCall): Reply {
   if (client.transaction !== null) return error('ERR MULTI calls can not be nested');
   client.transaction = { queue: [], spoilt: false };
+  client.hasTransacted = true;
   return OK;
 }
 
@@ -59,6 +60,7 @@ function isOver({ process: { server }, out }: ServerCall, watched: Connected['wa
 function watch({ client, argv, process: { server }, out }: ServerCall): Reply {
   if (client.transaction !== null) return error('ERR WATCH inside MULTI is not allowed');
   if (client.overtaken) return OK;
+  client.hasTransacted = true;
   const { db } = client;
   for (const key of argv.slice(1)) {
     if (client.watching.some((watched) => watched.db === db && watched.key === key)) continue;

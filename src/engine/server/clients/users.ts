@@ -1,4 +1,6 @@
 // ACL for the only user, who may do everything; MODULE LIST, and TIME. Source: SPEC C62; acl.c, module.c, timeCommand.
+import { modulesOf } from '../identity';
+import { traitsOf } from '../../versions';
 import { container } from '../commands/container';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -29,12 +31,15 @@ function cat({ argv, process }: ServerCall): Reply {
 
 function list({ process: { server } }: ServerCall): Reply {
   if (server.parameters.requirepass !== '') return notSimulated('ACL LIST with a password');
-  return array([bulk('user default on nopass ~* &* +@all')]);
+  return array([bulk(`user default on nopass ${traitsOf(server).defaultUserRules}`)]);
 }
 
-const NO_FILE = error(
-  'ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file set) in order to store users in the Redis configuration.',
-);
+function noFile({ process: { server } }: ServerCall): Reply {
+  const ours = traitsOf(server).refusesAclFileAs;
+  return error(
+    `ERR This ${ours}instance is not configured to use an ACL file. You may want to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a ${ours}configuration file set) in order to store users in the ${ours}configuration.`,
+  );
+}
 
 /** The time of the simulation, in whole microseconds since 1970. */
 function time({ process: { server }, out }: ServerCall): Reply {
@@ -48,9 +53,9 @@ export const userCommands: readonly Command<ServerProcess>[] = [
     users: () => array([bulk('default')]),
     list,
     cat,
-    load: () => NO_FILE,
-    save: () => NO_FILE,
+    load: noFile,
+    save: noFile,
   }),
-  container('module', { list: () => array([]) }),
+  container('module', { list: ({ process }) => modulesOf(process.server) }),
   command('time', time),
 ];

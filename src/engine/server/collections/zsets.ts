@@ -9,7 +9,7 @@ import {
 } from '../keyspace/sortedSet';
 import type { ListpackLimits } from '../keyspace/sortedSet';
 import type { SortedSet } from '../keyspace/value';
-import { SYNTAX_ERROR, WRONGTYPE } from '../render';
+import { SYNTAX_ERROR, WRONGTYPE, notSimulated, wrongArity } from '../render';
 import { array, bulk, double, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
@@ -143,7 +143,12 @@ function zmscore(call: ServerCall): Reply {
 }
 
 function zrank(call: ServerCall, fromTop: boolean): Reply {
-  const [, key = '', member = ''] = call.argv;
+  const [name = '', key = '', member = '', option] = call.argv; // only newer versions let an option through
+  if (call.argv.length > 4) return wrongArity(name.toLowerCase());
+  if (option !== undefined)
+    return option.toLowerCase() === 'withscore'
+      ? notSimulated(`${name.toUpperCase()} WITHSCORE`)
+      : SYNTAX_ERROR;
   const zset = readTyped(call, key, 'zset');
   if (zset === 'wrongtype') return WRONGTYPE;
   const rank = zset === null ? null : rankOf(zset, member);

@@ -1,5 +1,7 @@
 // The checks that may refuse a command, each a function, in their order.
 // Source: SPEC C2, C31 to C38; processCommand. Boundary: decides and touches nothing but the note of a redirect.
+import { loadingError } from '../identity';
+import { traitsOf } from '../../versions';
 import { NO_NOTE } from '../../kernel/process';
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { typeOfClient } from '../clients/client';
@@ -77,14 +79,17 @@ const protectedCommand: Check = ({ found: { name }, call: { process, client } })
 export const isKnown = ({ server }: ServerProcess, { authenticated }: Connected): boolean =>
   server.parameters.requirepass === '' || authenticated;
 
+export const NOAUTH = error('NOAUTH Authentication required.');
+
 const authentication: Check = ({ found, call: { process, client } }) =>
-  isKnown(process, client) || hasFlag(found, 'no_auth') ? null : error('NOAUTH Authentication required.');
+  isKnown(process, client) || hasFlag(found, 'no_auth') ? null : NOAUTH;
 
 /** C34. */
-const notInTransaction: Check = ({ found, call: { client } }) =>
-  client.transaction !== null && hasFlag(found, 'no_multi')
-    ? error('ERR Command not allowed inside a transaction')
-    : null;
+const notInTransaction: Check = ({ found, call: { client, process } }) => {
+  if (client.transaction === null || !hasFlag(found, 'no_multi')) return null;
+  const name = traitsOf(process.server).namesCommandInTransaction ? ` '${found.name}'` : '';
+  return error(`ERR Command${name} not allowed inside a transaction`);
+};
 
 const shardCommands: ReadonlySet<string> = new Set(['ssubscribe', 'sunsubscribe', 'spublish']);
 
@@ -185,7 +190,7 @@ const masterDown: Check = (asked) => {
 /** D9. While the server loads its data it refuses most commands. */
 const notLoaded: Check = (asked) =>
   isLoading(asked.call.process.server) && lacks(asked, 'loading')
-    ? error('LOADING Redis is loading the dataset in memory')
+    ? loadingError(asked.call.process.server)
     : null;
 
 /** C38. A replica's connection carries the stream, and may not touch keys. */

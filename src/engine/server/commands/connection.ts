@@ -1,4 +1,5 @@
 // Commands that concern the connection itself. Source: SPEC C9; pingCommand, readonlyCommand.
+import { traitsOf } from '../../versions';
 import { OK, array, bulk, error, simple } from '../reply';
 import type { Reply } from '../reply';
 import { wrongArity } from '../render';
@@ -21,7 +22,8 @@ const NO_CLUSTER = error('ERR This instance has cluster support disabled');
 
 /** C9. */
 function setFlag({ client, process }: ServerCall, flag: 'readonly' | 'asking', value: boolean): Reply {
-  if (!process.server.parameters['cluster-enabled']) return NO_CLUSTER;
+  const isAnywhere = flag === 'readonly' && traitsOf(process.server).readonlyWithoutCluster;
+  if (!process.server.parameters['cluster-enabled'] && !isAnywhere) return NO_CLUSTER;
   client[flag] = value;
   return OK;
 }

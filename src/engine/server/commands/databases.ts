@@ -1,4 +1,5 @@
 // Commands on whole databases. A node of a cluster has database 0 only. Source: SPEC K1, K2; db.c.
+import { traitsOf } from '../../versions';
 import { databaseOf, dropKeys, swapDatabases, swapsOf } from '../keyspace/changes';
 import { keysIn } from '../keyspace/dataset';
 import { hasRunOut, unixTimeMs } from '../keyspace/expiry';
@@ -16,13 +17,19 @@ type ServerCall = Call<ServerProcess>;
 
 export const OUT_OF_RANGE = error('ERR DB index is out of range');
 
-export const isDatabase = ({ parameters }: ServerState, db: number): boolean =>
-  db >= 0 && db < parameters.databases;
+/** U9. Whether the server is a node of a cluster whose version has an error of its own for that command. */
+export const refusesDatabases = (server: ServerState, name: 'select' | 'move' | 'copy'): boolean =>
+  server.parameters['cluster-enabled'] && traitsOf(server).refusedForDatabases.includes(name);
+
+export function isDatabase(server: ServerState, db: number): boolean {
+  const { databases, 'cluster-enabled': inCluster } = server.parameters;
+  return db >= 0 && db < (inCluster && !refusesDatabases(server, 'copy') ? 1 : databases);
+}
 
 function select({ argv, client, process: { server } }: ServerCall): Reply {
   const db = readInt(argv[1] ?? '');
   if (typeof db !== 'number') return db;
-  if (server.parameters['cluster-enabled'] && db !== 0)
+  if (refusesDatabases(server, 'select') && db !== 0)
     return error('ERR SELECT is not allowed in cluster mode');
   if (!isDatabase(server, db)) return OUT_OF_RANGE;
   client.db = db;

@@ -1,5 +1,6 @@
 // One request of a client: found, checked, queued or carried out, answered. Then the waiting clients that it has made ready.
 // Source: SPEC C2 to C7, C31, C48, C60; processCommand, call. Boundary: the checks are in checks.ts.
+import { traitsOf } from '../../versions';
 import type { Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
 import { after } from '../../kernel/time';
@@ -30,7 +31,7 @@ import type { Connected, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { createCall } from './call';
-import { isKnown, isPaused, queuedOf, refuse } from './checks';
+import { NOAUTH, isKnown, isPaused, queuedOf, refuse } from './checks';
 import type { Refused } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { Found } from './lookup';
@@ -58,7 +59,9 @@ export function execute<P extends ServerProcess>(
     return closeClient(process.server, client, out);
   }
   if (process.server.caches.clients > 0) limitReaders(process.server, out);
+  client.bytesIn += request.bytes;
   processCommand(process, client, request, out, deployment);
+  client.requests += 1;
   serveReady(process, out, deployment);
   if (client.closing) return closeClient(process.server, client, out);
   if (client.blocked !== null) return;
@@ -104,6 +107,11 @@ function processCommand<P extends ServerProcess>(
   const { exchange } = request.aside;
   const found = findCommand(deployment, process.server, request.argv);
   client.lastCommand = isReply(found) ? 'NULL' : found.name;
+  if (!isKnown(process, client) && traitsOf(process.server).asksPasswordFirst) {
+    if (isReply(found)) return reject(process.server, client, { reply: NOAUTH, exchange }, out);
+    if (!hasFlag(found, 'no_auth'))
+      return reject(process.server, client, { reply: NOAUTH, exchange, found }, out);
+  }
   if (isReply(found)) return reject(process.server, client, { reply: found, exchange }, out);
   const wrong = wrongNumber(found, request.argv);
   if (wrong !== null) return reject(process.server, client, { reply: wrong, exchange, found }, out);

@@ -15,7 +15,7 @@ import { OK, array, bulk, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
-import { OUT_OF_RANGE, isDatabase } from './databases';
+import { OUT_OF_RANGE, isDatabase, refusesDatabases } from './databases';
 import { readInt } from './integers';
 import { commitFound } from './scan';
 import { command } from './table';
@@ -114,8 +114,8 @@ function copy(call: ServerCall): Reply {
   const options = readCopyOptions(call);
   if ('type' in options) return options;
   const { db } = options;
-  const inCluster = call.process.server.parameters['cluster-enabled'];
-  if (inCluster && db !== 0) return error('ERR Copying to another database is not allowed in cluster mode');
+  if (refusesDatabases(call.process.server, 'copy') && db !== 0)
+    return error('ERR Copying to another database is not allowed in cluster mode');
   if (db === call.client.db && from === to) return SAME_OBJECT;
   const entry = lookupKeyRead(call, from);
   if (entry === null) return integer(0);
@@ -146,7 +146,7 @@ function readCopyOptions({ argv, client, process }: ServerCall): CopyOptions | R
 function move(call: ServerCall): Reply {
   const [, key = '', text = ''] = call.argv;
   const { server } = call.process;
-  if (server.parameters['cluster-enabled']) return error('ERR MOVE is not allowed in cluster mode');
+  if (refusesDatabases(server, 'move')) return error('ERR MOVE is not allowed in cluster mode');
   const db = readInt(text);
   if (typeof db !== 'number') return db;
   if (!isDatabase(server, db)) return OUT_OF_RANGE;

@@ -1,4 +1,5 @@
 // Finds the command that a request names, and its keys. Source: SPEC C3, C62, U4; lookupCommand, getKeysFromCommand.
+import { traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 import type { Deployment } from '../deployment';
 import { notSimulated, unknownCommand, unknownSubcommand, wrongArity } from '../render';
@@ -42,7 +43,7 @@ function search<P extends ServerProcess>(
 ): Found<P> | Reply {
   const name = (argv[0] ?? '').toLowerCase();
   const spec = specsOf(version, mode).get(name);
-  if (spec === undefined) return unknownCommand(argv);
+  if (spec === undefined) return unknownCommand(argv, traitsOf({ version }).omitsNoArguments);
   const command: Command<P> | undefined = own(commands, name) ?? library.get(name);
   if (spec.subcommands.length === 0 || argv[1] === undefined) return foundAs(spec, command);
   const sub = argv[1].toLowerCase();

@@ -17,6 +17,8 @@ export interface Reports<P extends ServerProcess> {
   readonly mode?: 'sentinel';
   /** Lines for INFO (# Cluster). */
   infoCluster(process: P): readonly string[];
+  /** The lines of CLUSTER INFO, which Valkey also shows in INFO. */
+  clusterInfo?(process: P): readonly string[];
   /** Open connections of the bus, in both directions. */
   busConnections(process: P): number;
   /** CONFIG SET has changed these parameters. Does what must follow immediately. */
@@ -76,7 +78,7 @@ export interface Command<P extends ServerProcess> {
 /** What a report may read, and not change. */
 export interface Reported {
   readonly process: ServerProcess;
-  readonly reports: Pick<Reports<ServerProcess>, 'infoCluster' | 'busConnections'>;
+  readonly reports: Pick<Reports<ServerProcess>, 'infoCluster' | 'clusterInfo' | 'busConnections'>;
   readonly out: Pick<Outbox, 'now'>;
 }
 

@@ -5,6 +5,7 @@ import type { Reply } from '../reply';
 import { LLONG_MAX, parseLong } from './integers';
 
 const NEGATIVE = error('ERR timeout is negative');
+export const ENDLESS = error('ERR timeout is out of range');
 const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
 
 const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;

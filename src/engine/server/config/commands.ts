@@ -1,5 +1,7 @@
 // CONFIG: reads and changes the parameters of a running server. Source: configGetCommand, configSetCommand; SPEC X1 to X4.
 // Boundary: a change takes effect where the parameter is read; follow.ts or the deployment does what must follow immediately.
+import { loadingError } from '../identity';
+import { traitsOf } from '../../versions';
 import { createStatistics } from '../clients/shapes';
 import { container } from '../commands/container';
 import type { Call, Command } from '../commands/table';
@@ -15,6 +17,7 @@ import { followParameters } from './follow';
 import {
   NOT_SIMULATED,
   NO_EVICTION,
+  NO_MEMORY_VALUE,
   isObjection,
   parameterNamed,
   definitionIn,
@@ -65,6 +68,8 @@ const everyName = ({ version }: ServerState): readonly string[] => [
 
 function valueOf(server: ServerState, given: string): string | undefined {
   const name = parameterNamed(given, server.version);
+  if (name === 'databases' && server.parameters['cluster-enabled'] && traitsOf(server).cutsDatabases)
+    return '1';
   if (name !== null) {
     const value = server.parameters[name];
     const digits = server.digits.get(name);
@@ -124,6 +129,7 @@ function readValues(server: ServerState, argv: readonly string[]): Values | Repl
   const kept: Record<string, string> = {};
   let unobeyed: Reply | null = null;
   for (const { given, name, text } of changes) {
+    if (name !== null && isEndless(server, name, text)) return failed(given.toLowerCase(), NO_MEMORY_VALUE);
     const value =
       name === null
         ? changeUnsimulated(given, text, valueOf(server, given), server.version)
@@ -143,6 +149,11 @@ function readValues(server: ServerState, argv: readonly string[]): Values | Repl
   return unobeyed ?? { values, kept };
 }
 
+const isEndless = (server: ServerState, name: ParameterName, text: string): boolean =>
+  traitsOf(server).refusesEndlessMemory &&
+  definitionIn(server.version, name).kind === 'memory' &&
+  BigInt(/^\d*/.exec(text)?.[0] ?? '') >= 2n ** 64n;
+
 /** X2, X3. The changes, or the error for the first name that cannot be set. */
 function readNames(server: ServerState, argv: readonly string[]): Change[] | Reply {
   const changes: Change[] = [];
@@ -155,16 +166,14 @@ function readNames(server: ServerState, argv: readonly string[]): Change[] | Rep
       return failed(given, "can't set protected config");
     if (name === null ? isFixed(given, server.version) : definitionIn(server.version, name).immutable)
       return failed(given, "can't set immutable config");
-    if (isLoading(server) && notWhileLoading.includes(given.toLowerCase())) return LOADING;
+    if (isLoading(server) && traitsOf(server).notSetWhileLoading.includes(given.toLowerCase()))
+      return loadingError(server);
     if (changes.some((change) => change.given.toLowerCase() === given.toLowerCase()))
       return failed(given, 'duplicate parameter');
     changes.push({ given, name, text: argv[i + 1] ?? '' });
   }
   return changes;
 }
-
-const notWhileLoading: readonly string[] = ['appendonly', 'dir', 'repl-diskless-load'];
-const LOADING = error('LOADING Redis is loading the dataset in memory');
 
 /** X4. The next start reads the values that are set at this moment. */
 function rewrite({ process: { server } }: ServerCall): Reply {

@@ -92,7 +92,7 @@ export function readValue(
       return within(
         definition,
         parseMemory(given) ?? (definition.min < 0n ? parseLong(given) : null),
-        'argument must be a memory value',
+        NO_MEMORY_VALUE,
       );
     case 'flag':
       return readFlag(given);
@@ -128,6 +128,8 @@ export function readValue(
       return given;
   }
 }
+
+export const NO_MEMORY_VALUE = 'argument must be a memory value';
 
 /** Our own objection begins with this: Redis would accept the value. */
 export const NOT_SIMULATED = 'not simulated';

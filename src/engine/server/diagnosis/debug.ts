@@ -1,6 +1,8 @@
 // DEBUG: subcommands that slow a server down or end it. Source: SPEC C32, C59, C60; debugCommand in debug.c.
 // Boundary: subcommands that look into the allocator, the files or the protocol are not simulated, and their answer says so.
 import type { NoteNumber } from '../../kernel/process';
+import { traitsOf } from '../../versions';
+import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { encodingOf, referencesTo } from '../keyspace/encoding';
@@ -43,12 +45,27 @@ const others: ReadonlySet<string> = new Set(
    set-skip-checksum-validation stringmatch-test structsize`.split(/\s+/),
 );
 
+/** The same for newer versions. */
+const added: Readonly<Record<ChangeList, readonly string[]>> = {
+  both: ['dict-resizing'],
+  redis:
+    `asm-failpoint asm-trim-method enable-keymeta-runtime-registration internal_secret keysizes-hist-assert mark-internal-client
+    repl-pause reply-copy-avoidance script set-allow-access-expired`.split(/\s+/),
+  valkey:
+    `client-enforce-reply-list close-cluster-link-on-packet-drop delay-rdb-client-free-second disable-cluster-random-ping
+    disable-cluster-reconnection hashtable-can-abort-shrink pause-after-fork slotmigration`.split(/\s+/),
+};
+
 function debug(call: ServerCall): Reply | null {
   const { argv } = call;
   const name = (argv[1] ?? '').toLowerCase();
   const found = subcommands.get(name);
   if (found && (found.words ?? argv.length) === argv.length) return found.run(call);
-  if (others.has(name)) return notSimulated(`DEBUG ${name.toUpperCase()}`);
+  if (
+    others.has(name) ||
+    traitsOf(call.process.server).changeLists.some((list) => added[list].includes(name))
+  )
+    return notSimulated(`DEBUG ${name.toUpperCase()}`);
   return refusal`ERR unknown subcommand or wrong number of arguments for '${argv[1]}'. Try DEBUG HELP.`;
 }
 

@@ -1,5 +1,6 @@
 // LATENCY: events that have taken longer than latency-monitor-threshold, and how long each command takes. Source: SPEC C63;
 // latency.c. Boundary: only the events `command` and `fast-command`; LATENCY GRAPH and DOCTOR are not simulated.
+import { traitsOf } from '../../versions';
 import { countOf, reachOf } from '../clients/statistics';
 import { container } from '../commands/container';
 import type { Call, Command } from '../commands/table';
@@ -12,9 +13,10 @@ type ServerCall = Call<ServerProcess>;
 
 const latest = ({ process: { server } }: ServerCall): Reply =>
   array(
-    [...server.latency].map(([event, { max, samples }]) => {
+    [...server.latency].map(([event, { max, sum, count, samples }]) => {
       const { at, ms } = samples.at(-1) ?? { at: 0, ms: 0 };
-      return array([bulk(event), integer(at), integer(ms), integer(max)]);
+      const totals = traitsOf(server).sumsLatencies ? [sum, count] : [];
+      return array([bulk(event), ...[at, ms, max, ...totals].map((figure) => integer(figure))]);
     }),
   );
 
@@ -28,15 +30,25 @@ function reset({ argv, process: { server } }: ServerCall): Reply {
   return integer(events.filter((event) => server.latency.delete(event)).length);
 }
 
-const DISABLED =
-  "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use \"CONFIG SET latency-monitor-threshold <milliseconds>.\" in order to enable it. If we weren't in a deep space mission I'd suggest to take a look at https://redis.io/topics/latency-monitor.\n";
-const NOTHING =
-  'Dave, no latency spike was observed during the lifetime of this Redis instance, not in the slightest bit. I honestly think you ought to sit down calmly, take a stress pill, and think things over.\n';
-
 function doctor({ process: { server } }: ServerCall): Reply {
   if (server.latency.size > 0)
     return error("ERR the advice of 'LATENCY DOCTOR' is not simulated: see LATENCY LATEST");
-  return verbatim(server.parameters['latency-monitor-threshold'] === 0 ? DISABLED : NOTHING);
+  const { latencyManual, product } = traitsOf(server);
+  if (server.parameters['latency-monitor-threshold'] === 0) {
+    const more =
+      latencyManual === null
+        ? ''
+        : ` If we weren't in a deep space mission I'd suggest to take a look at ${latencyManual}.`;
+    return verbatim(
+      `I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this ${product} instance. You may use "CONFIG SET latency-monitor-threshold <milliseconds>." in order to enable it.${more}\n`,
+    );
+  }
+  const calm = `latency spike was observed during the lifetime of this ${product} instance, not in the slightest bit.`;
+  return verbatim(
+    latencyManual === null
+      ? `No ${calm}\n`
+      : `Dave, no ${calm} I honestly think you ought to sit down calmly, take a stress pill, and think things over.\n`,
+  );
 }
 
 function graph({ argv, process: { server } }: ServerCall): Reply {

@@ -1,7 +1,8 @@
 // Records each call: in the counts of its command, in the slow log, and as a sample of LATENCY. Source: SPEC C61, C63; call,
 // incrCommandStatsOnError, updateStatsOnUnblock.
+import { traitsOf } from '../../versions';
 import type { Instant } from '../../kernel/time';
-import type { CommandCount } from '../clients/shapes';
+import type { CommandCount, SlowCount } from '../clients/shapes';
 import { bucketOf, countOf } from '../clients/statistics';
 import type { CommandFlag } from '../specs/parse';
 import type { Connected, ServerState } from '../state';
@@ -25,7 +26,7 @@ export function recordCall(server: ServerState, done: Done, now: Instant): void 
   const { statistics } = server;
   const count = countOf(statistics, name);
   client.duration = usec;
-  count.calls += 1;
+  if (client.blocked === null || !isCountedLater(server, client)) count.calls += 1;
   count.usec += usec;
   if (statistics.errorReplies > statistics.errorsBefore) count.failed += 1;
   statistics.errorsBefore = statistics.errorReplies; // a call that contains this one, as EXEC does, has not failed
@@ -42,11 +43,12 @@ export function recordMigrate(server: ServerState, done: Done, now: Instant): vo
   if (done.usec > done.client.duration) sampleIfSlow(server, { event: 'command', usec: done.usec, now });
 }
 
-/** C61, C63. A client has been answered after it had to wait. `usec` is what the answer took. The call itself has been counted. */
+/** C61, C63. A client has been answered after it had to wait. `usec` is what the answer took. */
 export function recordUnblocked(server: ServerState, done: Done, failed: boolean, now: Instant): void {
   const count = countOf(server.statistics, done.name);
   const usec = done.client.duration + done.usec;
   count.usec += usec;
+  if (traitsOf(server).countsWaitedError !== null) count.calls += 1;
   if (failed) count.failed += 1;
   recordTime(server, count, { ...done, usec }, now);
   sampleIfSlow(server, { event: 'command-unblocking', usec: done.usec, now });
@@ -59,5 +61,31 @@ function recordTime(server: ServerState, count: CommandCount, done: Done, now: I
     while (histogram.length <= bucket) histogram.push(0);
     histogram[bucket] = (histogram[bucket] ?? 0) + 1;
   }
-  logIfSlow(server, done, now);
+  if (!logIfSlow(server, done, now)) return;
+  count.slow = withSlow(count.slow, done.usec);
+  server.statistics.slow = withSlow(server.statistics.slow, done.usec);
+}
+
+const withSlow = (before: SlowCount | undefined, usec: number): SlowCount => ({
+  count: (before?.count ?? 0) + 1,
+  usec: (before?.usec ?? 0) + usec,
+  longest: Math.max(before?.longest ?? 0, usec),
+});
+
+const isCountedLater = (server: ServerState, { blocked }: Connected): boolean =>
+  traitsOf(server).countsWaitedError !== null && blocked?.type !== 'shutdown' && blocked?.type !== 'pause';
+
+/** U10. The waiting of a client is about to end without the data that it has waited for. */
+export function recordWaited(server: ServerState, client: Connected, isError: boolean, now: Instant): void {
+  const { countsWaitedError } = traitsOf(server);
+  if (countsWaitedError === null || !isCountedLater(server, client)) return;
+  const done = {
+    name: client.lastCommand,
+    flags: [],
+    argv: client.blocked?.request.argv ?? [],
+    client,
+    usec: 0,
+  };
+  recordUnblocked(server, done, false, now);
+  if (isError) countOf(server.statistics, done.name)[countsWaitedError] += 1;
 }

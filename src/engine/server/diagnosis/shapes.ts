@@ -27,6 +27,9 @@ interface LatencySample {
 
 export interface LatencyEvent {
   max: number;
+  /** Of all its times, in milliseconds. */
+  sum: number;
+  count: number;
   /** The oldest first. */
   samples: readonly LatencySample[];
 }

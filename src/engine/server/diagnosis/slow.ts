@@ -2,8 +2,9 @@
 // latencyAddSample. Boundary: the time of a command is its service time (C60); slowlog.ts and latency.ts show what is here.
 import { endpoint } from '../../kernel/hosts';
 import type { Instant } from '../../kernel/time';
+import { traitsOf } from '../../versions';
 import { redacted } from '../clients/redacted';
-import { unixTimeMs } from '../keyspace/expiry';
+import { unixTime } from '../persistence/clock';
 import type { CommandFlag } from '../specs/parse';
 import type { Connected, ServerState } from '../state';
 import type { SlowCommand } from './shapes';
@@ -30,23 +31,24 @@ interface Timed {
   readonly usec: number;
 }
 
-/** C63. Logs a command if it was slow. A fast one only cuts the log to its maximum length. */
-export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Timed, now: Instant): void {
+/** C63. Logs a command if it was slow, and says whether it did. A fast one only cuts the log to its maximum length. */
+export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Timed, now: Instant): boolean {
   const { slowlog } = server;
   const threshold = server.parameters['slowlog-log-slower-than'];
-  if (threshold < 0) return;
+  if (threshold < 0) return false;
   const most = server.parameters['slowlog-max-len'];
+  if (most === 0 && traitsOf(server).freezesSlowlogAtZero) return false;
   if ((usec < threshold && slowlog.entries.length <= most) || flags.some((flag) => /^skip_.*log$/.test(flag)))
-    return;
+    return false;
   if (usec < threshold) {
     slowlog.entries = slowlog.entries.slice(0, most);
-    return;
+    return false;
   }
   const { from, name } = client;
   const entry: SlowCommand = {
     immutable: true,
     id: slowlog.nextId,
-    at: Math.floor(unixTimeMs(server, now) / 1000),
+    at: unixTime(server, now),
     usec,
     argv: shortened(argv),
     from: endpoint(from),
@@ -54,6 +56,7 @@ export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Ti
   };
   slowlog.nextId += 1;
   slowlog.entries = [entry, ...slowlog.entries].slice(0, most);
+  return true;
 }
 
 const MOST_SAMPLES = 160; // LATENCY_TS_LEN
@@ -66,11 +69,16 @@ export function sampleIfSlow(
   const threshold = server.parameters['latency-monitor-threshold'];
   const ms = Math.floor(usec / 1000);
   if (threshold === 0 || ms < threshold) return;
-  const at = Math.floor(unixTimeMs(server, now) / 1000);
-  const known = server.latency.get(event) ?? { max: 0, samples: [] };
+  const at = unixTime(server, now);
+  const known = server.latency.get(event) ?? { max: 0, sum: 0, count: 0, samples: [] };
   const last = known.samples.at(-1);
   const before = last?.at === at ? known.samples.slice(0, -1) : known.samples;
   const worst = last?.at === at ? Math.max(last.ms, ms) : ms;
   const samples = [...before, { at, ms: worst }].slice(-MOST_SAMPLES);
-  server.latency.set(event, { max: Math.max(known.max, ms), samples });
+  server.latency.set(event, {
+    max: Math.max(known.max, ms),
+    sum: known.sum + ms,
+    count: known.count + 1,
+    samples,
+  });
 }

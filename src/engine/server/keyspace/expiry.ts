@@ -44,6 +44,7 @@ export function cronForExpiry(server: ServerState, now: Instant): void {
       countTimeLeft(database, sample, nowMs);
       const over = sample.filter(({ value }) => nowMs > value);
       for (const { key } of over) deleteExpired({ process: { server }, client: { db } }, key);
+      server.statistics.expiredByCron += over.length;
       if ((over.length * 100) / sample.length <= ACCEPTED) return;
     }
     database.averageTtl = 0;

@@ -33,7 +33,8 @@ export const lookupKeySilently = (call: ServerCall, key: string): Entry | null =
 /** For a command that is going to change the key. */
 export function lookupKeyWrite(call: ServerCall, key: string): Entry | null {
   const entry = present(call, key);
-  if (entry !== null) databaseOf(call).accessed[entry.row] = call.process.server.lruClock;
+  if (entry !== null && (!call.client.noTouch || call.argv[0]?.toLowerCase() === 'touch'))
+    databaseOf(call).accessed[entry.row] = call.process.server.lruClock;
   return entry;
 }
 

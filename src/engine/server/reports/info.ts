@@ -1,11 +1,15 @@
 // INFO: the sections that a client asks for, in Redis's order. Source: SPEC C10; infoCommand, genRedisInfoString.
 // Boundary: the lines of a section are in other files. Fields without a meaning in the simulation are left out.
+import { traitsOf } from '../../versions';
+import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
 import type { Call, Command, Reported } from '../commands/table';
 import { verbatim } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { memoryLines } from './memorySection';
+import { inOwnVersion } from './newerFields';
+import { engineLines, keySizeLines, moduleLines, threadLines, tlsLines } from './newerSections';
 import { persistenceLines } from './persistence';
 import { replicationLines } from './replication';
 import { clientLines, cpuLines, keyspaceLines, serverLines } from './sections';
@@ -18,6 +22,8 @@ interface Section {
   readonly title: string;
   /** Printed by INFO without arguments. */
   readonly usual: boolean;
+  /** Only the versions with this list have it. */
+  readonly since?: ChangeList;
   lines(reported: Reported): readonly string[];
 }
 
@@ -28,20 +34,34 @@ const section = (title: string, lines: Section['lines'], usual = true): Section 
   lines,
 });
 
+const only = (since: ChangeList, found: Section): Section => ({ ...found, since });
+
 const sections: readonly Section[] = [
   section('Server', serverLines),
+  only('valkey', section('TLS', tlsLines, false)),
   section('Clients', clientLines),
   section('Memory', memoryLines),
   section('Persistence', ({ process: { server }, out }) => persistenceLines(server, out.now)),
+  only('redis', section('Threads', threadLines)),
   section('Stats', statsLines),
   section('Replication', ({ process: { server }, out }) => replicationLines(server, out.now)),
   section('CPU', cpuLines),
-  section('Modules', () => []),
+  only(
+    'redis',
+    section('Hotkeys', () => []),
+  ),
+  section('Modules', moduleLines),
   section('Commandstats', commandStatsLines, false),
   section('Errorstats', errorStatsLines),
   section('Latencystats', latencyStatsLines, false),
   section('Cluster', ({ process, reports }) => reports.infoCluster(process)),
+  only('valkey', {
+    ...section('Cluster Info', ({ process, reports }) => reports.clusterInfo?.(process) ?? [], false),
+    name: 'cluster_info',
+  }),
+  only('valkey', { ...section('Scripting Engines', engineLines, false), name: 'scriptingengines' }),
   section('Keyspace', keyspaceLines),
+  only('redis', section('Keysizes', keySizeLines)),
 ];
 
 /** C10. Without an argument, the usual sections. */
@@ -67,8 +87,15 @@ const info = (call: ServerCall): Reply =>
 
 export const infoText = (reported: Reported, words: readonly string[]): string =>
   sections
+    .filter(
+      ({ since }) => since === undefined || traitsOf(reported.process.server).changeLists.includes(since),
+    )
     .filter((each) => isAsked(each, words))
-    .map((each) => [`# ${each.title}`, ...each.lines(reported)].map((line) => `${line}\r\n`).join(''))
+    .map((each) =>
+      [`# ${each.title}`, ...inOwnVersion(each.lines(reported), reported)]
+        .map((line) => `${line}\r\n`)
+        .join(''),
+    )
     .join('\r\n');
 
 export const reportCommands: readonly Command<ServerProcess>[] = [command('info', info)];

@@ -1,5 +1,6 @@
 // LOLWUT: prints the version, as Redis does for a version without a work of art. Source: lolwutCommand in lolwut.c.
 // Boundary: the pictures of versions 5 and 6 are left out.
+import { identityOf } from '../identity';
 import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -10,14 +11,15 @@ import type { ServerProcess } from '../state';
 
 const drawn: readonly bigint[] = [5n, 6n];
 
-function lolwut({ argv }: Call<ServerProcess>): Reply {
+function lolwut({ argv, process }: Call<ServerProcess>): Reply {
   const [, word = '', text] = argv;
   if (word.toLowerCase() === 'version' && text !== undefined) {
     const version = parseLong(text);
     if (version === null) return NOT_AN_INTEGER;
     if (drawn.includes(version)) return notSimulated(`LOLWUT VERSION ${text}`, 'it is a picture');
   }
-  return verbatim('Redis ver. 7.0.15\n');
+  const { product, release } = identityOf(process.server);
+  return verbatim(`${product} ver. ${release}\n`);
 }
 
 export const lolwutCommand: Command<ServerProcess> = command('lolwut', lolwut);

@@ -1,5 +1,6 @@
 // The sections of INFO about the whole server: server, clients, memory, stats, CPU, keyspace.
 // Source: SPEC C10; genRedisInfoString. Fields about the machine say that it is simulated, or 0.
+import { traitsOf } from '../../versions';
 import { toMs } from '../../kernel/time';
 import { countClients } from '../clients/client';
 import { keysIn } from '../keyspace/dataset';
@@ -19,7 +20,7 @@ const processId = ({ runId, launched }: ServerState): number =>
 export const serverLines: Lines = ({ process: { server }, out }) => {
   const uptime = secondsAgo(server.bootedAt, out.now);
   return [
-    'redis_version:7.0.15',
+    `redis_version:${traitsOf(server).redisRelease}`,
     'redis_git_sha1:00000000',
     'redis_git_dirty:0',
     'redis_build_id:0',

@@ -77,10 +77,12 @@ const trackedPrefixes = ({ clients }: ServerState): number =>
   new Set([...clients.values()].flatMap(({ tracking }) => tracking?.prefixes ?? [])).size;
 
 export const commandStatsLines: Lines = ({ process: { server } }) =>
-  [...server.statistics.commands].map(([name, { calls, usec, rejected, failed }]) => {
-    const each = calls === 0 ? 0 : usec / calls;
-    return `cmdstat_${name}:calls=${calls},usec=${usec},usec_per_call=${each.toFixed(2)},rejected_calls=${rejected},failed_calls=${failed}`;
-  });
+  [...server.statistics.commands]
+    .filter(([, { calls, rejected, failed }]) => calls + rejected + failed > 0)
+    .map(([name, { calls, usec, rejected, failed }]) => {
+      const each = calls === 0 ? 0 : usec / calls;
+      return `cmdstat_${name}:calls=${calls},usec=${usec},usec_per_call=${each.toFixed(2)},rejected_calls=${rejected},failed_calls=${failed}`;
+    });
 
 export const errorStatsLines: Lines = ({ process: { server } }) =>
   [...server.statistics.errors]
