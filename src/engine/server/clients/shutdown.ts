@@ -1,6 +1,5 @@
 // SHUTDOWN: the process ends by itself, on a master once its replicas have caught up. Source: SPEC C59, C86, E15; shutdownCommand,
 // prepareForShutdown, isReadyToShutdown, finishShutdown, serverCron. Boundary: writing to the disk is persistence/.
-import { traitsOf } from '../../versions';
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { after, seconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
