@@ -110,7 +110,7 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await expect(page.locator('.handed-questions tbody')).toHaveText(/Who takes over\?0 of 10nobody.*\(1\)/);
 });
 
-test('on a shared tablet, each student keeps her number, and the teacher finds both links', async ({
+test('on a shared tablet, each student keeps her number, and the teacher finds all links', async ({
   page,
 }) => {
   const lesson = await printLessonLink(LESSON);
@@ -134,12 +134,19 @@ test('on a shared tablet, each student keeps her number, and the teacher finds b
   await press(page, 'Go on as number 4');
   expect(await handIn(page, 'This device keeps the link')).toMatch(/&no=4&left=1&/);
 
+  await openPage(page, `?seed=5#${lesson}`);
+  await press(page, 'It is mine');
+  await handIn(page, 'This device keeps the link');
+
   await openPage(page, '?class');
-  await page.locator('.handed [type=file]').setInputFiles(join(root, 'src/lessons/testdata/own-lesson.txt'));
-  await page.getByText('Handed in on this device (2)').click();
+  await page.getByText('Handed in on this device (3)').click();
   await press(page, 'Check these links');
   await press(page, 'Check these links');
-  await expect(rowsOf(page)).toHaveText([/^1reached0 of 113$/, /^2not reached0 of 104unfinished/]);
+  await expect(rowsOf(page)).toHaveText([
+    /^1reached0 of 113$/,
+    /^2not reached0 of 104unfinished/,
+    /^3not reached0 of 105.*began with number 4/,
+  ]);
 });
 
 test('a solution stays noted, and a new student inherits nothing @long', async ({ page }) => {

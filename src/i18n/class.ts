@@ -29,6 +29,7 @@ export interface ClassTexts {
     readonly answered: (answered: number, all: number) => string;
     /** `kept`: in an earlier run than the one on the page. */
     readonly task: Readonly<Record<'reached' | 'kept' | 'open', string>>;
+    readonly noNumber: string;
     readonly seen: string;
     readonly otherSeed: string;
     readonly copy: string;

@@ -53,6 +53,7 @@ describe('a fact', () => {
     ['at-risk >= 0', 'at-risk > 1000'],
     ['deleted = 0', 'deleted > 0'],
     ['cut-off = 0', 'cut-off > 0'],
+    ['protected = 0', 'protected > 0'],
     ['unsettled = 0', 'unsettled > 0'],
     ['n3 synced = 1', 'n2 synced = 1'],
     ['acknowledged > 100', 'acknowledged < 100'],

@@ -61,6 +61,7 @@ test.each([
   ['gossip', 'node n1 CLUSTER FORGET <n4>; kill n4; 5'],
   ['case-night', 'node n2 FLUSHALL; 2'],
   ['case-change', 'node n3 CONFIG SET min-replicas-to-write 0; 2'],
+  ['case-change', 'node n3 CONFIG SET requirepass s3cret; 6'],
   ['failover', 'node n1 CLUSTER RESET; 3'],
   ['partition', `${ISOLATE}; 10; heal; 8`],
   ['partition', 'node n4 CLUSTER FAILOVER; 3'],

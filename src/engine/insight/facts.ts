@@ -159,6 +159,9 @@ function numberInRun(
       return nodes.filter((one) => one.role === 'master' && countSynced(run, one, nodes) > 0).length;
     case 'cut-off':
       return countCutOff(run, nodes);
+    case 'protected':
+      return nodes.filter((one) => runs(one) && serverNamed(run, one.name)?.server.parameters.requirepass)
+        .length;
     case 'unsettled':
       return countUnsettled(run);
     case 'unserved':

@@ -36,6 +36,7 @@ export const quantities = [
   'unserved',
   'unsettled',
   'cut-off',
+  'protected',
   'synced',
 ] as const;
 /** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */

@@ -31,6 +31,7 @@ export const classTexts: ClassTexts = {
       kept: 'You reached the goal of the task earlier. The link has that run.',
       open: 'The task is not solved yet. You can hand in what you have.',
     },
+    noNumber: 'The link has no number. Enter yours above.',
     seen: 'The link says that you have looked at the solution.',
     otherSeed: 'The link says that you did the task without this number. To change that, solve it again.',
     copy: 'Copy link for your teacher',

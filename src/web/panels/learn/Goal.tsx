@@ -30,7 +30,9 @@ const counts = (fact: Fact, ...names: readonly string[]): boolean =>
 
 /** These only rule out wrong repairs. They are listed when nothing else is in the way. */
 const isGuard = (fact: Fact): boolean =>
-  fact.kind === 'count' && fact.than?.number === 0 && counts(fact, 'at-risk', 'deleted', 'cut-off');
+  fact.kind === 'count' &&
+  fact.than?.number === 0 &&
+  counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected');
 
 function Failure({
   challenge: { goal, deadEnds = [] },

@@ -44,24 +44,37 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
   const { learn: texts, classTexts } = useWords();
   const dialogs = useDialogs();
   const isLast = after?.type !== 'step';
-  const handsIn = isLast && place.seed !== null;
   const isOwn = isReached && phase === 'asked';
+  /** A student with a number, for whom the page has played the solution. */
+  const mustRepeat = isReached && !isOwn && place.seed !== null;
+  const handsIn = isLast && place.seed !== null && !mustRepeat;
   const praise = isOpen ? texts.reachedEarlier : texts.reached;
   return (
     <div className="onward" data-reached={isReached} ref={isReached ? present : undefined}>
       {(isReached || isLast) && (
         <p className="over" role="status">
-          {[isReached && (isOwn ? praise : texts.played), isLast && texts.over].filter(Boolean).join(' ')}
+          {[isReached && (isOwn ? praise : texts.played), isLast && !mustRepeat && texts.over]
+            .filter(Boolean)
+            .join(' ')}
         </p>
       )}
       <div className="lesson-acts">
+        {mustRepeat && (
+          <button type="button" className="primary" onClick={() => void goTo(place)}>
+            {texts.startAgain}
+          </button>
+        )}
         {handsIn && (
           <button type="button" className="primary" onClick={() => dialogs.open('handIn')}>
             {classTexts.handIn.open}
           </button>
         )}
         {after && (
-          <button type="button" className={handsIn ? 'soft' : 'primary'} onClick={() => goOn(place, after)}>
+          <button
+            type="button"
+            className={handsIn || mustRepeat ? 'soft' : 'primary'}
+            onClick={() => goOn(place, after)}
+          >
             {after.type === 'step' ? texts.next : texts.nextLesson(after.title)}
           </button>
         )}
@@ -70,7 +83,7 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
             {texts.again}
           </button>
         )}
-        {isLast && !(handsIn && after) && (
+        {isLast && (place.seed === null || !after) && (
           <button type="button" className="soft" onClick={() => controls.show('learn')}>
             {texts.allLessons}
           </button>

@@ -1,25 +1,32 @@
 // For the teacher: the links that were handed in on this device.
 import { useState } from 'react';
+import { isLessonLink } from '../../../../runs/share/query';
 import { saveBlob } from '../../../ui/saveFile';
 import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';
 import { deleteKeptLinks, keptLinks } from './keptLinks';
 
 /** `add` puts them into the list that is checked. */
-export function DeviceLinks({ add }: { readonly add: (links: readonly string[]) => void }) {
+export function DeviceLinks({
+  add,
+}: {
+  readonly add: (links: readonly string[], ownLessons: readonly string[]) => void;
+}) {
   const { device: texts, student } = useWords().classTexts;
-  const [links, setLinks] = useState(keptLinks);
+  const [kept, setKept] = useState(keptLinks);
   const [isAsked, setAsked] = useState(false);
-  if (links.length === 0) return null;
+  if (kept.length === 0) return null;
+  const links = kept.map(({ address }) => address);
+  const ownLessons = [...new Set(kept.map(({ lesson }) => lesson).filter(isLessonLink))];
   const save = () => saveBlob('handed-in.txt', new Blob([`${links.join('\n')}\n`], { type: 'text/plain' }));
   const remove = () => {
     deleteKeptLinks();
-    setLinks(keptLinks());
+    setKept(keptLinks());
   };
   return (
     <Part heading={texts.heading(links.length)}>
       <div className="handed-bar">
-        <button type="button" onClick={() => add(links)}>
+        <button type="button" onClick={() => add(links, ownLessons)}>
           {texts.add}
         </button>
         <button type="button" className="soft" onClick={save}>

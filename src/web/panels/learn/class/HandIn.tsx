@@ -24,6 +24,7 @@ import type { Submission } from './submission';
 
 function Summary({ submission: { task, run, goal } }: { readonly submission: Submission }) {
   const { handIn: texts, student } = useWords().classTexts;
+  const hasHadNumber = useValue(work, ({ number }) => number !== null);
   const answered = task.said.filter((answer) => answer !== null).length;
   const isOtherSeed = task.leftAt === undefined && task.number !== undefined && task.number !== run.seed;
   return (
@@ -32,6 +33,7 @@ function Summary({ submission: { task, run, goal } }: { readonly submission: Sub
         <li>{`${texts.answered(answered, task.said.length)} ${student.firstCounts}`}</li>
       )}
       {goal && <li>{texts.task[goal]}</li>}
+      {task.number === undefined && hasHadNumber && <li>{texts.noNumber}</li>}
       {task.hasSeen && <li>{texts.seen}</li>}
       {isOtherSeed && <li>{texts.otherSeed}</li>}
     </ul>
@@ -40,17 +42,17 @@ function Summary({ submission: { task, run, goal } }: { readonly submission: Sub
 
 interface LinkProps {
   readonly address: string;
-  /** The student and the lesson. */
-  readonly owner: string;
+  readonly place: LessonPlace;
   /** The field has another number than the link. */
   readonly isStale: boolean;
 }
 
-function Link({ address, owner, isStale }: LinkProps) {
+function Link({ address, place: { id, seed }, isStale }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
   const [isKept, setKept] = useState(false);
-  useEffect(() => setKept(keepLink(owner, address)), [owner, address]);
+  const key = useValue(work, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
+  useEffect(() => setKept(keepLink({ key, address, lesson: id })), [key, address, id]);
   const copyLink = async () => setLast({ address, isCopied: await copy(address) });
   return (
     <>
@@ -92,7 +94,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
           {link ? (
             <Link
               address={handedInAddress(location.href, submission.task, link)}
-              owner={`${all.by} ${lessonKey(place.id)}`}
+              place={place}
               isStale={typed.trim() !== '' && typed !== String(place.seed)}
             />
           ) : (

@@ -76,6 +76,10 @@ function Judged() {
   );
   const own = useOwnLessons(lessonText);
   const { rows, hasFailed } = useVerdicts(list.links, own.lessons);
+  const addKept = (links: readonly string[], lessons: readonly string[]): void => {
+    setText((before) => withLinks(before, links));
+    if (lessonText.trim() === '') setLessonText(lessons.join('\n'));
+  };
   const count = list.links.length;
   return (
     <div className="handed">
@@ -85,7 +89,7 @@ function Judged() {
         <Files setList={setText} setLesson={setLessonText} />
         <OwnStatus own={own} />
       </div>
-      <DeviceLinks add={(links) => setText((before) => withLinks(before, links))} />
+      <DeviceLinks add={addKept} />
       <ClassList range={[range, setRange]} names={[names, setNames]} />
       <Part heading={handed.own}>
         <Field

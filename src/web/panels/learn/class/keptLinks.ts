@@ -5,22 +5,28 @@ const KEY = 'hashslot.handedIn';
 /** The oldest ones make room. */
 const MOST_KEPT = 200;
 
-type Entry = readonly [studentAndLesson: string, address: string];
+export interface KeptLink {
+  /** The browser's mark for the student, the number and the lesson. */
+  readonly key: string;
+  readonly address: string;
+  /** The name of the lesson, or the link of an own one. */
+  readonly lesson: string;
+}
 
-const isEntry = (value: unknown): value is Entry =>
-  Array.isArray(value) && value.length === 2 && value.every((part) => typeof part === 'string');
+const isKeptLink = (value: unknown): value is KeptLink =>
+  ['key', 'address', 'lesson'].every((name) => typeof Reflect.get(Object(value), name) === 'string');
 
-function load(): readonly Entry[] {
+export function keptLinks(): readonly KeptLink[] {
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-    return Array.isArray(stored) ? stored.filter(isEntry) : [];
+    return Array.isArray(stored) ? stored.filter(isKeptLink) : [];
   } catch {
     return [];
   }
 }
 
 /** Returns whether it is stored. */
-function save(entries: readonly Entry[]): boolean {
+function save(entries: readonly KeptLink[]): boolean {
   try {
     localStorage.setItem(KEY, JSON.stringify(entries.slice(-MOST_KEPT)));
     return true;
@@ -29,10 +35,8 @@ function save(entries: readonly Entry[]): boolean {
   }
 }
 
-export const keptLinks = (): readonly string[] => load().map(([, address]) => address);
-
-/** It replaces the earlier link of that student for that lesson. */
-export const keepLink = (studentAndLesson: string, address: string): boolean =>
-  save([...load().filter(([key]) => key !== studentAndLesson), [studentAndLesson, address]]);
+/** It replaces the earlier link with its key. */
+export const keepLink = (link: KeptLink): boolean =>
+  save([...keptLinks().filter(({ key }) => key !== link.key), link]);
 
 export const deleteKeptLinks = (): boolean => save([]);
