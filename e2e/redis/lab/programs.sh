@@ -23,4 +23,9 @@
     grep -E 'listening' 2.log | sed 's/^[^#]*//'
     cd ..
   done
+  for names in 'redis valkey' 'valkey redis'; do
+    cd $(echo $names | awk '{print $1}')
+    $(echo $names | awk '{print $2}')-server --port 7000 --bind 127.0.0.1 > 4.log; cat 4.log | grep -E 'signature|handle' | sed 's/^[^#]*//'
+    cd ..
+  done
 ) > state.txt 2>&1

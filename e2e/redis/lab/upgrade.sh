@@ -23,5 +23,7 @@ END
   valkey-cli -p 7000 config set masterauth secret; valkey-cli -p 7000 config rewrite
   grep -E 'auth|blacklist' server.cfg | sed 's/"//g' | grep -c -E '^(primaryauth secret|cluster-blacklist-ttl 5)$'
   valkey-cli -p 7000 shutdown; sleep 1
-  grep -E 'is starting|Ready to|bye' server.log | sed 's/^[^*#]*//'
+  # There is no way back.
+  grep -v -E 'auth|blacklist' server.cfg | head -6 > old.cfg; redis-server old.cfg; sleep 1
+  grep -E 'is starting|Ready to|bye|signature' server.log | sed 's/^[^*#]*//'
 ) > state.txt 2>&1

@@ -19,9 +19,17 @@ import { createDatabase, keysIn } from '../../server/keyspace/dataset';
 import { diskAt } from '../../server/persistence/disk';
 import type { AppendOnlyFile, Disk, RdbFile } from '../../server/persistence/shapes';
 import { represent } from '../../server/quoting';
-import { traitsOf } from '../../versions';
+import { readsFormat, traitsOf } from '../../versions';
 
-const RDB_TEXT = 'REDIS0010 (binary data)\n';
+/** Valkey's own formats begin here, and have another signature. */
+const FIRST_OF_VALKEY = 80;
+
+function rdbText(format: number): string {
+  const header = format < FIRST_OF_VALKEY ? `REDIS00${format}` : `VALKEY0${format}`;
+  return `${header} (binary data)\n`;
+}
+
+const WRONG_SIGNATURE = '# Wrong signature trying to load DB from file';
 
 export const pathOf = (settings: Settings, parameter: string): string =>
   resolvePath(settings.dir, valueIn(settings, parameter));
@@ -38,7 +46,7 @@ export function writeSaved(run: RunState, files: Files, instance: Instance): voi
   const { state } = processAtIndex(run, instance.index);
   const { persistence, configFile } = (state as ServerProcess).server;
   const { rdb, aof } = diskAt(persistence.disk, run.now as Instant);
-  const isNew = (file: keyof Instance['written'], now: object | null): now is object => {
+  const isNew = <T extends object>(file: keyof Instance['written'], now: T | null): now is T => {
     const before = written[file];
     written[file] = now;
     return now !== null && now !== before;
@@ -48,7 +56,7 @@ export function writeSaved(run: RunState, files: Files, instance: Instance): voi
     if (isNew('conf', file) && settings.confPath !== null) writeFile(files, settings.confPath, file.text);
     return;
   }
-  if (isNew('rdb', rdb)) store(files, pathOf(settings, 'dbfilename'), RDB_TEXT, rdb);
+  if (isNew('rdb', rdb)) store(files, pathOf(settings, 'dbfilename'), rdbText(rdb.format), rdb);
   const isOpened = !instance.hasAof && persistence.aof.state === 'on';
   if (isNew('aof', aof) || isOpened) writeAof(files, instance, aof);
   if (isNew('conf', configFile)) rewriteConf(files, settings, configFile.parameters);
@@ -68,7 +76,7 @@ function writeAof(files: Files, instance: Instance, aof: AppendOnlyFile | null):
   const name = valueIn(settings, 'appendfilename');
   const text = `file ${name}.1.base.rdb seq 1 type b\nfile ${name}.1.incr.aof seq 1 type i\n`;
   makeDirectory(files, pathOf(settings, 'appenddirname'));
-  writeFile(files, aofPath(settings, '1.base.rdb'), RDB_TEXT);
+  writeFile(files, aofPath(settings, '1.base.rdb'), rdbText(aof?.format || traitsOf(settings).rdbFormat));
   writeFile(files, aofPath(settings, '1.incr.aof'), '(the lab does not show the appended commands)\n');
   if (aof === null) writeFile(files, manifest, text);
   else store(files, manifest, text, aof);
@@ -123,11 +131,15 @@ export function readSaved(files: Files, settings: Settings): Saved | string {
   const aof = kind === 'sentinel' ? null : held(aofPath(settings, 'manifest'), 'baseKeys');
   if (nodes === 'unreadable')
     return '# The lab cannot read a cluster config file that was edited. Remove it.';
-  if (rdb === 'unreadable' && !parameters.appendonly) return '# Wrong signature trying to load DB from file';
+  if (rdb === 'unreadable' && !parameters.appendonly) return WRONG_SIGNATURE;
   const count = kind === 'node' ? 1 : parameters.databases;
   const [snapshot, log] = [rdb, aof].map((file) => (typeof file === 'string' ? null : file));
   const disk = { rdb: snapshot as RdbFile | null, aof: log as AppendOnlyFile | null };
   const loaded = parameters.appendonly ? disk.aof : disk.rdb;
+  if (loaded && !readsFormat(settings, loaded.format))
+    return loaded.format < FIRST_OF_VALKEY
+      ? `# Can't handle RDB format version ${loaded.format}`
+      : WRONG_SIGNATURE;
   if (loaded?.dataset.databases.slice(count).some((database) => keysIn(database) > 0))
     return `# FATAL: Data file was created with a ${traitsOf(settings).product} server configured to handle more than ${count} databases. Exiting`;
   return {

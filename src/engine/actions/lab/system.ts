@@ -83,13 +83,7 @@ function onNote(run: RunState, machine: Machine, name: string, body: NoteBody): 
   const note = body as ServerNote;
   const entry = entryFor(body.type, instance.settings);
   if (entry) (processAtIndex(run, instance.index).state as ServerProcess).server.launched?.log.push(entry);
-  else
-    instance.ending =
-      note.type !== 'exited' || note.how === 'unreadable'
-        ? 'failure'
-        : note.how === 'crash'
-          ? 'SEGV'
-          : 'shutdown';
+  else instance.ending = note.type !== 'exited' ? 'failure' : note.how === 'crash' ? 'SEGV' : 'shutdown';
 }
 
 /** Returns whether it has just ended. */
