@@ -36,9 +36,9 @@ export const cliOf = (version: Version): string => programOf(version).replace(/-
 export const hasRedisCli = (): boolean => spawnSync('redis-cli', ['--version']).status === 0;
 
 export async function runOperator(action: Operate, setting: Setting, ip: string): Promise<Reply> {
-  // Line by line, or what goes to stderr would overtake what went to stdout before it.
+  // Line by line and through one pipe, or stderr and stdout would overtake each other.
   const words = ['-oL', cliOf(setting.version), '--cluster', ...spelledOut(action, setting, ip)];
-  const child = spawn('stdbuf', words, { timeout: LIMIT_MS });
+  const child = spawn('sh', ['-c', 'exec stdbuf "$@" 2>&1', 'sh', ...words], { timeout: LIMIT_MS });
   let text = '';
   const answers = [...(action.answers ?? [])];
   // As a person types: a line for each question, and only when it is asked.
@@ -51,7 +51,6 @@ export async function runOperator(action: Operate, setting: Setting, ip: string)
     answer();
   };
   child.stdout.on('data', hear);
-  child.stderr.on('data', hear);
   child.stdin.on('error', () => undefined); // it may end before it has read what nobody asked for
   answer();
   const code = await new Promise<number | null>((resolve, reject) => {
@@ -61,11 +60,12 @@ export async function runOperator(action: Operate, setting: Setting, ip: string)
   return operatorReply(text, code === 0);
 }
 
-/** Colours are a terminal's; how long it waited for a cluster to join is chance. */
+/** Colours are a terminal's; how long it waited for a cluster to join or for a migration is chance. */
 export function operatorReply(text: string, ok: boolean): Reply {
   const plain = text
     // oxlint-disable-next-line no-control-regex -- an escape sequence begins with a control character
     .replaceAll(/\u001B\[[\d;]*m/g, '')
-    .replace(/(?<=^Waiting for the cluster to join\n)\.*$/m, '.');
+    .replace(/(?<=^Waiting for the cluster to join\n)\.*$/m, '.')
+    .replaceAll(/(?<=via atomic slot migration)\.+/g, '.');
   return { type: 'simple', text: `${plain.replace(/\n$/, '')}\n(exit ${ok ? 0 : 1})` };
 }
