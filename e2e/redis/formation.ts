@@ -157,6 +157,7 @@ async function settle(setting: Setting, servers: readonly Server[]): Promise<voi
       }),
     );
   await Promise.all(replicas.map((server) => until('a copy', () => isUp(server))));
+  await Promise.all(masters.map((server) => until('the stream', () => isStreaming(server))));
   if (setting.deployment !== 'cluster') return;
   await Promise.all(servers.map((server) => until('the cluster', () => isFormed(server, servers.length))));
 }
@@ -166,6 +167,10 @@ const configure = (server: Server, { keepAlive, delay }: { keepAlive: string; de
 
 export const isUp = async (server: Server): Promise<boolean> =>
   (await ask(server, 'INFO', 'replication')).includes('master_link_status:up');
+
+/** On Redis 8.8 a replica's link is up before its master has noticed. */
+const isStreaming = async (server: Server): Promise<boolean> =>
+  !/^slave\d+:.*state=(?!online)/m.test(await ask(server, 'INFO', 'replication'));
 
 const hasReplicas = async (server: Server, count: number): Promise<boolean> =>
   (await ask(server, 'INFO', 'replication')).includes(`connected_slaves:${count}`);

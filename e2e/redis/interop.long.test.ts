@@ -15,12 +15,15 @@ import { openConnection } from './connection';
 import type { Connection } from './connection';
 import { claimPlace } from './place';
 import type { Place } from './place';
-import { createServer, findRedis, kill, start, writeDirectives } from './server';
+import { createServer, findServer, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 import { withRedis } from './needs';
+import { DEFAULT_VERSION, versions } from '../../src/engine';
 
-const program = findRedis();
-if (program === null) console.log('interop: skipped, there is no redis-server 7.0');
+/** INTEROP=valkey-9.1 runs it with that version on both sides. */
+const version = versions.find((each) => each === process.env['INTEROP']) ?? DEFAULT_VERSION;
+const program = findServer(version);
+if (program === null) console.log(`interop: skipped, there is no server of ${version}`);
 
 const NODE_TIMEOUT_MS = 2000;
 const PATIENCE_MS = 30_000; // of a busy machine
@@ -119,6 +122,7 @@ async function startOurs(): Promise<void> {
     ip,
     port: OUR_PORT,
     seed: 7,
+    version,
     'node-timeout': NODE_TIMEOUT_MS,
   });
   bridge = await startBridge({ ...world, host: ip, control: null, bus: true });

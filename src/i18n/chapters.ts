@@ -280,6 +280,8 @@ export type ChapterSummary =
     }
   | { readonly type: 'added'; readonly node: string }
   | { readonly type: 'joined'; readonly node: string }
+  /** By CLUSTER REPLICATE NO ONE. */
+  | { readonly type: 'leftShard'; readonly node: string; readonly master: string }
   | { readonly type: 'forgotten'; readonly node: string; readonly by: readonly string[] }
   | {
       readonly type: 'reset';

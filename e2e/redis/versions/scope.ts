@@ -19,11 +19,19 @@ const followsRedis70 =
 /** Whether the reply to that line of a scenario is simulated for each version. */
 export const isInScope = (line: string): boolean => !followsRedis70.test(line);
 
+/** The keys of a slot stand in a hash table on the newer servers, so only their number is compared. */
+const withoutKeyOrder = (block: Block): Block =>
+  /^\S+ \S+ CLUSTER GETKEYSINSLOT/i.test(block.text) && block.own !== null
+    ? { ...block, own: block.own.replaceAll(/(?<=^ *\d+\) ).*/gm, '<key>') }
+    : block;
+
 export function compareOn(
   { setting }: Scenario,
   real: readonly Block[],
   engine: readonly Block[],
 ): Comparison {
   const isAll = setting.version === DEFAULT_VERSION;
-  return compareBlocks(isAll ? real : real.filter(({ text }) => isInScope(text)), engine);
+  if (isAll) return compareBlocks(real, engine);
+  const inScope = real.filter(({ text }) => isInScope(text));
+  return compareBlocks(inScope.map(withoutKeyOrder), engine.map(withoutKeyOrder));
 }

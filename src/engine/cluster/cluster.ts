@@ -119,8 +119,6 @@ interface Todo {
   save: boolean;
   /** S32. All nodes are to get a PONG. */
   broadcast: boolean;
-  /** M8. The master to follow, once the stream that has said so is carried out. */
-  follow: { readonly master: number; readonly why: NoteNumber } | null;
   /** Slots that this node's shard has lost, and why: who listens to a channel there is to be told. */
   left: { readonly slots: SlotSet; readonly why: NoteNumber } | null;
 }
@@ -226,7 +224,6 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
     state: false,
     save: false,
     broadcast: false,
-    follow: null,
     left: null,
   },
   conf: null,

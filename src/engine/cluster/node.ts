@@ -29,7 +29,7 @@ import { updateState } from './state';
 import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restorePing, setFlag } from './table';
 import { completeShardIds } from './shardIds';
-import { yieldTo } from './takeover';
+import { copyOpenSlots, offerOpenSlots } from './openSlots';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -51,6 +51,7 @@ const deployment: Deployment<NodeState> = {
   route,
   routeWaiting,
   verifyData,
+  copyOpenSlots,
   hasVote: ({ cluster }) => isVoter(cluster.table, cluster.id),
   handOver,
   startsAsReplica: ({ cluster }) => !iAmMaster(cluster),
@@ -71,6 +72,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
       if (cluster.loading) loadNode(cluster, out);
       announce(node, out);
       showNoFailover(node);
+      offerOpenSlots(node);
       break;
     case 'connected':
       onConnected(node, input.tag, out);
@@ -125,8 +127,6 @@ function beforeSleep(node: NodeState, out: Outbox): void {
   const { manual, state } = todo;
   todo.manual = false;
   todo.state = false;
-  if (todo.follow !== null) yieldTo(node, todo.follow.master, todo.follow.why, out);
-  todo.follow = null;
   tellListeners(node, out);
   if (state && todo.failover && traitsOf(node.server).electsInSameTurn) updateState(node, out); // it counts the voters
   if (manual) stepManualFailover(node, out);
@@ -135,7 +135,10 @@ function beforeSleep(node: NodeState, out: Outbox): void {
     stepElection(node, out);
   }
   if (state || todo.state) updateState(node, out);
-  if (todo.save) saveConf(node.cluster);
+  if (todo.save) {
+    saveConf(node.cluster);
+    offerOpenSlots(node);
+  }
   if (todo.broadcast) broadcastPong(node, out, () => true);
   todo.broadcast = false;
 }

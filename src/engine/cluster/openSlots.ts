@@ -1,7 +1,7 @@
 // On Valkey the marks of open slots follow what other masters claim. Source: SPEC M9; clusterUpdateSlotsConfigWith,
 // clusterMoveNodeSlots. Boundary: commands/setslot.ts sets the marks, and route.ts obeys them.
 import type { NoteNumber, Outbox } from '../kernel/process';
-import type { ClusterState } from './cluster';
+import type { ClusterState, NodeState } from './cluster';
 import { iAmMaster } from './cluster';
 import { bumpEpoch } from './epochs';
 import { note } from './notes';
@@ -9,8 +9,10 @@ import { setOwner } from './ownership';
 import { inSameShard } from './shardIds';
 import { contains, ownerOf, slotRange } from './slots';
 import type { SlotSet } from './slots';
-import { REPLICA, hasFlag } from './table';
+import { REPLICA, hasFlag, knows } from './table';
 import { NO_NOTE } from '../kernel/process';
+import { traitsOf } from '../versions';
+import type { OpenSlots } from '../server/persistence/shapes';
 
 type How = 'migrating' | 'importing';
 
@@ -85,4 +87,20 @@ export function inheritOpenSlots(
 ): void {
   for (const how of ['migrating', 'importing'] as const)
     for (const [slot, { peer }] of cluster[how]) if (peer === old) redirect(cluster, how, slot, heir, out);
+}
+
+/** M8. Keeps the marks ready for the next full copy. Source: clusterEncodeOpenSlotsAuxField. */
+export function offerOpenSlots({ cluster, server }: NodeState): void {
+  if (!traitsOf(server).replicatesOpenSlots) return;
+  const marks = (['migrating', 'importing'] as const).flatMap((how) =>
+    [...cluster[how]].map(([slot, { peer }]) => [how, slot, peer] as const),
+  );
+  if (marks.length > 0 || server.openSlots) server.openSlots = { immutable: true, marks };
+}
+
+/** M8. A replica adds its master's marks to its own. */
+export function copyOpenSlots({ cluster, server }: NodeState, { marks }: OpenSlots): void {
+  if (!traitsOf(server).replicatesOpenSlots) return;
+  for (const [how, slot, peer] of marks)
+    if (knows(cluster.table, peer)) cluster[how].set(slot, { peer, why: NO_NOTE });
 }

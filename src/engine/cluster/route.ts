@@ -22,6 +22,7 @@ export function route(node: NodeState, query: Query, names: Names): Verdict {
   const { keys } = query;
   const first = keys[0];
   if (first === undefined) return { type: 'here' };
+  if (query.name === 'sunsubscribe' && traitsOf(node.server).unsubscribesAnywhere) return { type: 'here' };
   const slot = keySlot(first);
   const owner = ownerOf(cluster.ownership, slot);
   const isAcross = keys.length > 1 && keys.some((key) => keySlot(key) !== slot);

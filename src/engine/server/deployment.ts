@@ -3,6 +3,7 @@
 import type { Duration, Input, NoteNumber, Outbox } from '../kernel/process';
 import type { ServerProcess } from './state';
 import type { Command, Reports, Library } from './commands/table';
+import type { OpenSlots } from './persistence/shapes';
 
 /** The node that a command belongs to, decided before it runs. `route` decides and touches nothing. Source: getNodeByQuery. */
 export type Verdict =
@@ -67,6 +68,8 @@ export interface Deployment<P extends ServerProcess> extends Reports<P> {
   startsAsReplica(process: P): boolean;
   /** Called at the start, when the data on the disk have been read. Source: verifyClusterConfigWithData. */
   verifyData(process: P, out: Outbox): void;
+  /** M8. Called when a full copy with open slots has been read. */
+  copyOpenSlots?(process: P, open: OpenSlots): void;
   /** Called every 100 ms after replicationCron (which runs every tenth time). Source: clusterCron. */
   cron(process: P, out: Outbox): void;
   /** How long until the next cron; without it, the server's own 100 ms. */

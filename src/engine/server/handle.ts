@@ -94,8 +94,10 @@ function finishLoading<P extends ServerProcess>(process: P, out: Outbox, deploym
   const { server } = process;
   const { loading } = server.persistence;
   if (loading === null) return;
-  if (loading.source === 'master' && 'keys' in loading.file) finishCopy(server, loading.file, out);
-  else {
+  if (loading.source === 'master' && 'keys' in loading.file) {
+    finishCopy(server, loading.file, out);
+    if (loading.file.openSlots) deployment.copyOpenSlots?.(process, loading.file.openSlots);
+  } else {
     finishStart(server, loading, deployment.startsAsReplica(process), out);
     deployment.verifyData(process, out);
   }

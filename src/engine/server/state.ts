@@ -7,7 +7,7 @@ import type { Dataset } from './keyspace/dataset';
 import type { Request, StreamMessage } from './messages';
 import type { ParameterName, Parameters } from './config/parameters';
 import type { Migrations } from './migrate/shapes';
-import type { Erasure, Mark, Persistence, RdbFile } from './persistence/shapes';
+import type { OpenSlots, Erasure, Mark, Persistence, RdbFile } from './persistence/shapes';
 import type { LatencyEvent, Slowlog } from './diagnosis/shapes';
 import type { ServiceTime } from './clients/serviceTime';
 import type {
@@ -194,6 +194,8 @@ interface Launched {
 
 export interface ServerState {
   launched?: Launched;
+  /** M8. What the cluster wants in each RDB file. */
+  openSlots?: OpenSlots;
   /** It changes only between two lives. */
   version: Version;
   /** The parameters at the moment, and those of the configuration file, which the next start reads. */

@@ -44,6 +44,7 @@ const newRoles: ReadonlySet<string> = new Set([
   'becameReplica',
   'demoted',
   'nodeReset',
+  'leftShard',
 ]);
 
 export function followPast(

@@ -51,12 +51,13 @@ export function followShard(
   { process, body }: { readonly process: string; readonly body: NoteBody },
 ): void {
   const { type } = body;
-  if (type !== 'added' && type !== 'nodeReset' && !moves.includes(type)) return;
+  const isLeaving = type === 'nodeReset' || type === 'leftShard';
+  if (type !== 'added' && !isLeaving && !moves.includes(type)) return;
   const index = indexOf(run, process);
   if (type === 'added' && !shards.has(index))
     shards.set(index, freeShard(shards, config.lab ? 0 : firstShard(config, shards.size)));
   // S21. A replica becomes an empty master of its own. The note comes before the change.
-  if (type === 'nodeReset' && !iAmMaster((processAtIndex(run, index).state as NodeState).cluster))
+  if (isLeaving && !iAmMaster((processAtIndex(run, index).state as NodeState).cluster))
     shards.set(index, freeShard(shards, 0));
   const shard =
     'master' in body && moves.includes(type) ? shards.get(indexOf(run, body.master as string)) : undefined;

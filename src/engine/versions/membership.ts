@@ -30,6 +30,8 @@ export const membershipTraits = {
   followsByShardId: row(false, false, true),
   /** S6. The replicas also delete the keys of a lost slot, with this command. */
   lostKeysDeletion: row(null, 'DEL', 'UNLINK'),
+  /** S23. REPLICATE of the present master does nothing. */
+  keepsSameMaster: row(false, true, true),
   /** S26. What a master does at its start with keys of another's slot. */
   strayKeys: row('import', 'delete', 'delete'),
   /** S22. The keys of a slot that its shard neither owns nor imports are not counted or listed. */
@@ -39,7 +41,9 @@ export const membershipTraits = {
   /** M4. A transaction is asked about an open slot only at EXEC. MOVE and COPY to another database get TRYAGAIN. */
   checksOpenSlotAtExec: row(false, false, true),
   /** S11. Keys of several slots are refused before the first one's owner is looked up. */
-  checksSlotsFirst: row(false, false, true),
+  checksSlotsFirst: row(false, true, true),
+  /** S11. SUNSUBSCRIBE is answered by any node. */
+  unsubscribesAnywhere: row(false, true, false),
   /** C50. Waiting clients of a node that follows another master are redirected, and keep their connections. */
   redirectsWaitingClients: row(false, false, true),
 } as const;

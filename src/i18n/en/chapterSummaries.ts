@@ -318,6 +318,10 @@ export const summaries: ChapterTexts['summaries'] = {
   added,
   joined: { title: ({ node }) => `${node} joins the cluster`, line: () => 'It owns no slots yet.' },
   forgotten: { title: ({ node, by }) => `${some(by)} forget${s(by)} ${node}` },
+  leftShard: {
+    title: ({ node, master }) => `${node} stops following ${master}`,
+    line: () => 'It drops its data and becomes a master of its own.',
+  },
   reset: {
     title: ({ node, how }) =>
       how === 'hard' ? `${node} starts over as a new node` : `${node} forgets the cluster`,

@@ -313,6 +313,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: () => '아직 맡은 슬롯이 없습니다.',
   },
   forgotten: { title: ({ node, by }) => `${subject(by)} ${josa(node, '을/를')} 노드 목록에서 제거했습니다` },
+  leftShard: {
+    title: ({ node, master }) => `${josa(node, '이/가')} ${master} 복제를 멈췄습니다`,
+    line: () => '데이터를 지우고 별도의 마스터가 됐습니다.',
+  },
   reset: {
     title: ({ node, how }) =>
       how === 'hard'

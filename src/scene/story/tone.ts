@@ -46,6 +46,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   claimed: 'asking',
   joined: 'quiet',
   forgotten: 'quiet',
+  leftShard: 'quiet',
   reset: 'failed',
   asked: 'quiet',
   redirected: 'suspected',

@@ -310,6 +310,10 @@ export const clusterClaims = {
       by.length > MOST_NAMES ||
       since(at, 'forgotten').every(({ about, process }) => about !== node || by.includes(process)),
   }),
+  leftShard: ({ node }, at) => ({
+    'it follows no master': clusterOf(at, node).table.master[clusterOf(at, node).id] === 0,
+    'it was told so': wasSent(at, node, /REPLICATE NO ONE/i),
+  }),
   reset: ({ node, how }, at) => ({
     'it knows no other node': clusterOf(at, node).table.members.ids.length === 1,
     'it has a new ID':

@@ -37,7 +37,7 @@ const onDisk = (loss: Loss, name: string): boolean =>
   inFile(loss, name, 'read') || inFile(loss, name, 'unread');
 const happened = (
   { at, last }: Loss,
-  ...types: readonly ('nodeReset' | 'killed' | 'unplugged' | 'exited')[]
+  ...types: readonly ('nodeReset' | 'leftShard' | 'killed' | 'unplugged' | 'exited')[]
 ): boolean => notesOf(at, ...types).some(({ process }) => process === last);
 const hasEnded = (loss: Loss): boolean =>
   happened(loss, 'killed', 'unplugged', 'exited') || processOf(loss.at, loss.last).status === 'dead';
@@ -58,7 +58,7 @@ const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
   memoryOnly: (loss) => hasEnded(loss) && !loss.servers.some((name) => onDisk(loss, name)),
   copiedOver: (loss) => serverOf(loss.at, loss.last).master !== null && !inMemory(loss, loss.last),
   diskGone: (loss) => !onDisk(loss, loss.last),
-  reset: (loss) => happened(loss, 'nodeReset'),
+  reset: (loss) => happened(loss, 'nodeReset', 'leftShard'),
   deletedOnReplica: ({ at, servers, histories, write }) =>
     servers.some((name) => hasDeleted(histories, serverOf(at, name), write)),
 };

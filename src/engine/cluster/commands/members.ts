@@ -80,7 +80,7 @@ function replicate(call: NodeCall): Reply | null {
     return error('ERR I can only replicate a master, not a replica.');
   if (iAmMaster(cluster) && (cluster.table.slots[cluster.id] !== 0 || keyCount(server) > 0))
     return error('ERR To set a master the node must be empty and without assigned slots.');
-  if (myMaster(cluster) === master && traitsOf(server).followsByShardId) return OK;
+  if (myMaster(cluster) === master && traitsOf(server).keepsSameMaster) return OK;
   const order = note(out, {
     type: 'replicates',
     master: out.ownerName(master),

@@ -44,13 +44,20 @@ function setSlot(call: NodeCall): Reply | null {
     if (typeof timeout !== 'number') return timeout;
     const isFollowed = iAmMaster(cluster) && replicasOf(cluster.table, cluster.id).length > 0;
     const needed = isFollowed && !isReplicated ? countAbleReplicas(server) : 0;
-    if (needed > 0) return call.denyBlocking ? crash(call) : replicateFirst(call, { needed, timeout });
+    if (needed > 0)
+      return call.denyBlocking ? crashSilently(call) : replicateFirst(call, { needed, timeout });
   }
   cluster.todo.state = cluster.todo.save = true;
   if (order.action === 'node') assign(call, order);
   else if (order.action === 'stable') close(call, order.slot);
   else open(call, order, order.action);
   return OK;
+}
+
+/** M8. A transaction cannot wait. The server ends before EXEC is answered. */
+function crashSilently(call: NodeCall): null {
+  call.client.replies = 'off';
+  return crash(call);
 }
 
 /** A replica that has announced no version would refuse the command. */
@@ -151,10 +158,7 @@ function assign({ process, out, cause }: NodeCall, { slot, peer: owner }: Order)
   setOwner(cluster, slotRange(slot, slot), owner, assigned);
   cluster.why.relief = assigned;
   const isLast = before === shard && owner !== shard && table.slots[shard] === 0;
-  if (isLast && server.parameters['cluster-allow-replica-migration']) {
-    if (shard === self) yieldTo(process, owner, assigned, out);
-    else cluster.todo.follow = { master: owner, why: assigned };
-  }
+  if (isLast && server.parameters['cluster-allow-replica-migration']) yieldTo(process, owner, assigned, out);
   if (owner !== shard || importing === undefined) return;
   cluster.importing.delete(slot);
   if (owner !== self) return;

@@ -20,6 +20,7 @@ export function takeRdb(server: ServerState, history: SavedHistory | null): RdbF
     keys: countKeys(dataset),
     bytes: rdbBytes(dataset, history),
     history,
+    ...(server.openSlots && { openSlots: server.openSlots }),
     aside: extentOf(server),
   };
 }

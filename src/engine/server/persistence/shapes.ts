@@ -62,6 +62,8 @@ export interface RdbFile {
   readonly keys: number;
   readonly bytes: number;
   readonly history: SavedHistory | null;
+  /** M8. Only a replica that gets the file as a full copy reads them. */
+  readonly openSlots?: OpenSlots;
   readonly aside: Extent;
 }
 
@@ -234,3 +236,9 @@ export const createPersistence = (disk: Disk, startedAt: number): Persistence =>
   stalledUntil: ZERO,
   restored: null,
 });
+
+/** M8. The marks of a cluster node, each with the interned id of the other end. */
+export interface OpenSlots {
+  readonly immutable: true;
+  readonly marks: readonly (readonly [how: 'migrating' | 'importing', slot: number, peer: number])[];
+}

@@ -52,9 +52,9 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
   connectToMaster(server, out);
 }
 
-/** S6. The new master is of another shard, so the replica does not ask to continue its history. */
+/** S6. The new master is of another shard, so the replica does not ask to continue its history, and shows no offset. */
 export function forgetOldMaster({ master }: ServerState): void {
-  if (master !== null) master.continues = false;
+  if (master !== null) Object.assign(master, { continues: false, hasLostOffset: true });
 }
 
 /** R7. Makes this server a master. It begins a new history, and replicas can continue the old one up to here. */

@@ -126,6 +126,7 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
     case 'electionExpired':
     case 'replicates':
     case 'nodeReset':
+    case 'leftShard':
     case 'replicaMigrated':
       return electionOf(note);
     case 'manualFailoverTimedOut':

@@ -211,6 +211,10 @@ const summarizers: Summarizers<NotedType> = {
   added: ({ about }) => ({ node: about }),
   joined: ({ about }) => ({ node: about }),
   forgotten: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
+  leftShard: (chapter) => {
+    const note = all(chapter, 'leftShard')[0];
+    return note ? { node: note.process, master: note.master } : null;
+  },
   reset: (chapter) => {
     const note = all(chapter, 'nodeReset')[0];
     return note ? { node: note.process, how: note.how } : null;
