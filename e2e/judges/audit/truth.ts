@@ -5,6 +5,7 @@ import type { Config } from '../../../src/engine';
 import { nodesOf } from '../../../src/engine/checkers/world';
 import type { PlacedServer } from '../../../src/engine/servers';
 import type { TrueWorld } from './damage';
+import { countOpen } from '../openMarks';
 
 /** The true process behind each name of a model. An id that no node has any more is left out. */
 export type Twins = ReadonlyMap<string, PlacedServer>;
@@ -129,7 +130,7 @@ const hasOtherRoles = ({ survey }: TrueWorld, { config }: Model, twins: Twins): 
 
 function hasOpenSlots({ simulation, present }: TrueWorld): boolean {
   simulation.restore(present);
-  return nodesOf(simulation.state).some(({ cluster }) => cluster.migrating.size + cluster.importing.size > 0);
+  return nodesOf(simulation.state).some(({ cluster }) => countOpen(cluster) > 0);
 }
 
 function misplaced({ config }: Model, twins: Twins, key: 'hosts' | 'zones'): Correction | null {

@@ -5,6 +5,7 @@ import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { clusterOf, justNow, namesOfKind, since } from './evidence';
 import type { Evidence } from './evidence';
+import { countOpen } from '../../openMarks';
 
 /** Without `node`, any master that was demoted meanwhile will do. The nodes are read only at the instant of the end. */
 export function harmlessClauses(at: Evidence, node?: string): Clauses {
@@ -14,8 +15,7 @@ export function harmlessClauses(at: Evidence, node?: string): Clauses {
     const owners = Array.from({ length: SLOTS }, (_, slot) => ownerOf(ownership, slot));
     return serverOf(at, name).master !== null && !owners.includes(id);
   };
-  const isClosed = (name: string): boolean =>
-    clusterOf(at, name).migrating.size + clusterOf(at, name).importing.size === 0;
+  const isClosed = (name: string): boolean => countOpen(clusterOf(at, name)) === 0;
   return {
     'a replica has refused SETSLOT': since(at, 'operatorSaid').some(({ text }) =>
       /SETSLOT only with (?:masters|primaries)/.test(text),

@@ -5,13 +5,14 @@ import type { OperatorState } from '../../../../src/engine/operator/state';
 import type { TerminalState } from '../../../../src/engine/terminal/state';
 import type { Screen } from '../../screens';
 import { allNodes } from './nodes';
+import { openMarks } from '../../openMarks';
 
 export function openMoves(screen: Screen): string[] {
   const { state } = screen.run.simulation;
   const nameOf = (id: number) => state.processes[state.claims.get(id) ?? -1]?.name;
   return allNodes(screen).flatMap(({ name, cluster }) => [
-    ...[...cluster.migrating.values()].map(({ peer }) => `${name} ${nameOf(peer)}`),
-    ...[...cluster.importing.values()].map(({ peer }) => `${nameOf(peer)} ${name}`),
+    ...[...openMarks(cluster).migrating.values()].map(({ peer }) => `${name} ${nameOf(peer)}`),
+    ...[...openMarks(cluster).importing.values()].map(({ peer }) => `${nameOf(peer)} ${name}`),
   ]);
 }
 

@@ -17,6 +17,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { diskClauses, valuesIn } from './disk';
+import { openMarks } from '../../openMarks';
 
 const serversOn = ({ run }: Screen): readonly SeenServer[] => serversOf(run.simulation.state);
 const figureIn = (text: string): number => Number(text.replaceAll(/\D/g, ''));
@@ -30,7 +31,7 @@ function keysOn(screen: Screen, name: string): number {
 function barClauses(bars: readonly number[], screen: Screen): Clauses {
   const owners = new Set(screen.look.ring.map(({ owner }) => owner));
   const holders = serversOn(screen).filter(
-    ({ name, cluster }) => owners.has(name) || cluster?.importing.size,
+    ({ name, cluster }) => owners.has(name) || (cluster && openMarks(cluster).importing.size),
   );
   const counted = bars.map(() => 0);
   let keys = 0;

@@ -34,6 +34,7 @@ import { firstFalse } from '../headlines/truth';
 import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { countOpen } from '../../openMarks';
 
 const SECOND = 1_000_000;
 const SLOTS = 16_384;
@@ -55,7 +56,7 @@ const refusals: Readonly<
 > = {
   busy: (_, __, { state }) => state.processes.some((process) => isAtWork(process.state)),
   stopped: (node, _, { isUp }) => !isUp(node),
-  openSlot: (node, _, { cluster }) => cluster(node).migrating.size + cluster(node).importing.size > 0,
+  openSlot: (node, _, { cluster }) => countOpen(cluster(node)) > 0,
   sentinel: (_, other, { process }) => process(other).kind === 'sentinel',
   already: (node, other, { masterOf }) => masterOf(node) === other,
   replica: (_, other, { masterOf, server }) => masterOf(other) !== null || server(other).master !== null,

@@ -11,6 +11,7 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { countKeys } from '../../../../src/engine/server/persistence/rdbFile';
 import type { Screen } from '../../screens';
 import { isAllServed } from '../headlines/truth';
+import { openMarks } from '../../openMarks';
 
 const initial = new WeakMap<Simulation, readonly string[]>();
 
@@ -30,7 +31,8 @@ const owns = ({ server, cluster }: SeenServer, key: string): boolean =>
   server.master === null && (!cluster || ownerOf(cluster.ownership, keySlot(key)) === cluster.id);
 
 const answers = (seen: SeenServer, key: string): boolean =>
-  seen.status !== 'dead' && (owns(seen, key) || seen.cluster?.importing.has(keySlot(key)) === true);
+  seen.status !== 'dead' &&
+  (owns(seen, key) || (!!seen.cluster && openMarks(seen.cluster).importing.has(keySlot(key))));
 
 /** After a full copy, its append-only file has the old data until it is rewritten. */
 const awaitsRewrite = ({ server }: SeenServer): boolean =>

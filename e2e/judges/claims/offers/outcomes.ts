@@ -8,6 +8,7 @@ import type { OfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/scene/offers/offer';
 import type { Truth } from '../labels/truth';
 import { isVersionOf } from '../labels/version';
+import { openMarks } from '../../openMarks';
 
 export interface After extends Truth {
   readonly before: Truth;
@@ -165,7 +166,9 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
     const known = group(who)?.replicas.size ?? Infinity;
     return known < (before.group(who)?.replicas.size ?? 0);
   },
-  repair: all(isDone, (_, after) => running(after).every((name) => after.cluster(name).migrating.size === 0)),
+  repair: all(isDone, (_, after) =>
+    running(after).every((name) => openMarks(after.cluster(name)).migrating.size === 0),
+  ),
   wait: (_, { notes }) => notes.some((note) => note.type === 'reply' && note.reply.type === 'integer'),
   guard: ({ who, amount }, { server }) => server(who).parameters['min-replicas-to-write'] === amount,
   keepNothing: keeps(false, false),
