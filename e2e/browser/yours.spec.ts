@@ -134,7 +134,7 @@ test('a partition has clients on both sides, and another timeout can be watched 
   await page.getByRole('combobox', { name: 'Lost by' }).selectOption('crash');
   await press(page, 'Lose other servers together');
   await page.getByRole('checkbox', { name: 'cache-1' }).check();
-  await press(page, 'Try another timeout');
+  await press(page, 'Try another timeout or version');
   await page.getByRole('textbox', { name: 'cluster-node-timeout (ms)' }).fill('2000');
   await page.keyboard.press('Enter');
   await expect(loss(page, 'Lose cache-1')).toContainText(/With that timeout: Back after [234]\b/);

@@ -14,7 +14,9 @@ import { isIdle } from './server/config/unsimulated';
 import { canShareCluster, versionName, versions } from './versions';
 import type { Version } from './versions';
 
-const versionsWith = (name: string): Version[] => versions.filter((version) => hasParameter(version, name));
+/** The versions whose redis.conf has a parameter of that name. */
+export const versionsWith = (name: string): Version[] =>
+  versions.filter((version) => hasParameter(version, name));
 
 /** Whether the redis.conf of any version has a parameter of that name. */
 export const isParameter = (name: string): boolean => versionsWith(name).length > 0;

@@ -22,7 +22,14 @@ export type * from './survey/view';
 export { answer } from './insight';
 export type * from './insight';
 export { seededShare } from './kernel/random';
-export { isIdleDirective, isParameter, isPlainDirective, wrongDirective, wrongInWorld } from './directives';
+export {
+  isIdleDirective,
+  isParameter,
+  isPlainDirective,
+  versionsWith,
+  wrongDirective,
+  wrongInWorld,
+} from './directives';
 export { DEFAULT_VERSION, canShareCluster, isVersion, traitsOf, versionName, versions } from './versions';
 export { canCopy, canStartOn } from './versions';
 export type { Traits, Version } from './versions';

@@ -1,9 +1,11 @@
 // A world of the simulation as real servers: a compose.yaml that starts them and puts them together, and the lines that do so.
-// Source: the Compose specification; the image redis:7.0. Boundary: text only; docs/home.md says how to use it.
+// Source: the Compose specification; the images redis and valkey/valkey. Boundary: text only; docs/home.md says how to use it.
 import type { Config } from '../engine/config';
+import { traitsOf, versionsAmong } from '../engine/versions';
+import type { Version } from '../engine/versions';
 import { commonOf, sentinelsOf, serversOf } from './places';
 import type { Directives, Place } from './places';
-import { stepsOf } from './steps';
+import { clientOf, stepsOf } from './steps';
 import { comment, key, literal, quoted } from './yaml';
 
 export interface Home {
@@ -29,14 +31,18 @@ export function composeOf(config: Config, guesses: Guesses = { settings: [], lin
   const servers = serversOf(config);
   const sentinels = sentinelsOf(config);
   const common = commonOf(servers);
+  const kindOf = (kind: string, version: Version): string =>
+    version === config.version ? kind : `${kind}-${version.replace('.', '-')}`;
   const parts = [
     head([...guesses.lines, ...(config.preload > 0 ? [WITHOUT_DATA] : [])]),
-    anchor('server', common),
-    ...(sentinels.length > 0 ? [anchor('sentinel', {}, ['"--sentinel"'])] : []),
+    ...versionsAmong(servers).map((version) => anchor(kindOf('server', version), version, common)),
+    ...versionsAmong(sentinels).map((version) =>
+      anchor(kindOf('sentinel', version), version, {}, ['"--sentinel"']),
+    ),
     'services:',
-    ...servers.map((server) => serviceOf('server', server, common)),
-    ...sentinels.map((sentinel) => serviceOf('sentinel', sentinel, {})),
-    ...(steps.length > 0 ? [builder(nameBeside(servers), steps)] : []),
+    ...servers.map((server) => serviceOf(kindOf('server', server.version), server, common)),
+    ...sentinels.map((sentinel) => serviceOf(kindOf('sentinel', sentinel.version), sentinel, {})),
+    ...(steps.length > 0 ? [builder(nameBeside(servers), config, steps)] : []),
     network,
   ];
   return { compose: withGuessesMarked(parts.join('\n'), guesses.settings), files: {}, steps };
@@ -67,15 +73,19 @@ const wordsOf = (directives: Directives): readonly string[] =>
     ([name, value]) => `${quoted(`--${name}`)}, ${variables[name] ?? literal(value)}`,
   );
 
+const prepare = (version: Version): string =>
+  `touch redis.conf${traitsOf({ version }).imageLoadsModules ? ' && sed -i /^loadmodule/d redis.conf' : ''}`;
+
 /** The arguments that all have in common. The file, which a server rewrites, keeps its role for the next start. */
 const anchor = (
   kind: string,
+  version: Version,
   common: Directives,
   mode: readonly string[] = [],
 ): string => `x-${kind}: &${kind}
-  image: redis:7.0
+  image: ${traitsOf({ version }).image}
   entrypoint: [
-    "sh", "-c", 'touch redis.conf && exec docker-entrypoint.sh redis-server redis.conf "$$@"', "${kind}",
+    "sh", "-c", '${prepare(version)} && exec docker-entrypoint.sh ${traitsOf({ version }).programPrefix}-server redis.conf "$$@"', "${kind}",
 ${[...mode, ...wordsOf(common)].map((words) => `    ${words},\n`).join('')}  ]
 `;
 
@@ -97,9 +107,13 @@ function nameBeside(servers: readonly Place[]): string {
 }
 
 /** Runs the lines once. Servers that are not up yet refuse the first tries. */
-const builder = (name: string, steps: readonly string[]): string => `  # Puts the servers together, and ends.
+const builder = (
+  name: string,
+  config: Config,
+  steps: readonly string[],
+): string => `  # Puts the servers together, and ends.
   ${name}:
-    image: redis:7.0
+    image: ${traitsOf(config).image}
     entrypoint:
       - bash
       - -c
@@ -109,7 +123,7 @@ const builder = (name: string, steps: readonly string[]): string => `  # Puts th
           echo 'These servers belong to another world. Run: docker compose down -v'
           exit 1
         fi
-        redis-cli() { command redis-cli -e "$$@"; }
+        ${clientOf(config)}() { command ${clientOf(config)} -e "$$@"; }
         for line; do
           echo "$$line"
           for try in {1..60}; do eval "$$line" && continue 2; sleep 1; done

@@ -1,5 +1,5 @@
 // All that a report says of a pasted deployment, from its audit and the runs so far. Boundary: the words come from src/i18n.
-import { auditOf, RULES_OF, stops } from '../analysis/audit';
+import { auditOf, rulesOf, stops } from '../analysis/audit';
 import type { Answers, Audit } from '../analysis/audit';
 import { HIDDEN } from '../analysis/audit/hideNames';
 import { planFix } from '../analysis/audit/fix';
@@ -27,7 +27,7 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
   const { yours } = words;
   const { verdict, summary } = verdictNow(audit, rows, summaries);
   const { title, line } = yours.verdict(audit, verdict, summary);
-  const from = yours.from(model.config.servers.length, model.topology);
+  const from = yours.from(model.config.servers.length, model);
   return {
     title,
     lead: [line, yours.remedyNow(audit), yours.unplaced(audit), yours.lossesCaveat(audit), from].filter(
@@ -55,7 +55,7 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
       ...(model.topology.unread.length > MOST_UNREAD ? [yours.unread(model.topology.unread.length)] : []),
     ],
     ...inventoryOf(model),
-    version: `${RULES_OF} (Hashslot rules ${RULES})`,
+    version: `${rulesOf(model)} (Hashslot rules ${RULES})`,
     command: commandOf(model.answers),
   };
 }

@@ -1,15 +1,17 @@
 // Every server and sentinel of a world as a real one: an address and a port of its own, its master, and its lines of redis.conf.
 // Source: SPEC S14 for how a cluster deals slots. Boundary: no texts; steps.ts and compose.ts write them.
-import { configFields, SENTINEL_PORT } from '../engine/config';
+import { configFields, SENTINEL_PORT, versionOf } from '../engine/config';
 import type { Config } from '../engine/config';
 import { isSentinelName } from '../engine/names';
 import type { PlacedServer } from '../engine/servers';
+import type { Version } from '../engine/versions';
 
 export interface Place {
   readonly name: string;
   readonly ip: string;
   readonly port: number;
   readonly password: string;
+  readonly version: Version;
   /** What is in its redis.conf when it starts. */
   readonly directives: Directives;
 }
@@ -48,7 +50,14 @@ export const serversOf = (config: Config): readonly RealServer[] =>
       ...settingsOf(config, own),
     };
     const password = directives['requirepass'] ?? '';
-    return { ...role, ip: addressOf(index), port, password, directives };
+    return {
+      ...role,
+      ip: addressOf(index),
+      port,
+      password,
+      directives,
+      version: versionOf(config, role.name),
+    };
   });
 
 /**
@@ -67,7 +76,15 @@ export function sentinelsOf(config: Config): readonly Place[] {
   return Array.from({ length: config.sentinels }, (_, index) => {
     const port = SENTINEL_PORT + index;
     const directives = { port: String(port) };
-    return { name: `s${index + 1}`, ip: addressOf(before + index), port, password: '', directives };
+    const name = `s${index + 1}`;
+    return {
+      name,
+      ip: addressOf(before + index),
+      port,
+      password: '',
+      directives,
+      version: versionOf(config, name),
+    };
   });
 }
 

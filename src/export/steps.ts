@@ -1,6 +1,7 @@
 // The redis-cli lines that make a world of empty servers, for a shell such as bash. Source: the commands of Redis 7.0.
 // Boundary: the servers run already, each with its own settings.
 import type { Config } from '../engine/config';
+import { traitsOf } from '../engine/versions';
 import { sentinelsOf, serversOf } from './places';
 import type { Place, RealServer } from './places';
 
@@ -8,8 +9,19 @@ const GROUP = 'mymaster';
 /** Without its master's password, for example, a replica never gets the data. */
 const PATIENCE_MS = 60_000;
 
+/** One client talks to all: that of the world's version. */
+export const clientOf = (config: Config): string => `${traitsOf(config).programPrefix}-cli`;
+
+type Called<Process> = Process & { readonly client: string };
+type Server = Called<RealServer>;
+
+const calledIn = <Process extends Place>(
+  config: Config,
+  all: readonly Process[],
+): readonly Called<Process>[] => all.map((process) => ({ ...process, client: clientOf(config) }));
+
 export function stepsOf(config: Config): readonly string[] {
-  const servers = serversOf(config);
+  const servers = calledIn(config, serversOf(config));
   return config.deployment === 'cluster'
     ? clusterSteps(servers.filter(({ isMember }) => isMember))
     : [...copySteps(servers), ...syncSteps(servers), ...watchSteps(config, servers)];
@@ -19,15 +31,15 @@ export function stepsOf(config: Config): readonly string[] {
 const word = (text: string): string =>
   /^[\w.,:/@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-const cli = ({ ip, port, password }: Place, ...words: readonly (string | number)[]): string =>
+const cli = ({ client, ip, port, password }: Called<Place>, ...words: readonly (string | number)[]): string =>
   [
-    `redis-cli -h ${ip} -p ${port}`,
+    `${client} -h ${ip} -p ${port}`,
     ...(password === '' ? [] : [`-a ${word(password)} --no-auth-warning`]),
     ...words,
   ].join(' ');
 
 /** Epochs come first: a node that knows others refuses to be given one. */
-function clusterSteps(servers: readonly RealServer[]): readonly string[] {
+function clusterSteps(servers: readonly Server[]): readonly string[] {
   const epochs = epochsOf(servers);
   const [first, ...others] = servers;
   const owners = servers.filter(({ slots }) => slots.length > 0);
@@ -48,7 +60,7 @@ function clusterSteps(servers: readonly RealServer[]): readonly string[] {
 }
 
 /** A replica that never had its master's data cannot take over. A master takes 5 s before it sends them. */
-const syncSteps = (servers: readonly RealServer[]): readonly string[] =>
+const syncSteps = (servers: readonly Server[]): readonly string[] =>
   servers.flatMap((server) => {
     const replicas = servers.filter(({ master }) => master === server.name).length;
     return server.master === null && replicas > 0 ? [cli(server, 'WAIT', replicas, PATIENCE_MS)] : [];
@@ -58,7 +70,7 @@ const syncSteps = (servers: readonly RealServer[]): readonly string[] =>
  * A replica shows its master's epoch. Until it is one it needs another, else the two would settle whose it is, and the master's
  * could change.
  */
-function epochsOf(servers: readonly RealServer[]): ReadonlyMap<string, number> {
+function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   const masters = servers.filter(({ master }) => master === null);
   const epochs = new Map(masters.map(({ name, epoch }) => [name, epoch]));
   const taken = new Set(epochs.values());
@@ -71,7 +83,7 @@ function epochsOf(servers: readonly RealServer[]): ReadonlyMap<string, number> {
   return epochs;
 }
 
-const withMaster = (servers: readonly RealServer[]): readonly (readonly [RealServer, RealServer])[] => {
+const withMaster = (servers: readonly Server[]): readonly (readonly [Server, Server])[] => {
   const byName = new Map(servers.map((server) => [server.name, server]));
   return servers.flatMap((server) => {
     const master = byName.get(server.master ?? '');
@@ -80,13 +92,13 @@ const withMaster = (servers: readonly RealServer[]): readonly (readonly [RealSer
 };
 
 /** Rewritten, its redis.conf says so after a restart, too. */
-const copySteps = (servers: readonly RealServer[]): readonly string[] =>
+const copySteps = (servers: readonly Server[]): readonly string[] =>
   withMaster(servers).flatMap(([server, { ip, port }]) => [
     cli(server, 'REPLICAOF', ip, port),
     cli(server, 'CONFIG REWRITE'),
   ]);
 
-function watchSteps(config: Config, servers: readonly RealServer[]): readonly string[] {
+function watchSteps(config: Config, servers: readonly Server[]): readonly string[] {
   const master = servers.find((server) => server.master === null);
   if (!master) return [];
   const watched = {
@@ -95,7 +107,7 @@ function watchSteps(config: Config, servers: readonly RealServer[]): readonly st
     'parallel-syncs': config['parallel-syncs'],
     ...(master.password !== '' && { 'auth-pass': word(master.password) }),
   };
-  const sentinels = sentinelsOf(config);
+  const sentinels = calledIn(config, sentinelsOf(config));
   return [
     ...sentinels.flatMap((sentinel) => [
       cli(sentinel, 'SENTINEL MONITOR', GROUP, master.ip, master.port, config.quorum),

@@ -12,6 +12,8 @@ import {
 import { yours } from './en/yours';
 import { yours as inKorean } from './ko/yours';
 import { wrongIn } from './testdata/wrong';
+import { parseConfig } from '../engine/config';
+import type { Config } from '../engine/config';
 
 const cluster = file('pasted/02-nofailover.txt').trim();
 const elsewhere = (text: string): string =>
@@ -62,5 +64,7 @@ test.each([
 ])('what is left out is said beside the verdict (%#)', (first, second, said) => {
   const topology = read(first, second);
   expect(topology.servers).toEqual(read(first).servers);
-  expect(yours.from(topology.servers.length, topology)).toContain(said);
+  expect(yours.from(topology.servers.length, { topology, config: parseConfig({}) as Config })).toContain(
+    said,
+  );
 });

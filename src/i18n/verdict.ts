@@ -32,7 +32,7 @@ export interface VerdictTexts {
   /** One sentence for a person who plays on from the verdict. */
   readonly unsimulated: (facts: readonly Unsimulated[]) => string;
   /** By the rules of Redis 7.0. */
-  readonly rules: string;
+  readonly rules: (versions: string) => string;
   /** The first case of a loss, as a noun: zone a. */
   readonly lost: (loss: Loss) => string;
 }

@@ -1,7 +1,7 @@
 // The shape of a language's texts for the panel about a person's own cluster. verdict.ts has the sentences about it.
-import type { Fault, Loss } from '../analysis/audit';
+import type { Fault, Loss, Model } from '../analysis/audit';
 import type { ServersKey } from '../analysis/audit/assumptions';
-import type { NoTopology, Topology, UnreadReason } from '../analysis/topology/topology';
+import type { NoTopology, UnreadReason } from '../analysis/topology/topology';
 import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
 
 /** What a text did to the one before. updated: it has superseded older output. alone: it was chosen instead of both. */
@@ -17,7 +17,9 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly file: string;
   readonly nothing: (refusal: NoTopology) => string;
   /** 6 servers from your CLUSTER NODES, judged by the rules of Redis 7.0. */
-  readonly from: (servers: number, topology: Topology) => string;
+  readonly from: (servers: number, model: Pick<Model, 'config' | 'topology'>) => string;
+  /** Asked where no text gives it. */
+  readonly whichVersion: string;
   readonly notKept: string;
   readonly another: string;
   readonly unread: (count: number) => string;

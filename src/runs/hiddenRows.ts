@@ -14,7 +14,12 @@ export function withoutNames({ audit, rows, summaries }: Judged, question: Quest
   );
   const hide = (names: readonly string[]) => names.map((name) => aliases.get(name) ?? '');
   const hidden = auditOf(model);
-  const twins = rowsOf(hidden, { ...question, chosen: hide(question.chosen), timeoutMs: null });
+  const twins = rowsOf(hidden, {
+    ...question,
+    chosen: hide(question.chosen),
+    timeoutMs: null,
+    version: null,
+  });
   const carried = new Map<string, Summary>();
   const carry = (from: Trial | null | undefined, to: Trial | null): void => {
     const summary = from && summaries.get(from.transcript);

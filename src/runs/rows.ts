@@ -1,10 +1,15 @@
 // The rows about a pasted deployment, each with the transcripts that measure it, and their results from the runs so far.
 // Boundary: runs nothing. Rows that need the same transcript share its runs.
-import { chosenLoss, rollingRestartOf, stops, verdictOf } from '../analysis/audit';
+import { chosenLoss, rollingRestartOf, rulesOf, stops, verdictOf } from '../analysis/audit';
 import type { Audit, Fault, Loss, Model, RollingRestart, Scenario, Verdict } from '../analysis/audit';
 import { trialsOf } from '../analysis/study/result';
 import type { LossResult, RestartResult } from '../analysis/study/result';
 import type { Summary } from '../analysis/study/summary';
+import { withVersion } from '../engine/config';
+import type { Config } from '../engine/config';
+import { wrongDirective } from '../engine/directives';
+import { versionName } from '../engine/versions';
+import type { Version } from '../engine/versions';
 import { printScenario } from './transcript/scenario';
 
 export interface Trial<S extends Scenario = Scenario> {
@@ -22,7 +27,7 @@ export interface LossRow extends Sides {
   readonly key: string;
   readonly loss: Loss;
   readonly fault: Fault;
-  /** With another timeout, if one is tried and the row is measured. */
+  /** With another timeout or version, if one is tried and the row is measured. */
   readonly changed: Sides | null;
 }
 
@@ -45,6 +50,8 @@ export interface Question {
   readonly chosen: readonly string[];
   /** Another `cluster-node-timeout` or `down-after-milliseconds` to try. */
   readonly timeoutMs: number | null;
+  /** Another version to try, for all servers. */
+  readonly version?: Version | null;
 }
 
 /** By transcript. */
@@ -78,6 +85,17 @@ function withTimeout(model: Model, ms: number): Model {
   return { ...model, downAfters: new Map(), config: { ...model.config, servers, [setting]: ms } };
 }
 
+/** Settings that the version does not accept are dropped. */
+function asVersion(model: Model, version: Version): Model {
+  const accepted = (parameters: Config['parameters']): Config['parameters'] =>
+    Object.fromEntries(
+      Object.entries(parameters).filter(([name, value]) => !wrongDirective({ [name]: value }, version)),
+    );
+  const config = withVersion(model.config, version);
+  const servers = config.servers.map((server) => ({ ...server, parameters: accepted(server.parameters) }));
+  return { ...model, config: { ...config, servers, parameters: accepted(config.parameters) } };
+}
+
 /** With the wait of `like`, a seed has its loss at the same instant in both, so that they can be watched side by side. */
 function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): Sides {
   const wait = like?.scenario.lines.find(isWaitForLoss);
@@ -103,9 +121,12 @@ function restartsOf({ model, now }: Audit): readonly RestartRow[] {
   });
 }
 
-export function rowsOf(audit: Audit, { fault, chosen, timeoutMs }: Question = usualQuestion): Rows {
+export function rowsOf(audit: Audit, question: Question = usualQuestion): Rows {
+  const { fault, chosen, timeoutMs, version } = question;
   const { model, layout, now } = audit;
-  const other = timeoutMs === null ? null : withTimeout(model, timeoutMs);
+  const timed = timeoutMs === null ? null : withTimeout(model, timeoutMs);
+  const other =
+    version && rulesOf(model) !== versionName(version) ? asVersion(timed ?? model, version) : timed;
   const rowOf = (loss: Loss, how: Fault): LossRow => {
     const sides = sidesOf(model, loss, how);
     const { of, cases } = loss;

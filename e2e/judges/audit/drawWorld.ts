@@ -3,6 +3,7 @@
 import { isConfigError, parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import type { GivenServer } from '../../../src/engine/servers';
+import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { oneOf } from '../randomWorld';
 
@@ -47,6 +48,21 @@ function ownSettings(chance: Chance, isCluster: boolean): Config['parameters'] {
   };
 }
 
+/** Half of the worlds are 7.0. A quarter of the others are upgraded half way: their replicas are newer than their masters. */
+function withVersions(servers: readonly GivenServer[], seed: number) {
+  const chance = chanceFrom(seed + 1_000_003);
+  const version = oneOf(chance, [
+    'redis-7.0',
+    'redis-7.0',
+    'redis-7.0',
+    'redis-8.8',
+    'valkey-9.1',
+    'valkey-9.1',
+  ] as const);
+  if (chance(4) > 0) return { version, servers };
+  return { servers: servers.map((server) => (server.master ? { ...server, version } : server)) };
+}
+
 export function drawWorld(seed: number, chance: Chance): Config {
   const deployment = deployments[seed % deployments.length];
   const isCluster = deployment === 'cluster';
@@ -65,7 +81,7 @@ export function drawWorld(seed: number, chance: Chance): Config {
   });
   const config = parseConfig({
     deployment,
-    servers,
+    ...withVersions(servers, seed),
     'cluster-node-timeout': oneOf(chance, [1000, 1500]),
     'cluster-require-full-coverage': chance(4) > 0,
     'cluster-replica-validity-factor': oneOf(chance, [10, 10, 10, 0]),

@@ -96,6 +96,10 @@ export function correctionOf(world: TrueWorld, model: Model, assumption: Assumpt
     case 'down-after-milliseconds':
     case 'failover-timeout':
       return value(config[key]);
+    case 'version': {
+      const [first = '', ...others] = new Set(world.survey.nodes.map(({ version }) => version));
+      return others.length > 0 ? { paste: 'INFO server' } : value(first);
+    }
     case 'replicas':
       return value(servers.length - 1);
     case 'sentinels':

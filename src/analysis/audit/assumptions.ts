@@ -1,6 +1,9 @@
 // What the pasted texts leave open, the value that is used instead, and the command that would tell.
 // Boundary: types, and the list that grows while a model is built. The words are in src/i18n.
+import { parseRelease } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import type { Topology } from '../topology';
+import type { VersionSign } from '../topology/topology';
 import type { Step } from '../topology/findingsData';
 
 /** A person's own values, by the key of an assumption. `host:NAME` and `zone:NAME` place one server; '' means unknown. */
@@ -70,14 +73,16 @@ export type AssumptionKey =
   | 'open-slots'
   /** The format has no config epochs, or equal ones, so they are numbered. */
   | 'epochs'
-  /** The value is the reported version, or ''. The rules are those of Redis 7.0 in any case. */
+  /** The version of `names`, or of all servers, where no text gives their release. */
   | 'version'
+  /** The value lists releases that are not simulated. They follow the nearest `rules`. */
+  | 'release'
   /** The value is the eviction policy. Eviction is not simulated, so memory has no limit. */
   | 'eviction';
 
 /** How a person can change the value. `servers`: any of `names`. `none`: only by pasting more. */
 export type Input =
-  | { readonly type: 'servers' | 'yesNo' | 'pattern' | 'none' }
+  | { readonly type: 'servers' | 'yesNo' | 'version' | 'pattern' | 'none' }
   | { readonly type: 'number'; readonly min: number; readonly max: number };
 
 export interface Assumption {
@@ -92,6 +97,10 @@ export interface Assumption {
   readonly isGuess: boolean;
   /** The output that was asked for is there, and does not tell. */
   readonly isUntold?: true;
+  /** Of `version`: what speaks for the value, if anything does. */
+  readonly by?: VersionSign['by'] | 'others';
+  /** Of `release`: for each one in the value. */
+  readonly rules?: readonly Version[];
   /** Other likely values. If one of them changes the verdict, the gap decides it. */
   readonly alternatives: readonly string[];
   /** The command whose output fills the gap. `on` is null for any server, or for a shell. */
@@ -161,6 +170,8 @@ function accepts({ input, names }: Assumption, value: string): boolean {
       return value === 'yes' || value === 'no';
     case 'number':
       return /^\d{1,15}$/.test(value) && Number(value) >= input.min && Number(value) <= input.max;
+    case 'version':
+      return parseRelease(value) !== null;
     case 'pattern':
       return true;
     case 'none':

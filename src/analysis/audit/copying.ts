@@ -1,23 +1,24 @@
 // What keeps one server from making a full copy of another, as far as the texts show.
 // Source: rdb.c and replication.c of 7.0.15, and copies between real versions. Boundary: the script of a fix asks the servers too.
+import { FORK, canCopy, isSimulated, nearestVersion, traitsOf } from '../../engine/versions';
 import type { Server, Topology } from '../topology';
+import { releaseIn } from './versions';
 
 /** version: of the snapshot · masterauth: it is empty, and the master has a password · tls: tls-replication differs · memory: maxmemory. */
 export type Obstacle = 'version' | 'masterauth' | 'tls' | 'memory';
 
-/** Valkey has the snapshots of Redis 7.2 up to its version 9, and reads none of a later Redis. */
-const FORK = 702;
+/** From here on, Valkey has a format of its own. */
 const OWN_FORMAT = 900;
 
-function releaseOf(version: string | null) {
-  const [, product, major, minor] = /^(Redis|Valkey) (\d+)\.(\d+)/.exec(version ?? '') ?? [];
-  return product ? { product, number: 100 * Number(major) + Number(minor) } : null;
-}
-
-/** Any later release counts as unreadable, since each may change the format. */
+/** The table knows the simulated releases. Of the others, any later one counts as unreadable, since each may change the format. */
 function canRead(replica: Server, master: Server): boolean {
-  const [reader, writer] = [releaseOf(replica.version), releaseOf(master.version)];
+  const [reader, writer] = [releaseIn(replica.version), releaseIn(master.version)];
   if (!reader || !writer) return true;
+  const version = nearestVersion(writer);
+  if (isSimulated(writer) && isSimulated(reader))
+    return canCopy({ replica: nearestVersion(reader), master: version });
+  // R28. The format for older replicas is that of the fork.
+  if (isSimulated(writer) && traitsOf({ version }).fallbackRdbFormat !== null) return reader.number >= FORK;
   if (reader.product === writer.product) return reader.number >= writer.number;
   return writer.product === 'Redis'
     ? writer.number <= FORK

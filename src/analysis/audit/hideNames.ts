@@ -20,6 +20,7 @@ import type { Answers } from './assumptions';
 import { sentinelName } from './members';
 import { modelOf } from './model';
 import type { Model } from './model';
+import { plainRelease } from './versions';
 
 export const HIDDEN = '***';
 
@@ -37,7 +38,7 @@ export function hideNames(
   const built = modelOf(topology, answers);
   const model = 'why' in built ? null : built;
   const hiding = hidingOf(model?.config.servers ?? []);
-  const { deployment, servers, sentinels, watched, settings, clusterState, managed } = topology;
+  const { deployment, servers, sentinels, watched, settings, clusterState, managed, versionSign } = topology;
   const hidden: Topology = {
     deployment,
     servers: servers.map((server) => hideServer(server, hiding)),
@@ -78,6 +79,7 @@ export function hideNames(
     ignored: hideIgnored(topology, hiding),
     ...(topology.areSentinelsHeard && { areSentinelsHeard: true }),
     ...(topology.earlier && { earlier: topology.earlier }),
+    ...(versionSign && { versionSign: { by: versionSign.by, release: plainRelease(versionSign.release) } }),
     read: topology.read,
     unread: topology.unread.map(({ line, why }) => ({ line, why, text: HIDDEN })),
   };
@@ -126,7 +128,7 @@ function hideServer(server: Server, hiding: Hiding): Server {
     linkDownSeconds: server.linkDownSeconds,
     isPodDown: server.isPodDown,
     settings: keptSettings(server.settings),
-    version: /^(?:Redis|Valkey) \d+(?:\.\d+)*/.exec(version ?? '')?.[0] ?? null,
+    version: plainRelease(version) || null,
     refusal: server.refusal,
     usage: server.usage,
   };

@@ -23,6 +23,6 @@ export {
   timeoutOf,
 } from './scenarios';
 export type { Fault, RollingRestart, Scenario } from './scenarios';
-export { applies, RULES_OF } from './scope';
+export { applies, rulesOf } from './scope';
 export { unsimulatedIn } from './unsimulated';
 export type { Unsimulated } from './unsimulated';

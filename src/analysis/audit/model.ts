@@ -3,7 +3,7 @@
 import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
 import type { Config, ConfigError } from '../../engine';
 import type { IgnoredFact, SourceName, Topology } from '../topology';
-import { collectAssumptions, command } from './assumptions';
+import { collectAssumptions } from './assumptions';
 import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
 import { assumeEarlier } from './earlier';
 import { healthOf } from './health';
@@ -13,9 +13,9 @@ import { brieflyUnlinkedIn } from './staleReplicas';
 import { successorsIn } from './successors';
 import { pastOf } from './past';
 import { placesOf } from './placement';
-import { RULES_OF } from './scope';
 import { settingsOf } from './settings';
 import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
+import { isLeftOut, versionsOf } from './versions';
 
 /** All that the rules need. */
 export interface Deployment extends Health {
@@ -49,6 +49,8 @@ export type NoModel =
     }
   /** CLUSTER NODES lacks the line of this replica's master. */
   | { readonly why: 'missingMaster'; readonly replica: string }
+  /** Redis 8 and Valkey in one cluster, which is left out. */
+  | { readonly why: 'mixedProducts' }
   | { readonly why: 'impossible'; readonly error: ConfigError };
 
 const placing: readonly SourceName[] = [
@@ -70,8 +72,10 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   assumeEarlier(topology, gaps);
   const members = membersOf(topology, gaps);
   const { deployment } = members;
+  const versions = versionsOf(topology, members, gaps);
+  if (isLeftOut(versions, members)) return { why: 'mixedProducts' };
   const health = healthOf(topology, members, gaps);
-  const settings = settingsOf(topology, members, health, gaps);
+  const settings = settingsOf(topology, { members, health, versions }, gaps);
   const places = placesOf(topology, members, answers, gaps);
   const successors = successorsIn(members, health, settings);
   const downAfterMs = Number(settings.fields['down-after-milliseconds']);
@@ -84,6 +88,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
       slots,
       epoch: epoch ?? 0,
       ...places.get(name),
+      ...(versions.own.has(name) && { version: versions.own.get(name) }),
       parameters: { ...settings.own.get(name) },
       ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
     };
@@ -94,6 +99,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   }));
   const config = parseConfig({
     deployment,
+    version: versions.usual,
     servers: [...servers, ...sentinels],
     reads: 0.5,
     ...settings.fields,
@@ -102,10 +108,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   if (isConfigError(config)) return { why: 'impossible', error: config };
   const error = wrongInWorld(config);
   if (error) return { why: 'impossible', error };
-  const load = assumeLoad(topology, gaps);
-  const isKnown = (key: string): boolean =>
-    gaps.all.some((one) => one.key === key) || places.has(/^(?:host|zone):(.*)/.exec(key)?.[1] ?? '');
-  const unknown = Object.entries(answers).filter(([key]) => !isKnown(key) && key !== 'zones');
+  const load = assumeLoad(gaps);
   return {
     ...health,
     ...load,
@@ -113,9 +116,20 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
     topology,
     answers,
     assumptions: gaps.all,
-    wrongAnswers: [...gaps.wrong, ...unknown.map(([key, value]) => ({ key, value, input: null }))],
+    wrongAnswers: [...gaps.wrong, ...unknownIn(answers, gaps, places)],
     ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
   };
+}
+
+function unknownIn(
+  answers: Answers,
+  gaps: Assumptions,
+  places: ReadonlyMap<string, unknown>,
+): readonly WrongAnswer[] {
+  const isKnown = (key: string): boolean =>
+    gaps.all.some((one) => one.key === key) || places.has(/^(?:host|zone):(.*)/.exec(key)?.[1] ?? '');
+  const unknown = Object.entries(answers).filter(([key]) => !isKnown(key) && key !== 'zones');
+  return unknown.map(([key, value]) => ({ key, value, input: null }));
 }
 
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
@@ -136,14 +150,7 @@ function missingSource({ deployment, servers, read, symptoms }: Topology): NoMod
   };
 }
 
-function assumeLoad({ servers }: Topology, gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {
-  const versions = [...new Set(servers.flatMap(({ version }) => version ?? []))];
-  if (versions.length === 0 || !versions.every((version) => version.startsWith(`${RULES_OF}.`)))
-    gaps.assume({
-      key: 'version',
-      value: versions.join(', '),
-      ask: versions.length === 0 ? command('INFO server') : null,
-    });
+function assumeLoad(gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {
   const assume = (key: Assumption['key'], usual: number, min: number, max: number): number =>
     Number(gaps.assume({ key, value: String(usual), input: { type: 'number', min, max } }));
   return {

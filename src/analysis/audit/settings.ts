@@ -1,12 +1,14 @@
 // The settings of a model: what each server printed, what the others printed, or Redis's default.
 // Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
-import { DEFAULT_VERSION, configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
+import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
+import type { Version } from '../../engine/versions';
 import type { IgnoredFact, Server, Settings, Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumptions, Input, SettingKey } from './assumptions';
 import type { Health } from './health';
 import type { Members } from './members';
 import { usableSentinels } from './symptoms';
+import type { ModelVersions } from './versions';
 
 export interface ModelSettings {
   /** Fields of the world, such as the node timeout. */
@@ -60,29 +62,32 @@ const individual = new Set(['cluster-replica-no-failover', 'replica-priority']);
 const local =
   /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|masterauth|masteruser|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
 
-const isSimulated = (name: string, value: string): boolean =>
+const isSimulated = (name: string, value: string, all: readonly Version[]): boolean =>
   isParameter(name) &&
   !local.test(name) &&
   /^[\w .-]*$/.test(value) &&
   !isIdleDirective(name, value) &&
-  wrongDirective({ [name]: value }, DEFAULT_VERSION) === null;
+  all.every((version) => wrongDirective({ [name]: value }, version) === null);
 
 export function settingsOf(
   topology: Topology,
-  members: Members,
-  health: Health,
+  { members, health, versions }: { members: Members; health: Health; versions: ModelVersions },
   gaps: Assumptions,
 ): ModelSettings {
   const { servers, deployment } = members;
   const ignored = new Set<string>();
-  const usable = (settings: Settings): Settings =>
+  const usable = (settings: Settings, all: readonly Version[]): Settings =>
     Object.fromEntries(
-      Object.entries(settings).filter(([name, value]) => isSimulated(name, value) || !ignored.add(name)),
+      Object.entries(settings).filter(([name, value]) => isSimulated(name, value, all) || !ignored.add(name)),
     );
-  const printed = servers.map(({ settings }) => usable(settings));
+  const printed = servers.map(({ name, settings }) =>
+    usable(settings, [versions.own.get(name) ?? versions.usual]),
+  );
+  const present = [...new Set([versions.usual, ...versions.own.values()])];
+  const fitsAll = ([name, value]: readonly [string, string]): boolean => isSimulated(name, value, present);
   const shared: Record<string, string> = {
-    ...mostCommon(printed),
-    ...mostCommon([usable(topology.settings)]),
+    ...Object.fromEntries(Object.entries(mostCommon(printed)).filter(fitsAll)),
+    ...mostCommon([usable(topology.settings, present)]),
   };
   const hasPrinted = (own: Settings): boolean => Object.keys(own).some((name) => !individual.has(name));
   const silent = servers.filter((_, index) => !hasPrinted(printed[index] ?? {})).map(({ name }) => name);

@@ -40,6 +40,8 @@ export interface Topology {
   /** Each sentinel has answered, or CKQUORUM counts them all as usable. */
   readonly areSentinelsHeard?: true;
   readonly earlier?: Earlier;
+  /** Speaks for the servers without a `version`. */
+  readonly versionSign?: VersionSign;
   readonly symptoms: readonly Symptom[];
   /** The provider that runs these servers, if names, ports or fields show one. */
   readonly managed: ManagedService | null;
@@ -49,6 +51,13 @@ export interface Topology {
   readonly read: readonly SourceName[];
   /** The first thousand. */
   readonly unread: readonly UnreadLine[];
+}
+
+export interface VersionSign {
+  /** program: the output of `--version`, a log, or the INFO of a sentinel · words: only Valkey and its tools print them. */
+  readonly by: 'image' | 'program' | 'words' | 'settings' | 'shardIds';
+  /** Such as `Redis 7.4` or `Valkey`. '' is Redis 7.2 or later, or Valkey. */
+  readonly release: string;
 }
 
 /** The outputs that were pasted before the latest text, and still count. */
@@ -136,7 +145,7 @@ export interface Server extends Placement {
   readonly isPodDown: boolean;
   /** Its own: from CONFIG GET below its prompt, from the flag `nofailover`, from `slave_priority` and the like. */
   readonly settings: Settings;
-  /** Such as `Redis 7.2.4` or `Valkey 9.1.0`. If no text tells whose INFO it is, all servers have its version. */
+  /** Such as `Redis 7.2.4` or `Valkey 9.1.0`, by its INFO or its image. If no text tells whose INFO it is, all servers have its version. */
   readonly version: string | null;
   /** Why it refuses writes now, by its INFO. A replica would once it is promoted. */
   readonly refusal: Refusal | null;

@@ -9,6 +9,10 @@ export const identityTraits = {
   product: row('Redis', 'Redis', 'Valkey'),
   /** The release that was measured. */
   release: row('7.0.15', '8.8.0', '9.1.0'),
+  /** Its image on Docker Hub. */
+  image: row('redis:7.0', 'redis:8.8', 'valkey/valkey:9.1'),
+  /** The image loads modules by arguments. CONFIG REWRITE saves them, and a server does not start if it gets one twice. */
+  imageLoadsModules: row(false, true, false),
   /** Heartbeat extensions that came after the fork. Two dialects misread each other. */
   busDialect: row(null, 'redis', 'valkey'),
   /** The lists that hold for the version. A later one overrides an earlier one. */

@@ -2,7 +2,7 @@ export { canCopy, canStartOn, copyFormat, readsFormat, writerOf } from './format
 export type { ChangeList } from './identity';
 export { DEFAULT_VERSION, isVersion, perVersion, row, versions } from './names';
 export type { Version } from './names';
-export { FORK, isSimulated, nearestInCluster, nearestVersion, parseRelease, releaseOf } from './nearest';
+export { FORK, isSimulated, nearestBeside, nearestVersion, parseRelease, versionFor } from './nearest';
 export type { Release } from './nearest';
 export { canShareCluster, traitsOf, versionName, versionNames, versionsAmong } from './traits';
 export type { Traits } from './traits';

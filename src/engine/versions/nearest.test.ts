@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isSimulated, nearestInCluster, nearestVersion, parseRelease } from './nearest';
+import { isSimulated, nearestBeside, nearestVersion, parseRelease } from './nearest';
 import type { Release } from './nearest';
 
 const release = (text: string): Release => parseRelease(text) ?? expect.fail(text);
@@ -33,5 +33,5 @@ test.each(['', 'keydb', 'redis-x', '7.0.1.2', '700', 'valkey-redis'])('“%s” 
 
 test('Redis 7.2 fits into a cluster with Valkey, and Redis 8 does not', () => {
   const all = ['7.2', '8.0', 'valkey-8.1'].map(release);
-  expect(all.map((one) => nearestInCluster(one, all))).toEqual(['redis-7.0', 'redis-8.8', 'valkey-9.1']);
+  expect(all.map((one) => nearestBeside(one, all))).toEqual(['redis-7.0', 'redis-8.8', 'valkey-9.1']);
 });

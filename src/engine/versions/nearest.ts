@@ -1,5 +1,6 @@
 // The simulated version that stands for any release of Redis or Valkey. Source: the release notes of both.
 // Boundary: names and numbers; the caller says that the rules are only the nearest.
+import { DEFAULT_VERSION } from './names';
 import type { Version } from './names';
 import { traitsOf } from './traits';
 import type { Traits } from './traits';
@@ -31,7 +32,7 @@ export function parseRelease(text: string): Release | null {
   return { product: latest.product, number: 100 * Number(major) + Number(minor ?? 0) };
 }
 
-export function releaseOf(version: Version): Release {
+function releaseOf(version: Version): Release {
   const { product, release } = traitsOf({ version });
   const [major, minor] = release.split('.');
   return { product, number: 100 * Number(major) + Number(minor) };
@@ -48,8 +49,14 @@ export function isSimulated(release: Release): boolean {
   return product === release.product && number === release.number;
 }
 
-/** For the members of one cluster. Beside Valkey, a release from before the two went apart gets the rules that fit any neighbour. */
-export function nearestInCluster(release: Release, all: readonly Release[]): Version {
+/** For the servers of one deployment. Beside Valkey, a release from before the two went apart gets the rules that fit any neighbour. */
+export function nearestBeside(release: Release, all: readonly Release[]): Version {
   const hasValkey = all.some((other) => nearestVersion(other) === 'valkey-9.1');
   return hasValkey && release.number < APART ? 'redis-7.0' : nearestVersion(release);
+}
+
+/** The nearest version for any spelling, or else the default. */
+export function versionFor(text: string): Version {
+  const release = parseRelease(text);
+  return release ? nearestVersion(release) : DEFAULT_VERSION;
 }

@@ -1,11 +1,12 @@
 // English: what is assumed about a pasted deployment, and which of its facts are not used.
-import { namesIn, RULES_OF } from '../../analysis/audit';
+import { namesIn } from '../../analysis/audit';
 import type { Assumption } from '../../analysis/audit';
 import type { IgnoredFact } from '../../analysis/topology';
 import { byKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from './format';
 import { counted, few, sentences, they } from './rulings';
+import { assumedVersion, nearestRules } from './assumedVersion';
 
 type Verbs = readonly [one: string, many: string];
 
@@ -128,7 +129,9 @@ function assumption(one: Assumption): string {
     case 'epochs':
       return 'Every master has a config epoch of its own.';
     case 'version':
-      return `${value === '' ? 'The servers follow' : `Your version (${value}) follows`} the rules of ${RULES_OF}.`;
+      return assumedVersion(one);
+    case 'release':
+      return nearestRules(one);
     case 'eviction':
       return `Memory has no limit: eviction (${value}) is not simulated.`;
     default:
@@ -156,5 +159,7 @@ export const assumptions: AssumptionTexts = {
         ? `The text is incomplete: the line of the master of ${refusal.replica} is missing or damaged. Add all of the output of CLUSTER NODES.`
         : refusal.why === 'incomplete'
           ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`
-          : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
+          : refusal.why === 'mixedProducts'
+            ? 'This cluster has both Redis 8 and Valkey, which is left out: the two misread each other’s heartbeats, and clients may be sent to wrong addresses. Run one of them on all nodes.'
+            : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
 };

@@ -1,5 +1,5 @@
 // English: the rows about a pasted deployment, one for each loss and each rolling restart.
-import { applies, partitionOf, RULES_OF, stops } from '../../analysis/audit';
+import { applies, partitionOf, rulesOf, stops } from '../../analysis/audit';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../analysis/audit';
 import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/result';
 import type { LossResult, RestartResult } from '../../analysis/study/result';
@@ -140,11 +140,11 @@ function restartResult(restart: RestartResult): string {
 }
 
 function basis({ config, rate, lagMs, restartMs }: Model, outcome: LossResult | RestartResult): string {
-  if (!outcome.summary) return verdict.rules;
+  if (!outcome.summary) return verdict.rules(rulesOf({ config }));
   const fault = 'fault' in outcome ? outcome.fault : null;
   const lag = fault === 'power' ? `, and replicas that are ${number(lagMs)} ms behind` : '';
   return sentences(
-    `From ${counted(outcome.summary.runs, 'run')}, by the rules of ${RULES_OF}.`,
+    `From ${counted(outcome.summary.runs, 'run')}, by the rules of ${rulesOf({ config })}.`,
     fault === 'partition' && `The partition lasts ${seconds(partitionOf(config) * 1000)} s.`,
     fault === null && `Each server is away for ${seconds(restartMs * 1000)} s.`,
     outcome.canLoseWrites && `Lost writes assume ${counted(rate / 2, 'write')} a second${lag}.`,

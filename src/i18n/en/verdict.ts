@@ -1,5 +1,5 @@
 // English: the verdict on a pasted deployment.
-import { RULES_OF, stops } from '../../analysis/audit';
+import { stops } from '../../analysis/audit';
 import type { Audit, Loss, Ruling, Verdict } from '../../analysis/audit';
 import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
@@ -232,6 +232,6 @@ export const verdict: VerdictTexts = {
       ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'
       : '',
   unsimulated,
-  rules: `By the rules of ${RULES_OF}.`,
+  rules: (versions) => `By the rules of ${versions}.`,
   lost,
 };

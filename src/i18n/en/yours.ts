@@ -1,5 +1,5 @@
 // English: the panel about a person's own cluster.
-import { RULES_OF } from '../../analysis/audit';
+import { rulesOf } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
 import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
@@ -44,15 +44,16 @@ export const yours: YoursTexts = {
       ? `${nothing} Line ${refusal.first.line} reads: ${refusal.first.text.slice(0, 60)}`
       : nothing;
   },
-  from(servers, topology) {
+  from(servers, { config, topology }) {
     const judged = judgedAmong(topology);
     const strangers = strangersIn(topology);
     return sentences(
       strangers.length > 0 && `Left out, since the cluster does not list them: ${few(strangers)}.`,
       judged !== null && `Only the master ${judged.name} is judged, not ${few(judged.others)}.`,
-      `${counted(servers, 'server')} from your ${list(topology.read)}, judged by the rules of ${RULES_OF}.`,
+      `${counted(servers, 'server')} from your ${list(topology.read)}, judged by the rules of ${rulesOf({ config })}.`,
     );
   },
+  whichVersion: 'Which version do you run?',
   notKept:
     'The browser cannot keep this text: it is too large, or storage is off. A reload loses the verdict.',
   another: 'Change the text',
@@ -110,7 +111,7 @@ export const yours: YoursTexts = {
   outages: 'Seconds without service. Each dot is a run; click one to watch it.',
   never: 'never',
   choose: 'Lose other servers together',
-  change: 'Try another timeout',
+  change: 'Try another timeout or version',
   changeHelp: 'Each measured loss then shows both results.',
   timeout: (setting) => `${setting} (ms)`,
   then: 'With that timeout',

@@ -1,5 +1,5 @@
 // Korean: what is assumed about a pasted deployment, and which of its facts are not used.
-import { namesIn, RULES_OF } from '../../analysis/audit';
+import { namesIn } from '../../analysis/audit';
 import type { Assumption } from '../../analysis/audit';
 import type { IgnoredFact } from '../../analysis/topology';
 import { josa } from '../josa';
@@ -8,6 +8,7 @@ import type { AssumptionTexts } from '../verdict';
 import { list, number } from './format';
 import { allowedInKorean } from './trouble';
 import { few, sentences } from './rulings';
+import { assumedVersion, nearestRules } from './assumedVersion';
 
 const about = (names: readonly string[], state: string): string | false =>
   names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;
@@ -113,7 +114,9 @@ function assumption(one: Assumption): string {
     case 'epochs':
       return '마스터마다 config epoch가 다릅니다.';
     case 'version':
-      return `${value === '' ? '서버가' : `사용 중인 버전(${value})도`} ${RULES_OF}의 규칙을 따릅니다.`;
+      return assumedVersion(one);
+    case 'release':
+      return nearestRules(one);
     case 'eviction':
       return `${value} 축출은 시뮬레이션하지 않으므로 메모리 제한이 없습니다.`;
     default:
@@ -141,5 +144,7 @@ export const assumptions: AssumptionTexts = {
         ? `내용이 불완전합니다. ${refusal.replica}의 마스터 줄이 없거나 손상됐습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.`
         : refusal.why === 'incomplete'
           ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`
-          : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
+          : refusal.why === 'mixedProducts'
+            ? 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 서로의 하트비트를 잘못 해석해 클라이언트가 엉뚱한 주소로 리다이렉트될 수 있습니다. 모든 노드를 한쪽으로 통일하세요.'
+            : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
 };

@@ -1,5 +1,5 @@
 // Korean: the rows about a pasted deployment, one for each loss and each rolling restart.
-import { applies, partitionOf, RULES_OF, stops } from '../../analysis/audit';
+import { applies, partitionOf, rulesOf, stops } from '../../analysis/audit';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../analysis/audit';
 import { extentOf, lastsUntilHealed, losesData } from '../../analysis/study/result';
 import type { LossResult, RestartResult } from '../../analysis/study/result';
@@ -126,11 +126,11 @@ function restartResult(restart: RestartResult): string {
 }
 
 function basis({ config, rate, lagMs, restartMs }: Model, outcome: LossResult | RestartResult): string {
-  if (!outcome.summary) return verdict.rules;
+  if (!outcome.summary) return verdict.rules(rulesOf({ config }));
   const fault = 'fault' in outcome ? outcome.fault : null;
   const lag = fault === 'power' ? `, 복제 지연 ${number(lagMs)}ms` : '';
   return sentences(
-    `${RULES_OF}의 규칙으로 ${number(outcome.summary.runs)}번 실행한 결과입니다.`,
+    `${rulesOf({ config })}의 규칙으로 ${number(outcome.summary.runs)}번 실행한 결과입니다.`,
     fault === 'partition' && `단절은 ${seconds(partitionOf(config) * 1000)}초 동안 이어집니다.`,
     fault === null && `서버마다 ${seconds(restartMs * 1000)}초 동안 내려갑니다.`,
     outcome.canLoseWrites && `유실된 쓰기는 초당 쓰기 ${number(rate / 2)}개${lag} 기준입니다.`,

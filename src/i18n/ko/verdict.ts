@@ -1,5 +1,5 @@
 // Korean: the verdict on a pasted deployment.
-import { RULES_OF, stops } from '../../analysis/audit';
+import { stops } from '../../analysis/audit';
 import type { Audit, Loss, Ruling, Verdict } from '../../analysis/audit';
 import { extentOf } from '../../analysis/study/result';
 import type { Summary } from '../../analysis/study/summary';
@@ -221,6 +221,6 @@ export const verdict: VerdictTexts = {
       ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'
       : '',
   unsimulated,
-  rules: `${RULES_OF}의 규칙에 따른 결과입니다.`,
+  rules: (versions) => `${versions}의 규칙에 따른 결과입니다.`,
   lost,
 };

@@ -1,5 +1,5 @@
 // Korean: the panel about a person's own cluster.
-import { RULES_OF } from '../../analysis/audit';
+import { rulesOf } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
 import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
@@ -45,15 +45,16 @@ export const yours: YoursTexts = {
       ? `${nothing} ${refusal.first.line}번째 줄: ${refusal.first.text.slice(0, 60)}`
       : nothing;
   },
-  from(servers, topology) {
+  from(servers, { config, topology }) {
     const judged = judgedAmong(topology);
     const strangers = strangersIn(topology);
     return sentences(
       strangers.length > 0 && `클러스터의 노드 목록에 없는 서버는 제외했습니다(${few(strangers)}).`,
       judged !== null && `마스터 ${judged.name}만 판단했습니다(${few(judged.others)} 제외).`,
-      `${topology.read.join(', ')}에서 읽은 서버 ${number(servers)}대를 ${RULES_OF}의 규칙으로 판단했습니다.`,
+      `${topology.read.join(', ')}에서 읽은 서버 ${number(servers)}대를 ${rulesOf({ config })}의 규칙으로 판단했습니다.`,
     );
   },
+  whichVersion: '사용 중인 버전',
   notKept:
     '내용이 너무 크거나 저장소가 꺼져 있어 브라우저에 보관하지 못했습니다. 새로 고치면 판정이 사라집니다.',
   another: '내용 바꾸기',
@@ -111,7 +112,7 @@ export const yours: YoursTexts = {
   outages: '서비스가 중단된 시간(초). 점 하나가 실행 한 번이며, 누르면 재생합니다.',
   never: '복구 안 됨',
   choose: '직접 고른 서버의 동시 장애',
-  change: '다른 타임아웃과 비교',
+  change: '다른 타임아웃, 버전과 비교',
   changeHelp: '측정한 장애마다 두 결과를 함께 보여 줍니다.',
   timeout: (setting) => `${setting}(ms)`,
   then: '바꾼 뒤',

@@ -15,6 +15,14 @@ const settingNames: readonly (readonly [field: string, setting: string])[] = [
   ['aof_enabled', 'appendonly'],
 ];
 
+/** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode. */
+export function versionIn({ fields }: Info): string | null {
+  const [valkey, redis] = [fields.get('valkey_version'), fields.get('redis_version')];
+  if (valkey) return `Valkey ${valkey}`;
+  if (fields.has('server_mode') || fields.get('server_name') === 'valkey') return 'Valkey';
+  return redis ? `Redis ${redis}` : null;
+}
+
 export function factsIn(info: Info): OwnFacts {
   const { fields } = info;
   const settings = settingNames.flatMap(([field, setting]) => {
@@ -23,11 +31,9 @@ export function factsIn(info: Info): OwnFacts {
     return [[setting, setting === 'appendonly' ? (value === '1' ? 'yes' : 'no') : value] as const];
   });
   const downFor = fields.get('master_link_down_since_seconds');
-  // Valkey also prints redis_version:7.2.4, for old clients.
-  const [valkey, redis] = [fields.get('valkey_version'), fields.get('redis_version')];
   return {
     settings: Object.fromEntries(settings),
-    version: valkey ? `Valkey ${valkey}` : redis ? `Redis ${redis}` : null,
+    version: versionIn(info),
     zone: fields.get('availability_zone') || null,
     link: linkIn(info),
     linkDownSeconds: downFor === '-1' ? -1 : toCount(downFor),
@@ -93,7 +99,7 @@ const ofServer =
   'master_failover_state paused_actions connected_clients cluster_connections maxclients';
 const ofDeployment =
   'role run_id tcp_port master_host master_port master_replid master_repl_offset slave_repl_offset connected_slaves ' +
-  'redis_mode server_mode cluster_enabled cluster_state sentinel_masters ' +
+  'redis_mode server_mode server_name cluster_enabled cluster_state sentinel_masters ' +
   'cluster_slots_pfail cluster_slots_fail cluster_known_nodes cluster_size';
 const ownFields: ReadonlySet<string> = new Set([
   ...ofServer.split(' '),

@@ -43,6 +43,7 @@ import type {
   UnreadLine,
   UnreadReason,
 } from '../topology';
+import { isUsed, namedVersions, versionSignIn, withImages } from './versionSigns';
 import { chooseGroup, failoverOrPromotion } from './watched';
 import type { Group } from './watched';
 import { withReadOnly, withReportedRole } from './watchedReplica';
@@ -100,7 +101,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const silent = new Set(failedConnections(lines).map(locate));
   for (const index of connectedIn(merged)) silent.delete(index);
   const infos = allOf(found, 'info').map(({ info }) => info);
-  const listed = serversOf(merged, facts, serverPods, silent);
+  const named = namedVersions(lines, locate);
+  const listed = withImages(serversOf(merged, facts, serverPods, silent), named);
   const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
   const sentinels = sentinelsOf(found, group);
   const sentinelPods = podsOfSentinels(sentinels, pods, group);
@@ -119,6 +121,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     clusterState: clusterStateIn(infos, servers),
     ...(partition && { partition }),
     ...(areAllHeard(lines, group, sentinels.length) && { areSentinelsHeard: true as const }),
+    ...versionSignIn(lines, found, named),
     managed: managedBy(found, merged.servers),
     ignored: eachOnce([
       ...group.ignored,
@@ -128,7 +131,9 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
       ...facts.ignored,
     ]),
     read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
-    unread: unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]),
+    unread: unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]).filter(
+      (one) => !isUsed(one, named),
+    ),
   };
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };

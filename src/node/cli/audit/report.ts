@@ -1,6 +1,6 @@
 // The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/audit.md describes every field.
 // Boundary: programs read this, so each field is named here and none is passed through.
-import { RULES_OF, verdictOf } from '../../../analysis/audit';
+import { rulesOf, verdictOf } from '../../../analysis/audit';
 import type { Assumption, Audit, Model } from '../../../analysis/audit';
 import type { Fix } from '../../../analysis/audit/fix';
 import { endOf } from '../../../analysis/study/result';
@@ -35,7 +35,7 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
     format: 'hashslot audit',
     version: 1,
     by: maker,
-    rules: RULES_OF,
+    rules: rulesOf(model),
     deployment: model.config.deployment,
     managed: topology.managed,
     exitCode: gate.exitCode,

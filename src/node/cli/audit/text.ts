@@ -25,7 +25,7 @@ export function printReport(report: Report, script: string | undefined): string 
     `${verdict.title}.`,
     verdict.text,
     ...(unread.some(({ why }) => why === 'twice') ? [CONTRADICTION] : []),
-    yours.rules,
+    yours.rules(report.rules),
     ...section('Sentinels', sentinelLines(report)),
     ...(isIncident ? [...findings, ...losses] : [...losses, ...findings]),
     ...section('Fix', fixLines(report, script)),

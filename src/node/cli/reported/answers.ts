@@ -2,6 +2,7 @@
 // Boundary: the model says which keys and values there are. A wrong one is refused with the right ones.
 import type { Answers, Assumption, Model } from '../../../analysis/audit';
 import { zonesByPattern } from '../../../analysis/topology/zones';
+import { versions } from '../../../engine/versions';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 
@@ -29,6 +30,8 @@ export function allowedFor({ input, names }: Assumption): string | null {
       return 'yes or no';
     case 'number':
       return `${input.min} to ${input.max}`;
+    case 'version':
+      return versions.join(', ');
     case 'pattern':
       return 'a pattern such as az-*';
     case 'none':

@@ -1,6 +1,6 @@
 // What a person must know beside any result about their deployment: how it is now, what was guessed, and what was left out.
 // Boundary: lines of text. The sentences are those of the page.
-import { unsimulatedIn } from '../../../analysis/audit';
+import { rulesOf, unsimulatedIn } from '../../../analysis/audit';
 import type { Assumption, Audit, Verdict } from '../../../analysis/audit';
 import type { IgnoredFact } from '../../../analysis/topology';
 import type { Step } from '../../../analysis/topology/findingsData';
@@ -26,7 +26,7 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
   const guesses = open.filter(({ isGuess }) => isGuess);
   // No verdict depends on these, but every time does.
   const timeouts = open.filter(
-    ({ key }) => key === 'cluster-node-timeout' || key === 'down-after-milliseconds',
+    ({ key }) => key === 'cluster-node-timeout' || key === 'down-after-milliseconds' || key === 'version',
   );
   const { managed } = model.topology;
   const { stopped } = model;
@@ -43,12 +43,12 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
     ...unread.slice(0, MOST_LINES),
     ...(unread.length > MOST_LINES ? [`${unread.length - MOST_LINES} more lines are left out`] : []),
     ...ignoredInShort(model.ignored).map((facts) => `Ignored. ${facts}`),
-    [yours.rules, ...model.assumptions.flatMap(aboutRules)].join(' '),
+    [yours.rules(rulesOf(model)), ...model.assumptions.flatMap(aboutRules)].join(' '),
   ];
 }
 
 const aboutRules = (one: Assumption): readonly string[] =>
-  (one.key === 'version' && one.value !== '') || one.key === 'eviction' ? [yours.assumption(one)] : [];
+  one.key === 'release' || one.key === 'eviction' ? [yours.assumption(one)] : [];
 
 export function printStep({ on, address, mayBeDead, argv }: Step): string {
   const line = argv.map((word) => word || '""').join(' ');

@@ -8,6 +8,7 @@ import { typedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 import { Ticks } from './Choose';
 import { TypedField } from './TypedField';
+import { VersionSelect } from './YourVersion';
 
 export function Answer({ assumption }: { readonly assumption: Assumption }) {
   const texts = useWords().yours;
@@ -25,6 +26,7 @@ export function Answer({ assumption }: { readonly assumption: Assumption }) {
           <option value="no">{texts.no}</option>
         </select>
       )}
+      {input.type === 'version' && <VersionSelect aria-labelledby={id} value={value} />}
       {input.type === 'number' && (
         <TypedField
           aria-labelledby={id}

@@ -1,5 +1,5 @@
 // The row of a loss: its result, the rule behind it, its runs, and in the first red row the fix.
-import { applies, stops } from '../../../analysis/audit';
+import { applies, rulesOf, stops } from '../../../analysis/audit';
 import type { Audit } from '../../../analysis/audit';
 import { endOf } from '../../../analysis/study/result';
 import type { LossResult } from '../../../analysis/study/result';
@@ -61,6 +61,7 @@ export function LossItem({ audit, row, hasFix }: Props & { readonly hasFix: bool
   const texts = useWords().yours;
   const summaries = useYours((state) => state.summaries);
   const result = resultOf(row, summaries);
+  const other = row.changed?.outside && rulesOf(row.changed.outside.scenario);
   const { summary } = result;
   return (
     <RowItem
@@ -74,7 +75,8 @@ export function LossItem({ audit, row, hasFix }: Props & { readonly hasFix: bool
           </span>
           {row.changed && (
             <span>
-              <em>{texts.then}:</em> {texts.result(audit, resultOf(row, summaries, row.changed))}
+              <em>{other && other !== rulesOf(audit.model) ? other : texts.then}:</em>{' '}
+              {texts.result(audit, resultOf(row, summaries, row.changed))}
             </span>
           )}
         </>

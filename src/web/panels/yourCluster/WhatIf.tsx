@@ -10,7 +10,8 @@ import { LossItem } from './LossItem';
 import { NowItem } from './NowItem';
 import { PasteNotice } from './PasteNotice';
 import { RestartItem } from './RestartItem';
-import { TryTimeout } from './TryTimeout';
+import { TryChange } from './TryChange';
+import { YourVersion } from './YourVersion';
 
 interface Props {
   readonly audit: Audit;
@@ -77,11 +78,12 @@ export function WhatIf({ audit }: Props) {
       <PasteNotice />
       <NowItem audit={audit} />
       <p className="muted yours-small">
-        {texts.from(countRead(audit.model), topology)} {!isKept && texts.notKept}{' '}
+        {texts.from(countRead(audit.model), audit.model)} {!isKept && texts.notKept}{' '}
         <button type="button" className="term" onClick={() => paste('new')}>
           {texts.another}
         </button>
       </p>
+      <YourVersion audit={audit} />
       <Deciding audit={audit} />
       <Assumptions audit={audit} />
       {(!isDown || losses.length + restarts.length > 0) && (
@@ -101,7 +103,7 @@ export function WhatIf({ audit }: Props) {
       {isDown && <p className="muted">{texts.noRows}</p>}
       {!isDown && <Choose audit={audit} />}
       {losses.some(({ outside }) => outside) && config.deployment !== 'replication' && (
-        <TryTimeout audit={audit} />
+        <TryChange audit={audit} />
       )}
     </>
   );

@@ -1,6 +1,7 @@
-// Another node timeout, to try beside today's.
-import { timeoutOf } from '../../../analysis/audit';
+// Another node timeout or version, to try beside today's.
+import { rulesOf, timeoutOf } from '../../../analysis/audit';
 import type { Audit } from '../../../analysis/audit';
+import { isVersion, versionName, versions } from '../../../engine/versions';
 import { timeoutSetting } from '../../../runs/rows';
 import { ask } from '../../store/yours';
 import { useYours } from '../../store/yoursState';
@@ -11,7 +12,30 @@ import { TypedField } from './TypedField';
 
 const [LEAST_MS, MOST_MS] = [1, 600_000];
 
-export function TryTimeout({ audit: { model } }: { readonly audit: Audit }) {
+function OtherVersion({ model }: Pick<Audit, 'model'>) {
+  const { labels } = useWords();
+  const tried = useYours(({ question }) => question.version);
+  const present = rulesOf(model);
+  const others = versions.filter((version) => versionName(version) !== present);
+  return (
+    <label className="field">
+      {labels.page.version}
+      <select
+        value={others.find((version) => version === tried) ?? ''}
+        onChange={({ target: { value } }) => ask({ version: isVersion(value) ? value : null })}
+      >
+        <option value="">{present}</option>
+        {others.map((version) => (
+          <option key={version} value={version}>
+            {versionName(version)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+export function TryChange({ audit: { model } }: { readonly audit: Audit }) {
   const texts = useWords().yours;
   const tried = useYours(({ question }) => question.timeoutMs);
   const usual = timeoutOf(model.config);
@@ -35,6 +59,7 @@ export function TryTimeout({ audit: { model } }: { readonly audit: Audit }) {
               take={take}
             />
           </label>
+          <OtherVersion model={model} />
         </>
       )}
     </Fold>

@@ -1,0 +1,81 @@
+// Which rules a pasted deployment gets, by what its text says of the version.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { yours } from '../../i18n/en/yours';
+import { readTopology } from '../topology';
+import { hideNames, modelOf, rulesOf } from '.';
+import type { Answers } from '.';
+
+const NODES = [
+  `${'a'.repeat(40)} 10.0.0.1:6379@16379,one myself,master - 0 0 1 connected 0-16383`,
+  `${'b'.repeat(40)} 10.0.0.2:6379@16379,two slave ${'a'.repeat(40)} 0 0 1 connected`,
+].join('\n');
+const info = (host: number, ...fields: string[]): string =>
+  [`10.0.0.${host}:6379> INFO server`, '# Server', ...fields, 'tcp_port:6379', ''].join('\n');
+const valkey = (host: number, release: string) =>
+  info(host, 'redis_version:7.2.4', `valkey_version:${release}`);
+const redis = (host: number, release: string) => info(host, `redis_version:${release}`);
+const recorded = (name: string): string =>
+  readFileSync(new URL(`../topology/testdata/recorded/${name}`, import.meta.url), 'utf8');
+
+function read(text: string, answers: Answers = {}) {
+  const topology = readTopology(text);
+  return 'why' in topology ? expect.fail(topology.why) : { topology, model: modelOf(topology, answers) };
+}
+
+/** The rules, and the keys of the assumptions about them. Hiding names changes neither. */
+function rulesFor(text: string, answers: Answers = {}): string {
+  const { topology, model } = read(text, answers);
+  const hidden = hideNames(topology, answers);
+  const [named, nameless] = [model, modelOf(hidden.topology, hidden.answers)].map((one) => {
+    if ('why' in one) return one.why;
+    const keys = one.assumptions.flatMap(({ key }) => (key === 'version' || key === 'release' ? key : []));
+    return [rulesOf(one), ...keys].join(', ');
+  });
+  expect(nameless).toBe(named);
+  return named ?? '';
+}
+
+test.each([
+  ['', 'Redis 7.0, version'],
+  [redis(1, '7.0.15') + redis(2, '7.0.11'), 'Redis 7.0'],
+  [valkey(1, '9.1.0') + valkey(2, '9.1.0'), 'Valkey 9.1'],
+  [valkey(1, '9.1.0'), 'Valkey 9.1, version'],
+  [info(1, 'redis_version:7.2.4', 'server_mode:cluster'), 'Valkey 9.1, version'],
+  [redis(1, '7.0.15') + valkey(2, '9.1.0'), 'Redis 7.0 + Valkey 9.1'],
+  [redis(1, '6.2.14') + redis(2, '7.4.7'), 'Redis 7.0 + Redis 8.8, release'],
+  [redis(1, '7.2.4') + valkey(2, '8.1.3'), 'Redis 7.0 + Valkey 9.1, release'],
+  [redis(1, '8.0.2') + valkey(2, '9.1.0'), 'mixedProducts'],
+  [
+    'services:\n  cache:\n    image: docker.io/bitnami/redis-cluster:7.4.1-debian-12',
+    'Redis 8.8, version, release',
+  ],
+  ['services:\n  cache:\n    image: valkey/valkey', 'Valkey 9.1, version'],
+  [
+    'services:\n  one:\n    image: redis:7.0\n  two:\n    image: "valkey/valkey:9.1-alpine"',
+    'Redis 7.0 + Valkey 9.1',
+  ],
+  ['Redis server v=8.8.0 sha=00000000:0', 'Redis 8.8, version'],
+  ['$ valkey-cli cluster nodes', 'Valkey 9.1, version'],
+  ['$ redis-cli -u redis://redis:6379 cluster nodes', 'Redis 7.0, version'],
+])('a cluster and %j: %s', (more, rules) => {
+  expect(rulesFor(`${NODES}\n${more}`)).toBe(rules);
+});
+
+test('files and settings of real servers tell their product', () => {
+  const conf = recorded('valkey-9.1-nodes.conf');
+  expect(rulesFor(conf)).toBe('Valkey 9.1, version');
+  expect(rulesFor(conf.replaceAll(/availability-zone=[^,]*,/g, ''))).toBe('Redis 8.8, version');
+  expect(rulesFor(`${NODES}\n${recorded('redis-8.8-config-raw.txt')}`)).toBe('Redis 8.8, version');
+  expect(rulesFor(`${NODES}\n${recorded('valkey-9.1-config-resp3-raw.txt')}`)).toBe('Valkey 9.1, version');
+});
+
+test('an answer is for the servers whose version is unknown, and may be a release in between', () => {
+  expect(rulesFor(NODES, { version: 'valkey' })).toBe('Valkey 9.1, version');
+  expect(rulesFor(`${NODES}\n${redis(1, '7.0.15')}`, { version: 'redis-8.8' })).toBe(
+    'Redis 7.0 + Redis 8.8, version',
+  );
+  const { model } = read(NODES, { version: '7.4' });
+  const said = 'why' in model ? [] : model.assumptions.map(yours.assumption);
+  expect(said).toContain('Redis 7.4 is not simulated, and gets the nearest rules: those of Redis 8.8.');
+});

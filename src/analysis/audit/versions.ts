@@ -1,0 +1,109 @@
+// Whose rules each server of a model gets: those of its own version, the nearest ones, or assumed ones.
+// Boundary: engine/versions says which are the nearest; topology/read finds the versions in the texts.
+import {
+  DEFAULT_VERSION,
+  canShareCluster,
+  isSimulated,
+  nearestBeside,
+  parseRelease,
+  versions,
+} from '../../engine/versions';
+import type { Release, Version } from '../../engine/versions';
+import type { Topology } from '../topology';
+import { command } from './assumptions';
+import type { Assumption, Assumptions } from './assumptions';
+import type { Members } from './members';
+
+export interface ModelVersions {
+  /** Of the sentinels, and of each server that is not in `own`. */
+  readonly usual: Version;
+  readonly own: ReadonlyMap<string, Version>;
+}
+
+/** Without whatever a provider has appended. '' if it is no release. */
+export const plainRelease = (text: string | null): string =>
+  /^(?:Redis|Valkey)(?: \d+(?:\.\d+){0,2})?/.exec(text ?? '')?.[0] ?? '';
+
+export const releaseIn = (text: string | null): Release | null => parseRelease(plainRelease(text));
+
+/** A product's name alone, or an image's major version, leaves the release open. */
+const isNumbered = (text: string | null): boolean =>
+  releaseIn(text) !== null && /\d\.\d/.test(plainRelease(text));
+
+function nameOf(answer: string): string {
+  const { product = 'Redis', number = 0 } = parseRelease(answer) ?? {};
+  return `${product} ${Math.floor(number / 100)}.${number % 100}`;
+}
+
+function mostCommon<Value>(values: readonly Value[]): Value | undefined {
+  const counts = new Map<Value, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return [...counts].toSorted(
+    ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
+  )[0]?.[0];
+}
+
+/** What the servers without a known release run: what most others do, or what a sign says, or else 7.0. */
+function likelyIn(
+  { versionSign }: Topology,
+  told: readonly string[],
+): { readonly release: string } & Pick<Assumption, 'by'> {
+  const other = mostCommon(told.filter(isNumbered)) ?? mostCommon(told);
+  if (other !== undefined) return { release: other, by: 'others' };
+  return versionSign ? { release: versionSign.release || 'Redis', by: versionSign.by } : { release: '' };
+}
+
+export function versionsOf(topology: Topology, { servers }: Members, gaps: Assumptions): ModelVersions {
+  const told = servers.flatMap(({ version }) => (releaseIn(version) ? plainRelease(version) : []));
+  const open = servers.filter(({ version }) => !isNumbered(version));
+  const { release, by } = likelyIn(topology, told);
+  const reported = told.flatMap((text) => releaseIn(text) ?? []);
+  const likely = parseRelease(release);
+  const value = likely ? nearestBeside(likely, reported) : DEFAULT_VERSION;
+  const names = told.some(isNumbered) ? open.map(({ name }) => name) : [];
+  const chosen =
+    open.length === 0
+      ? value
+      : gaps.assume({
+          key: 'version',
+          value,
+          input: { type: 'version' },
+          names,
+          ...(by && { by }),
+          alternatives: mayDecide(servers) ? versions.filter((version) => version !== value) : [],
+          ask: command('INFO server', names[0]),
+        });
+  const isAnswered = gaps.all.some((one) => one.key === 'version' && one.isAnswered);
+  const texts = servers.map(({ version }) => {
+    if (isNumbered(version)) return plainRelease(version);
+    return isAnswered ? nameOf(chosen) : plainRelease(version) || release || DEFAULT_VERSION;
+  });
+  const releases = new Map(
+    [...new Set(texts)].flatMap((text) =>
+      [parseRelease(text) ?? []].flat().map((one) => [text, one] as const),
+    ),
+  );
+  const all = [...releases.values()];
+  const rules = new Map([...releases].map(([text, one]) => [text, nearestBeside(one, all)]));
+  const near = [...releases].filter(([, one]) => !isSimulated(one)).map(([text]) => text);
+  if (near.length > 0)
+    gaps.assume({
+      key: 'release',
+      value: near.join(', '),
+      rules: near.flatMap((text) => rules.get(text) ?? []),
+    });
+  const each = texts.map((text) => rules.get(text) ?? DEFAULT_VERSION);
+  const usual = mostCommon(each) ?? value;
+  return {
+    usual,
+    own: new Map(servers.flatMap(({ name }, i) => (each[i] === usual ? [] : [[name, each[i] ?? usual]]))),
+  };
+}
+
+/** Each alternative costs a model of its own. The rules of the versions differ only about slots that are being moved. */
+const mayDecide = (servers: Members['servers']): boolean =>
+  servers.some(({ migrating, importing }) => migrating.length + importing.length > 0);
+
+/** U3. */
+export const isLeftOut = ({ usual, own }: ModelVersions, { deployment }: Members): boolean =>
+  deployment === 'cluster' && !canShareCluster([usual, ...own.values()]);

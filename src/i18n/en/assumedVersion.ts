@@ -1,0 +1,38 @@
+// What is assumed about the version of a pasted deployment, in English.
+import type { Assumption } from '../../analysis/audit';
+import { DEFAULT_VERSION, versionFor, versionName } from '../../engine/versions';
+import { list } from './format';
+
+const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
+  others: '',
+  image: ', going by the image',
+  program: ', going by the version in the text',
+  words: ', since the text has Valkey’s words',
+  settings: ', since the text has settings that Redis 7.0 lacks',
+  shardIds: ', since the text has shard ids, which Redis 7.0 lacks',
+};
+
+export function assumedVersion({ value, names, by, isAnswered }: Assumption): string {
+  const who =
+    names.length === 0
+      ? 'The servers follow'
+      : names.length === 1
+        ? `${names[0]} follows`
+        : `${names.length > 4 ? `${names.length} servers` : list(names)} follow`;
+  const reason =
+    isAnswered || !by
+      ? ''
+      : by === 'others' && names.length > 0
+        ? ', like others whose version is known'
+        : reasons[by];
+  return `${who} the rules of ${versionName(versionFor(value))}${reason}.`;
+}
+
+export const nearestRules = ({ value, rules = [] }: Assumption): string =>
+  value
+    .split(', ')
+    .map(
+      (release, i) =>
+        `${release} is not simulated, and gets the nearest rules: those of ${versionName(rules[i] ?? DEFAULT_VERSION)}.`,
+    )
+    .join(' ');

@@ -1,0 +1,34 @@
+// The version of a pasted deployment: a choice where no text gives it, and a notice where it only gets the nearest rules.
+import type { ComponentProps } from 'react';
+import type { Audit } from '../../../analysis/audit';
+import { versionName, versions } from '../../../engine/versions';
+import { answer } from '../../store/yours';
+import { useWords } from '../../ui/words';
+
+export function VersionSelect(props: ComponentProps<'select'>) {
+  return (
+    <select {...props} onChange={({ target }) => answer('version', target.value)}>
+      {versions.map((version) => (
+        <option key={version} value={version}>
+          {versionName(version)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
+  const texts = useWords().yours;
+  const open = model.assumptions.find(({ key }) => key === 'version');
+  const near = model.assumptions.find(({ key }) => key === 'release');
+  return (
+    <>
+      {near && <p className="muted yours-small">{texts.assumption(near)}</p>}
+      {open?.names.length === 0 && (
+        <label className="yours-version muted yours-small">
+          {texts.whichVersion} <VersionSelect value={open.value} />
+        </label>
+      )}
+    </>
+  );
+}
