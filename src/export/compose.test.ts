@@ -19,6 +19,23 @@ function world(input: Readonly<Record<string, unknown>>): Config {
   return config;
 }
 
+test('each server has the image and the program of its version', () => {
+  const servers = [{ name: 'n1' }, { name: 'n2', master: 'n1', version: 'redis-8.8' }];
+  const { compose, steps } = composeOf(world({ deployment: 'replication', version: 'valkey-9.1', servers }));
+  expect(compose.match(/&server\S*|\*server\S*|(?<=image: )\S+|(?<=entrypoint.sh )\S+/g)).toEqual([
+    '&server-redis-8-8',
+    'redis:8.8',
+    'redis-server',
+    '&server',
+    'valkey/valkey:9.1',
+    'valkey-server',
+    '*server',
+    '*server-redis-8-8',
+    'valkey/valkey:9.1',
+  ]);
+  expect(steps[0]).toMatch(/^valkey-cli /);
+});
+
 test('a server alone needs no lines, and a setting that is not the default goes along', () => {
   const { compose, steps } = composeOf(
     world({ deployment: 'standalone', rate: 100, parameters: { save: '' } }),

@@ -5,6 +5,7 @@ import { emptyHeirsAmong, firstChoices, judgeHeirs } from './heirs';
 import type { Refusing } from './heirs';
 import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
+import { lostTargetsIn, stuckMoveIn } from './openSlots';
 
 type Names = readonly string[];
 
@@ -78,15 +79,8 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   if (cutOff) return cutOff;
   if (layout.unowned > 0) return { rule: 'unowned', slots: layout.unowned, all };
   if (layout.isUnreached) return { rule: 'unreached', masters: [...layout.serving.keys()] };
-  const ruling = judgeFailover(layout, lost, names);
+  const ruling = judgeMoves(layout, lost, judgeFailover(layout, lost, names));
   if (stops(ruling)) return ruling;
-  const move = layout.moves.find(({ from, to, isMigrating }) =>
-    lost.has(from) ? !lost.has(to) && all : lost.has(to) && isMigrating,
-  );
-  if (move) {
-    const [gone, other] = lost.has(move.from) ? [move.from, move.to] : [move.to, move.from];
-    return { rule: 'openSlot', masters: [gone], slot: move.slot, other };
-  }
   const writes = judgeWrites(layout, lost, ruling);
   const refusing = layout.refusing.filter(({ name }) => layout.written.has(name) && !lost.has(name));
   const cause = refusing[0]?.cause;
@@ -98,6 +92,16 @@ export function judge(layout: Layout, names: Names = []): Ruling {
     cause,
     masters: refusing.flatMap((one) => (one.cause === cause ? one.name : [])),
   };
+}
+
+function judgeMoves(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
+  if (stops(ruling)) return ruling;
+  const stuck = stuckMoveIn(layout, lost, ruling.rule !== 'served' || ruling.isGuarded);
+  if (stuck) return { rule: 'openSlot', masters: [stuck.gone], slot: stuck.slot, other: stuck.other };
+  const masters = lostTargetsIn(layout, lost);
+  return ruling.rule === 'served' && masters.length > 0
+    ? { rule: 'open', masters, slots: 0, kind: 'target' }
+    : ruling;
 }
 
 /** F5. A node that has been replaced on the other side stops no keys, and neither does a replica that alone is cut off. */

@@ -1,8 +1,11 @@
 // A deployment arranged for the rules: who votes, who serves, who copies whom, and what each server's settings allow.
 // Source: SPEC E1, Q6, R17. Boundary: knows no loss; judge.ts decides about those.
+import { versionOf } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
+import { traitsOf } from '../../engine/versions';
+import type { Traits } from '../../engine/versions';
 import type { Deployment } from './model';
 
 type Names = readonly string[];
@@ -11,6 +14,9 @@ const SLOTS = 16_384;
 
 export const slotsOf = ({ slots }: PlacedServer): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+export const traitsIn = (config: Config, name: string): Traits =>
+  traitsOf({ version: versionOf(config, name) });
 
 /** By its name since Redis 5, or by the older one. */
 export function directiveOf(

@@ -6,7 +6,7 @@ import type { PlacedServer } from '../../engine/servers';
 import { damageOf, wait } from './damage';
 import { judge, stops } from './judge';
 import type { Ruling } from './judge';
-import { canTakeOver, directiveOf, layoutOf } from './layout';
+import { canTakeOver, directiveOf, layoutOf, traitsIn } from './layout';
 import type { Layout } from './layout';
 import type { Model } from './model';
 
@@ -144,20 +144,48 @@ const RECONNECT_MS = 3000;
 const forgets = (server: PlacedServer, config: Config): boolean =>
   directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
 
+/** E15. A master that is stopped by SIGTERM, as in a rolling restart, orders a replica to take over. */
+function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynced }: Layout): boolean {
+  const linked = (replicas.get(master.name) ?? []).filter(
+    ({ name }) => !dead.includes(name) && !unsynced.includes(name),
+  );
+  return (
+    config.deployment === 'cluster' &&
+    /\bfailover\b/.test(directiveOf(master, config, 'shutdown-on-sigterm') ?? '') &&
+    linked.length > 0 &&
+    linked.every(({ name }) => traitsIn(config, name).failoverOnShutdown)
+  );
+}
+
 /** The masters without persistence that are back from a restart before a replica has replaced them. */
 export function emptiedByRestart(model: Model, layout: Layout): Names {
   const { config, restartMs, dead } = model;
   const isSlow = restartMs >= timeoutOf(config) + RECONNECT_MS;
   return [...layout.serving.values()]
     .filter((master) => !dead.includes(master.name) && forgets(master, config))
-    .map(({ name }) => name)
-    .filter((name) => !isSlow || !isReplaceable(judge(layout, [name])));
+    .filter(
+      (master) =>
+        !(isSlow || handsOverOnExit(master, layout)) || !isReplaceable(judge(layout, [master.name])),
+    )
+    .map(({ name }) => name);
 }
 
 const isReplaceable = (ruling: Ruling): boolean =>
   ruling.rule === 'open' ||
   ruling.rule === 'minReplicas' ||
   ('heirs' in ruling && !('cause' in ruling && ruling.cause === 'noPromotion'));
+
+const restartOf = (
+  server: PlacedServer,
+  layout: Layout,
+  times: Record<'restartMs' | 'rejoinMs', number>,
+): readonly string[] => [
+  `node ${server.name} SHUTDOWN ${handsOverOnExit(server, layout) ? 'FAILOVER ' : ''}wait=no`,
+  'run until=exited within=20s',
+  wait(times.restartMs),
+  `restart ${server.name}`,
+  wait(times.rejoinMs),
+];
 
 /**
  * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands
@@ -186,13 +214,7 @@ export function rollingRestartOf(
   };
   if (failoverFirst && masters.every((master) => handOver(master).length === 0)) return null;
   const rejoinMs = REJOIN_MS + (2 * restartMs < timeoutOf(config) ? 0 : 2 * timeoutOf(config));
-  const restart = ({ name }: PlacedServer): readonly string[] => [
-    `node ${name} SHUTDOWN wait=no`,
-    'run until=exited within=20s',
-    wait(restartMs),
-    `restart ${name}`,
-    wait(rejoinMs),
-  ];
+  const restart = (server: PlacedServer) => restartOf(server, layout, { restartMs, rejoinMs });
   const maySuspect = config.deployment !== 'replication' && restartMs + RECONNECT_MS >= timeoutOf(config);
   // SHUTDOWN and CLUSTER FAILOVER wait for the replicas, and sentinels do not. A suspected master may be replaced after it is back.
   const mayLose = (master: PlacedServer): boolean =>

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { yours } from '../../i18n/en/yours';
 import { readTopology } from '../topology';
-import { hideNames, modelOf, rulesOf } from '.';
+import { auditOf, hideNames, judge, modelOf, rollingRestartOf, rulesOf } from '.';
 import type { Answers } from '.';
 
 const NODES = [
@@ -78,4 +78,40 @@ test('an answer is for the servers whose version is unknown, and may be a releas
   const { model } = read(NODES, { version: '7.4' });
   const said = 'why' in model ? [] : model.assumptions.map(yours.assumption);
   expect(said).toContain('Redis 7.4 is not simulated, and gets the nearest rules: those of Redis 8.8.');
+});
+
+const line = (n: number, master: number | null, slots = ''): string =>
+  `${String(n).repeat(40)} 10.0.0.${n}:6379@16379 ${n === 1 ? 'myself,' : ''}${master ? `slave ${String(master).repeat(40)}` : 'master -'} 0 0 ${master ?? n} connected ${slots}`;
+const six = (marks = ''): string =>
+  [
+    line(1, null, `0-5460 ${marks}`),
+    line(2, null, '5461-10922'),
+    line(3, null, '10923-16383'),
+    line(4, 1),
+    line(5, 2),
+    line(6, 3),
+  ].join('\n');
+
+function audited(text: string, answers: Answers) {
+  const { model } = read(text, answers);
+  return 'why' in model ? expect.fail(model.why) : auditOf(model);
+}
+
+test.each([
+  ['redis-7.0', 'openSlot'],
+  ['redis-8.8', 'openSlot'],
+  ['valkey-9.1', 'open'],
+])('[M9] on %s the loss of either end of an open slot is ruled %s', (version, rule) => {
+  const text = six(`[7->-${'2'.repeat(40)}]`);
+  const { layout } = audited(text, { version });
+  const ends = [...layout.serving.keys()].slice(0, 2);
+  expect(ends.map((name) => judge(layout, [name]).rule)).toEqual([rule, rule]);
+  expect(audited(text, {}).deciding.map(({ key }) => key)).toContain('version');
+});
+
+test('[E15] a master without persistence that hands over on SIGTERM is not emptied by a rolling restart', () => {
+  const conf = `${six()}\n\ncluster-enabled yes\nappendonly no\nsave ""\nshutdown-on-sigterm failover\n`;
+  const [valkeys, redises] = ['valkey', 'redis-8.8'].map((version) => audited(conf, { version }));
+  expect([valkeys?.emptied.length, redises?.emptied.length]).toEqual([0, 3]);
+  expect(valkeys && rollingRestartOf(valkeys.model, false)?.lines.join()).toContain('SHUTDOWN FAILOVER');
 });

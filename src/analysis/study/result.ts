@@ -97,6 +97,7 @@ export function extentOf(
     }
     case 'open':
       if (ruling.masters.length === 0) return 'someWrites';
+      if (!ruling.masters.some((name) => layout.serving.has(name))) return 'someKeys';
       return ruling.slots === 0 || layout.config['cluster-require-full-coverage'] ? 'all' : 'slots';
     case 'served':
     case 'openSlot':

@@ -101,6 +101,8 @@ export interface FindingData {
     readonly unreachable: Names;
     /** Running masters serve all slots, so `unreachable` need no promotion. */
     readonly areSlotless?: boolean;
+    /** M8. The replicas of both sides have the marks, too. */
+    readonly isReplicated?: true;
     /** The target has been replaced. `successor` has the keys that have moved; null while the old target is down. */
     readonly successor?: string | null;
   };

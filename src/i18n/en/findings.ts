@@ -160,10 +160,14 @@ export const findings: FindingTexts = {
       rule: 'When the two hear each other, the one with the smaller config epoch gives up the slots and deletes their keys.',
       todo: 'Open the bus port (the port + 10,000) between them, in both directions. If it is open, read both again: the texts may be of different times.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, successor, mend }) => ({
+    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, isReplicated, successor, mend }) => ({
       title: `The move of ${slotsOf(slots)} from ${from} to ${to} has not ended`,
-      cost: 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
-      rule: 'Only the two masters know about the move. Their replicas do not, and nothing ends it by itself.',
+      cost: isReplicated
+        ? 'Commands with several keys can fail with TRYAGAIN.'
+        : 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
+      rule: isReplicated
+        ? 'The replicas know about the move, too, so it outlasts a failover. Nothing ends it by itself.'
+        : 'Only the two masters know about the move. Their replicas do not, and nothing ends it by itself.',
       todo:
         successor !== undefined
           ? afterFailover(to, successor)

@@ -148,10 +148,14 @@ export const findings: FindingTexts = {
       rule: '두 마스터가 다시 통신하면 config epoch가 작은 쪽이 슬롯을 넘기고 해당 키를 삭제합니다.',
       todo: '두 노드 사이에서 포트 번호에 10000을 더한 버스 포트가 양방향으로 열려 있는지 확인하세요. 열려 있다면 출력 시점이 서로 달랐을 수 있으니 다시 확인하세요.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, successor, mend }) => ({
+    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, isReplicated, successor, mend }) => ({
       title: `${slotsOf(slots)} 이동 미완료(${from} → ${to})`,
-      cost: '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
-      rule: '이동 상태는 두 마스터에만 있고 레플리카에는 복제되지 않으며, 중단된 이동은 저절로 끝나지 않습니다.',
+      cost: isReplicated
+        ? '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있습니다.'
+        : '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
+      rule: isReplicated
+        ? '이동 상태가 레플리카에도 복제돼 페일오버 뒤에도 유지됩니다. 중단된 이동은 저절로 끝나지 않습니다.'
+        : '이동 상태는 두 마스터에만 있고 레플리카에는 복제되지 않으며, 중단된 이동은 저절로 끝나지 않습니다.',
       todo:
         successor !== undefined
           ? afterFailover(to, successor)

@@ -15,11 +15,11 @@ const settingNames: readonly (readonly [field: string, setting: string])[] = [
   ['aof_enabled', 'appendonly'],
 ];
 
-/** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode. */
+/** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode and server_name. */
 export function versionIn({ fields }: Info): string | null {
   const [valkey, redis] = [fields.get('valkey_version'), fields.get('redis_version')];
   if (valkey) return `Valkey ${valkey}`;
-  if (fields.has('server_mode') || fields.get('server_name') === 'valkey') return 'Valkey';
+  if (fields.has('server_mode') || fields.has('server_name')) return 'Valkey';
   return redis ? `Redis ${redis}` : null;
 }
 

@@ -28,7 +28,7 @@ function signIn(text: string): VersionSign | null {
   const said = program.exec(text);
   const [, name, number] = said ?? tagged.exec(text) ?? untagged.exec(text) ?? [];
   if (name === undefined) return null;
-  const product = name.toLowerCase() === 'valkey' ? 'Valkey' : 'Redis';
+  const product = name.charAt(0).toUpperCase() + name.slice(1).toLowerCase();
   return { by: said ? 'program' : 'image', release: number ? `${product} ${number}` : product };
 }
 

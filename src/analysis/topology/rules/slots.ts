@@ -3,6 +3,7 @@
 import { rangesOf } from '../../audit/inferredSlots';
 import { mayHaveOwners } from '../../audit/assumptions';
 import { strandedIn } from '../../audit/keyHolders';
+import { traitsIn } from '../../audit/layout';
 import type { Finding, Step } from '../findingsData';
 import type { Range, Server } from '../topology';
 import { rivalsIn } from './masters';
@@ -114,8 +115,20 @@ export const openSlots: Rule = (facts) =>
       now.rule === 'served' &&
       unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
     const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend: close ?? mend };
+    const { config } = facts.model;
+    const isReplicated =
+      config.servers.every(
+        ({ name, master }) =>
+          ![from, to].includes(master ?? name) || traitsIn(config, name).replicatesOpenSlots,
+      ) && !gone;
     const replaced = source && runs(from) && withSuccessor(facts, source, side(to), slots, mend);
-    return { type: 'openSlots', severity: isDown ? 'down' : 'risk', ...found, ...replaced };
+    return {
+      type: 'openSlots',
+      severity: isDown ? 'down' : 'risk',
+      ...found,
+      ...replaced,
+      ...(isReplicated && { isReplicated }),
+    };
   });
 
 /** Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind. */

@@ -1,7 +1,7 @@
 // The version of a pasted deployment: a choice where no text gives it, and a notice where it only gets the nearest rules.
 import type { ComponentProps } from 'react';
 import type { Audit } from '../../../analysis/audit';
-import { versionName, versions } from '../../../engine/versions';
+import { versionFor, versionName, versions } from '../../../engine/versions';
 import { answer } from '../../store/yours';
 import { useWords } from '../../ui/words';
 
@@ -26,7 +26,7 @@ export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
       {near && <p className="muted yours-small">{texts.assumption(near)}</p>}
       {open?.names.length === 0 && (
         <label className="yours-version muted yours-small">
-          {texts.whichVersion} <VersionSelect value={open.value} />
+          {texts.whichVersion} <VersionSelect value={versionFor(open.value)} />
         </label>
       )}
     </>
