@@ -28,6 +28,12 @@ const newerServers = {
   'valkey-9.1': { variable: 'VALKEY_SERVER', program: 'valkey-server', number: '9.1' },
 };
 
+export const newerVersions = /** @type {const} */ (['redis-8.8', 'valkey-9.1']);
+
+/** @param {keyof typeof newerServers} version */
+export const needsServer = (version) =>
+  `needs ${newerServers[version].program} ${newerServers[version].number} on Linux: name it in ${newerServers[version].variable}, or run node scripts/setup.mjs`;
+
 /** @param {string} version */
 const folderOf = (version) => join(homedir(), '.cache', 'hashslot', version);
 
@@ -45,7 +51,7 @@ export function findServer(version) {
 
 /** Without micromamba nothing is installed, and the tests of these versions are skipped. */
 export function installNewerServers() {
-  for (const version of /** @type {const} */ (['redis-8.8', 'valkey-9.1'])) {
+  for (const version of newerVersions) {
     if (!isLinux || findServer(version)) continue;
     const { program, number } = newerServers[version];
     const words = [

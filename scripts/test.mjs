@@ -16,7 +16,15 @@ import {
   sum,
   verdict,
 } from './tally.mjs';
-import { NEEDS_LINUX, NEEDS_REDIS, findRedis, isLinux } from './redis.mjs';
+import {
+  NEEDS_LINUX,
+  NEEDS_REDIS,
+  findRedis,
+  findServer,
+  isLinux,
+  needsServer,
+  newerVersions,
+} from './redis.mjs';
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
 /** @typedef {Record<string, () => Tally | Promise<Tally>>} Steps */
@@ -101,7 +109,8 @@ const quick = {
   build,
   format: async () => ((await formatted()) === 0 ? onePassed : oneFailed),
   unit: () => vitest('unit'),
-  recordings: () => oracle('--recorded'),
+  recordings: () =>
+    sum(['redis-7.0', ...newerVersions].map((version) => oracle('--recorded', '--server', version))),
   browser: () => playwright('--grep-invert'),
 };
 
@@ -109,10 +118,20 @@ const quick = {
 const overBridge =
   'redirects strings multi resp3 scan pubsub operator operator-create operator-mended operator-uncovered sentinel-commands';
 
+/** A fixed sample for each newer server. `npm run oracle -- --server VERSION` runs all. */
+const onNewer = 'new-clients auth redirects setslot failover takeover replication sentinel-commands';
+
+/** @param {(typeof newerVersions)[number]} version */
+const sampleOn = (version) =>
+  findServer(version)
+    ? oracle('--live', '--server', version, ...onNewer.split(' '))
+    : skip(needsServer(version));
+
 /** @type {Steps} */
 const long = {
   build,
   oracle: () => (findRedis() ? oracle('--live') : skip(NEEDS_REDIS)),
+  versions: () => sum(newerVersions.map(sampleOn)),
   bridge: () => (isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX)),
   integration: () => vitest('long'),
   browser: () => playwright('--grep'),

@@ -5,7 +5,7 @@ import type { Deployment } from '../deployment';
 import { notSimulated, unknownCommand, unknownSubcommand, wrongArity } from '../render';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import { specsOf } from '../specs/all';
+import { commandSpecs, specsOf } from '../specs/all';
 import type { CommandFlag, CommandSpec } from '../specs/parse';
 import { commandOf } from './table';
 import type { Command } from './table';
@@ -57,10 +57,11 @@ const foundAs = <P extends ServerProcess>(spec: CommandSpec, command?: Command<P
   name: spec.name,
 });
 
-/** C62. The answer of a command that is left out, after the usual checks. HELP of a container is answered, too. */
+/** C62. The answer of a command that is left out, after the usual checks. HELP is answered for the containers that 7.0 has. */
 function standIn({ name }: CommandSpec): Reply {
   const [container = '', sub] = name.split('|');
-  return sub === 'help'
+  const hasHelp = container === 'sentinel' || commandSpecs.has(container);
+  return sub === 'help' && hasHelp
     ? { type: 'help', command: container }
     : notSimulated(name.toUpperCase().replace('|', ' '));
 }
