@@ -33,7 +33,7 @@ function processesOf({ config, topology, stopped }: Model): readonly ReportServe
   });
 }
 
-const secret = /^(?:requirepass|masterauth|masteruser)$/i;
+const secret = /^(?:requirepass|(?:master|primary)(?:auth|user))$/i;
 /** Redis's own default, which a world of the simulation does not have. */
 const usual: Directives = { 'cluster-node-timeout': '15000' };
 

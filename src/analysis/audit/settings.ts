@@ -60,7 +60,7 @@ function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Heal
 const individual = new Set(['cluster-replica-no-failover', 'replica-priority']);
 /** These say where a server is or who may use it, and not what it does. */
 const local =
-  /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|masterauth|masteruser|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
+  /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|(?:master|primary)(?:auth|user)|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
 
 const isSimulated = (name: string, value: string, all: readonly Version[]): boolean =>
   isParameter(name) &&

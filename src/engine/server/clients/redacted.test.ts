@@ -8,6 +8,7 @@ test.each([
   ['auth me pw', 'auth * *'],
   ['HELLO 3 SETNAME auth AUTH me pw', 'HELLO 3 SETNAME auth AUTH * *'],
   ['CONFIG SET timeout 5 RequirePass pw', 'CONFIG SET timeout 5 RequirePass *'],
+  ['CONFIG SET primaryauth pw', 'CONFIG SET primaryauth *'],
   ['CONFIG GET requirepass', 'CONFIG GET requirepass'],
   ['ACL SETUSER me on >pw', 'ACL SETUSER * * *'],
   ['MIGRATE h 1 k 0 10 COPY AUTH2 me pw KEYS auth a', 'MIGRATE h 1 k 0 10 COPY AUTH2 * * KEYS auth a'],

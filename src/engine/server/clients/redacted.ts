@@ -11,7 +11,13 @@ export function redacted(argv: readonly string[]): readonly string[] {
   return places.length === 0 ? argv : argv.map((word, place) => (places.includes(place) ? HIDDEN : word));
 }
 
-const sensitive: readonly string[] = ['masterauth', 'masteruser', 'requirepass'];
+const sensitive: readonly string[] = [
+  'masterauth',
+  'masteruser',
+  'primaryauth',
+  'primaryuser',
+  'requirepass',
+];
 
 /** From lower-case words to the places of secrets, as each command finds them. A wrong option ends its search. */
 const secrets = {

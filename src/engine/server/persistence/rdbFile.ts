@@ -9,6 +9,7 @@ import type { ServerState } from '../state';
 import { PLAIN_COMMANDS } from './shapes';
 import type { Extent, Mark, RdbFile, SavedHistory } from './shapes';
 import { traitsOf } from '../../versions';
+import type { Traits } from '../../versions';
 
 /** D1. The data set at this instant, as a forked child sees it. */
 export function takeRdb(server: ServerState, history: SavedHistory | null): RdbFile {
@@ -18,7 +19,7 @@ export function takeRdb(server: ServerState, history: SavedHistory | null): RdbF
     format: traitsOf(server).rdbFormat,
     dataset,
     keys: countKeys(dataset),
-    bytes: rdbBytes(dataset, history),
+    bytes: rdbBytes(traitsOf(server), dataset, history),
     history,
     ...(server.openSlots && { openSlots: server.openSlots }),
     aside: extentOf(server),
@@ -62,11 +63,11 @@ export const extentOf = ({ replid, offset, unheard, erased, local }: ServerState
 export const countKeys = ({ databases }: Dataset): number =>
   databases.reduce((sum, database) => sum + keysIn(database), 0);
 
-// Header, version, bits, creation time, memory, kind of file, end and checksum.
-const FRAME_BYTES = 9 + 18 + 14 + 12 + 15 + 12 + 9;
+// Header, bits, creation time, memory, kind of file, end and checksum.
+const FRAME_BYTES = 9 + 14 + 12 + 15 + 12 + 9;
 
-function rdbBytes(dataset: Dataset, history: SavedHistory | null): number {
-  let bytes = FRAME_BYTES;
+function rdbBytes({ product, release }: Traits, dataset: Dataset, history: SavedHistory | null): number {
+  let bytes = FRAME_BYTES + `${product}-ver`.length + release.length + 3;
   if (history !== null) bytes += 18 + 50 + 13 + stringBytes(String(history.offset));
   for (const database of dataset.databases) {
     const keys = keysIn(database);
