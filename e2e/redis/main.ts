@@ -33,6 +33,7 @@ import type { Scenario } from './scenario';
 import { findServer } from './server';
 import { runOnEngine } from './simulated';
 import { printTiming, timeBoth } from './timing';
+import { timeVersion } from './timing/realVersions';
 import { namesOn, recordChanges, scenariosOn, withVersion } from './versions/scenarios';
 import { compareOn } from './versions/scope';
 import type { Story } from './replies';
@@ -64,6 +65,7 @@ async function main(options: Options): Promise<number> {
     process.stderr.write(`oracle: there is no server of ${version} here\n`);
     return 2;
   }
+  if (timing !== null && !isDefault) return (await timeVersion(version, timing)) ? 0 : 1;
   if (timing !== null) return time(program, timing, flags.has('--record'));
   if (flags.has('--record') && isDefault) refreshMatrix(folder, names);
   const began = Date.now();

@@ -13,7 +13,7 @@ const oracle: Command = {
     '[NAME …] [--server VERSION] [--recorded | --live | --record | --bridge] [--quiet] [--report FILE]',
     '--figures',
     '--random N [--of WHAT] [--server VERSION] [--seed S] [--quiet] [--report FILE]',
-    '--timing N [--record]',
+    '--timing N [--record | --server VERSION]',
   ],
   help: 'Compares the engine with Redis. NAME is a scenario of e2e/redis/recordings, without .txt.',
   files: 'any',

@@ -1,4 +1,5 @@
 // What a node of a cluster writes into its log at each step. Source: the messages of redis-server 7.0.15.
+// Those up to `won` also fit 8.8 and Valkey.
 import type { LogLine } from './log';
 
 /** The level at which suspicions and heartbeats are written down. */
@@ -6,9 +7,10 @@ export const EVERYTHING = 'loglevel=debug';
 
 export const steps = {
   pinged: /^ping packet received: (\w{40})/,
-  pfail: /^\*\*\* NODE \w+ possibly failing/,
-  fail: /^Marking node \w+ as failing \(quorum reached\)/,
+  pfail: /^(?:\*\*\* )?NODE \w+ (?:\(.*\) )?possibly failing/,
+  fail: /^Marking node \w+ (?:\(.*\) )?as failing \(quorum reached\)/,
   election: /^Starting a failover election/,
+  won: /^Failover election won/,
   down: /^Cluster state changed: fail/,
   up: /^Cluster state changed: ok/,
   demoted: /^Configuration change detected\. Reconfiguring myself as a replica/,

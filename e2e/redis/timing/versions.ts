@@ -8,8 +8,8 @@ import type { Loss } from './story';
 import { simulate } from './worlds';
 
 /** The first suspicion of a replica or of any node; the first FAIL; the first request for votes; the last promotion. */
-type Step = 'replicaPfail' | 'pfail' | 'fail' | 'asks' | 'promoted';
-type Medians = Readonly<Partial<Record<Step, number>>>;
+export type Step = 'replicaPfail' | 'pfail' | 'fail' | 'asks' | 'promoted';
+export type Times = Readonly<Record<Step, number>>;
 
 export interface Case {
   readonly loss: Loss;
@@ -17,7 +17,7 @@ export interface Case {
   readonly masters: number;
   readonly replicas: number;
   readonly timeoutMs: number;
-  readonly real: Readonly<Partial<Record<Version, Medians>>>;
+  readonly real: Readonly<Partial<Record<Version, Partial<Times>>>>;
 }
 
 const oneOfThree = { loss: 'kill', lost: 1, masters: 3, replicas: 1 } as const;
@@ -71,8 +71,13 @@ export const nameOf = ({ loss, lost, masters, replicas, timeoutMs }: Case): stri
 export const isClose = (real: number, simulated: number): boolean =>
   Math.abs(simulated - real) <= Math.max(real / 10, 0.5);
 
-export function mediansSimulated(measured: Case, version: Version, runs: number): Record<Step, number> {
-  const times = Array.from({ length: runs }, (_, index) => failOnce(measured, version, index + 1));
+export const worldOf = ({ masters, replicas, timeoutMs }: Case, version: Version): string =>
+  `cluster masters=${masters} replicas=${replicas} cluster-node-timeout=${timeoutMs} version=${version}`;
+
+export const mediansSimulated = (measured: Case, version: Version, runs: number): Times =>
+  mediansOf(Array.from({ length: runs }, (_, index) => failOnce(measured, version, index + 1)));
+
+export function mediansOf(times: readonly Times[]): Times {
   const median = (step: Step): number => summarize(times.map((each) => each[step])).median;
   return {
     replicaPfail: median('replicaPfail'),
@@ -85,13 +90,14 @@ export function mediansSimulated(measured: Case, version: Version, runs: number)
 
 const STEP_US = 500_000;
 /** In node timeouts: enough for several elections. */
-const PATIENCE = 30;
+export const PATIENCE = 30;
 
-function failOnce(measured: Case, version: Version, seed: number): Record<Step, number> {
-  const { loss, lost, masters, replicas, timeoutMs } = measured;
+function failOnce(measured: Case, version: Version, seed: number): Times {
+  const { loss, lost, masters, timeoutMs } = measured;
   const notes: Note[] = [];
-  const line = `cluster masters=${masters} replicas=${replicas} cluster-node-timeout=${timeoutMs} version=${version}`;
-  const simulation = simulate(line, seed, { listener: { note: (note) => void notes.push(note) } });
+  const simulation = simulate(`${worldOf(measured, version)} rate=0`, seed, {
+    listener: { note: (note) => void notes.push(note) },
+  });
   const half = timeoutMs * 500;
   const began = (1_000_000 + half + spread(seed, half)) as Instant;
   simulation.runUntil(began);
