@@ -53,7 +53,7 @@ export function sayingOf(note: Note): Saying | null {
       return 'suspected';
     case 'fail':
       if (note.by === 'message') return null; // the node was told of the failure, and decided nothing
-      return note.context?.reports === 1 ? 'declared' : 'agreed';
+      return note.by === 'stranger' || note.context?.reports === 1 ? 'declared' : 'agreed';
     case '+odown':
       return note.count === 1 ? 'declared' : 'agreed';
     case 'electionStarted':

@@ -4,7 +4,6 @@ import type { Outbox } from '../kernel/process';
 import { unpauseClients } from '../server';
 import { traitsOf } from '../versions';
 import type { NodeState } from './cluster';
-import { noElection } from './cluster';
 import { note } from './notes';
 import { NOBODY } from './slots';
 
@@ -19,5 +18,5 @@ export function resetManualFailover({ cluster, server }: NodeState, out: Outbox)
 
 /** E14. The next election need not wait for the time of this one. Redis keeps it. */
 export function endElection({ cluster, server }: NodeState): void {
-  if (traitsOf(server).resetsElection) cluster.election = { ...noElection(), epoch: cluster.election.epoch };
+  if (traitsOf(server).resetsElection) cluster.election.startsAt = 0;
 }

@@ -139,7 +139,7 @@ export interface Attempt {
 
 /** A replica's attempt to replace its master. Times are the node's clock. Source: the failover_auth_* fields. */
 export interface Election {
-  /** When votes are asked for; 0 = never tried. */
+  /** When votes are asked for; 0 = never tried, or E14. the election is over. */
   startsAt: number;
   asked: boolean;
   expired: boolean;

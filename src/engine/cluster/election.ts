@@ -169,7 +169,8 @@ function rankAgain(node: NodeState, now: number, out: Outbox): void {
 export function onNewerMaster(node: NodeState, sender: number, header: Header, out: Outbox): void {
   const { cluster, server } = node;
   const { election, table } = cluster;
-  if (!traitsOf(server).resetsElection || !election.asked || header.configEpoch < election.epoch) return;
+  const isUnderWay = election.asked && election.startsAt !== 0;
+  if (!traitsOf(server).resetsElection || !isUnderWay || header.configEpoch < election.epoch) return;
   const master = myMaster(cluster);
   const standsAgain = hasFlag(table, master, FAIL) || cluster.attempt?.canStart === true;
   if (standsAgain && masterOf(table, sender) !== master) {

@@ -1,0 +1,24 @@
+// The story explains Valkey's rules of failover, and the judges of chapters and of steps to come agree.
+import { expect, test } from 'vitest';
+import { judged } from './judged';
+
+const world = (rest: string, timeout = 1000): string =>
+  `cluster version=valkey-9.1 cluster-node-timeout=${timeout} rate=0 ${rest}\nrun until=1s`;
+
+test('why it notices later, and elects sooner', () => {
+  const { story } = judged(world('seed=7', 4000), 'kill n1', 'run for=8s');
+  expect(story).toContain('Valkey pauses 0.2 s between attempts to reconnect');
+  expect(story).toContain('the replica that is first in line does not wait');
+});
+
+test('another ID at the address of a master', () => {
+  const { story } = judged(world('seed=7'), 'kill n1', 'restart n1 disk=no', 'run for=1s');
+  expect(story).toContain('A node with another ID answers at its address');
+});
+
+test('a master hands over as it shuts down, or says why not', () => {
+  const handed = judged(world('seed=7'), 'node n1 SHUTDOWN FAILOVER', 'run for=300ms');
+  expect(handed.story).toContain('n1 gave the order as it shut down');
+  const alone = judged(world('replicas=0 seed=7'), 'node n1 SHUTDOWN FAILOVER', 'run for=300ms');
+  expect(alone.story).toContain('no replica has confirmed all its data');
+});
