@@ -2,7 +2,6 @@
 // Source: SPEC S2, S4 to S6; clusterUpdateSlotsConfigWith, clusterSendUpdate.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
-import { countKeysInSlot, deleteKeysInSlots } from '../server';
 import type { ClusterState, NodeState } from './cluster';
 import { myMaster, myShard } from './cluster';
 import type { Header, UpdatePacket } from './messages';
@@ -16,7 +15,6 @@ import {
   NOBODY,
   NO_SLOTS,
   eachPiece,
-  eachRange,
   intersection,
   slotRange,
   slotsOf,
@@ -29,6 +27,7 @@ import { REPLICA, hasFlag, knows, masterOf } from './table';
 import { traitsOf } from '../versions';
 import { reviewOpenSlots } from './openSlots';
 import { inSameShard } from './shardIds';
+import { deleteLostKeys } from './verify';
 
 interface Claim {
   readonly by: number;
@@ -134,21 +133,6 @@ function followShard(node: NodeState, claim: Claim, lost: Lost, cause: NoteNumbe
   const follows = isHeir || server.parameters['cluster-allow-replica-migration'];
   if (hasTaken && table.slots[lost.shard] === 0 && follows) yieldTo(node, claim.by, cause, out);
   else deleteLostKeys(server, lost.mine, cause, out);
-}
-
-export function deleteLostKeys(
-  server: NodeState['server'],
-  lost: SlotSet,
-  cause: NoteNumber,
-  out: Outbox,
-): void {
-  const dirty: number[] = [];
-  eachRange(lost, (first, last) => {
-    for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) dirty.push(slot);
-  });
-  if (dirty.length === 0) return;
-  const keys = deleteKeysInSlots(server, dirty);
-  note(out, { type: 'keysDeleted', slots: slotsText(lost), keys, causes: [cause] });
 }
 
 // ── UPDATE ─────────────────────────────────────────────────────────────────────────────────────────────────────

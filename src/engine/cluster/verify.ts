@@ -1,13 +1,13 @@
-// What the data that a master has read from its disk mean for its slots. Source: SPEC S26; verifyClusterConfigWithData.
-import type { Outbox } from '../kernel/process';
-import { countKeysInSlot, keyCount } from '../server';
+// What a master's keys mean for its slots, and what becomes of keys without their slot. Source: SPEC S6, S26; verifyClusterConfigWithData.
+import type { NoteNumber, Outbox } from '../kernel/process';
+import { countKeysInSlot, deleteKeysInSlots, keyCount } from '../server';
 import type { NodeState } from './cluster';
 import { iAmMaster } from './cluster';
 import { note } from './notes';
 import { setOwner } from './ownership';
+import type { SlotSet } from './slots';
 import { NOBODY, eachRange, ownerOf, slotsText, slotsWhere } from './slots';
 import { traitsOf } from '../versions';
-import { deleteLostKeys } from './update';
 
 /**
  * S26. If there are keys of a slot that this node neither owns nor imports, it
@@ -43,4 +43,19 @@ export function verifyData({ cluster, server }: NodeState, out: Outbox): void {
     const found = note(out, { type: 'slotsFound', how: 'taken', slots: slotsText(ownerless), causes });
     setOwner(cluster, ownerless, id, found);
   }
+}
+
+export function deleteLostKeys(
+  server: NodeState['server'],
+  lost: SlotSet,
+  cause: NoteNumber,
+  out: Outbox,
+): void {
+  const dirty: number[] = [];
+  eachRange(lost, (first, last) => {
+    for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) dirty.push(slot);
+  });
+  if (dirty.length === 0) return;
+  const keys = deleteKeysInSlots(server, dirty);
+  note(out, { type: 'keysDeleted', slots: slotsText(lost), keys, causes: [cause] });
 }

@@ -1,8 +1,10 @@
 // What the story needs to know of a node when it suspects a peer, or marks it FAIL. Source: SPEC G2, F4. Boundary: reads only.
 import type { NodeState } from '../cluster/cluster';
+import { clock } from '../cluster/cluster';
 import { reconnectLimit } from '../cluster/links';
 import { isReporter } from '../cluster/failure';
-import { LINKED, NO_CONNECTION, hasFlag, isVoter } from '../cluster/table';
+import { NO_CONNECTION, isVoter } from '../cluster/table';
+import type { Instant } from '../kernel/time';
 import type { NoteContext } from '../record';
 
 /** F4. On Redis the report of a master without slots counts, too. */
@@ -18,11 +20,14 @@ export function agreementAt(node: NodeState): NoteContext {
 const NOTICEABLE_MS = 200;
 
 /** G2. The peer that it has just begun to suspect is the only one without a link, and is tried only now and then. */
-export function slowRetryAt(node: NodeState): NoteContext {
+export function slowRetryAt(node: NodeState, now: Instant): NoteContext {
   const { table } = node.cluster;
   const peer = table.suspects.at(-1) ?? 0;
   const limit = reconnectLimit(node);
   if (limit === null || limit.budget > 0 || limit.pause < NOTICEABLE_MS) return {};
-  const isAlone = table.unlinked.length === 1 && !hasFlag(table, peer, LINKED);
-  return isAlone && table.inbound[peer] === NO_CONNECTION ? { retryPause: limit.pause * 1000 } : {};
+  const isRetried = clock(now) - (table.linkedAt[peer] as number) <= 2 * limit.pause;
+  const isAlone = table.unlinked.every((id) => id === peer);
+  return isRetried && isAlone && table.inbound[peer] === NO_CONNECTION
+    ? { retryPause: limit.pause * 1000 }
+    : {};
 }

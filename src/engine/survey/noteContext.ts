@@ -119,7 +119,7 @@ const replacement = (run: RunState, name: string): NoteContext =>
 const suspicion: Reader<'pfail'> = (run, note) => {
   const cluster = clusterOf(run, note);
   const symptom = hasMoved(run, cluster, cluster.table.suspects.at(-1) ?? 0) ? 'oldAddress' : 'silence';
-  const slowRetry = slowRetryAt(stateOf(run, note.process) as NodeState);
+  const slowRetry = slowRetryAt(stateOf(run, note.process) as NodeState, note.at);
   return { isMaster: iAmMaster(cluster), symptom, ...slowRetry, ...replacement(run, note.about) };
 };
 
