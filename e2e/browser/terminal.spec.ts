@@ -150,3 +150,14 @@ test('a question that is wider than the window is read whole after its answer', 
   const hidden = await page.locator('.terminal-window').evaluate((box) => box.scrollWidth - box.clientWidth);
   expect(hidden).toBe(0);
 });
+
+test('[T16] at a Valkey server the client is valkey-cli, and Tab knows its commands', async ({ page }) => {
+  await openTerminal(page, '?scenario=three-masters&seed=7&version=valkey-9.1');
+  await expect(output(page)).toContainText('valkey-cli -p 7000');
+  await line(page).fill('cluster mig');
+  await line(page).press('Tab');
+  await expect(line(page)).toHaveValue('CLUSTER MIGRATESLOTS');
+  await expect(page.locator('.terminal-ghost')).toContainText('SLOTSRANGE start-slot end-slot');
+  await type(page, 'help');
+  await expect(output(page)).toContainText('To get help about Valkey commands');
+});

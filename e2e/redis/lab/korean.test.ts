@@ -93,3 +93,16 @@ test('the hints on placeholders and on a cluster that waits are in Korean', () =
   );
   for (const hint of [...hints, HINT_ON_WAITING]) expect(shellLine(hint ?? '')).toMatch(/^힌트: /);
 });
+
+test('the lines that only another version prints are in Korean', () => {
+  const node = '--cluster-enabled yes --daemonize yes';
+  const mixed = openShell({ lab: true, version: 'redis-8.8' }).paste(
+    `redis-server ${node}; valkey-server --port 7000 ${node}; export VALKEYCLI_AUTH=a`,
+  );
+  const valkey = [
+    openShell({ version: 'valkey-9.1' }).paste('help'),
+    openShell({ lab: true, version: 'valkey-9.1' }).paste('primaryauth a'),
+  ];
+  const lines = [mixed, ...valkey].join('\n').split('\n');
+  expect(lines.map(shellLine).filter((each) => !/[가-힣]/.test(each))).toEqual([]);
+});

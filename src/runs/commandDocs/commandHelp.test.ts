@@ -54,3 +54,16 @@ test('a sentinel offers its own commands and none of the keys', () => {
   expect(helpLines(sentinel, ['get'])).toEqual(['']);
   expect(helpLines(help, ['@sentinel'])).toEqual(['']);
 });
+
+test.each([
+  ['redis-7.0', []],
+  ['redis-8.8', ['CLUSTER MIGRATION']],
+  ['valkey-9.1', ['CLUSTER MIGRATESLOTS']],
+] as const)('%s completes its own commands, and only those that it has', (version, expected) => {
+  expect(completions(readCommandHelp('server', version), 'cluster mig')).toEqual(expected);
+  for (const mode of ['server', 'sentinel'] as const) {
+    const specs = [...specsOf(version, mode).values()].flatMap((spec) => [spec, ...spec.subcommands]);
+    const known = new Set(specs.map(({ name }) => name.toUpperCase().replace('|', ' ')));
+    expect(completions(readCommandHelp(mode, version), '').filter((name) => !known.has(name))).toEqual([]);
+  }
+});

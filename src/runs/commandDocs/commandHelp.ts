@@ -50,7 +50,7 @@ function entryOf(document: Document): Entry {
 /** As strcmp sorts them. */
 const byName = (a: Entry, b: Entry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 
-/** The commands of a sentinel besides SENTINEL. */
+/** The commands of a sentinel besides SENTINEL. It lacks CLIENT CAPA. */
 const WITH_SENTINELS = new Set(
   'acl auth client command hello info ping psubscribe publish punsubscribe role shutdown subscribe unsubscribe'.split(
     ' ',
@@ -65,7 +65,7 @@ export function readCommandHelp(
     ({ group, name }) =>
       of === 'server'
         ? group !== 'sentinel'
-        : group === 'sentinel' || WITH_SENTINELS.has(name.split('|')[0] ?? ''),
+        : group === 'sentinel' || (WITH_SENTINELS.has(name.split('|')[0] ?? '') && name !== 'client|capa'),
   );
   const groups = new Set(documents.map(({ group }) => group));
   const named = [...groups].map((group) => ({ name: `@${group}`, words: [], params: '', document: null }));

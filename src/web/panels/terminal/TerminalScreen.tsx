@@ -140,6 +140,14 @@ export function TerminalScreen(props: Props) {
   );
 }
 
+/** Shows a hint behind the typed text. */
+const Ghost = ({ text, after }: { readonly text: string; readonly after: string }) => (
+  <span className="terminal-ghost" aria-hidden="true">
+    <span>{text}</span>
+    {after}
+  </span>
+);
+
 type EntryProps = Props & { readonly typeAll: (lines: readonly string[], skipped?: number) => void };
 
 function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryProps) {
@@ -149,7 +157,6 @@ function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryP
   }, [isNew]);
   const [line, setLine] = useState<Line>(emptyLine);
   const help = useHelp(screen.prompt);
-  const shownHint = screen.hints ? hint(line, help, screen.prompt) : '';
   const done = (press: () => void) => () => {
     press();
     setLine(emptyLine);
@@ -197,10 +204,7 @@ function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryP
         placeholder={screen.lines.length === 0 ? placeholder : undefined}
         aria-describedby={placeholder === undefined ? 'terminal-keys' : undefined}
       />
-      <span className="terminal-ghost" aria-hidden="true">
-        <span>{line.text}</span>
-        {shownHint}
-      </span>
+      <Ghost text={line.text} after={screen.hints ? hint(line, help, screen.prompt) : ''} />
     </span>
   );
 }
