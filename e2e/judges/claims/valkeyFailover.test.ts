@@ -7,7 +7,7 @@ const world = (rest: string, timeout = 1000): string =>
 
 test('why it notices later, and elects sooner', () => {
   const { story } = judged(world('seed=7', 4000), 'kill n1', 'run for=8s');
-  expect(story).toContain('Valkey pauses 0.2 s between attempts to reconnect');
+  expect(story).toContain('Valkey pauses 200 ms between attempts to reconnect');
   expect(story).toContain('the replica that is first in line does not wait');
 });
 
