@@ -30,6 +30,7 @@ import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restorePing, setFlag } from './table';
 import { completeShardIds } from './shardIds';
 import { copyOpenSlots, offerOpenSlots } from './openSlots';
+import { strayKeyCommands } from './commands/strayKeys';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -39,7 +40,7 @@ export const clusterNode: Behaviour<NodeState> = {
 
 const deployment: Deployment<NodeState> = {
   library: everyCommand,
-  commands: { asking: askingCommand, cluster: clusterCommand },
+  commands: { ...strayKeyCommands, asking: askingCommand, cluster: clusterCommand },
   infoCluster: () => ['cluster_enabled:1'],
   clusterInfo: (process) => infoText(process).trimEnd().split('\r\n'),
   busConnections: ({ cluster }) => busConnections(cluster.table),

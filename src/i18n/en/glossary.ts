@@ -26,6 +26,12 @@ export const glossary: Glossary = {
     word: 'gossip, heartbeat',
     meaning:
       'Nodes ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip.',
+    variant: {
+      trait: 'spreadsForget',
+      is: true,
+      meaning:
+        'Nodes ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip. It also spreads a CLUSTER FORGET to the other nodes.',
+    },
   },
   nodeTimeout: {
     word: 'node timeout',

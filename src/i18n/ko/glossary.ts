@@ -26,6 +26,12 @@ export const glossary: Glossary = {
     word: '가십, 하트비트(gossip, heartbeat)',
     meaning:
       '노드는 서로 PING을 보냅니다. 1초마다 무작위로 고른 5대 중 1대에, 그리고 마지막 PONG이 노드 타임아웃의 절반보다 오래된 노드에 보냅니다. PING과 PONG에는 보낸 노드의 슬롯과 에포크, 다른 노드 몇 대의 상태 정보도 담깁니다. 이 정보가 가십입니다.',
+    variant: {
+      trait: 'spreadsForget',
+      is: true,
+      meaning:
+        '노드는 서로 PING을 보냅니다. 1초마다 무작위로 고른 5대 중 1대에, 그리고 마지막 PONG이 노드 타임아웃의 절반보다 오래된 노드에 보냅니다. PING과 PONG에는 보낸 노드의 슬롯과 에포크, 다른 노드 몇 대의 상태 정보도 담깁니다. 이 정보가 가십입니다. CLUSTER FORGET 결과도 가십으로 다른 노드에 전파됩니다.',
+    },
   },
   nodeTimeout: {
     word: '노드 타임아웃(node timeout)',

@@ -13,7 +13,7 @@ import type { NodeCall, NodeCommand } from './subcommand';
 import { INVALID_SLOT, SYNTAX_ERROR, parseSlot, subcommand, wrongArguments } from './subcommand';
 import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
-import { myShard } from '../cluster';
+import { isSlotStray } from './strayKeys';
 import { deleteKey } from '../../server/keyspace/changes';
 import { notify } from '../../server/keyspace/events';
 import { propagateChange } from '../../server/replication/stream';
@@ -97,11 +97,9 @@ function flushSlots({ process: { cluster, server }, out, cause }: NodeCall): Rep
 
 const inRange = (slot: bigint): boolean => slot >= 0n && slot < BigInt(ALL);
 
-function shownKeys({ cluster, server }: NodeState, slot: number): string[] {
-  const isStray = ownerOf(cluster.ownership, slot) !== myShard(cluster) && !cluster.importing.has(slot);
-  const { hidesStrayKeys, listsOldestKeyFirst } = traitsOf(server);
-  const keys = isStray && hidesStrayKeys ? [] : keysInSlot(server, slot);
-  return listsOldestKeyFirst ? keys.toReversed() : keys;
+function shownKeys(node: NodeState, slot: number): string[] {
+  const keys = isSlotStray(node, slot) ? [] : keysInSlot(node.server, slot);
+  return traitsOf(node.server).listsOldestKeyFirst ? keys.toReversed() : keys;
 }
 
 function countKeys({ argv, process }: NodeCall): Reply {
