@@ -47,3 +47,14 @@ test('[L8] the stock files of Valkey come with its first start', () => {
   );
   expect(shell.run.survey().sentinels.map(({ version }) => version)).toEqual(['valkey-9.1']);
 });
+
+test('[L5] with shutdown-on-sigterm failover, kill hands the slots to the replica first', () => {
+  const shell = labOf('valkey-9.1');
+  const server = 'valkey-server --shutdown-on-sigterm failover --repl-diskless-sync-delay 0';
+  for (const port of [7000, 7001, 7002, 7003]) shell.paste(node(server, port));
+  shell.paste('valkey-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes; sleep 3');
+  const replica = '--cluster-replica --cluster-primary-id $(valkey-cli -p 7000 cluster myid)';
+  shell.paste(`valkey-cli --cluster add-node 127.0.0.1:7003 127.0.0.1:7000 ${replica}; sleep 3`);
+  shell.paste("valkey-cli -p 7000 set b 1; sleep 1; pkill -f ':7000'; sleep 1");
+  expect(shell.paste('pgrep valkey | wc -l; valkey-cli -p 7003 get b')).toBe('3\n"1"');
+});
