@@ -137,7 +137,7 @@ function openSlots({ migrating, importing }: Listed['cluster'], texts: Texts): s
 // ── CLUSTER INFO ───────────────────────────────────────────────────────────────────────────────────────────────
 
 export function infoText({ cluster, server }: NodeState): string {
-  const { countsFailingNodes } = traitsOf(server);
+  const { countsFailingNodes, countsMigrations } = traitsOf(server);
   const { table } = cluster;
   const slots = countSlots(cluster);
   const lines = [
@@ -155,9 +155,22 @@ export function infoText({ cluster, server }: NodeState): string {
     ...messageLines('received', cluster.received),
     ...(countsFailingNodes ? byteLines(cluster) : []),
     'total_cluster_links_buffer_limit_exceeded:0',
+    ...(countsMigrations ? migrationLines() : []),
   ];
   return lines.map((line) => `${line}\r\n`).join('');
 }
+
+/** Keys of slots that have moved are deleted at once here, so no trim is ever under way. */
+const migrationLines = (): string[] =>
+  [
+    'active_tasks:0',
+    'active_trim_running:0',
+    'active_trim_current_job_keys:0',
+    'active_trim_current_job_trimmed:0',
+    'stats_active_trim_started:0',
+    'stats_active_trim_completed:0',
+    'stats_active_trim_cancelled:0',
+  ].map((line) => `cluster_slot_migration_${line}`);
 
 function failingLines({ table }: ClusterState): string[] {
   const all = [...table.members.ids];

@@ -21,7 +21,7 @@ export const inSameShard = (table: Sharded, a: number, b: number): boolean =>
   shardIdOf(table, a) !== '' && shardIdOf(table, a) === shardIdOf(table, b);
 
 /** The shard that a new node founds. It is as random as the node's id, and needs no draw. */
-export const firstShardId = (nodeId: string): string => [...nodeId].toReversed().join('');
+export const firstShardId = (nodeId: string): string => nodeId.split('').toReversed().join('');
 
 export const drawShardId = (out: Outbox): string => drawId((below) => out.random('shard', below));
 

@@ -10,6 +10,8 @@ export const membershipTraits = {
   printsShardIds: row(false, false, true),
   /** S12. CLUSTER INFO counts failing nodes and the bytes of the bus. */
   countsFailingNodes: row(false, false, true),
+  /** S12. CLUSTER INFO ends with figures of atomic slot migrations. */
+  countsMigrations: row(false, true, false),
   /** S12. `cluster_size` until the state is first updated. */
   firstClusterSize: row(1, 0, 0),
   /** S22. The order of GETKEYSINSLOT. On the newer servers it is a hash table's, which is this for a few keys on Valkey. */
