@@ -142,5 +142,6 @@ export type PresetName =
   | 'lagging-replica'
   | 'partition'
   | 'zones'
+  | 'upgrade'
   | 'lab'
   | 'sentinel-zones';

@@ -4,12 +4,14 @@ import type { Comparison, Fact, State } from '../engine';
 import { isNoteType, parseInteger, parseTime } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
 import type { Token } from '../runs/transcript/script';
+import { versions } from '../engine/versions';
 
 /** States that are said of something else, too, and how they are written. */
 const objects: Readonly<Partial<Record<State, RegExp>>> = {
   replica: /^(?:n[1-9]\d*|[1-9]\d{3,4})$/,
   has: /^\S+$/,
   owns: /^\S+$/,
+  runs: new RegExp(`^(?:${versions.join('|').replaceAll('.', '\\.')})$`),
 };
 
 /** The lab names a server by its port. */
@@ -64,6 +66,8 @@ function stateOf(name: string, state: State, rest: readonly Token[]): Fact {
   const form = objects[state];
   const extra = form ? surplus : object;
   if (extra) throw new Wrong(extra.column, `expected nothing after ${name} ${state}, not ${extra.text}`);
+  if (state === 'runs' && !form?.test(object?.text ?? ''))
+    throw new Wrong(object?.column ?? 1, `expected a version: ${versions.join(', ')}`);
   if (form && !object && state !== 'replica')
     throw new Wrong(1, `expected what ${name} ${state}: a key, or a slot`);
   if (object && !form?.test(object.text))

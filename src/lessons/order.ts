@@ -13,6 +13,7 @@ export const lessonNames = [
   'gossip',
   'spare',
   'growing',
+  'upgrade',
   'night',
   'case-night',
   'case-change',

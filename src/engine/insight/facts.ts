@@ -75,6 +75,8 @@ function isSo(
         view.process !== 'dead' && !!server && findEntry(databaseAt(server.dataset, 0), of ?? '') !== null
       );
     }
+    case 'runs':
+      return view.process === 'up' && view.version === of;
     case 'owns':
       return isServer(view) && isIn(/^\d+$/.test(of ?? '') ? Number(of) : keySlot(of ?? ''), view.slots);
   }

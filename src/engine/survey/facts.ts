@@ -2,7 +2,10 @@
 // src/lessons/facts.ts reads their text, and insight/facts.ts says whether they hold.
 export type Comparison = '=' | '!=' | '<' | '>' | '<=' | '>=';
 
-/** What a process can be, alone (`n1 dead`) or of something (`n4 replica of n1`, `n2 has user:7`, `n2 owns 5460`). */
+/**
+ * What a process can be, alone (`n1 dead`) or of something (`n4 replica of n1`, `n2 has user:7`, `n2 owns 5460`,
+ * `n2 runs valkey-9.1`).
+ */
 export const states = [
   'dead',
   'frozen',
@@ -13,6 +16,7 @@ export const states = [
   'failed',
   'has',
   'owns',
+  'runs',
 ] as const;
 export type State = (typeof states)[number];
 

@@ -1,8 +1,8 @@
-// The version with which a server would work again, where its own cannot read a file or a full copy. Source: SPEC R29, R30.
+// The version with which a server would work, where its own cannot read its file or a full copy of its master. Source: SPEC R29, R30.
 import type { ProcessRecord, RunState } from '../kernel/state';
 import type { ServerProcess } from '../server';
 import { fileToLoad } from '../server/persistence/disk';
-import { readsFormat, writerOf } from '../versions';
+import { canCopy, readsFormat, writerOf } from '../versions';
 import type { Version } from '../versions';
 import type { NodeView, Survey } from './view';
 import type { Instant } from '../kernel/time';
@@ -12,13 +12,14 @@ export function neededVersion(
   process: ProcessRecord,
   view: NodeView,
   { nodes }: Survey,
+  isMixed: boolean,
 ): Version | null {
   if (view.role === 'sentinel') return null;
   const isDead = process.status === 'dead';
-  if (!isDead && view.copyLoop?.cause !== 'format') return null;
+  const master = isDead || !isMixed ? undefined : nodes.find(({ name }) => name === view.master);
+  if (!isDead && (!master || canCopy({ replica: view.version, master: master.version }))) return null;
   const { server } = process.state as ServerProcess;
   const file = fileToLoad(server, run.now as Instant);
   if (isDead) return file === null || readsFormat(server, file.format) ? null : writerOf(file.format);
-  const master = nodes.find(({ name }) => name === view.master);
   return master && (file === null || readsFormat(master, file.format)) ? master.version : null;
 }

@@ -198,6 +198,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause',
   );
   const [scripted, shutOut] = [willScriptIntervene(run), withoutAuthPass(run)];
+  const isMixed = new Set(survey.nodes.map(({ version }) => version)).size > 1;
   const keepsLastCopy = lastCopiesIn(run, survey);
   const awaited = awaitedWritesIn(run);
   const lackedWrites = lackedWritesIn(run, survey, awaited);
@@ -221,7 +222,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       wrongPassword: password !== null,
       masterPassword: password ?? '',
       refusedCopy: serverOf(process).master?.hasLostOffset === true,
-      neededVersion: neededVersion(run, process, view, survey),
+      neededVersion: neededVersion(run, process, view, survey, isMixed),
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),

@@ -34,7 +34,7 @@ export interface Relations {
   readonly masterPassword: string;
   /** It could not read a full copy, and has had no link since. Its dump.rdb has writes that its memory lacks. */
   readonly refusedCopy: boolean;
-  /** It cannot read its data file or its master's full copy, and would work again as this version. */
+  /** It could not read its data file or a full copy of its master, and could as this version. */
   readonly neededVersion: Version | null;
   /** It has acknowledged writes that no other master has. Not set for a cluster's master, or a promoted master's replica. */
   readonly hasLastCopy: boolean;

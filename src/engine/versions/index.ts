@@ -1,6 +1,6 @@
 export { canCopy, canStartOn, copyFormat, readsFormat, writerOf } from './formats';
 export type { ChangeList } from './identity';
-export { DEFAULT_VERSION, isVersion, perVersion, row, versions } from './names';
+export { DEFAULT_VERSION, NEWEST_VERSION, isVersion, perVersion, row, versions } from './names';
 export type { Version } from './names';
 export { FORK, isSimulated, nearestBeside, nearestVersion, parseRelease, versionFor } from './nearest';
 export type { Release } from './nearest';

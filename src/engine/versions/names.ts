@@ -6,6 +6,9 @@ export type Version = (typeof versions)[number];
 /** Of a run that names none. */
 export const DEFAULT_VERSION: Version = 'redis-7.0';
 
+/** Where an upgrade leads, if nothing else is chosen. */
+export const NEWEST_VERSION: Version = 'valkey-9.1';
+
 export const isVersion = (text: unknown): text is Version => versions.some((version) => version === text);
 
 /** A table that is built for each version when it is first asked for. */

@@ -2,6 +2,7 @@
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
 import { ANY_MASTER } from '../../engine/survey/facts';
 import { length, number } from './format';
+import { isVersion, versionName } from '../../engine/versions';
 
 const states: Readonly<Record<State, (name: string, of: string | null) => string>> = {
   dead: (name) => `${name} is dead`,
@@ -12,6 +13,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
   suspected: (name) => `${name} is suspected`,
   failed: (name) => `${name} counts as failed`,
   has: (name, key) => `${name === ANY_MASTER ? 'a master' : name} has the key ${key}`,
+  runs: (name, version) => `${name} runs ${isVersion(version) ? versionName(version) : version}`,
   owns: (name, slot) =>
     /^\d+$/.test(slot ?? '') ? `${name} owns slot ${slot}` : `${name} owns the slot of ${slot}`,
 };

@@ -90,6 +90,7 @@ export const labels: Labels = {
     'three-masters': 'Three masters, three replicas',
     'six-masters-two-replicas': 'Six masters, two replicas each',
     smallest: 'The smallest cluster',
+    upgrade: 'A rolling upgrade',
     'lagging-replica': 'A lagging replica',
     partition: 'A partition',
     zones: 'Zones',

@@ -3,6 +3,7 @@ import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../
 import { ANY_MASTER } from '../../engine/survey/facts';
 import { josa } from '../josa';
 import { length, number } from './format';
+import { isVersion, versionName } from '../../engine/versions';
 
 const states: Readonly<Record<State, (name: string, of: string | null) => string>> = {
   dead: (name) => `${josa(name, '이/가')} 종료됨`,
@@ -13,6 +14,8 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
   suspected: (name) => `${name} 장애 의심`,
   failed: (name) => `${name} 장애 확정`,
   has: (name, key) => `${name === ANY_MASTER ? '마스터' : name}에 ${key} 키가 있음`,
+  runs: (name, version) =>
+    `${josa(name, '이/가')} ${isVersion(version) ? versionName(version) : version} 버전으로 실행 중`,
   owns: (name, slot) =>
     /^\d+$/.test(slot ?? '')
       ? `${josa(name, '이/가')} 슬롯 ${slot} 담당`

@@ -91,6 +91,7 @@ export const labels: Labels = {
     'three-masters': '마스터 3대, 레플리카 3대',
     'six-masters-two-replicas': '마스터 6대, 레플리카 2대씩',
     smallest: '최소 구성 클러스터',
+    upgrade: '롤링 업그레이드',
     'lagging-replica': '뒤처진 레플리카',
     partition: '네트워크 파티션',
     zones: '존 3개',

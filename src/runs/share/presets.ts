@@ -3,7 +3,7 @@
 import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import type { Duration, Instant, TimedAction } from '../../engine/record';
-import { versions } from '../../engine/versions';
+import { DEFAULT_VERSION, NEWEST_VERSION, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 
 export const presetNames = [
@@ -25,6 +25,7 @@ export const presetNames = [
   'lagging-replica',
   'partition',
   'zones',
+  'upgrade',
 ] as const;
 /** The lab has a name like the others. It shows nothing by itself, so it is in no list of presets. */
 export const scenarioNames = [...presetNames, 'lab'] as const;
@@ -38,6 +39,8 @@ interface Preset {
   readonly timeline: readonly TimedAction[];
   /** The instant (µs) to show first. */
   readonly from: number;
+  /** Its script upgrades servers from 7.0, so a chosen version is where that leads. */
+  readonly isUpgrade?: true;
 }
 
 /** The preset that opens when only a deployment is named. */
@@ -81,6 +84,21 @@ const cutMaster: TimedAction = {
   at: at(4),
   action: { type: 'cut', from: ['n1', 'w1'], to: ['n2', 'n3', 's1', 's2', 's3'], oneWay: false },
 };
+
+const restarted = (id: string, seconds: number, version?: Version): readonly TimedAction[] => [
+  { at: at(seconds), action: { type: 'kill', id } },
+  { at: at(seconds), action: { type: 'restart', id, ...(version && { version }) } },
+];
+
+/** Replicas first, then the failovers. The old masters are still to do when one of them needs a full copy. */
+const rollTo = (version: Version): readonly TimedAction[] => [
+  ...['n4', 'n5', 'n6'].flatMap((id, i) => restarted(id, 0.5 + i / 4, version)),
+  ...['n4', 'n5', 'n6'].map((id, i): TimedAction => ({
+    at: at(3.25 + i / 4),
+    action: { type: 'command', id, argv: ['CLUSTER', 'FAILOVER'] },
+  })),
+  ...restarted('n1', 4.25),
+];
 
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
@@ -165,6 +183,14 @@ const worlds: readonly Preset[] = [
     timeline: [],
     from: at(1),
   },
+  {
+    name: 'upgrade',
+    config: { masters: 3, replicas: 1, rate: 100, reads: 0.5 },
+    seed: 7,
+    timeline: rollTo(NEWEST_VERSION),
+    from: at(2.5),
+    isUpgrade: true,
+  },
 ];
 
 const KEYS = configFields.keys.preset as number;
@@ -187,8 +213,11 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
     : { ...preset, config: { ...preset.config, preload, ...(preload > KEYS && { keys: preload }) } };
 
 /** The preset on that version. Null leaves it as it is. */
-export const versioned = (preset: Preset, version: Version | null | undefined): Preset =>
-  version ? { ...preset, config: withVersion(preset.config, version) } : preset;
+export function versioned(preset: Preset, version: Version | null | undefined): Preset {
+  if (!version) return preset;
+  if (!preset.isUpgrade) return { ...preset, config: withVersion(preset.config, version) };
+  return version === DEFAULT_VERSION ? preset : { ...preset, timeline: rollTo(version) };
+}
 
 // Which settings stay when another world takes the place of this one or stands beside it: see compared.ts.
 

@@ -37,7 +37,8 @@ export function possible(allowed: readonly Allowed[], context: OfferContext): re
   ];
   const isOffered = (action: Action): boolean =>
     offers.some(
-      ({ actions: [first, ...more] }) => more.length === 0 && first && isSame(first, withoutAddress(action)),
+      ({ actions: [first, ...more] }) =>
+        more.length === 0 && first && isSame(plainly(first), plainly(action)),
     );
   return allowed.filter(({ action }) =>
     action.type === 'heal' ? wouldHeal(action, context) : !ofState.has(action.type) || isOffered(action),
@@ -60,10 +61,10 @@ function wouldHeal(
   );
 }
 
-/** No offer of the page's own names an address. */
-function withoutAddress(action: Action): Action {
+/** A restart makes sense wherever and as whatever version it is to be. */
+function plainly(action: Action): Action {
   if (action.type !== 'restart') return action;
-  const { ip: _ip, port: _port, bus: _bus, ...rest } = action;
+  const { ip: _ip, port: _port, bus: _bus, version: _version, ...rest } = action;
   return rest;
 }
 

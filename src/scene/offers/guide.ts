@@ -42,6 +42,7 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   'lagging-replica': { steps: [kill('n1'), restart('n1')], shows: 'lost' },
   partition: { steps: [heal], shows: 'lost' },
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
+  upgrade: { steps: ['n1', 'n2', 'n3'].map((who) => ({ kind: 'upgrade', who })), shows: 'copied' },
 };
 
 export const guideOf = (preset: string | null): Guide | null => {

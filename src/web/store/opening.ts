@@ -172,7 +172,9 @@ export function openAs(version: Version): ConfigError | null {
   if (!present) return null;
   const { lesson: _, ...opening } = present;
   const config = withVersion(opening.config as Partial<Config>, version);
+  const preset = presetNamed(opening.preset ?? '');
   endLesson();
+  if (preset?.isUpgrade) return open({ ...opening, timeline: versioned(preset, version).timeline });
   return open({ ...opening, config });
 }
 

@@ -69,6 +69,10 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   'six-masters-two-replicas': after(['kill n1', 30], noted('promoted')),
   smallest: after(['kill n1', 30], (copy) => noted('fail')(copy) && !noted('promoted')(copy)),
   'lagging-replica': after(['kill n1', 30], (copy) => lost(copy) > 0),
+  upgrade: after(
+    [10],
+    (copy) => lost(copy) === 0 && noted('promoted')(copy) && noted('copyUnreadable')(copy),
+  ),
   partition: after(healed, (copy) => lost(copy) > 0),
   zones: after(['kill z1', 30], noted('promoted')),
   'sentinel-zones': after(['kill z1', 30], noted('+promoted-slave')),

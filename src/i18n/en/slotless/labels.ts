@@ -51,6 +51,7 @@ export const labels: SlotlessLabels = {
     'three-masters': 'The usual small cluster',
     'six-masters-two-replicas': 'Ranks decide which replica asks for votes first',
     smallest: 'Three masters without replicas',
+    upgrade: 'An old replica looks well until it needs a full copy',
     'lagging-replica': 'Acknowledged writes get lost',
     partition: 'A minority stops, the majority goes on',
     zones: 'Three zones: kill one, or cut it off',

@@ -50,6 +50,7 @@ export const labels: SlotlessLabels = {
     'three-masters': '가장 흔한 소규모 클러스터',
     'six-masters-two-replicas': '순위에 따라 먼저 투표를 요청하는 레플리카가 정해집니다',
     smallest: '레플리카 없이 마스터만 3대',
+    upgrade: '이전 버전 레플리카는 전체 복사 전까지만 정상입니다',
     'lagging-replica': 'OK 응답을 받은 쓰기가 유실됩니다',
     partition: '소수 쪽은 멈추고 과반수 쪽은 계속 동작합니다',
     zones: '존 3개 중 하나를 종료하거나 차단해 보세요',
