@@ -153,6 +153,7 @@ const sentinels = {
   '+failover-end-for-timeout': ofMaster,
   '-failover-abort-not-elected': ofMaster,
   '-failover-abort-no-good-slave': ofMaster,
+  '-failover-abort-master-timeout': ofMaster,
   '-failover-abort-slave-timeout': ofMaster,
   '+switch-master': ['s1', { from: 'n1', to: 'n2' }],
   '+config-update-from': ['s2', { about: 's1', epoch }],

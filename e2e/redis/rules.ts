@@ -206,6 +206,10 @@ export const masks: readonly Mask[] = [
     show: '$1"<heard>"',
     why: "the sentinels' hellos travel in the stream, and what the last INFO said came when it came",
   },
+  inInfo(
+    'master_link_up_since_seconds|total_disconnect_time_sec',
+    'whole seconds depend on when a run begins',
+  ),
   inInfo('master_last_io_seconds_ago', 'keep-alives have a phase of their own'),
   {
     of: /^info/i,

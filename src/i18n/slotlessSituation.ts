@@ -82,6 +82,12 @@ interface OfSentinels {
     readonly forced: boolean;
     readonly atRisk: number;
   };
+  /** SENTINEL FAILOVER … COORDINATED, up to the promotion. `votes`: it is not elected yet. */
+  readonly coordinated: {
+    readonly sentinel: string;
+    readonly replica: string | null;
+    readonly votes: Count | null;
+  };
   readonly tooFew: Irreplaceable & Count & { readonly shortage: Shortage };
   readonly noReplica: Irreplaceable & { readonly unsuitable: Unsuitable };
   /** No attempt begins before `until`, µs. */

@@ -8,6 +8,7 @@ const published = `
 +fix-slave-config +monitor +new-epoch +odown +promoted-slave +reboot +reset-master +role-change +sdown +selected-slave
 +sentinel +sentinel-address-switch +sentinel-address-update +sentinel-invalid-addr +set +slave +slave-reconf-done
 +slave-reconf-inprog +slave-reconf-sent +slave-reconf-sent-be +switch-master +tilt +try-failover +vote-for-leader
+-failover-abort-master-timeout
 -failover-abort-no-good-slave -failover-abort-not-elected -failover-abort-slave-timeout -monitor -odown -role-change
 -sdown -slave-reconf-sent-timeout -tilt`;
 

@@ -39,6 +39,7 @@ export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
   '+failover-end-for-timeout': long,
   '-failover-abort-not-elected': { hold: 1200, from: 0.1 },
   '-failover-abort-no-good-slave': { hold: 1200, from: 0.1 },
+  '-failover-abort-master-timeout': { hold: 1200, from: 0.1 },
   '-failover-abort-slave-timeout': { hold: 1200, from: 0.1 },
   '+switch-master': { hold: 1200, from: 0.02, maxShown: SOME },
   '+config-update-from': passing,

@@ -25,3 +25,9 @@ test('all that is said holds, and the promotion of an emptied replica warns', ()
   const lines = [replicas, newMaster, 'kill n2\nrestart n2\nrun for=12s\nkill n1\nrun for=1s'];
   expect(checkClaims(runOf(lines.join('\n')), claimJudges)).toEqual([]);
 });
+
+test('[Q19] all that is said of a coordinated failover holds', () => {
+  const world = 'sentinel replicas=1 version=valkey-9.1 rate=10 reads=50% seed=7';
+  const run = runOf(`${world}\nrun until=1s\nnode s1 SENTINEL FAILOVER mymaster COORDINATED\nrun for=4s`);
+  expect(checkClaims(run, claimJudges)).toEqual([]);
+});

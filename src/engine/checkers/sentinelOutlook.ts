@@ -52,6 +52,8 @@ export interface SentinelOutlook {
   readonly step: SentinelStep;
   /** By SENTINEL FAILOVER, which needs neither agreement nor votes. */
   readonly forced: boolean;
+  /** Q19. It needs votes but no agreement, and the master hands over by itself. */
+  readonly coordinated?: true;
   /** The candidate with the most votes, or the leader; and the replica that it has chosen. */
   readonly leader: string | null;
   readonly replica: string | null;
@@ -128,7 +130,12 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
       missing.every((each) => current.includes(each)) &&
       ahead.certain,
   };
-  return leader ? { ...outlook, ...attemptOf(run, leader, running, ahead) } : outlook;
+  if (!leader) return outlook;
+  const attempt = { ...outlook, ...attemptOf(run, leader, running, ahead) };
+  if (!leader.group.coordinated) return attempt;
+  // Q19. It also depends on the master, and on how far the replica is behind.
+  const obstacle = attempt.obstacle?.type === 'replicaLost' ? attempt.obstacle : null;
+  return { ...attempt, coordinated: true, obstacle, certain: false };
 }
 
 /** What would keep the sentinels from replacing a master if it died now. `need`: the fewest votes that elect a leader. */

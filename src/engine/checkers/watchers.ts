@@ -137,7 +137,7 @@ export function checkSentinelNote(watchers: Watchers, world: Observed, note: Sen
     case '+elected-leader':
       return group.forced ? undefined : checkLeader(watchers, group.name, note, tell);
     case '+try-failover':
-      if (!group.forced && nowMs + 1 < since + 2 * Number(group.failoverTimeout))
+      if (!group.forced && !group.coordinated && nowMs + 1 < since + 2 * Number(group.failoverTimeout))
         tell(note.process, 'P11', `${note.process} stands again in epoch ${note.epoch}, too soon`);
       patience.set(group.name, nowMs);
       return;

@@ -9,13 +9,33 @@ import { addressText } from './events';
 import { int } from './numbers';
 import { rewritten } from './rewrite';
 import type { Setting } from './rewrite';
-import type { ConfFile, Master, Place, SentinelState } from './state';
+import type { ConfFile, Master, Place, SentinelProcess, SentinelState } from './state';
+import type { Turn } from './turn';
+import { traitsOf } from '../versions';
+import type { Traits } from '../versions';
 
 /** Q17. Everything as it is now, whatever the change was that asked for it. */
-export function flushConf(sentinel: SentinelState): void {
-  const text = rewritten(sentinel.file.text, [...ofServer(sentinel.file), ...ofSentinel(sentinel)]);
-  sentinel.file = { ...sentinel.file, text };
+export function flushConf({ sentinel, server }: SentinelProcess): void {
+  const traits = traitsOf(server);
+  const { file, loglevel } = sentinel;
+  const level = { option: 'loglevel', line: `loglevel ${loglevel}`, isUsual: loglevel === 'notice' };
+  const settings = [
+    ...ofServer(file),
+    ...(traits.severalSentinelOptions ? [level] : []),
+    ...ofSentinel(sentinel, traits),
+  ];
+  sentinel.file = { ...file, text: rewritten(file.text, settings) };
 }
+
+const hasControlCharacter = (text: string): boolean => /[^ -~\x80-\xff]/.test(text);
+
+/** Q20. */
+export const isRefusedText = ({ process }: Turn, text: string): boolean =>
+  traitsOf(process.server).guardsSentinelConf && hasControlCharacter(text);
+
+/** Q17, Q20. A word as it stands in the file. */
+const wordOf = (text: string, { guardsSentinelConf }: Traits): string =>
+  guardsSentinelConf && /[^!-~]|["'\\]/.test(text) ? represent(text) : text;
 
 /** What differs from the defaults of a server, or is written by any. */
 const ofServer = ({ dir = unsimulatedValue('dir') }: ConfFile): readonly Setting[] =>
@@ -31,7 +51,7 @@ const setting = (word: string, value: string | null, isUsual = false): Setting =
   return value === null ? { option } : { option, line: `${option} ${value}`, isUsual };
 };
 
-function ofSentinel(sentinel: SentinelState): Setting[] {
+function ofSentinel(sentinel: SentinelState, traits: Traits): Setting[] {
   const { myId, currentEpoch, masters, announceIp, announcePort, user, pass } = sentinel;
   const flag = (word: string, on: boolean): Setting => setting(word, on ? 'yes' : 'no', !on);
   return [
@@ -39,12 +59,12 @@ function ofSentinel(sentinel: SentinelState): Setting[] {
     setting('deny-scripts-reconfig', 'yes', true),
     flag('resolve-hostnames', sentinel.resolveHostnames),
     flag('announce-hostnames', sentinel.announceHostnames),
-    ...[...masters.values()].flatMap((master) => ofMaster(sentinel, master)),
+    ...[...masters.values()].flatMap((master) => ofMaster(sentinel, master, traits)),
     setting('current-epoch', String(currentEpoch)),
     setting('announce-ip', announceIp === null ? null : represent(announceIp)),
     setting('announce-port', announcePort === 0 ? null : String(announcePort)),
-    setting('sentinel-user', user || null),
-    setting('sentinel-pass', pass || null),
+    setting('sentinel-user', wordOf(user, traits) || null),
+    setting('sentinel-pass', wordOf(pass, traits) || null),
     ...aboutMasters.map((word) => setting(word, null)),
   ];
 }
@@ -52,17 +72,17 @@ function ofSentinel(sentinel: SentinelState): Setting[] {
 /** Lines of groups that are no more go, too. */
 const aboutMasters: readonly string[] =
   `monitor down-after-milliseconds failover-timeout parallel-syncs notification-script client-reconfig-script auth-pass auth-user
-  master-reboot-down-after-period config-epoch leader-epoch known-replica known-sentinel rename-command`.split(
-    /\s+/,
-  );
+  master-reboot-down-after-period primary-reboot-down-after-period
+  config-epoch leader-epoch known-replica known-sentinel rename-command`.split(/\s+/);
 
-/** Q17. Values stand there as they are, without quotes. */
-function ofMaster(sentinel: SentinelState, master: Master): Setting[] {
+/** Q17. */
+function ofMaster(sentinel: SentinelState, master: Master, traits: Traits): Setting[] {
   const { defaultDownAfter, defaultFailoverTimeout } = sentinel.periods;
   const { name, quorum, downAfter, failoverTimeout, parallelSyncs, authPass, authUser } = master;
   const address = currentAddress(master);
   const place = (each: Place): string => addressText(announced(sentinel, each));
-  const about = (word: string, value: string | number | bigint): Setting => setting(word, `${name} ${value}`);
+  const about = (word: string, value: string | number | bigint): Setting =>
+    setting(word, `${wordOf(name, traits)} ${value}`);
   const unless = (
     usual: string | number | bigint,
     word: string,
@@ -73,9 +93,9 @@ function ofMaster(sentinel: SentinelState, master: Master): Setting[] {
     ...unless(defaultDownAfter, 'down-after-milliseconds', downAfter),
     ...unless(defaultFailoverTimeout, 'failover-timeout', failoverTimeout),
     ...unless(1, 'parallel-syncs', parallelSyncs),
-    ...unless('', 'auth-pass', authPass),
-    ...unless('', 'auth-user', authUser),
-    ...unless(0, 'master-reboot-down-after-period', master.rebootDownAfter),
+    ...unless('', 'auth-pass', wordOf(authPass, traits)),
+    ...unless('', 'auth-user', wordOf(authUser, traits)),
+    ...unless(0, traits.rebootOption, master.rebootDownAfter),
     about('config-epoch', master.configEpoch),
     about('leader-epoch', master.leaderEpoch),
     ...[...master.replicas.values()].map(({ address: own }) =>
@@ -85,7 +105,9 @@ function ofMaster(sentinel: SentinelState, master: Master): Setting[] {
     ...[...master.sentinels.values()].map(({ address: own, runId }) =>
       about('known-sentinel', `${place(own)} ${runId}`),
     ),
-    ...[...master.renamed.values()].map((names) => about('rename-command', names.join(' '))),
+    ...[...master.renamed.values()].map((names) =>
+      about('rename-command', names.map((each) => wordOf(each, traits)).join(' ')),
+    ),
   ];
 }
 

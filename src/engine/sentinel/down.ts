@@ -2,7 +2,7 @@
 // Source: SPEC Q5, Q6; sentinelCheckSubjectivelyDown, sentinelCheckObjectivelyDown, sentinelAskMasterStateToOtherSentinels.
 import { NO_NOTE } from '../kernel/process';
 import { announced } from './addresses';
-import { nameOf, tellOf } from './events';
+import { describe, nameOf, publishEvent, tellOf } from './events';
 import { closeWire, linkOf, sendTo } from './links';
 import type { AnyInstance, Link, Master } from './state';
 import { isFailingOver } from './state';
@@ -14,7 +14,12 @@ export function checkSubjectivelyDown(turn: Turn, instance: AnyInstance): void {
   const link = linkOf(sentinel, instance);
   const silence = silenceOf(link, now);
   dropDeadWires(turn, instance, link);
-  if (silence > instance.downAfter || isWrongMaster(turn, instance)) {
+  const isDown = silence > instance.downAfter || isWrongMaster(turn, instance);
+  if (instance.role === 'master' && instance.markedDown) {
+    instance.markedDown = false;
+    if (!isDown) publishEvent(turn, '-sdown', describe(sentinel, instance), instance.failoverNote);
+  }
+  if (isDown) {
     if (instance.sdown) return;
     const causes = [turn.out.blame(instance.address)];
     instance.sdownNote = tellOf(turn, instance, { type: '+sdown', about: nameOf(turn, instance), causes });
@@ -87,7 +92,7 @@ export function askOthers(turn: Turn, master: Master, forced: boolean): void {
       peer.leader = null;
       peer.voteNote = NO_NOTE;
     }
-    if (!master.sdown || linkOf(sentinel, peer).disconnected) continue;
+    if (!(master.sdown || master.markedDown) || linkOf(sentinel, peer).disconnected) continue;
     if (!forced && elapsed < ask) continue;
     const { ip, port } = announced(sentinel, master.address);
     const wanted = isFailingOver(master) ? sentinel.myId : '*';

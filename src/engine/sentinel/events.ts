@@ -24,13 +24,22 @@ export function describe(sentinel: SentinelState, instance: AnyInstance): string
 }
 
 /** Q12. An event that is not about an instance, or has its own text. */
-export function tell({ process, out }: Turn, note: SentinelNote, payload: string): NoteNumber {
-  const cause = out.note(note);
-  const message = payload.slice(0, LONGEST);
-  if (!note.type.endsWith('role-change'))
-    process.server.launched?.log.push(`${notices.test(note.type) ? '*' : '#'} ${note.type} ${message}`);
-  deliver(process.server, { channel: note.type, message, sharded: false, cause }, out);
+export function tell(turn: Turn, note: SentinelNote, payload: string): NoteNumber {
+  const cause = turn.out.note(note);
+  publishEvent(turn, note.type, payload, cause);
   return cause;
+}
+
+export function publishEvent(
+  { process, out }: Turn,
+  type: SentinelNote['type'],
+  payload: string,
+  cause: NoteNumber,
+): void {
+  const message = payload.slice(0, LONGEST);
+  if (!type.endsWith('role-change'))
+    process.server.launched?.log.push(`${notices.test(type) ? '*' : '#'} ${type} ${message}`);
+  deliver(process.server, { channel: type, message, sharded: false, cause }, out);
 }
 
 /** Q12. An event about an instance. `more` is added to its description. */

@@ -6,12 +6,12 @@ import { promotedOf } from './addresses';
 import { nameOf, tell, tellOf } from './events';
 import { linkOf } from './links';
 import { unsigned } from './numbers';
-import { order } from './order';
+import { order, orderHandover } from './order';
 import { MAX_DESYNC } from './periods';
 import { reconfigureNext } from './reconfigure';
 import { selectReplica } from './select';
 import { NO_FAILOVER, isFailingOver } from './state';
-import type { FailoverState, Master } from './state';
+import type { FailoverState, Master, Replica } from './state';
 import type { Turn } from './turn';
 import { leaderOf } from './vote';
 
@@ -50,7 +50,7 @@ export function stepFailover(turn: Turn, master: Master): void {
     case 'select_slave':
       return select(turn, master);
     case 'send_slaveof_noone':
-      return sendNoOne(turn, master);
+      return master.coordinated ? sendHandover(turn, master) : sendNoOne(turn, master);
     case 'wait_promotion':
       return abortIfLate(turn, master);
     case 'reconf_slaves':
@@ -109,6 +109,21 @@ function sendNoOne(turn: Turn, master: Master): void {
   const replica = promotedOf(master);
   if (replica === null || linkOf(turn.sentinel, replica).disconnected) return abortIfLate(turn, master);
   if (!order(turn, replica, null, master.failoverNote)) return;
+  awaitPromotion(turn, master, replica);
+}
+
+const LEAST_FOR_HANDOVER = 1000; // ms
+
+/** Q19. The master gets what is left of failover-timeout. */
+function sendHandover(turn: Turn, master: Master): void {
+  const replica = promotedOf(master);
+  const left = Number(master.failoverTimeout) - (turn.now - master.failoverChangedAt);
+  if (left < LEAST_FOR_HANDOVER) return abort(turn, master, '-failover-abort-master-timeout');
+  if (replica === null || linkOf(turn.sentinel, master).disconnected) return;
+  if (orderHandover(turn, master, replica, left)) awaitPromotion(turn, master, replica);
+}
+
+function awaitPromotion(turn: Turn, master: Master, replica: Replica): void {
   const about = nameOf(turn, replica);
   tellOf(turn, replica, { type: '+failover-state-wait-promotion', about, causes: [master.failoverNote] });
   enter(turn, master, 'wait_promotion');
@@ -120,7 +135,10 @@ function abortIfLate(turn: Turn, master: Master): void {
 }
 
 type Abort =
-  '-failover-abort-not-elected' | '-failover-abort-no-good-slave' | '-failover-abort-slave-timeout';
+  | '-failover-abort-not-elected'
+  | '-failover-abort-no-good-slave'
+  | '-failover-abort-slave-timeout'
+  | '-failover-abort-master-timeout';
 
 function abort(turn: Turn, master: Master, type: Abort): void {
   tellOf(turn, master, { type, about: nameOf(turn, master), causes: [master.failoverNote] });

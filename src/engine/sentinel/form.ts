@@ -99,7 +99,7 @@ function settle(
     peer.heardHelloAt = now - options.random(2000);
   });
   setDownAfter(master, options.downAfter);
-  flushConf(sentinel);
+  flushConf(process);
 }
 
 /** The ages of all events are drawn, so that the sentinels do not act at the same time. */

@@ -95,7 +95,7 @@ function meet(turn: Turn, master: Master, { from, runId, cause }: Hello): Peer |
     tellOf(turn, peer, { type: '+sentinel', about: nameOf(turn, peer), causes: [cause] });
   shareLink(turn, peer, sentinel.masters.values());
   if (moved !== undefined) moveEverywhere(turn, peer);
-  flushConf(sentinel);
+  flushConf(turn.process);
   return peer;
 }
 
@@ -139,7 +139,7 @@ export function followEpoch(turn: Turn, master: Master, epoch: Long, cause: Note
   const { sentinel } = turn;
   if (epoch <= sentinel.currentEpoch) return;
   sentinel.currentEpoch = epoch;
-  flushConf(sentinel);
+  flushConf(turn.process);
   const causes = [cause, master.failoverNote];
   tell(turn, { type: '+new-epoch', epoch: Number(epoch), causes }, String(epoch));
 }

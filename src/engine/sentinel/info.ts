@@ -7,9 +7,10 @@ import { crash } from './failover';
 import { forceHello } from './hello';
 import { addReplica, masterOf } from './instances';
 import { atoi, strtoll, strtoull } from './numbers';
-import { order } from './order';
+import { endHandover, order } from './order';
 import type { Instance, Master, Replica, ReportedRole } from './state';
 import type { Turn } from './turn';
+import { traitsOf } from '../versions';
 
 /** Line by line: what stands behind the role of a replica counts, and what stands before it does not. */
 export function onInfo(turn: Turn, server: Master | Replica, info: string): void {
@@ -21,6 +22,8 @@ export function onInfo(turn: Turn, server: Master | Replica, info: string): void
     const [, field = '', value = ''] = /^(\w+):([^]*)/.exec(line) ?? [];
     if (field === 'run_id') followRunId(turn, server, value.slice(0, 40));
     if (field === 'role') role = value === 'master' || value === 'slave' ? value : role;
+    if (field === 'master_failover_state' && traitsOf(turn.process.server).coordinatedFailover)
+      server.failingOverSince = value === 'no-failover' ? 0 : server.failingOverSince || now;
     if (server.role === 'master') discoverReplica(turn, server, field, value);
     else if (field === 'master_link_down_since_seconds')
       server.masterLinkDown = Number(strtoll(value)) * 1000;
@@ -55,7 +58,7 @@ function discoverReplica(turn: Turn, master: Master, field: string, value: strin
   const replica = addReplica(turn, master, { ip, port: atoi(port) });
   if (typeof replica === 'string') return;
   tellOf(turn, replica, { type: '+slave', about: nameOf(turn, replica) });
-  flushConf(turn.sentinel);
+  flushConf(turn.process);
 }
 
 function readReplica(replica: Replica, field: string, value: string, now: number): void {
@@ -116,7 +119,7 @@ function onPromotion(turn: Turn, master: Master, replica: Replica): void {
   master.configEpoch = master.failoverEpoch;
   master.failover = 'reconf_slaves';
   master.failoverChangedAt = now;
-  flushConf(sentinel);
+  flushConf(turn.process);
   const about = nameOf(turn, replica);
   const causes = [master.failoverNote];
   master.failoverNote = tellOf(turn, replica, {
@@ -127,6 +130,7 @@ function onPromotion(turn: Turn, master: Master, replica: Replica): void {
   });
   master.configNote = master.failoverNote;
   if (sentinel.crashAfter.promotion) return crash(turn, master.failoverNote);
+  if (master.coordinated) endHandover(turn, master, replica);
   const next = {
     type: '+failover-state-reconf-slaves',
     about: nameOf(turn, master),
@@ -141,11 +145,12 @@ function onReplica(turn: Turn, master: Master, replica: Replica): void {
   const { now } = turn;
   const copies = { ip: replica.masterHost ?? '', port: replica.masterPort };
   const wait = Number(master.failoverTimeout);
+  const isAstray = !leadsTo(turn, copies, master.address) && now - replica.masterChangedAt > wait;
+  const isStuck = now - (replica.failingOverSince || now) > wait; // Q19
   if (
-    !leadsTo(turn, copies, master.address) &&
+    (isAstray || isStuck) &&
     looksSane(turn, master) &&
     isUpFor(replica, wait, now) &&
-    now - replica.masterChangedAt > wait &&
     order(turn, replica, master.address, master.configNote)
   )
     tellOf(turn, replica, {

@@ -222,5 +222,5 @@ export function changeMaster(turn: Turn, master: Master, given: Address): void {
     if (typeof replica !== 'string')
       tellOf(turn, replica, { type: '+slave', about: nameOf(turn, replica), causes: [master.configNote] });
   }
-  flushConf(turn.sentinel);
+  flushConf(turn.process);
 }

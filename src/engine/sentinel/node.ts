@@ -67,7 +67,7 @@ function onBoot(process: SentinelProcess, input: Input, out: Outbox): void {
   }
   if (turn.sentinel.myId === '') {
     turn.sentinel.myId = randomId(out);
-    flushConf(turn.sentinel);
+    flushConf(turn.process);
   }
   for (const master of turn.sentinel.masters.values()) tellMonitored(turn, master, input.cause);
 }

@@ -33,7 +33,10 @@ export type SentinelNote = NoteBody &
     | { readonly type: '+failover-end' | '+failover-end-for-timeout'; readonly about: string }
     | {
         readonly type:
-          '-failover-abort-not-elected' | '-failover-abort-no-good-slave' | '-failover-abort-slave-timeout';
+          | '-failover-abort-not-elected'
+          | '-failover-abort-no-good-slave'
+          | '-failover-abort-slave-timeout'
+          | '-failover-abort-master-timeout';
         readonly about: string;
       }
     | { readonly type: '+switch-master'; readonly from: string; readonly to: string }

@@ -1,4 +1,4 @@
-// Tells a server which master to copy. Source: SPEC Q9; sentinelSendSlaveOf.
+// Tells a server which master to copy. Source: SPEC Q9, Q19; sentinelSendSlaveOf.
 import type { NoteNumber } from '../kernel/process';
 import { announced } from './addresses';
 import { sendTo } from './links';
@@ -17,12 +17,38 @@ export function order(
 ): boolean {
   const { ip, port } = master === null ? { ip: 'NO', port: 'ONE' } : announced(turn.sentinel, master);
   const commands = [
-    ['MULTI'],
+    ...(server.failingOverSince ? [['FAILOVER', 'ABORT']] : []),
     ['SLAVEOF', ip, String(port)],
-    ['CONFIG', 'REWRITE'],
-    ['CLIENT', 'KILL', 'TYPE', 'normal'],
-    ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
-    ['EXEC'],
+    ...AFTER_NEW_ROLE,
   ];
-  return commands.every((argv) => sendTo(turn, server, argv, { cause }));
+  return transact(turn, server, commands, cause);
+}
+
+const AFTER_NEW_ROLE = [
+  ['CONFIG', 'REWRITE'],
+  ['CLIENT', 'KILL', 'TYPE', 'normal'],
+  ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
+] as const;
+
+const transact = (
+  turn: Turn,
+  server: Master | Replica,
+  commands: readonly (readonly string[])[],
+  cause: NoteNumber,
+): boolean => [['MULTI'], ...commands, ['EXEC']].every((argv) => sendTo(turn, server, argv, { cause }));
+
+/** Q19. The master hands over by itself. Its clients stay paused afterwards, until the sentinel has seen the promotion. */
+export function orderHandover(turn: Turn, master: Master, heir: Replica, ms: number): boolean {
+  const { ip, port } = announced(turn.sentinel, heir.address);
+  const commands = [
+    ['CLIENT', 'PAUSE', String(ms), 'WRITE'],
+    ['FAILOVER', 'TO', ip, String(port), 'TIMEOUT', String(ms)],
+  ];
+  return transact(turn, master, commands, master.failoverNote);
+}
+
+/** Q19. */
+export function endHandover(turn: Turn, master: Master, heir: Replica): void {
+  for (const server of [master, heir])
+    transact(turn, server, [...AFTER_NEW_ROLE, ['CLIENT', 'UNPAUSE']], master.failoverNote);
 }

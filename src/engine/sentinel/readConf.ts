@@ -9,6 +9,7 @@ import type { Long } from './numbers';
 import { isDirective, trimmed } from './rewrite';
 import type { ConfFile, Master, SentinelState } from './state';
 import type { Turn } from './turn';
+import { optionNamed } from './options';
 
 /** Q18. A line with which a sentinel does not start, and what it says of it. */
 export interface BadLine {
@@ -29,6 +30,7 @@ export function readConf(turn: Turn): BadLine | null {
     const [name = '', ...rest] = words;
     if (!isDirective(name.toLowerCase(), turn.process.server.version))
       return { line: text, why: 'Bad directive or wrong number of arguments' };
+    if (name.toLowerCase() === 'loglevel') turn.sentinel.loglevel = rest[0]?.toLowerCase() ?? 'notice';
     if (name.toLowerCase() === 'sentinel' && rest.length > 0) lines.push({ text, words: rest });
   }
   for (const { text, words } of lines.toSorted((a, b) => turnOf(a) - turnOf(b))) {
@@ -50,7 +52,7 @@ const turnOf = ({ words: [word = ''] }: Line): number =>
 
 /** Null when all is well. */
 function readLine(turn: Turn, [word = '', ...values]: readonly string[]): string | null {
-  const name = word.toLowerCase();
+  const name = optionNamed(turn, word);
   const [first = ''] = values;
   if (name === 'monitor' && values.length === 4) return readMonitor(turn, values);
   const own = Object.hasOwn(ofItself, name) ? ofItself[name] : undefined;

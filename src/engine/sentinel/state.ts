@@ -85,6 +85,8 @@ export interface Server extends Instance {
   /** `none`: its INFO names no role. */
   roleReported: ReportedRole;
   roleReportedAt: number;
+  /** Q19. Since when it reports that it is in a FAILOVER, or 0. */
+  failingOverSince?: number;
 }
 
 export interface Replica extends Server {
@@ -157,6 +159,10 @@ export interface Master extends Server {
   /** When the last attempt began: this sentinel's own, or that of a sentinel that it voted for. */
   failoverStartAt: number;
   forced: boolean;
+  /** Q19. */
+  coordinated: boolean;
+  /** Q7. SENTINEL FAILOVER has marked it down until the next tick. Observers are not told, since it says nothing about the master. */
+  markedDown: boolean;
   /** Name of the chosen replica. */
   promoted: string | null;
   /** The last note of the present failover, and the note that explains the present configuration. */
@@ -186,12 +192,14 @@ export interface SentinelState {
   hz: number;
   tilt: boolean;
   tiltAt: number;
+  tilts: number;
   previousAt: number;
   /** null: its own. An empty one is announced as it is. */
   announceIp: string | null;
   announcePort: number;
   user: string;
   pass: string;
+  loglevel: string;
   resolveHostnames: boolean;
   announceHostnames: boolean;
   crashAfter: { readonly election: boolean; readonly promotion: boolean };
@@ -216,11 +224,13 @@ export const createSentinel = (file: ConfFile, firstFile: ConfFile = file): Sent
   hz: 10,
   tilt: false,
   tiltAt: 0,
+  tilts: 0,
   previousAt: 0,
   announceIp: null,
   announcePort: 0,
   user: '',
   pass: '',
+  loglevel: 'notice',
   resolveHostnames: false,
   announceHostnames: false,
   crashAfter: { election: false, promotion: false },
@@ -232,6 +242,8 @@ export const createSentinel = (file: ConfFile, firstFile: ConfFile = file): Sent
 export const NO_FAILOVER = {
   failover: 'none',
   forced: false,
+  coordinated: false,
+  markedDown: false,
   promoted: null,
   failoverNote: NO_NOTE,
 } as const;

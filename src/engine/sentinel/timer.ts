@@ -38,6 +38,7 @@ function checkTilt(turn: Turn): void {
   if (passed < 0 || passed > sentinel.periods.tiltTrigger) {
     sentinel.tilt = true;
     sentinel.tiltAt = now;
+    sentinel.tilts += 1;
     tell(turn, { type: '+tilt', causes: [out.blame(process.server.address)] }, '#tilt mode entered');
   }
   sentinel.previousAt = now;

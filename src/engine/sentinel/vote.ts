@@ -30,7 +30,7 @@ export function voteFor(
   if (master.leaderEpoch < epoch && sentinel.currentEpoch <= epoch) {
     master.leader = candidate;
     master.leaderEpoch = sentinel.currentEpoch;
-    flushConf(sentinel);
+    flushConf(turn.process);
     const note = {
       type: '+vote-for-leader',
       for: nameOfId(turn, candidate),

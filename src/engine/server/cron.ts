@@ -21,6 +21,7 @@ import { cronForShutdown } from './clients/shutdown';
 import { closeIdleSockets } from './migrate/sockets';
 import { stepFailover } from './replication/failover';
 import { closeOverfull } from './replication/outputLimits';
+import { loadArrivedCopy } from './replication/receive';
 
 /** R1. Replication runs once a second, or ten times while a failover is under way. Then comes the deployment's cron. */
 export function serverCron<P extends ServerProcess>(
@@ -76,6 +77,7 @@ function cronForPersistence(server: ServerState, out: Outbox): void {
 
 function replicationCron(server: ServerState, out: Outbox): void {
   stepFailover(server, out);
+  if (server.master !== null) loadArrivedCopy(server, out);
   if (server.master !== null) cronForMasterLink(server, out);
   cronForReplicas(server, out);
 }

@@ -33,6 +33,7 @@ import { reread } from './payload/reread';
 import { onFailoverAnswer, stepFailover } from './replication/failover';
 import { closeOverfull } from './replication/outputLimits';
 import { resumeStream, untilPause } from './replication/pausedStream';
+import { answerThoseWhoWaitForSync } from './clients/waitForSync';
 
 /** Handles any input of a process that holds a server. */
 export function handleServer<P extends ServerProcess>(
@@ -49,6 +50,10 @@ export function handleServer<P extends ServerProcess>(
   else handleInput(process, input, out, deployment);
   if (server.persistence.loading === null) beforeSleep(process, out, deployment);
   flushAppendOnlyFile(server, out);
+  while (server.blocking.forReplicas.length > 0 && answerThoseWhoWaitForSync(server, out)) {
+    beforeSleep(process, out, deployment);
+    flushAppendOnlyFile(server, out);
+  }
   flushStream(server, out);
   if (server.hasNewBlock) closeOverfull(server, out);
 }

@@ -123,6 +123,8 @@ const settledLink = (address: Address): MasterLink => ({
   ...createLink(address, ZERO, NO_NOTE),
   state: 'connected',
   clientId: 1,
+  attempts: 1,
+  allAttempts: 1,
 });
 
 /** A client that has been connected for a while, under a name and with its subscriptions. */
@@ -209,6 +211,13 @@ export function createLink(address: Address, now: Instant, cause: NoteNumber): M
     lastInteraction: now,
     downSince: null,
     transfer: null,
+    channel: null,
+    early: [],
+    earlyBytes: 0,
+    attempts: 0,
+    allAttempts: 0,
+    upSince: now,
+    secondsDown: 0,
     clientId: 0,
     connectedAt: now,
     lastCommand: 'ping',

@@ -1,6 +1,5 @@
 // How many bytes commands and replies take on the wire, and the messages that carry them. Source: the RESP specifications.
 // Strings are byte strings, so a length is a number of bytes.
-import type { NoteNumber } from '../kernel/process';
 import type { PushMessage, ReplyMessage, Request, StreamMessage } from './messages';
 import type { Reply } from './reply';
 
@@ -55,10 +54,7 @@ export function replyBytes(reply: Reply): number {
 const itemsBytes = (items: readonly Reply[]): number =>
   items.reduce((bytes, item) => bytes + replyBytes(item), digits(items.length) + 3);
 
-export function createRequest(
-  argv: readonly string[],
-  aside: { readonly exchange: number; readonly cause: NoteNumber },
-): Request {
+export function createRequest(argv: readonly string[], aside: Request['aside']): Request {
   return { immutable: true, kind: 'request', bytes: respBytes(argv), argv, aside };
 }
 

@@ -1,6 +1,6 @@
 // The state of one redis-server: plain data. Source: struct redisServer and struct client, as far as they are used here.
 // Boundary: types only; a deployment keeps its own state beside this one.
-import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
+import type { Address, ConnectionId, Input, NoteNumber } from '../kernel/process';
 import type { Duration, Instant } from '../kernel/time';
 import type { Backlog } from './replication/backlog';
 import type { Dataset } from './keyspace/dataset';
@@ -97,8 +97,19 @@ export interface Connected {
 
 /** One of our replicas, as its master keeps it. Source: the slave fields of struct client. */
 export interface AttachedReplica {
-  /** handshake: before PSYNC · waitStart, waitEnd: for a copy to be begun, to be made · sendBulk: it is sent from the disk. */
-  state: 'handshake' | 'waitStart' | 'waitEnd' | 'sendBulk' | 'online';
+  /**
+   * handshake: before PSYNC · waitStart, waitEnd: for a copy to be begun, to be made · sendBulk: it is sent from the disk ·
+   * waitChannel, beside: its copy has another connection, and this one waits for the stream, or gets it.
+   */
+  state: 'handshake' | 'waitStart' | 'waitEnd' | 'sendBulk' | 'waitChannel' | 'beside' | 'online';
+  /** R33, R34. It can take a copy on a second connection, and keep so many bytes of the stream meanwhile. */
+  room?: number;
+  /** This is such a second connection. */
+  isRdbChannel?: boolean;
+  /** The client id of the other connection. */
+  partner?: number;
+  /** R36. The offset up to which it has synced its append-only file. */
+  syncedOffset?: number;
   /** What it has announced with REPLCONF; 0 and empty before. */
   listeningPort: number;
   announcedIp: string;
@@ -137,7 +148,18 @@ export interface MasterLink {
   state: 'connect' | 'connecting' | 'handshake' | 'transfer' | 'connected';
   connection: ConnectionId | null;
   /** The answer that the handshake waits for. */
-  awaiting: 'pong' | 'auth' | 'listening-port' | 'ip-address' | 'capa' | 'version' | 'psync' | 'sync' | null;
+  awaiting:
+    | 'pong'
+    | 'auth'
+    | 'listening-port'
+    | 'ip-address'
+    | 'capa'
+    | 'version'
+    | 'psync'
+    | 'sync'
+    | 'partner'
+    | 'resume'
+    | null;
   /** When something last came from the master, or when the attempt began. */
   lastInteraction: Instant;
   /** Since when the link has been down. Null if it is up, or has never been up. */
@@ -153,7 +175,23 @@ export interface MasterLink {
     readonly bytes: number;
     size: number;
     read: number;
+    /** R31. It has arrived, and waits for the cron. */
+    file?: RdbFile;
   } | null;
+  /** R33, R34. The second connection, until the copy is read. `connection` is null once the copy has arrived. */
+  channel: {
+    connection: ConnectionId | null;
+    readonly request: readonly string[];
+    answersDue: number;
+  } | null;
+  /** The stream that has come before the copy is read, and its bytes. */
+  early: Input[];
+  earlyBytes: number;
+  /** R35. For INFO: attempts to connect since the link was lost, and in all; since when it is up; earlier seconds without it. */
+  attempts: number;
+  allAttempts: number;
+  upSince: Instant;
+  secondsDown: number;
   /** C39. For CLIENT LIST, once the link is up: its number, since when, and the latest command. */
   clientId: number;
   connectedAt: Instant;
@@ -271,6 +309,10 @@ export interface ServerState {
   goodReplicas: number;
   /** The FAILOVER that is under way. */
   failover: Failover | null;
+  /** R34. The client ids of second connections whose first one has not asked for the stream yet. */
+  unpaired?: readonly number[];
+  /** R35. The most bytes of the stream that it has kept during a copy. */
+  earlyPeak?: number;
   /** How often replicationCron has run. */
   replicationLoops: number;
   /** How many replicas asked for a full copy, could continue where they had stopped, and could not. */

@@ -88,7 +88,9 @@ export function followOutage(incident: Incident, writes: Outages, now: number): 
 
 /** Sentinels replace a master by themselves, so the incident began with its fault. */
 const isFaultAnswered = (run: RunState): boolean =>
-  watchersIn(run).some(({ status, group }) => status === 'up' && isFailingOver(group) && !group.forced);
+  watchersIn(run).some(
+    ({ status, group }) => status === 'up' && isFailingOver(group) && !group.forced && !group.coordinated,
+  );
 
 /** Call it before service is checked, since that may begin an outage. */
 export function rememberLosses(incident: Incident, writes: Outages, lost: number): void {

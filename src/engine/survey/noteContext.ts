@@ -296,7 +296,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   '-sdown': noLongerDown,
   '+try-failover': (run, note) => {
     const { master } = watcher(run, note);
-    return { isManual: master !== undefined && !note.causes.includes(master.odownNote) };
+    return { isManual: master?.coordinated === false && !note.causes.includes(master.odownNote) };
   },
   '+elected-leader': (run, note) => ({ isManual: watcher(run, note).master?.forced === true }),
   '+failover-state-reconf-slaves'(run, note) {

@@ -12,4 +12,41 @@ export const replicationTraits = {
   announcesVersion: row(false, false, true),
   /** R29. A replica looks at the format of a full copy before it drops its data. */
   checksCopyFirst: row(false, false, true),
+  /** R31. A replica reads a full copy that has arrived at its next replicationCron, and not at once. */
+  loadsCopyAtCron: row(false, false, true),
+  /** R32. A master says `ping` when a replica begins to follow a stream that is still empty. */
+  pingsEmptyStream: row(false, false, true),
+  /** R33, R34. How a full copy can have a connection of its own. It also decides which fields INFO has about copies. */
+  copyChannel: row(null, 'rdb-channel-repl', 'dual-channel'),
+  /** R36. Changes that only the append-only file gets count in the offset, and replicas tell what they have synced. */
+  countsSyncedOffset: row(false, true, true),
+  /** R20. WAIT waits for the client's last write, and not for the offset at its last command. */
+  waitsForOwnWrite: row(false, true, true),
+  /** R20. The error of WAIT on a replica names Redis 4.0. */
+  waitErrorNamesRelease: row(true, true, false),
+  /** R37. Clients that wait for something are only sent away when a FAILOVER has succeeded. */
+  unblocksAfterFailover: row(false, false, true),
+  /** R3. SET … PXAT travels as it came, SET with a past expiry as a deletion, and SPOP as one SREM. */
+  compactStream: row(false, true, true),
+  /** R3. The default of lazyfree-lazy-expire and lazyfree-lazy-server-del: such a deletion travels as UNLINK. */
+  freesLazily: row(false, false, true),
+  /** C86. What the next command does on a connection whose SHUTDOWN was given up. */
+  afterFailedShutdown: row('crash', 'works', 'hangs'),
+
+  /** Q19. SENTINEL FAILOVER has the option COORDINATED, and a sentinel ends a FAILOVER that is stuck. */
+  coordinatedFailover: row(false, false, true),
+  /** Q7. SENTINEL FAILOVER marks the master SDOWN until the next tick. */
+  failoverMarksDown: row(false, false, true),
+  /** Q20. SENTINEL CONFIG takes several options at once, and has loglevel. */
+  severalSentinelOptions: row(false, true, true),
+  /** Q20. Names and passwords are quoted in sentinel.conf, and control characters in names are refused. */
+  guardsSentinelConf: row(false, true, false),
+  /** Q20. The name of that option in sentinel.conf. The one of 7.0 is understood by all. */
+  rebootOption: row(
+    'master-reboot-down-after-period',
+    'master-reboot-down-after-period',
+    'primary-reboot-down-after-period',
+  ),
+  /** Q13. INFO has sentinel_total_tilt. */
+  countsTilts: row(false, true, true),
 } as const;

@@ -56,6 +56,8 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '-failover-abort-not-elected': ({ about }) => say`gives up replacing ${about}: it was not elected in time`,
   '-failover-abort-no-good-slave': ({ about }) =>
     say`gives up replacing ${about}: it knows no suitable replica`,
+  '-failover-abort-master-timeout': ({ about }) =>
+    say`gives up replacing ${about}: it could not ask it in time to hand over`,
   '-failover-abort-slave-timeout': ({ about }) =>
     say`gives up replacing ${about}: the chosen replica has not confirmed its promotion in time`,
   '+switch-master': ({ from, to }) => say`tells its subscribers: the master is ${to}, not ${from}`,

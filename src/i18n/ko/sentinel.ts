@@ -60,6 +60,8 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '-failover-abort-not-elected': ({ about }) =>
     say`${about} 페일오버를 포기했습니다(시한 안에 리더로 선출되지 못함)`,
   '-failover-abort-no-good-slave': ({ about }) => say`${about} 페일오버를 포기했습니다(승격할 레플리카 없음)`,
+  '-failover-abort-master-timeout': ({ about }) =>
+    say`${about} 페일오버를 포기했습니다(시한 안에 마스터에 전환을 요청하지 못함)`,
   '-failover-abort-slave-timeout': ({ about }) =>
     say`${about} 페일오버를 포기했습니다(선택한 레플리카의 승격 확인 시한 초과)`,
   '+switch-master': ({ from, to }) => say`구독 중인 클라이언트에 새 마스터를 알렸습니다(${from} → ${to})`,

@@ -145,6 +145,7 @@ const declared: {
   '+failover-end-for-timeout': { about: 'word' },
   '-failover-abort-not-elected': { about: 'word' },
   '-failover-abort-no-good-slave': { about: 'word' },
+  '-failover-abort-master-timeout': { about: 'word' },
   '-failover-abort-slave-timeout': { about: 'word' },
   '+switch-master': { from: 'word', to: 'word' },
   '+config-update-from': { about: 'word', epoch: 'number' },

@@ -37,6 +37,7 @@ const every: ReadonlySet<NoteType> = new Set([
   '-failover-abort-not-elected',
   '-failover-abort-no-good-slave',
   '-failover-abort-slave-timeout',
+  '-failover-abort-master-timeout',
 ]);
 
 /** Of each of these types, the chapter's first note stands for the others. */

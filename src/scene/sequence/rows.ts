@@ -98,6 +98,7 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
   electionRefused: ['standsNot', 'failed'],
   '+elected-leader': ['leader', 'asking'],
   '-failover-abort-no-good-slave': ['noReplica', 'failed'],
+  '-failover-abort-master-timeout': ['aborts', 'failed'],
   '-failover-abort-slave-timeout': ['aborts', 'failed'],
   manualFailoverTimedOut: ['aborts', 'failed'],
   writesPaused: ['pauses', 'frozen'],

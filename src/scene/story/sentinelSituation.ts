@@ -19,6 +19,7 @@ export function failover(group: Group): SlotlessSituation | null {
   const outlook = master.sentinelOutlook;
   if (!outlook) return null;
   const { step, obstacle, delay } = outlook;
+  if (outlook.coordinated && step !== 'reconfiguration') return coordinated(group, outlook);
   if (outlook.leader !== null && step !== 'election' && obstacle?.type !== 'noReplica')
     return led(group, outlook);
   const node = outlook.master;
@@ -79,6 +80,22 @@ function led(group: Group, { leader, step, replica, forced, obstacle }: Sentinel
     forced,
     atRisk: group.atRisk,
   };
+}
+
+/** The pause and the change of roles belong to it. Any other outage is the news. */
+function coordinated(
+  group: Group,
+  { leader, step, replica, have, need }: SentinelOutlook,
+): SlotlessSituation {
+  const votes = step === 'election' && have < need ? { have, need } : null;
+  return (
+    outageOf(group, ({ cause }) => cause !== 'readOnly' && cause !== 'paused') ?? {
+      type: 'coordinated',
+      sentinel: leader ?? '',
+      replica,
+      votes,
+    }
+  );
 }
 
 function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelOutlook): SlotlessSituation {

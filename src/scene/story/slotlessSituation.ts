@@ -271,6 +271,7 @@ export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
   odown: 'failed',
   leader: 'asking',
   leads: 'asking',
+  coordinated: 'asking',
   tooFew: 'failed',
   noReplica: 'failed',
   delayed: 'asking',

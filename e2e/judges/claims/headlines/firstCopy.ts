@@ -19,7 +19,7 @@ export function isQueued(screen: Screen, name: string, master: string | null): b
   const source = serverOf(screen, master);
   return (
     source.master === null &&
-    source.clients.get(link.connection)?.replica?.state === 'waitStart' &&
+    source.clients.get(link.channel?.connection ?? link.connection)?.replica?.state === 'waitStart' &&
     canTalk(screen, name, master)
   );
 }

@@ -21,6 +21,11 @@ const isShutdown = (note: Note): boolean => note.type === 'exited' && note.how =
 const followsOdown = ({ causes }: Note, { run }: Screen): boolean =>
   run.notes.some(({ n, type }) => type === '+odown' && causes.includes(n));
 
+const isCoordinated = ({ causes }: Note, { run }: Screen): boolean =>
+  run.notes.some(
+    (note) => causes.includes(note.n) && note.type === 'command' && /^coordinated$/i.test(note.argv[3] ?? ''),
+  );
+
 /** Whether a cut is left. Null if the network may have changed since the note. */
 function isStillCut({ n }: Note, { run }: Screen): boolean | null {
   const hasChanged = run.notes.some(
@@ -78,7 +83,7 @@ const claims: Readonly<Record<Exclude<Saying, Condition>, Claim>> = {
   election: did('electionStarted'),
   lead: (who, note, screen) => ({
     ...did('+try-failover')(who, note, screen),
-    'it needs votes': followsOdown(note, screen),
+    'it needs votes': followsOdown(note, screen) || isCoordinated(note, screen),
   }),
   forced: (who, note, screen) => ({
     ...did('+try-failover')(who, note, screen),

@@ -28,6 +28,7 @@ const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'odown',
   'leader',
   'leads',
+  'coordinated',
   'misdirected',
   'ignored',
 ] as const);

@@ -243,6 +243,22 @@ export const sentinelClaims: Claims<SentinelSituation> = {
       };
     },
   },
+  coordinated: {
+    now({ sentinel, replica, votes }, screen): Clauses {
+      const own = named(screen, sentinel);
+      if (!own?.coordinated) return { 'it was told to coordinate a failover': false };
+      const chosen = [...own.replicas.values()].find(({ promoted }) => promoted);
+      const given = [own, ...own.sentinels.values()].filter(
+        ({ leader, leaderEpoch }) => leader === own.myId && leaderEpoch === own.failoverEpoch,
+      );
+      return {
+        'it has chosen that replica, or none': replica === (chosen ? nameAt(screen, chosen.address) : null),
+        'it has and needs so many votes':
+          votes === null ||
+          (own.failover === 'wait_start' && given.length === votes.have && votesToWin(own) === votes.need),
+      };
+    },
+  },
   tooFew: {
     now({ node, wanted, shortage, have, need, served, reset }, screen) {
       const all = sentinelsIn(screen);

@@ -5,7 +5,7 @@ import { matchesGlob } from '../../server/keyspace/glob';
 import { OK, error, integer } from '../../server/reply';
 import type { Reply } from '../../server/reply';
 import { resolveHost } from '../addresses';
-import { flushConf } from '../conf';
+import { flushConf, isRefusedText } from '../conf';
 import { nameOf, tellOf } from '../events';
 import { startFailover } from '../failover';
 import { addMaster, forgetMaster, resetMaster } from '../instances';
@@ -16,14 +16,25 @@ import type { Master } from '../state';
 import type { Turn } from '../turn';
 import { turnIn, withMaster } from './ask';
 import type { SentinelCall } from './ask';
+import { wrongArity } from '../../server/render';
+import { traitsOf } from '../../versions';
+import { askOthers } from '../down';
 
-/** Q7. Starts a failover without votes. It still takes a new epoch, so that the other sentinels follow. */
-export const failover = withMaster((turn, master, { cause }) => {
+/** Q7, Q19. Starts a failover without votes, or a coordinated one. It takes a new epoch, so that the other sentinels follow. */
+export const failover = withMaster((turn, master, { argv, cause }) => {
+  if (argv.length > 4) return wrongArity('sentinel|failover');
+  const option = argv[3]?.toLowerCase();
+  if (option !== undefined && option !== 'coordinated') return error('ERR Unknown failover option specified');
+  if (option !== undefined && master.infoAt === 0)
+    return error('NOGOODPRIMARY Primary does not support FAILOVER command');
   if (isFailingOver(master)) return error('INPROG Failover already in progress');
   if (selectReplica(turn.sentinel, master, turn.now) === null)
     return error('NOGOODSLAVE No suitable replica to promote');
+  master.coordinated = option !== undefined;
   startFailover(turn, master, [cause]);
-  master.forced = true;
+  master.markedDown = !master.sdown && traitsOf(turn.process.server).failoverMarksDown;
+  if (master.coordinated) askOthers(turn, master, true);
+  else master.forced = true;
   return OK;
 });
 
@@ -42,6 +53,7 @@ export function reset(call: SentinelCall): Reply {
 export function monitor(call: SentinelCall): Reply {
   const [, , name = '', ip = '', portText = '', quorumText = ''] = call.argv;
   const turn = turnIn(call);
+  if (isRefusedText(turn, name)) return error('ERR Master name must not contain control characters');
   const quorum = parseLong(quorumText);
   if (quorum === null) return error('ERR Invalid quorum');
   const port = parseLong(portText);
@@ -50,7 +62,7 @@ export function monitor(call: SentinelCall): Reply {
   if (resolveHost(turn, ip) === null) return error('ERR Invalid IP address or hostname specified');
   const master = addMaster(turn, name, { ip, port: int(port) }, int(quorum) >>> 0);
   if (typeof master === 'string') return error(`ERR ${master}`);
-  flushConf(turn.sentinel);
+  flushConf(turn.process);
   tellMonitored(turn, master, call.cause);
   return OK;
 }
@@ -65,11 +77,11 @@ export function tellMonitored(turn: Turn, master: Master, cause = NO_NOTE): void
 export const remove = withMaster((turn, master, { cause }) => {
   tellOf(turn, master, { type: '-monitor', about: nameOf(turn, master), causes: [cause] });
   forgetMaster(turn, master);
-  flushConf(turn.sentinel);
+  flushConf(turn.process);
   return OK;
 });
 
-export function flushConfig({ process: { sentinel } }: SentinelCall): Reply {
-  flushConf(sentinel);
+export function flushConfig({ process }: SentinelCall): Reply {
+  flushConf(process);
   return OK;
 }

@@ -7,6 +7,7 @@ import type { Reply } from '../../server/reply';
 import { announced } from '../addresses';
 import { turnIn } from './ask';
 import type { SentinelCall } from './ask';
+import { traitsOf } from '../../versions';
 
 type Lines = (call: SentinelCall) => readonly string[];
 
@@ -35,6 +36,7 @@ function sentinelLines(call: SentinelCall): string[] {
     `sentinel_masters:${masters.size}`,
     `sentinel_tilt:${tilt ? 1 : 0}`,
     `sentinel_tilt_since_seconds:${tilt ? Math.floor((now - tiltAt) / 1000) : -1}`,
+    ...(traitsOf(call.process.server).countsTilts ? [`sentinel_total_tilt:${sentinel.tilts}`] : []),
     'sentinel_running_scripts:0',
     'sentinel_scripts_queue_length:0',
     `sentinel_simulate_failure_flags:${(crashAfter.election ? 1 : 0) + (crashAfter.promotion ? 2 : 0)}`,

@@ -5,7 +5,7 @@ import { matchesGlob } from '../../server/keyspace/glob';
 import { refusal } from '../../server/render';
 import { OK, array, bulk, error, map } from '../../server/reply';
 import type { Reply } from '../../server/reply';
-import { flushConf } from '../conf';
+import { flushConf, isRefusedText } from '../conf';
 import { closeWires, linkOf } from '../links';
 import { fit } from '../numbers';
 import { periodNames } from '../periods';
@@ -14,6 +14,7 @@ import type { SentinelState } from '../state';
 import type { Turn } from '../turn';
 import { turnIn } from './ask';
 import type { SentinelCall } from './ask';
+import { traitsOf } from '../../versions';
 
 const yesNo = (on: boolean): string => (on ? 'yes' : 'no');
 
@@ -26,27 +27,59 @@ const values = (sentinel: SentinelState): readonly (readonly [string, string])[]
   ['sentinel-pass', sentinel.pass],
 ];
 
-const WRONG_FORM = error('ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.');
+const ONE_AT_A_TIME = error('ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.');
+const WRONG_FORM = error(
+  'ERR Only SENTINEL CONFIG GET <param> [<param> <param> ...] / SET <param> <value> [<param> <value> ...] are supported.',
+);
 
+/** Q14, Q20. */
 export function config(call: SentinelCall): Reply {
-  const [, , verb = '', option = '', value] = call.argv;
-  const { length } = call.argv;
-  if (verb.toLowerCase() === 'get' && length === 4) {
-    const found = values(call.process.sentinel).filter(([name]) => matchesGlob(option, name, true));
-    return map(found.map(([name, text]) => [bulk(name), bulk(text)] as const));
+  const [, , verb = '', ...words] = call.argv;
+  const { sentinel, server } = call.process;
+  const takesSeveral = traitsOf(server).severalSentinelOptions;
+  const known = [...values(sentinel), ...(takesSeveral ? [['loglevel', sentinel.loglevel] as const] : [])];
+  const has = (least: number): boolean => (takesSeveral ? words.length >= least : words.length === least);
+  if (verb.toLowerCase() === 'get' && has(1)) {
+    const found = new Map(
+      words.flatMap((pattern) => known.filter(([name]) => matchesGlob(pattern, name, true))),
+    );
+    return map([...found].map(([name, text]) => [bulk(name), bulk(text)] as const));
   }
-  if (verb.toLowerCase() !== 'set' || length !== 5) return WRONG_FORM;
-  return setConfig(turnIn(call), option, value ?? '');
+  if (verb.toLowerCase() !== 'set' || !has(2)) return takesSeveral ? WRONG_FORM : ONE_AT_A_TIME;
+  const turn = turnIn(call);
+  return (
+    objectionTo(
+      turn,
+      words,
+      known.map(([name]) => name),
+    ) ?? setConfig(turn, words)
+  );
 }
 
-function setConfig(turn: Turn, option: string, value: string): Reply {
-  const name = option.toLowerCase();
-  if (!values(turn.sentinel).some(([known]) => known === name))
-    return refusal`ERR Invalid argument '${option}' to SENTINEL CONFIG SET`;
-  if (!store(turn.sentinel, name, value))
-    return refusal`ERR Invalid value '${value}' to SENTINEL CONFIG SET '${option}'`;
-  flushConf(turn.sentinel);
-  if (name === 'sentinel-user' || name === 'sentinel-pass') dropPeers(turn);
+/** Nothing is set unless everything is right. */
+function objectionTo(turn: Turn, words: readonly string[], known: readonly string[]): Reply | null {
+  const trial = { ...turn.sentinel };
+  const seen = new Set<string>();
+  for (let i = 0; i < words.length; i += 2) {
+    const [option = '', value] = words.slice(i);
+    const name = option.toLowerCase();
+    if (!known.includes(name)) return refusal`ERR Invalid argument '${option}' to SENTINEL CONFIG SET`;
+    if (seen.has(name)) return refusal`ERR Duplicate argument '${option}' to SENTINEL CONFIG SET`;
+    if (value === undefined) return refusal`ERR Missing argument '${option}' value`;
+    if (name === 'announce-ip' && isRefusedText(turn, value))
+      return refusal`ERR '${option}' must not contain control characters`;
+    if (!store(trial, name, value))
+      return refusal`ERR Invalid value '${value}' to SENTINEL CONFIG SET '${option}'`;
+    seen.add(name);
+  }
+  return null;
+}
+
+function setConfig(turn: Turn, words: readonly string[]): Reply {
+  const names = words.filter((_, i) => i % 2 === 0).map((option) => option.toLowerCase());
+  names.forEach((name, i) => store(turn.sentinel, name, words[2 * i + 1] ?? ''));
+  flushConf(turn.process);
+  if (names.includes('sentinel-user') || names.includes('sentinel-pass')) dropPeers(turn);
   return OK;
 }
 
@@ -66,6 +99,9 @@ function store(sentinel: SentinelState, name: string, value: string): boolean {
       sentinel.announcePort = Number(port);
       return true;
     }
+    case 'loglevel':
+      sentinel.loglevel = value.toLowerCase();
+      return /^(?:debug|verbose|notice|warning|nothing)$/i.test(value);
     case 'announce-ip':
       sentinel.announceIp = value;
       return true;

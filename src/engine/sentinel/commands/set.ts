@@ -14,6 +14,7 @@ import type { Master } from '../state';
 import type { Turn } from '../turn';
 import { withMaster } from './ask';
 import type { SentinelCall } from './ask';
+import { optionNamed } from '../options';
 
 const DENIED = error(
   'ERR Reconfiguration of scripts path is denied for security reasons. Check the deny-scripts-reconfig configuration directive in your Sentinel configuration',
@@ -62,7 +63,7 @@ const options: Readonly<Record<string, Setter>> = {
 /** Q14, Q17. What stands before a wrong option has been set; all of it is written once, in the end. */
 export const set = withMaster((turn, master, call) => {
   const { sets, wrong } = setAll(turn, master, call);
-  if (sets > 0) flushConf(turn.sentinel);
+  if (sets > 0) flushConf(turn.process);
   return wrong ?? OK;
 });
 
@@ -75,7 +76,7 @@ function setAll(
   let sets = 0;
   for (let i = 3; i < argv.length;) {
     const option = argv[i] ?? '';
-    const name = option.toLowerCase();
+    const name = optionNamed(turn, option);
     const count = name === 'rename-command' ? 2 : 1;
     const values = argv.slice(i + 1, i + 1 + count);
     const setter = Object.hasOwn(options, name) ? options[name] : undefined;

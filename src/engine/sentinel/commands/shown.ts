@@ -19,7 +19,7 @@ export function shownInstance(turn: Turn, instance: AnyInstance): Reply {
 function commonFields(turn: Turn, instance: AnyInstance): Field[] {
   const { now, sentinel } = turn;
   const link = linkOf(sentinel, instance);
-  const { address, name, runId, sdown, sdownSince, downAfter, role } = instance;
+  const { address, name, runId, sdownSince, downAfter, role } = instance;
   const isOdown = role === 'master' && instance.odown;
   return [
     ['name', name],
@@ -33,16 +33,19 @@ function commonFields(turn: Turn, instance: AnyInstance): Field[] {
     ['last-ping-sent', link.waitingSince === 0 ? 0 : now - link.waitingSince],
     ['last-ok-ping-reply', now - link.availableAt],
     ['last-ping-reply', now - link.pongAt],
-    ...(sdown ? [['s-down-time', now - sdownSince] as const] : []),
+    ...(isShownDown(instance) ? [['s-down-time', instance.sdown ? now - sdownSince : 0] as const] : []),
     ...(isOdown ? [['o-down-time', now - instance.odownSince] as const] : []),
     ['down-after-milliseconds', downAfter],
   ];
 }
 
+const isShownDown = (instance: AnyInstance): boolean =>
+  instance.sdown || (instance.role === 'master' && instance.markedDown);
+
 function flagsOf({ sentinel }: Turn, instance: AnyInstance): string[] {
-  const { role, sdown } = instance;
+  const { role } = instance;
   const flags = new Map<string, boolean>([
-    ['s_down', sdown],
+    ['s_down', isShownDown(instance)],
     ['o_down', role === 'master' && instance.odown],
     [role, true],
     ['disconnected', linkOf(sentinel, instance).disconnected],
@@ -53,6 +56,7 @@ function flagsOf({ sentinel }: Turn, instance: AnyInstance): string[] {
     ['reconf_inprog', role === 'slave' && instance.reconf === 'inprog'],
     ['reconf_done', role === 'slave' && instance.reconfDone],
     ['force_failover', role === 'master' && instance.forced],
+    ['coordinated_failover', role === 'master' && instance.coordinated],
   ]);
   return [...flags].filter(([, on]) => on).map(([flag]) => flag);
 }

@@ -18,6 +18,7 @@ import type { AwaitedType, Blocked } from './shapes';
 import { countError } from './statistics';
 import { join, leave, placeOf } from './touch';
 import { tellReplicas } from '../replication/stream';
+import { syncedReply } from '../persistence/synced';
 
 const TIMER = 'blocked';
 
@@ -115,13 +116,13 @@ function countedReply(
   return integer(replicas);
 }
 
-const requestOf = ({ argv, exchange, cause }: Call<ServerProcess>) =>
+export const requestOf = ({ argv, exchange, cause }: Call<ServerProcess>) =>
   createRequest(argv, { exchange, cause });
 
-const deadline = (timeout: number, out: Outbox): Instant | null =>
+export const deadline = (timeout: number, out: Outbox): Instant | null =>
   timeout === 0 ? null : after(out.now, milliseconds(timeout));
 
-function block({ client, out }: Call<ServerProcess>, blocked: Blocked): void {
+export function block({ client, out }: Call<ServerProcess>, blocked: Blocked): void {
   client.blocked = blocked;
   if (blocked.until !== null) out.setTimer(TIMER, client.connection, blocked.until);
 }
@@ -146,6 +147,8 @@ export function endWaiting(server: ServerState, client: Connected, out: Outbox):
   if (blocked?.type !== 'keys' && blocked?.type !== 'replicas') return;
   if (blocked.type === 'replicas' && blocked.resumes)
     return endWaitingWith(server, client, error('NOREPLICAS Not enough good replicas to write.'), out);
+  if (blocked.type === 'replicas' && blocked.local !== undefined)
+    return endWaitingWith(server, client, syncedReply(server, blocked.offset), out);
   const reply = blocked.type === 'keys' ? blocked.nothing : countedReply(server, blocked.offset, out);
   endWaitingWith(server, client, reply, out);
 }
@@ -179,7 +182,7 @@ export function answerThoseWhoWaitForReplicas(server: ServerState, out: Outbox):
   let last = { offset: 0, replicas: 0 };
   for (const connection of server.blocking.forReplicas) {
     const client = server.clients.get(connection);
-    if (client?.blocked?.type !== 'replicas') continue;
+    if (client?.blocked?.type !== 'replicas' || client.blocked.local !== undefined) continue;
     const { offset, needed } = client.blocked;
     if (last.offset < offset || last.replicas < needed) {
       const replicas = countAcknowledged(server, offset);

@@ -37,6 +37,8 @@ export type Blocked =
   | {
       readonly type: 'replicas';
       readonly needed: number;
+      /** R36. For WAITAOF: 1 if this server has to sync, too, else 0. */
+      readonly local?: number;
       /** The offset of the client's last write. */
       readonly offset: number;
       /** M8. The command is carried out again instead of being answered. */

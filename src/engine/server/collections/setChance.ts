@@ -6,13 +6,14 @@ import type { StringSet } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, set as setReply } from '../reply';
 import type { Reply } from '../reply';
-import { propagateChange } from '../replication/stream';
+import { deletionOf, propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { LLONG_MAX, readCount, readRange } from '../commands/integers';
 import { intsetLimit } from './sets';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { readTyped, storeTyped, tooManyDrawn, writeTyped } from '../commands/typed';
+import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -30,7 +31,8 @@ function spop(call: ServerCall): Reply {
   if (set === null || wanted === 0) return count === undefined ? bulk(null) : setReply([]);
   if (count !== undefined && wanted >= sizeOf(set)) return popAll(call, key, set);
   const popped = wanted === 1 ? [anyMember(call, set)] : drawDistinct(call, membersOf(set), wanted);
-  for (const member of popped) propagateChange(call, 1, ['SREM', key, member]);
+  const batches = traitsOf(call.process.server).compactStream ? [popped] : popped.map((member) => [member]);
+  for (const members of batches) propagateChange(call, members.length, ['SREM', key, ...members]);
   const left = popped.reduce(removeMember, set);
   const rest = sizeOf(left) * FEW <= wanted ? setOf(membersOf(left), intsetLimit(call)) : left;
   storeTyped(call, key, rest);
@@ -41,7 +43,7 @@ function popAll(call: ServerCall, key: string, set: StringSet): Reply {
   deleteKey(call, key);
   notify(call, 's', 'spop', key);
   notify(call, 'g', 'del', key);
-  propagateChange(call, sizeOf(set), ['DEL', key]);
+  propagateChange(call, sizeOf(set), deletionOf(call.process.server, key, 'server-del'));
   return setReply(membersOf(set).map(bulk));
 }
 

@@ -17,6 +17,7 @@ export const createCall = <P extends ServerProcess>(
   out: given.out,
   cause: given.cause ?? NO_NOTE,
   exchange: given.exchange ?? 0,
+  room: given.room ?? 0,
   denyBlocking: given.denyBlocking ?? false,
   readyKey: given.readyKey ?? null,
   carryOut: given.carryOut ?? nothing,

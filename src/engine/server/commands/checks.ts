@@ -3,7 +3,7 @@
 import { loadingError } from '../identity';
 import { traitsOf } from '../../versions';
 import { NO_NOTE } from '../../kernel/process';
-import type { NoteNumber, Outbox } from '../../kernel/process';
+import type { Address, NoteNumber, Outbox } from '../../kernel/process';
 import { typeOfClient } from '../clients/client';
 import { pausedNow } from '../clients/pause';
 import type { Deployment, Query, Verdict } from '../deployment';
@@ -19,6 +19,7 @@ import { findCommand, hasFlag, isReply, keysOf } from './lookup';
 import type { Found } from './lookup';
 import type { CommandFlag } from '../specs/parse';
 import type { Call } from './table';
+import { isRedirectable, redirectTo } from '../replication/redirect';
 
 export interface Refused {
   readonly reply: Reply;
@@ -134,6 +135,25 @@ export function noteRedirection(verdict: Verdict, cause: NoteNumber, out: Outbox
   return note(out, { type: 'redirected', causes, slot: verdict.slot, to: verdict.to, how });
 }
 
+/** R37. The master to which this command belongs, or null. */
+function masterFor<P extends ServerProcess>(asked: Asked<P>): Address | null {
+  const {
+    client,
+    process: { server },
+  } = asked.call;
+  if (server.master === null || !isRedirectable(server, client)) return null;
+  return does(asked, 'write') || (does(asked, 'readonly') && !client.readonly) ? server.master.address : null;
+}
+
+/** R37. While both servers are replicas, each would name the other. So the command waits for the end of the FAILOVER. */
+export const awaitsNewMaster = <P extends ServerProcess>(asked: Asked<P>): boolean =>
+  asked.call.process.server.failover !== null && masterFor(asked) !== null;
+
+const toMaster: Check = (asked) => {
+  const master = masterFor(asked);
+  return master && { reply: redirectTo(master), cause: NO_NOTE, redirected: true };
+};
+
 /** Commands that get out of a transaction, or that are no part of it. */
 const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
@@ -229,6 +249,7 @@ export function refuse<P extends ServerProcess>(asked: Asked<P>): Refused | null
     authentication(asked) ??
     notInTransaction(asked) ??
     redirection(asked) ??
+    toMaster(asked) ??
     outOfMemory(asked) ??
     tooFewReplicas(asked) ??
     readOnlyReplica(asked) ??

@@ -45,8 +45,8 @@ function psync(call: Call<ServerProcess>): Reply | null {
 
 export const copyCommands: readonly Command<ServerProcess>[] = [
   ...replicaCommands,
-  command('replconf', ({ process, client, argv, out }) =>
-    onReplconf(process.server, client, argv, out, tellWhatItWants),
+  command('replconf', ({ process, client, argv, out, room }) =>
+    onReplconf(process.server, client, argv, out, { tell: tellWhatItWants, room }),
   ),
   command('psync', psync),
 ];

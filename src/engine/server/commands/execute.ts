@@ -1,6 +1,5 @@
 // One request of a client: found, checked, queued or carried out, answered. Then the waiting clients that it has made ready.
 // Source: SPEC C2 to C7, C31, C48, C60; processCommand, call. Boundary: the checks are in checks.ts.
-import { traitsOf } from '../../versions';
 import type { Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
 import { after } from '../../kernel/time';
@@ -31,11 +30,12 @@ import type { Connected, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { createCall } from './call';
-import { NOAUTH, isKnown, isPaused, queuedOf, refuse } from './checks';
+import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
 import type { Refused } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { Found } from './lookup';
 import type { Call } from './table';
+import { traitsOf } from '../../versions';
 
 /** Carries a request out and answers it. A request of a waiting client is kept until its waiting ends. */
 export function execute<P extends ServerProcess>(
@@ -50,7 +50,8 @@ export function execute<P extends ServerProcess>(
     client.unread.push(request);
     return;
   }
-  if (client.isFatal)
+  if (client.isFatal && traitsOf(process.server).afterFailedShutdown === 'hangs') return;
+  if (client.isFatal && traitsOf(process.server).afterFailedShutdown === 'crash')
     return out.exit(note(out, { type: 'exited', how: 'crash', causes: [request.aside.cause] }));
   if (request.malformed !== undefined) {
     if (request.malformed.startsWith(FOR_STRANGERS) && isKnown(process, client)) return;
@@ -115,9 +116,19 @@ function processCommand<P extends ServerProcess>(
   if (isReply(found)) return reject(process.server, client, { reply: found, exchange }, out);
   const wrong = wrongNumber(found, request.argv);
   if (wrong !== null) return reject(process.server, client, { reply: wrong, exchange, found }, out);
-  const { cause } = request.aside;
-  const call = createCall({ process, reports: deployment, client, out, argv: request.argv, exchange, cause });
+  const { cause, room = 0 } = request.aside;
+  const call = createCall({
+    process,
+    reports: deployment,
+    client,
+    out,
+    argv: request.argv,
+    exchange,
+    cause,
+    room,
+  });
   const asked = { call, found, queued: queuedOf(found, call, deployment), deployment };
+  if (awaitsNewMaster(asked)) return postpone(client, request);
   const refused = refuse(asked);
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
   if (isPaused(asked)) return postpone(client, request);
@@ -171,12 +182,13 @@ function carryOut<P extends ServerProcess>(
     found.name === 'exec'
       ? { ...call, carryOut: (queued: Request) => runQueued(whole, queued, deployment) }
       : call;
+  const { offset } = server;
   const reply = run(whole, found);
   const isLocal = whole.wrote !== null && server.master !== null && !client.isMaster;
   const mark = isLocal ? markLocalWrite(server, whole.changes, out.now) : server;
   commitCall(server);
   if (server.persistence.stalledUntil > out.now) waitForDisk(server, out);
-  client.writeOffset = server.offset;
+  if (server.offset !== offset || !traitsOf(server).waitsForOwnWrite) client.writeOffset = server.offset;
   if (reply !== null) {
     const write = whole.wrote === null ? null : writeOf(mark, whole, whole.wrote);
     answer(client, reply, { exchange, cause: whole.because, write }, out);

@@ -6,7 +6,7 @@ import { lookupKeyQuietly, lookupKeyWrite } from '../keyspace/lookup';
 import { refusal } from '../render';
 import { error, integer, long } from '../reply';
 import type { Reply } from '../reply';
-import { propagateChange } from '../replication/stream';
+import { deletionOf, propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { invalidExpire } from './expireOptions';
 import { LLONG_MAX, LLONG_MIN, NOT_AN_INTEGER, parseLong } from './integers';
@@ -37,7 +37,7 @@ const expire =
     if (expiresAt <= BigInt(nowMs) && process.server.master === null) {
       deleteKey(call, key);
       notify(call, 'g', 'del', key);
-      propagateChange(call, 1, ['DEL', key]);
+      propagateChange(call, 1, deletionOf(process.server, key));
     } else {
       setExpire(call, entry, Number(expiresAt));
       notify(call, 'g', 'expire', key);

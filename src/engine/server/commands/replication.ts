@@ -1,6 +1,7 @@
 // The commands with which a person controls and inspects replication. Source: SPEC R18, R19, R20; replicaofCommand, roleCommand,
 // waitCommand. Boundary: what a replica sends to its master is in replica.ts.
 import { blockForReplicas } from '../clients/blocking';
+import { NO_FILE_TO_WAIT_FOR, blockForSync } from '../clients/waitForSync';
 import { isAttached } from '../replication/attached';
 import { abortFailover, startFailover } from '../replication/failover';
 import type { FailoverOrder } from '../replication/failover';
@@ -11,10 +12,11 @@ import { SYNTAX_ERROR } from '../render';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import { parseLong, readLong } from './integers';
+import { parseLong, readLong, readRange } from './integers';
 import { command } from './table';
 import type { Call, Command } from './table';
 import { readTimeoutMs } from './timeout';
+import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -47,17 +49,41 @@ function replicaof({
   return OK;
 }
 
-const ON_REPLICA = error(
-  'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.',
-);
+const onReplica = (name: string, when = ''): Reply =>
+  error(
+    `ERR ${name} cannot be used with replica instances. Please also note that ${when}writes to replicas are just local and are not propagated.`,
+  );
+
+const IF_WRITABLE = 'if a replica is configured to be writable (which is not the default) ';
 
 /** R20. Answers how many replicas have what this client has written, immediately or within the timeout. */
 function wait(call: ServerCall): Reply | null {
-  if (call.process.server.master !== null) return ON_REPLICA;
+  const { server } = call.process;
+  if (server.master !== null)
+    return onReplica(
+      'WAIT',
+      `${traitsOf(server).waitErrorNamesRelease ? 'since Redis 4.0 ' : ''}${IF_WRITABLE}`,
+    );
   const needed = readLong(call.argv[1] ?? '');
   if (typeof needed !== 'number') return needed;
   const timeout = readTimeoutMs(call.argv[2] ?? '');
   return typeof timeout === 'number' ? blockForReplicas(call, { needed, timeout }) : timeout;
+}
+
+/** R36. */
+function waitaof(call: ServerCall): Reply | null {
+  const [, here = '', replicas = '', time = ''] = call.argv;
+  const local = readRange(here, 0n, 1n);
+  if (typeof local !== 'number') return local;
+  const needed = Number(parseLong(replicas) ?? -1);
+  if (needed < 0) return error('ERR value is out of range, must be positive');
+  const timeout = readTimeoutMs(time);
+  if (typeof timeout !== 'number') return timeout;
+  const { master, parameters } = call.process.server;
+  if (master !== null) return onReplica('WAITAOF');
+  return local > 0 && !parameters.appendonly
+    ? NO_FILE_TO_WAIT_FOR
+    : blockForSync(call, { local, needed, timeout });
 }
 
 /** R18. The options come in any order, each at most once. */
@@ -100,5 +126,6 @@ export const replicationCommands: readonly Command<ServerProcess>[] = [
   command('slaveof', replicaof),
   command('role', ({ process }) => roleReply(process.server)),
   command('wait', wait),
+  command('waitaof', waitaof),
   command('failover', failover),
 ];

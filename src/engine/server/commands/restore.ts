@@ -10,7 +10,7 @@ import { writePayload } from '../payload/write';
 import { SYNTAX_ERROR } from '../render';
 import { OK, bulk, error } from '../reply';
 import type { Reply } from '../reply';
-import { propagateChange } from '../replication/stream';
+import { deletionOf, propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
@@ -81,7 +81,7 @@ function restore(call: ServerCall): Reply {
   if (expiresAt !== null && expiresAt <= nowMs && process.server.master === null) {
     if (!replaced) return OK;
     notify(call, 'g', 'del', key);
-    propagateChange(call, 1, ['DEL', key]);
+    propagateChange(call, 1, deletionOf(process.server, key, 'server-del'));
     return OK;
   }
   setKey(call, key, read.value, expiresAt);

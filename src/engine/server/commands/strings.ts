@@ -7,7 +7,7 @@ import { textOf } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
 import { OK, array, bulk, integer } from '../reply';
 import type { Reply } from '../reply';
-import { propagateChange } from '../replication/stream';
+import { deletionOf, propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { NO_OPTIONS, expiryInstant, parseGetexOptions } from './expireOptions';
 import type { ExpiryArgument } from './expireOptions';
@@ -72,7 +72,7 @@ function getex(call: ServerCall): Reply {
   if (expiresAt !== null && expiresAt <= BigInt(nowMs) && process.server.master === null) {
     deleteKey(call, key);
     notify(call, 'g', 'del', key);
-    propagateChange(call, 1, ['DEL', key]);
+    propagateChange(call, 1, deletionOf(process.server, key));
   } else if (expiresAt !== null) {
     setExpire(call, entry, Number(expiresAt));
     notify(call, 'g', 'expire', key);

@@ -43,6 +43,8 @@ export interface Call<P extends ServerProcess> {
   readonly cause: NoteNumber;
   /** The client's exchange that it belongs to. A later answer repeats this number. */
   readonly exchange: number;
+  /** R33. What the request says of a replica's room for the stream. */
+  readonly room: number;
   /** The command is part of a transaction, so it may not wait. */
   readonly denyBlocking: boolean;
   /** The key that has become ready, if a waiting command is carried out again. Null the first time. */

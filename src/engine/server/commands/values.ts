@@ -1,6 +1,6 @@
 // GET and SET, and the function with which all commands on strings write a value.
 // Source: t_string.c; SPEC C8. Errors are in Redis's words.
-import { setKey, replaceValue } from '../keyspace/changes';
+import { deleteKey, setKey, replaceValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
@@ -8,12 +8,13 @@ import { textOf } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { OK, bulk } from '../reply';
 import type { Reply } from '../reply';
-import { propagateChange } from '../replication/stream';
+import { deletionOf, propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { expiryInstant, parseSetOptions } from './expireOptions';
 import type { SetOptions } from './expireOptions';
 import { command } from './table';
 import type { Call, Command } from './table';
+import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 const NIL = bulk(null);
@@ -48,11 +49,21 @@ export function write(call: ServerCall, { name, key, value, options }: Write): R
   if (get && before !== null && typeof before.value !== 'string') return WRONGTYPE;
   const answer = get ? bulk(textOf(before?.value)) : null;
   if (condition !== null && (condition === 'NX') === (before !== null)) return answer ?? NIL;
+  const { server } = call.process;
+  const isCompact = expiresAt !== null && traitsOf(server).compactStream;
+  if (isCompact && expiresAt <= nowMs && server.master === null) {
+    if (deleteKey(call, key)) {
+      notify(call, 'g', 'del', key);
+      propagateChange(call, 1, deletionOf(server, key));
+    }
+    return answer ?? OK;
+  }
   if (keepTtl) replaceValue(call, key, value);
   else setKey(call, key, value, expiresAt === null ? null : Number(expiresAt));
   notify(call, '$', 'set', key);
   if (expiresAt !== null) notify(call, 'g', 'expire', key);
-  propagateChange(call, 1, setForReplicas(call.argv, { get, expiresAt, key, value }));
+  if (isCompact && expiry?.unit === 'PXAT') propagateChange(call);
+  else propagateChange(call, 1, setForReplicas(call.argv, { get, expiresAt, key, value }));
   return answer ?? OK;
 }
 

@@ -3,7 +3,7 @@
 import { toMs } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { pausedNow } from '../clients/pause';
-import { commitEach, propagate } from '../replication/stream';
+import { commitEach, deletionOf, propagate } from '../replication/stream';
 import type { ServerState } from '../state';
 import { deleteKey } from './changes';
 import { notify } from './events';
@@ -24,7 +24,7 @@ export function deleteExpired(scope: Scope, key: string): void {
   deleteKey(scope, key);
   server.expiredKeys += 1;
   notify(scope, 'x', 'expired', key);
-  propagate(server, ['DEL', key], scope.client.db);
+  propagate(server, deletionOf(server, key), scope.client.db);
 }
 
 const SAMPLE = 20; // keys in one sample: ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP

@@ -20,6 +20,8 @@ export function readFooter(payload: string, reader: Reader): string | null {
   const text = payload.slice(0, -CHECKSUM_BYTES);
   const body = text.slice(0, -VERSION_BYTES);
   if (payload.length < VERSION_BYTES + CHECKSUM_BYTES) return null;
-  const isKnown = readsFormat(reader, Number(readUnsigned(text.slice(-VERSION_BYTES))));
+  const isKnown =
+    reader.parameters['rdb-version-check'] === 'relaxed' ||
+    readsFormat(reader, Number(readUnsigned(text.slice(-VERSION_BYTES))));
   return !isKnown || crc64(text) !== payload.slice(-CHECKSUM_BYTES) ? null : body;
 }

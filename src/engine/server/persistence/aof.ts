@@ -12,6 +12,7 @@ import { unixTime } from './clock';
 import { appendOnlyFile } from './disk';
 import { takeBase } from './rdbFile';
 import type { Child, RdbFile } from './shapes';
+import { followSync } from './synced';
 
 /** D6. Whether commands are appended, also to a new file whose first base is still being written. */
 export const isAppending = ({ persistence: { aof, child } }: ServerState): boolean =>
@@ -48,6 +49,7 @@ export function flushAppendOnlyFile(server: ServerState, out: Outbox): void {
     aof.buffered = 0;
   }
   sync(server, out);
+  followSync(server);
 }
 
 const WRITTEN_BACK_AFTER = 30; // s: how old a page is when Linux writes it by itself (vm.dirty_expire_centisecs)
@@ -134,6 +136,7 @@ export function onRewritten(server: ServerState, { file, startedAt }: Child, out
     aof.currentBytes = file.bytes + aof.appendedSinceFork;
     aof.rewriteBase = aof.currentBytes;
     aof.state = 'on';
+    aof.syncedOffset = server.offset;
     aof.synced = null; // the new base was synced before it took its place, and the rest is synced in this turn
   }
   note(out, { type: 'aofRewritten', keys: file.keys, bytes: file.bytes });

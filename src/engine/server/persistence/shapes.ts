@@ -132,6 +132,8 @@ interface Aof {
   synced: AppendOnlyFile | null;
   /** The time of the latest sync, in whole seconds. */
   syncedAt: number;
+  /** R36. The replication offset up to which the server knows that it has synced. */
+  syncedOffset: number;
   /** D14. The file as last written, while a background fsync hangs and later writes have to wait; and since when they wait. */
   unwritten: {
     readonly immutable: true;
@@ -211,6 +213,7 @@ const createAof = (state: Aof['state']): Aof => ({
   selected: null,
   synced: null,
   syncedAt: 0,
+  syncedOffset: 0,
   unwritten: null,
   delayedSyncs: 0,
 });

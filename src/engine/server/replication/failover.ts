@@ -10,7 +10,8 @@ import type { Reply } from '../reply';
 import type { Failover, ServerState } from '../state';
 import { addressOf, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
-import { replicateFrom, stopReplicating } from './link';
+import { replicateFrom, sendWaitingAway, stopReplicating } from './link';
+import { traitsOf } from '../../versions';
 
 const FOR_EVER = Number.MAX_SAFE_INTEGER as Instant;
 
@@ -101,6 +102,8 @@ export function onFailoverAnswer(server: ServerState, accepted: boolean, out: Ou
     abortFailover(server, out);
     return false;
   }
+  if (server.master !== null && traitsOf(server).unblocksAfterFailover)
+    sendWaitingAway(server, server.master.address, out);
   server.failover = null;
   unpauseClients(server, 'failover', out);
   return true;

@@ -2,13 +2,14 @@
 // Source: SPEC R1, R6, R7; replicationSetMaster, replicationUnsetMaster, replicationGetSlaveOffset.
 import type { Address, NoteNumber, Outbox } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
-import { endAllWaiting } from '../clients/blocking';
+import { endAllWaiting, endWaitingWith } from '../clients/blocking';
 import { closeClient, closeReplicas } from '../clients/forget';
 import { createLink, randomId } from '../lifecycle';
 import { startAppendOnly } from '../persistence/aof';
 import type { ServerState } from '../state';
 import { renameHistory } from './history';
 import { connectToMaster, countAsClient, dropLink } from './replica';
+import { isRedirectable, redirectTo } from './redirect';
 import { traitsOf } from '../../versions';
 
 export const isReplica = (server: ServerState): boolean => server.master !== null;
@@ -33,14 +34,25 @@ export function replicaLink(server: ServerState): LinkReport {
   return { up, lastInteraction: up ? master.lastInteraction : null, downSince: master.downSince };
 }
 
+/** C50, R37. No client may go on waiting at a server that has got a master. */
+export function sendWaitingAway(server: ServerState, address: Address, out: Outbox): void {
+  for (const client of server.clients.values())
+    if (client.blocked?.type === 'keys' && isRedirectable(server, client))
+      endWaitingWith(server, client, redirectTo(address), out);
+  for (const client of endAllWaiting(server, out)) closeClient(server, client, out);
+}
+
 /** R6. Makes this server copy a master. It keeps its data until the new master has answered how to continue. */
 export function replicateFrom(server: ServerState, address: Address, cause: NoteNumber, out: Outbox): void {
   const before = server.master;
   const downSince = before === null ? null : before.state === 'connected' ? out.now : before.downSince;
   if (before !== null) dropLink(server, out);
   const continues = before === null || before.continues;
-  if (!server.parameters['cluster-enabled'] || !traitsOf(server).redirectsWaitingClients)
-    for (const client of endAllWaiting(server, out)) closeClient(server, client, out);
+  const { redirectsWaitingClients, unblocksAfterFailover } = traitsOf(server);
+  const keepsWaiting = server.parameters['cluster-enabled']
+    ? redirectsWaitingClients
+    : server.failover !== null && unblocksAfterFailover;
+  if (!keepsWaiting) sendWaitingAway(server, address, out);
   const link = createLink(address, out.now, cause);
   if (before === null) countAsClient(server, link, out);
   else {

@@ -14,8 +14,9 @@ import type { AttachedClient } from './attached';
 import { checkChild } from './children';
 import { startHistory } from './history';
 import { PING, append, flushStream, sendHeldStream } from './stream';
-import { startPendingCopy } from './transfer';
+import { putOnline, startPendingCopy } from './transfer';
 import { traitsOf } from '../../versions';
+import { offersChannel, pairsAtOnce, tellAboutChannel } from './channels';
 
 /** R9. What a replica announces before it asks for the stream, and its acknowledgements afterwards. */
 export function onReplconf(
@@ -23,7 +24,7 @@ export function onReplconf(
   client: Connected,
   argv: readonly string[],
   out: Outbox,
-  tell = tellAboutItself,
+  { tell = tellAboutItself, room = 0 } = {},
 ): Reply | null {
   if (argv.length % 2 === 0) return SYNTAX_ERROR;
   for (let i = 1; i < argv.length; i += 2) {
@@ -31,9 +32,12 @@ export function onReplconf(
     const value = argv[i + 1] ?? '';
     if (option === 'ack') {
       onAck(server, client, value, out);
+      if (argv[i + 2]?.toLowerCase() === 'fack') onSynced(client, argv[i + 3] ?? '');
       return null;
     }
     if (option === 'getack') return null; // only GETACK in a master's stream is answered
+    if (option === 'capa' && offersChannel(server, value.toLowerCase()))
+      (client.replica ??= createAttachedReplica(out.now)).room = room;
     const refused = tell(server, client, option, value, out);
     if (refused === 'unknown') return error(`ERR Unrecognized REPLCONF option: ${argv[i]}`);
     if (refused !== null) return refused;
@@ -79,7 +83,7 @@ export function tellAboutItself(
       (client.replica ??= createAttachedReplica(out.now)).release = value;
       return null;
     default:
-      return 'unknown';
+      return tellAboutChannel(server, client, option, value, out);
   }
 }
 
@@ -90,8 +94,17 @@ function onAck(server: ServerState, client: Connected, text: string, out: Outbox
   if (replica === null || replica.state === 'handshake' || offset === null) return;
   replica.ackOffset = Math.max(replica.ackOffset, Number(offset));
   replica.ackAt = out.now;
-  if (replica.state === 'waitEnd') checkChild(server, out);
+  if (replica.state === 'waitEnd' || replica.state === 'beside') checkChild(server, out);
+  if (replica.state === 'beside' && !pairsAtOnce(server)) putOnline(server, client as AttachedClient, out);
+  if (replica.room) replica.room = 0;
   if (replica.state === 'online' && replica.startsOnAck) sendHeldStream(server, connection, replica, out);
+}
+
+/** R36. */
+function onSynced({ replica }: Connected, text: string): void {
+  const offset = parseLong(text);
+  if (replica !== null && offset !== null)
+    replica.syncedOffset = Math.max(replica.syncedOffset ?? 0, Number(offset));
 }
 
 /** R9. An empty line shows that the replica is alive. */

@@ -86,15 +86,15 @@ export function outputBufferOf(
 
 /** Source: canFeedReplicaReplBuffer. */
 const isFed = ({ rdbOnly, state }: AttachedReplica): boolean =>
-  !rdbOnly && state !== 'handshake' && state !== 'waitStart';
+  !rdbOnly && state !== 'handshake' && state !== 'waitStart' && state !== 'waitChannel';
 
 /** The offset up to which the stream has left the server. A replica that reads its copy acknowledges nothing yet. */
 function takenBy(
-  { held, isBehind, isOld, from, ackAt, ackOffset }: AttachedReplica,
+  { held, isBehind, isOld, from, ackAt, ackOffset, room = 0, state }: AttachedReplica,
   offset: number,
   now: Instant,
 ): number {
   if (held !== null && !isBehind) return from;
-  const isReading = isOld || (ackOffset >= from && since(ackAt, now) <= SILENT);
-  return isReading ? offset : Math.min(offset, Math.max(from, ackOffset) + IN_SOCKETS);
+  const isReading = isOld || (state !== 'beside' && ackOffset >= from && since(ackAt, now) <= SILENT);
+  return isReading ? offset : Math.min(offset, Math.max(from, ackOffset) + IN_SOCKETS + room);
 }

@@ -14,6 +14,7 @@ import { backlogFrom } from './backlog';
 import { startHistory } from './history';
 import { flushStream } from './stream';
 import { joinCopy, startCopy } from './transfer';
+import { pair, pairsAtOnce } from './channels';
 
 const NO_MASTER_LINK = error("NOMASTERLINK Can't SYNC while not connected with my master");
 
@@ -43,10 +44,22 @@ export function onSync(
     if (offset === null) return NOT_AN_INTEGER;
     if (continueStream(server, client, asked.replid, Number(offset), out)) return null;
     if (!asked.replid.startsWith('?')) server.syncPartialErr += 1;
+    if (client.replica?.room !== undefined) return askForChannel(server, client, out);
   }
   const attached = attach(server, client, out);
   attached.replica.isOld = asked === null;
   copyEverything(server, attached, out);
+  return null;
+}
+
+/** R33, R34. Redis 8 counts the first connection as a replica from now on, Valkey only when it asks again. */
+function askForChannel(server: ServerState, client: Connected, out: Outbox): null {
+  if (pairsAtOnce(server)) {
+    attach(server, client, out).replica.state = 'waitChannel';
+    if (server.backlog === null) startHistory(server, out);
+  }
+  const answer = simple(pairsAtOnce(server) ? `RDBCHANNELSYNC ${client.id}` : 'DUALCHANNELSYNC');
+  out.send(client.connection, createReply(answer, { exchange: 0, cause: NO_NOTE, write: null }));
   return null;
 }
 
@@ -74,7 +87,8 @@ function continueStream(
   const commands = ours && server.backlog !== null ? backlogFrom(server.backlog, from) : null;
   if (commands === null) return false;
   const { connection, replica } = attach(server, client, out);
-  replica.state = 'online';
+  if (replica.partner === undefined) replica.state = 'online';
+  else pair(server, replica);
   replica.from = from - 2; // before its last byte: the block in which that stands is kept for it
   countGoodReplicas(server, out.now);
   server.syncPartialOk += 1;

@@ -18,15 +18,29 @@ import { forgetSecondHistory } from './history';
 import { acknowledge, countAsClient, known, linkOf, loseMaster, masterName, onLinkUp } from './replica';
 import { note } from '../notes';
 import { readsFormat, traitsOf } from '../../versions';
+import { closeChannel } from './rdbChannel';
 
 /** R10, R16. The next part of the copy has come. After the last one the file is on the disk, and the old data are dropped. */
 export function onSnapshot(server: ServerState, message: SnapshotMessage, out: Outbox): void {
-  const { transfer } = linkOf(server);
+  const link = linkOf(server);
+  const { transfer } = link;
   if (!transfer) return;
   transfer.size = message.size ?? 0;
   transfer.read += message.part;
   const { file } = message;
   if (file === null) return;
+  closeChannel(link, out);
+  if (traitsOf(server).loadsCopyAtCron) transfer.file = file;
+  else loadCopy(server, file, out);
+}
+
+/** R31. Called by replicationCron. */
+export function loadArrivedCopy(server: ServerState, out: Outbox): void {
+  const { awaiting, transfer } = linkOf(server);
+  if (transfer?.file && awaiting === null) loadCopy(server, transfer.file, out);
+}
+
+function loadCopy(server: ServerState, file: RdbFile, out: Outbox): void {
   replaceRdb(server, file, out.now);
   if (server.persistence.aof.state !== 'off') stopAppendOnly(server, out);
   killSave(server);
@@ -36,6 +50,7 @@ export function onSnapshot(server: ServerState, message: SnapshotMessage, out: O
   if (!readsFormat(server, file.format)) return refuseCopy(server, file, out);
   dropKeys(server, 'all');
   startLoading(server, { source: 'master', file }, out);
+  if (server.persistence.loading) server.persistence.loading.held = linkOf(server).early;
 }
 
 /** R29. The copy stays on the disk as dump.rdb, and the replica asks for the next one at once. */
@@ -68,7 +83,8 @@ export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): voi
   server.selectedByMaster = file.history?.db ?? 0;
   countAsClient(server, master, out);
   onLinkUp(server, master, out);
-  if (streamed) acknowledge(server, master, out);
+  if (master.connection === null) loseMaster(server, out);
+  else if (streamed) acknowledge(server, master, out);
   if (server.parameters.appendonly) startAppendOnly(server, out);
 }
 

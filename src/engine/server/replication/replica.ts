@@ -13,6 +13,17 @@ import { createBacklog } from './backlog';
 import { renameHistory } from './history';
 import { feedReplicas } from './stream';
 import { traitsOf } from '../../versions';
+import { syncedOffsetOf } from '../persistence/synced';
+import {
+  channelCapability,
+  closeChannel,
+  introduceChannel,
+  keepEarly,
+  loginOf,
+  onIntroduced,
+  openChannel,
+  roomForStream,
+} from './rdbChannel';
 
 /** R6, R22. Connects to the master. If its name does not resolve, the next cron tries again. */
 export function connectToMaster(server: ServerState, out: Outbox): void {
@@ -21,6 +32,8 @@ export function connectToMaster(server: ServerState, out: Outbox): void {
   if (ip === null) return;
   link.at = { ip, port: link.address.port };
   link.connection = out.connect(link.at, 'client');
+  link.attempts += 1;
+  link.allAttempts += 1;
   link.state = 'connecting';
   link.awaiting = null;
   link.transfer = null;
@@ -32,12 +45,20 @@ export function dropLink(server: ServerState, out: Outbox): void {
   const link = linkOf(server);
   if (link.connection !== null) out.close(link.connection);
   link.connection = null;
+  closeChannel(link, out);
+  forgetChannel(link);
   link.state = 'connect';
   link.awaiting = null;
   link.transfer = null;
   // C87. A master whose stream waits is forgotten with its connection.
   if (link.unread.length > 0) link.continues = false;
   link.unread = [];
+}
+
+function forgetChannel(link: MasterLink): void {
+  link.channel = null;
+  link.early = [];
+  link.earlyBytes = 0;
 }
 
 export function linkOf(server: ServerState): MasterLink {
@@ -58,6 +79,8 @@ export interface Receiver {
 /** Handles input on our own connection to the master. */
 export function handleMasterLink(server: ServerState, input: Input, out: Outbox, receiver: Receiver): void {
   const link = linkOf(server);
+  if ('connection' in input && input.connection !== link.connection)
+    return handleChannel(server, link, input, out, receiver);
   switch (input.type) {
     case 'connected':
       link.state = 'handshake';
@@ -66,12 +89,44 @@ export function handleMasterLink(server: ServerState, input: Input, out: Outbox,
     case 'refused':
     case 'closed':
       link.connection = null;
-      return loseMaster(server, out);
+      // R31. A copy that has arrived is read all the same.
+      return link.transfer?.file && link.channel === null ? undefined : loseMaster(server, out);
     case 'message':
       link.lastInteraction = out.now;
+      if (input.message.kind === 'stream' && link.state !== 'connected')
+        return keepEarly(server, link, input);
       return onMessage(server, link, input.message as ServerMessage, out, receiver);
     default:
   }
+}
+
+/** R33, R34. Input on the second connection. If either connection is lost, everything begins again. */
+function handleChannel(
+  server: ServerState,
+  link: MasterLink,
+  input: Input,
+  out: Outbox,
+  receiver: Receiver,
+): void {
+  const { channel } = link;
+  if (channel === null) return;
+  if (input.type === 'connected') return introduceChannel(server, link, out);
+  if (input.type !== 'message') {
+    channel.connection = null;
+    return loseMaster(server, out);
+  }
+  link.lastInteraction = out.now;
+  const message = input.message as ServerMessage;
+  if (message.kind === 'snapshot') return receiver.onSnapshot(server, message, out);
+  if (message.kind !== 'reply') return;
+  if (message.reply.type !== 'simple') return loseMaster(server, out);
+  if (channel.answersDue > 0) return onIntroduced(link, out);
+  const [word = '', replid = '', offset = '', id = ''] = message.reply.text.split(' ');
+  const bytes = message.aside.snapshotBytes ?? 0;
+  if (word === 'FULLRESYNC') return awaitCopy(link, { replid, offset: Number(offset), bytes }, out);
+  awaitCopy(link, { replid, offset: Number(word.slice('ENDOFF:'.length)), bytes }, out);
+  link.awaiting = 'partner';
+  ask(link, ['REPLCONF', 'set-rdb-client-id', id], out);
 }
 
 /** R6, R12. A link that had reached the copy or the stream is rebuilt at once. An unfinished handshake waits for the cron. */
@@ -81,6 +136,7 @@ export function loseMaster(server: ServerState, out: Outbox): void {
   dropLink(server, out);
   if (before === 'connected') {
     link.downSince = out.now;
+    link.attempts = 0;
     const causes = known(out.blame(link.at));
     link.cause = note(out, { type: 'replicaLinkDown', causes, master: masterName(link, out) });
   }
@@ -143,6 +199,15 @@ function onAnswer(
       link.awaiting = null;
       if (!receiver.onFailoverAnswer(server, reply.type === 'simple', out)) return;
       return onPsyncAnswer(server, link, message, out);
+    case 'partner':
+      if (reply.type === 'error' || link.transfer === null) return loseMaster(server, out);
+      link.awaiting = 'resume';
+      return ask(link, ['PSYNC', link.transfer.replid, String(link.transfer.offset + 1)], out);
+    case 'resume':
+      link.awaiting = null;
+      return reply.type === 'simple' && reply.text.startsWith('CONTINUE')
+        ? undefined
+        : loseMaster(server, out);
     case 'sync':
       return loseMaster(server, out);
     case null:
@@ -155,13 +220,15 @@ const mayGoOn = (reply: Reply): boolean =>
 
 function introduce(server: ServerState, link: MasterLink, out: Outbox): void {
   const { parameters, address } = server;
-  const { masterauth, masteruser, 'replica-announce-ip': ip, 'replica-announce-port': port } = parameters;
+  const { masterauth, 'replica-announce-ip': ip, 'replica-announce-port': port } = parameters;
   link.awaiting = masterauth === '' ? 'listening-port' : 'auth';
-  if (masterauth !== '')
-    ask(link, masteruser === '' ? ['AUTH', masterauth] : ['AUTH', masteruser, masterauth], out);
+  for (const login of loginOf(server)) ask(link, login, out);
   ask(link, ['REPLCONF', 'listening-port', String(port || address.port)], out);
   if (ip !== '') ask(link, ['REPLCONF', 'ip-address', ip], out);
-  ask(link, ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'], out);
+  const capabilities = ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'];
+  const channel = channelCapability(server);
+  if (channel === null) ask(link, capabilities, out);
+  else ask(link, [...capabilities, 'capa', channel], out, { room: roomForStream(server) });
   const { announcesVersion, release } = traitsOf(server);
   if (announcesVersion) ask(link, ['REPLCONF', 'version', release], out);
 }
@@ -170,7 +237,9 @@ function introduce(server: ServerState, link: MasterLink, out: Outbox): void {
 function askToContinue(server: ServerState, link: MasterLink, out: Outbox): void {
   const from = link.continues ? [server.replid, String(server.offset + 1)] : ['?', '-1'];
   link.awaiting = 'psync';
-  ask(link, ['PSYNC', ...from, ...(server.failover === null ? [] : ['FAILOVER'])], out, link.cause);
+  ask(link, ['PSYNC', ...from, ...(server.failover === null ? [] : ['FAILOVER'])], out, {
+    cause: link.cause,
+  });
 }
 
 /** R5. CONTINUE, FULLRESYNC, or an error. One that does not say to try later is taken for that of a master without PSYNC. */
@@ -186,19 +255,20 @@ function onPsyncAnswer(
     link.awaiting = 'sync';
     return ask(link, ['SYNC'], out);
   }
-  const [word, replid = server.replid, offset] = reply.text.split(' ');
+  const [word, named, offset] = reply.text.split(' ');
+  if (word === 'RDBCHANNELSYNC' || word === 'DUALCHANNELSYNC') return openChannel(server, link, named, out);
+  const replid = named ?? server.replid;
   if (word === 'CONTINUE') return onContinue(server, link, replid, out);
-  const bytes = aside.snapshotBytes ?? 0;
+  awaitCopy(link, { replid, offset: Number(offset), bytes: aside.snapshotBytes ?? 0 }, out);
+}
+
+type Announced = Pick<NonNullable<MasterLink['transfer']>, 'replid' | 'offset' | 'bytes'>;
+
+function awaitCopy(link: MasterLink, { replid, offset, bytes }: Announced, out: Outbox): void {
   link.state = 'transfer';
-  link.transfer = { replid, offset: Number(offset), bytes, size: -1, read: 0 };
+  link.transfer = { replid, offset, bytes, size: -1, read: 0 };
   const causes = known(link.cause);
-  link.cause = note(out, {
-    type: 'fullResync',
-    causes,
-    master: masterName(link, out),
-    offset: Number(offset),
-    bytes,
-  });
+  link.cause = note(out, { type: 'fullResync', causes, master: masterName(link, out), offset, bytes });
 }
 
 /** R8. The master continues our history, perhaps under a new name. Our own replicas must learn that name, too. */
@@ -224,6 +294,10 @@ export function onLinkUp(server: ServerState, link: MasterLink, out: Outbox): vo
   server.backlog ??= createBacklog(server.offset);
   link.state = 'connected';
   link.transfer = null;
+  forgetChannel(link);
+  if (link.downSince !== null)
+    link.secondsDown += unixTime(server, out.now) - unixTime(server, link.downSince);
+  link.upSince = out.now;
   link.downSince = null;
   link.continues = true;
   if (link.hasLostOffset) link.hasLostOffset = false;
@@ -247,7 +321,7 @@ export function readStream(
   link.lastCommand = commands.at(-1)?.[0]?.toLowerCase() ?? link.lastCommand;
   for (const argv of commands) {
     // The answer is our offset before this question.
-    if (argv[0] === 'REPLCONF' && server.master === link) ask(link, ['REPLCONF', 'ACK', String(at)], out);
+    if (argv[0] === 'REPLCONF' && server.master === link) acknowledge(server, link, out, at);
     at += respBytes(argv);
   }
   server.offset = offset;
@@ -268,8 +342,14 @@ export function cronForMasterLink(server: ServerState, out: Outbox): void {
   if (link.state === 'connected') acknowledge(server, link, out);
 }
 
-export function acknowledge(server: ServerState, link: MasterLink, out: Outbox): void {
-  ask(link, ['REPLCONF', 'ACK', String(server.offset)], out);
+export function acknowledge(
+  server: ServerState,
+  link: MasterLink,
+  out: Outbox,
+  offset = server.offset,
+): void {
+  const synced = syncedOffsetOf(server);
+  ask(link, ['REPLCONF', 'ACK', String(offset), ...(synced < 0 ? [] : ['FACK', String(synced)])], out);
 }
 
 const NEWLINE: NewlineMessage = { immutable: true, kind: 'newline', bytes: 1 };
@@ -282,14 +362,20 @@ export function showLife({ master }: ServerState, out: Outbox): void {
   if (master?.state === 'transfer' && master.connection !== null) out.send(master.connection, NEWLINE);
 }
 
-function ask(link: MasterLink, argv: readonly string[], out: Outbox, cause: NoteNumber = NO_NOTE): void {
+function ask(
+  link: MasterLink,
+  argv: readonly string[],
+  out: Outbox,
+  aside?: Partial<Request['aside']>,
+): void {
   if (link.connection === null) throw new Error('asked on a link that is not there');
-  const request: Request = createRequest(argv, { exchange: 0, cause });
+  const request: Request = createRequest(argv, { exchange: 0, cause: NO_NOTE, ...aside });
   out.send(link.connection, request);
 }
 
 export const isMasterLink = (server: ServerState, connection: ConnectionId): boolean =>
-  server.master !== null && server.master.connection === connection;
+  server.master !== null &&
+  (server.master.connection === connection || server.master.channel?.connection === connection);
 
 export const masterName = ({ at }: MasterLink, out: Outbox): string => out.peerName(at);
 export const known = (cause: NoteNumber): NoteNumber[] => (cause === NO_NOTE ? [] : [cause]);

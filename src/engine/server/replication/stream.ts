@@ -7,6 +7,7 @@ import { createStream, respBytes } from '../resp';
 import type { Scope } from '../keyspace/changes';
 import { appendToFile, isAppending } from '../persistence/aof';
 import type { AttachedReplica, ServerState } from '../state';
+import { traitsOf } from '../../versions';
 
 const MULTI: readonly string[] = ['MULTI'];
 const EXEC: readonly string[] = ['EXEC'];
@@ -27,6 +28,16 @@ export function propagateChange(
   propagate(server, form, client.db);
 }
 
+/** R3. How the deletion of a key travels that has expired, or that a command has emptied. */
+export function deletionOf(
+  server: ServerState,
+  key: string,
+  why: 'expire' | 'server-del' = 'expire',
+): readonly string[] {
+  const isLazy = traitsOf(server).freesLazily && server.parameters.kept[`lazyfree-lazy-${why}`] !== 'no';
+  return [isLazy ? 'UNLINK' : 'DEL', key];
+}
+
 /** R3, D6. Ends the changes of one command. Several of them become a transaction. */
 export function commitCall(server: ServerState): void {
   if (server.propagating.length > 0) commit(server, true);
@@ -45,6 +56,8 @@ function commit(server: ServerState, together: boolean): void {
   if (server.master !== null) return; // our own replicas get our master's stream unchanged
   if (server.backlog === null) {
     server.unheard += propagating.length; // no replica could ever ask for it, so the offset does not count it
+    const framing = together && propagating.length > 1 ? 2 : 0;
+    countWithoutStream(server, propagating.length + framing);
     return;
   }
   const framed = together && propagating.length > 1;
@@ -54,6 +67,12 @@ function commit(server: ServerState, together: boolean): void {
     append(server, argv);
   });
   if (framed) append(server, EXEC);
+}
+
+/** R36. WAITAOF needs an offset, so each command counts as one byte while there is an append-only file and no stream. */
+function countWithoutStream(server: ServerState, commands: number): void {
+  if (server.persistence.aof.state !== 'off' && traitsOf(server).countsSyncedOffset)
+    server.offset += commands;
 }
 
 function select(server: ServerState, db: number): void {
@@ -99,7 +118,7 @@ export function feedReplicas(server: ServerState, message: StreamMessage, out: O
   for (const { connection, replica } of server.clients.values()) {
     if (replica === null) continue;
     if (replica.held !== null) replica.held.push(sent);
-    else if (replica.state === 'online') out.send(connection, sent);
+    else if (replica.state === 'online' || replica.state === 'beside') out.send(connection, sent);
   }
 }
 
@@ -116,11 +135,16 @@ export function sendHeldStream(
   replica.startsOnAck = false;
   replica.isBehind = false;
   if (commands.length > 0) out.send(connection, createStream(commands, server.offset));
+  // R32. An offset of 0 would look like that of a replica without data.
+  if (server.offset === 0 && server.master === null && traitsOf(server).pingsEmptyStream)
+    append(server, PING);
 }
 
 const GETACK: readonly string[] = ['REPLCONF', 'GETACK', '*'];
 
 /** R9. For clients that wait for replicas: asks every replica for its offset. Source: sendGetackToReplicas. */
 export function askForAcknowledgements(server: ServerState): void {
-  if (server.master === null) append(server, GETACK);
+  if (server.master !== null) return;
+  if (server.backlog === null && traitsOf(server).countsSyncedOffset) server.offset += 1;
+  else append(server, GETACK);
 }

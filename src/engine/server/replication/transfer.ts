@@ -18,6 +18,7 @@ import { countGoodReplicas, isAttached, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { flushStream, sendHeldStream } from './stream';
 import { copyFormat, traitsOf } from '../../versions';
+import { awaitPartner, mainChannelOf, pairsAtOnce } from './channels';
 
 /** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
 export const BYTES_PER_US = 100;
@@ -34,8 +35,10 @@ const formatFor = (server: ServerState, { eof, release }: AttachedReplica): numb
 /** Those that can share a copy with the first one that waits. */
 function waitingForStart(server: ServerState): AttachedClient[] {
   const waiting = replicasOf(server).filter(({ replica }) => replica.state === 'waitStart');
-  const [first] = waiting.map(({ replica }) => formatFor(server, replica));
-  return waiting.filter(({ replica }) => formatFor(server, replica) === first);
+  const kinds = waiting.map(
+    ({ replica }) => `${formatFor(server, replica)} ${replica.isRdbChannel === true}`,
+  );
+  return waiting.filter((_, i) => kinds[i] === kinds[0]);
 }
 
 /**
@@ -62,7 +65,8 @@ export function startCopy(server: ServerState, out: Outbox): void {
   const waiting = waitingForStart(server);
   const { rdbFormat } = traitsOf(server);
   const [format = rdbFormat] = waiting.map(({ replica }) => formatFor(server, replica));
-  const isFiltered = format !== rdbFormat || waiting.some(({ replica }) => replica.withoutKeys);
+  const isFiltered =
+    format !== rdbFormat || waiting.some(({ replica }) => replica.withoutKeys || replica.isRdbChannel);
   const toSockets =
     (server.parameters['repl-diskless-sync'] || isFiltered) && waiting.every(({ replica }) => replica.eof);
   if (!toSockets) {
@@ -89,7 +93,7 @@ export function joinCopy(server: ServerState, client: AttachedClient, out: Outbo
   )?.replica;
   if (!first || (first.eof && !replica.eof) || (first.psync2 && !replica.psync2) || replica.withoutKeys)
     return;
-  if (formatFor(server, replica) !== child.file.format) return;
+  if (formatFor(server, replica) !== child.file.format || replica.isRdbChannel) return;
   beginCopy(server, client, child.file, out);
   if (!replica.rdbOnly) replica.held = [...(first.held ?? [])];
   replica.from = first.from;
@@ -105,9 +109,14 @@ function beginCopy(server: ServerState, client: AttachedClient, file: RdbFile, o
   replica.held = replica.rdbOnly ? null : [];
   replica.from = server.offset;
   server.selected = null; // a replica that begins here has not got any SELECT
-  if (replica.isOld) return;
+  const main = mainChannelOf(server, replica)?.replica;
+  if (main?.state === 'waitChannel') Object.assign(main, { state: 'beside', from: server.offset });
+  const awaitsMain = replica.isRdbChannel && !pairsAtOnce(server);
+  if (awaitsMain) awaitPartner(server, client);
+  else if (replica.isOld) return;
   const { replid, offset } = file.history ?? server;
-  const reply = createReply(simple(`FULLRESYNC ${replid} ${offset}`), {
+  const answer = awaitsMain ? `ENDOFF:${offset} ${replid} -1 ${client.id}` : `FULLRESYNC ${replid} ${offset}`;
+  const reply = createReply(simple(answer), {
     exchange: 0,
     cause: NO_NOTE,
     write: null,
@@ -176,7 +185,7 @@ function createPart(
   return { immutable: true, kind: 'snapshot', bytes: part + frame, part, size, file: isLast ? whole : null };
 }
 
-function putOnline(server: ServerState, client: AttachedClient, out: Outbox): void {
+export function putOnline(server: ServerState, client: AttachedClient, out: Outbox): void {
   const { replica } = client;
   if (replica.rdbOnly) return closeClient(server, client, out);
   replica.state = 'online';
@@ -192,11 +201,12 @@ function putOnline(server: ServerState, client: AttachedClient, out: Outbox): vo
 export function onCopyDone(server: ServerState, child: Child, out: Outbox): void {
   for (const client of replicasOf(server)) {
     const { connection, replica } = client;
-    if (replica.state !== 'waitEnd') continue;
+    const isMain = replica.state === 'beside' && pairsAtOnce(server);
+    if (replica.state !== 'waitEnd' && !isMain) continue;
     if (child.isKilled) closeClient(server, client, out);
     else if (child.target === 'replicas') {
       putOnline(server, client, out);
-      replica.startsOnAck = true;
+      replica.startsOnAck = !isMain;
     } else {
       replica.state = 'sendBulk';
       setPartTimer(FILE_TIMER, connection, fileEnd(child.file, 0, out), out);

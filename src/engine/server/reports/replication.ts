@@ -1,4 +1,4 @@
-// # Replication of INFO, line by line as 7.0.15 prints it, and ROLE. Source: SPEC C10; genRedisInfoString, roleCommand.
+// # Replication of INFO, line by line as each version prints it, and ROLE. Source: SPEC C10, R35; genRedisInfoString, roleCommand.
 import type { Instant } from '../../kernel/time';
 import { addressOf, replicasOf } from '../replication/attached';
 import type { AttachedClient } from '../replication/attached';
@@ -6,17 +6,21 @@ import { array, bulk, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { MasterLink, ServerState } from '../state';
 import { secondsAgo } from './figures';
+import { traitsOf } from '../../versions';
+import { mainChannelOf, pairsAtOnce } from '../replication/channels';
 
 export function replicationLines(server: ServerState, now: Instant): string[] {
   const { backlog, parameters } = server;
-  const attached = replicasOf(server);
+  const { copyChannel } = traitsOf(server);
+  const attached = replicasOf(server).filter(({ replica }) => !mainChannelOf(server, replica));
   const counted = parameters['min-replicas-to-write'] > 0 && parameters['min-replicas-max-lag'] > 0;
   return [
     `role:${server.master === null ? 'master' : 'slave'}`,
     ...(server.master === null ? [] : masterLines(server.master, server, now)),
     `connected_slaves:${attached.length}`,
     ...(counted ? [`min_slaves_good_slaves:${server.goodReplicas}`] : []),
-    ...attached.map((client, i) => `slave${i}:${replicaFields(client, now)}`),
+    ...attached.map((client, i) => `slave${i}:${replicaFields(server, client, now)}`),
+    ...(copyChannel === 'dual-channel' ? [`replicas_waiting_psync:${countUnpaired(server)}`] : []),
     `master_failover_state:${failoverWord(server)}`,
     `master_replid:${server.replid}`,
     `master_replid2:${server.replid2}`,
@@ -40,15 +44,57 @@ const states = {
   waitStart: 'wait_bgsave',
   waitEnd: 'wait_bgsave',
   sendBulk: 'send_bulk',
+  waitChannel: 'wait_bgsave',
   online: 'online',
 } as const;
 
-function replicaFields(client: AttachedClient, now: Instant): string {
+const countUnpaired = ({ unpaired = [] }: ServerState): number => unpaired.length;
+
+/** R35. The state of a connection that gets the stream beside a copy, and the last field of a replica. */
+function channelWords(
+  server: ServerState,
+  { replica }: AttachedClient,
+): readonly [beside: string, last: string] {
+  const type = replica.isRdbChannel ? 'rdb-channel' : replica.state === 'beside' ? 'main-channel' : 'replica';
+  if (traitsOf(server).copyChannel === null) return ['', ''];
+  return pairsAtOnce(server) ? ['send_bulk_and_stream', ',io-thread=0'] : ['bg_transfer', `,type=${type}`];
+}
+
+/** The buffer grows by blocks, which hold a little less than they take. */
+const inBlocks = (bytes: number, block: number): number => Math.ceil(bytes / (block - BLOCK_FRAME)) * block;
+const BLOCK_FRAME = 24;
+
+/** R35. The stream that a replica keeps during a copy. */
+function bufferLines(server: ServerState, { earlyBytes, attempts, allAttempts }: MasterLink): string[] {
+  if (traitsOf(server).copyChannel === null) return [];
+  const [name, block] = pairsAtOnce(server)
+    ? ['replica_full_sync_buffer', 1_048_560]
+    : ['replicas_repl_buffer', 20_464];
+  return [
+    `${name}_size:${inBlocks(earlyBytes, block)}`,
+    `${name}_peak:${inBlocks(server.earlyPeak ?? 0, block)}`,
+    ...(pairsAtOnce(server)
+      ? [`master_current_sync_attempts:${attempts}`, `master_total_sync_attempts:${allAttempts}`]
+      : []),
+  ];
+}
+
+function uptimeLines({ state, upSince, downSince, secondsDown }: MasterLink, now: Instant): string[] {
+  return [
+    ...(state === 'connected'
+      ? [`master_link_up_since_seconds:${secondsAgo(upSince, now)}`, 'master_client_io_thread:0']
+      : []),
+    `total_disconnect_time_sec:${secondsDown + (downSince === null ? 0 : secondsAgo(downSince, now))}`,
+  ];
+}
+
+function replicaFields(server: ServerState, client: AttachedClient, now: Instant): string {
   const { ip, port } = addressOf(client);
   const { state, ackAt, ackOffset } = client.replica;
-  const word = state === 'handshake' ? '' : states[state];
+  const [beside, last] = channelWords(server, client);
+  const word = state === 'handshake' ? '' : state === 'beside' ? beside : states[state];
   const lag = state === 'online' ? secondsAgo(ackAt, now) : 0;
-  return `ip=${ip},port=${port},state=${word},offset=${ackOffset},lag=${lag}`;
+  return `ip=${ip},port=${port},state=${word},offset=${ackOffset},lag=${lag}${last}`;
 }
 
 function masterLines(link: MasterLink, server: ServerState, now: Instant): string[] {
@@ -63,10 +109,12 @@ function masterLines(link: MasterLink, server: ServerState, now: Instant): strin
     `master_sync_in_progress:${link.state === 'transfer' ? 1 : 0}`,
     `slave_read_repl_offset:${link.unread.at(-1)?.offset ?? offset}`,
     `slave_repl_offset:${offset}`,
+    ...bufferLines(server, link),
     ...transferLines(link, now),
     ...(up
       ? []
       : [`master_link_down_since_seconds:${link.downSince === null ? -1 : secondsAgo(link.downSince, now)}`]),
+    ...(pairsAtOnce(server) ? uptimeLines(link, now) : []),
     `slave_priority:${parameters['replica-priority']}`,
     `slave_read_only:${parameters['replica-read-only'] ? 1 : 0}`,
     `replica_announced:${parameters['replica-announced'] ? 1 : 0}`,

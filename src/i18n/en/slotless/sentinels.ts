@@ -105,6 +105,14 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       .join(' ')
       .trim(),
   }),
+  coordinated: ({ sentinel, replica, votes }) => ({
+    headline: `${sentinel} ${votes ? 'asks to lead' : 'leads'} a coordinated failover`,
+    line: votes
+      ? `It needs ${some(votes.need, 'vote', 'votes')} and has ${few(votes.have)}.`
+      : replica === null
+        ? 'It chooses the best replica.'
+        : `The master is to hold back writes, and to hand over when ${replica} has them all.`,
+  }),
   tooFew: ({ node, wanted, served, readable, shortage, have, need, reset }) => ({
     headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
     line:

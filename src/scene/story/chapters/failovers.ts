@@ -173,7 +173,9 @@ export const failovers = {
     const [note] = all(chapter, '+selected-slave');
     const [promoted] = all(chapter, 'becameMaster');
     const isDone = promoted !== undefined || has(chapter, '+promoted-slave');
-    const step = has(chapter, '-failover-abort-slave-timeout') ? 'aborted' : isDone ? 'done' : 'chosen';
+    const isAborted =
+      has(chapter, '-failover-abort-slave-timeout') || has(chapter, '-failover-abort-master-timeout');
+    const step = isAborted ? 'aborted' : isDone ? 'done' : 'chosen';
     return note ? { by: note.process, node: note.about, step, undeleted: undeletedIn(promoted) } : null;
   },
   noneChosen: ({ about, notes: [{ context }] }) => ({ by: about, unfit: context?.unfit ?? [] }),

@@ -269,6 +269,7 @@ const places: Places = {
   '+slave-reconf-done': choosing,
   '-slave-reconf-sent-timeout': choosing,
   '+slave-reconf-sent-be': choosing,
+  '-failover-abort-master-timeout': choosing,
   '-failover-abort-slave-timeout': choosing,
   '-failover-abort-no-good-slave': (note) => begins('noneChosen', note.process),
   '+switch-master': switchPlace,

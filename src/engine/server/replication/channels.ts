@@ -1,0 +1,70 @@
+// The master's end of a full copy on two connections: what a replica says about them, and how they are paired.
+// Source: SPEC R33, R34; replconfCommand and syncCommand of Redis 8 and Valkey. Boundary: rdbChannel.ts is the replica's end.
+import type { Outbox } from '../../kernel/process';
+import { traitsOf } from '../../versions';
+import { readLong, readRange } from '../commands/integers';
+import { error } from '../reply';
+import type { Reply } from '../reply';
+import type { AttachedReplica, Connected, ServerState } from '../state';
+import { createAttachedReplica, replicasOf } from './attached';
+import type { AttachedClient } from './attached';
+import { channelCapability } from './rdbChannel';
+
+/** R33. Redis 8 has the stream and the copy begin together, and lists the two connections as one replica. */
+export const pairsAtOnce = (server: ServerState): boolean =>
+  traitsOf(server).copyChannel === 'rdb-channel-repl';
+
+/** Whether this master sends a copy on a second connection to a replica with that capability. */
+export const offersChannel = (server: ServerState, capability: string): boolean =>
+  capability === channelCapability(server) &&
+  (server.parameters['repl-diskless-sync'] || !pairsAtOnce(server));
+
+/** R33. The first connection of the replica whose second one this is. */
+export const mainChannelOf = (
+  server: ServerState,
+  { isRdbChannel, partner }: AttachedReplica,
+): AttachedClient | undefined =>
+  isRdbChannel && partner !== undefined ? replicasOf(server).find(({ id }) => id === partner) : undefined;
+
+/** The options of REPLCONF that are about the two connections. */
+export function tellAboutChannel(
+  server: ServerState,
+  client: Connected,
+  option: string | undefined,
+  value: string,
+  out: Outbox,
+): Reply | 'unknown' | null {
+  if (traitsOf(server).copyChannel === null) return 'unknown';
+  const own = pairsAtOnce(server)
+    ? ['main-ch-client-id', 'rdb-no-compress', 'rdb-no-checksum']
+    : ['set-rdb-client-id'];
+  if (option === undefined || (option !== 'rdb-channel' && !own.includes(option))) return 'unknown';
+  const number = option === own[0] ? readLong(value) : readRange(value, 0n, 1n);
+  if (typeof number !== 'number') return number;
+  const objection = option === own[0] ? whyNoPartner(server, number) : null;
+  if (objection !== null) return objection;
+  const replica = (client.replica ??= createAttachedReplica(out.now));
+  if (option === own[0]) replica.partner = number;
+  if (option === 'rdb-channel') replica.isRdbChannel = number === 1;
+  return null;
+}
+
+/** Valkey remembers a second connection that has ended, because a small copy may be there before the first one asks. */
+function whyNoPartner(server: ServerState, id: number): Reply | null {
+  if (!pairsAtOnce(server))
+    return server.unpaired?.includes(id) ? null : error(`ERR Unrecognized RDB client id ${id}`);
+  const isWaiting = replicasOf(server).some((main) => main.id === id && main.replica.state === 'waitChannel');
+  return isWaiting ? null : error(`ERR Unrecognized RDB client id: ${id}`);
+}
+
+const MOST_UNPAIRED = 64; // a real server forgets them after a minute
+
+/** R34. This second connection has been told where its copy ends. */
+export function awaitPartner(server: ServerState, { id }: Connected): void {
+  server.unpaired = [...(server.unpaired ?? []), id].slice(-MOST_UNPAIRED);
+}
+
+export function pair(server: ServerState, replica: AttachedReplica): void {
+  replica.state = 'beside';
+  server.unpaired = (server.unpaired ?? []).filter((id) => id !== replica.partner);
+}
