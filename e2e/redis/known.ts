@@ -13,6 +13,7 @@ export type Reason = 'notObeyed' | 'writableReplica' | 'publishedToOneself' | 'f
 export const newerReasons = {
   dataCommand:
     'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past.',
+  encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
   debugSubcommand: 'DEBUG subcommands that 7.0 lacks say that they are not simulated.',
 } as const;
 
@@ -47,6 +48,7 @@ const onBoth: readonly Difference[] = [
     'node n1 ZMPOP 1 z MIN',
   ),
   ...all('dataCommand', 'scan', 'node n1 SCAN -1 MATCH nothing', 'node n1 SCAN " 0"'),
+  ...all('encodedAs70', 'read-back', 'node n1 INFO persistence'),
   ...all('debugSubcommand', 'expert', 'node n1 DEBUG DICT-RESIZING 1'),
 ];
 

@@ -210,6 +210,16 @@ export const masks: readonly Mask[] = [
     'master_link_up_since_seconds|total_disconnect_time_sec',
     'whole seconds depend on when a run begins',
   ),
+  inInfo(
+    'master_(?:current|total)_sync_attempts',
+    'a replica tries again at a cron, which has a phase of its own',
+  ),
+  {
+    of: /^info/i,
+    find: /(?<=^server_mode:sentinel$[^]*^configured_hz:)\d+/gm,
+    show: '<n>',
+    why: 'a sentinel of Valkey draws it anew at every tick',
+  },
   inInfo('master_last_io_seconds_ago', 'keep-alives have a phase of their own'),
   {
     of: /^info/i,

@@ -6,7 +6,7 @@ import { eachEntry, thawDataset } from './keyspace/dataset';
 import { deleteExpired, hasRunOut, unixTimeMs } from './keyspace/expiry';
 import { randomId } from './lifecycle';
 import { note } from './notes';
-import { openAppendOnlyFile } from './persistence/aof';
+import { adoptAsBase, openAppendOnlyFile } from './persistence/aof';
 import { unixTime } from './persistence/clock';
 import { diskAt, fileToLoad } from './persistence/disk';
 import { startLoading } from './persistence/loading';
@@ -49,9 +49,10 @@ export function startServer(server: ServerState, asReplica: boolean, out: Outbox
 }
 
 /** D6. A settled replica has begun its file after it had copied its master. */
-function countCopyAsRewrite({ persistence }: ServerState): void {
-  const { aof } = persistence;
-  if (aof.state !== 'on') return;
+function countCopyAsRewrite(server: ServerState): void {
+  const { persistence } = server;
+  const { aof, disk } = persistence;
+  if (aof.state !== 'on' || (disk.rdb !== null && adoptAsBase(server, disk.rdb))) return;
   aof.currentBytes = aof.baseBytes;
   aof.rewriteBase = aof.baseBytes;
   persistence.lastRewriteTook = 0;

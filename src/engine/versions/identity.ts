@@ -59,7 +59,7 @@ export const identityTraits = {
   refusedForDatabases: row<readonly string[]>(['select', 'move', 'copy'], ['select', 'move'], []),
   /** U9. In a cluster the parameter `databases` becomes 1. */
   cutsDatabases: row(false, true, false),
-  /** U10. CLIENT UNBLOCK leaves a paused client alone, and a SHUTDOWN that was given up does no harm. */
+  /** U10. CLIENT UNBLOCK leaves a paused client alone, and one that waits in SHUTDOWN. */
   survivesUnblocking: row(false, true, true),
   /** U7. `multi` in CLIENT LIST is 0 from the first WATCH or MULTI on, and in a spoilt transaction. */
   keepsEmptyQueue: row(false, false, true),

@@ -14,6 +14,8 @@ export const replicationTraits = {
   checksCopyFirst: row(false, false, true),
   /** R31. A replica reads a full copy that has arrived at its next replicationCron, and not at once. */
   loadsCopyAtCron: row(false, false, true),
+  /** R31. A full copy becomes the base of the replica's append-only file as it is. */
+  reusesCopyAsBase: row(false, false, true),
   /** R32. A master says `ping` when a replica begins to follow a stream that is still empty. */
   pingsEmptyStream: row(false, false, true),
   /** R33, R34. How a full copy can have a connection of its own. It also decides which fields INFO has about copies. */
@@ -47,6 +49,8 @@ export const replicationTraits = {
     'master-reboot-down-after-period',
     'primary-reboot-down-after-period',
   ),
+  /** Q14. A sentinel loads the built-in module, too. */
+  sentinelHasModule: row(false, false, true),
   /** Q13. INFO has sentinel_total_tilt. */
   countsTilts: row(false, true, true),
 } as const;

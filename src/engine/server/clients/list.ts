@@ -54,6 +54,7 @@ export function flagsOf(client: Connected): string {
   const letters = [
     [client.monitor, 'O'],
     [isReplica, 'S'],
+    [client.replica?.isRdbChannel === true && client.replica.partner !== undefined, 'C'],
     [client.isMaster, 'M'],
     [client.subscriptions !== null, 'P'],
     [client.transaction !== null, 'x'],
@@ -178,7 +179,11 @@ const newerFields: Readonly<
     ['resp', ['lib-name', libraryName], ['lib-ver', libraryVersion]],
   ],
   redis: (client, fields) => [
-    ['omem', ['omem-shared', 0], ['omem-unshared', fields.find(([name]) => name === 'omem')?.[1] ?? 0]],
+    [
+      'omem',
+      ['omem-shared', 0],
+      ['omem-unshared', client.replica ? 0 : (fields.find(([name]) => name === 'omem')?.[1] ?? 0)],
+    ],
     ['lib-ver', ['io-thread', 0], ...traffic(client)],
     [
       'tot-cmds',

@@ -7,7 +7,7 @@ import type { Call, Command } from '../commands/table';
 import { isKnown } from '../commands/checks';
 import { parseLong } from '../commands/integers';
 import { refusal } from '../render';
-import { OK, bulk, error, integer, map } from '../reply';
+import { OK, array, bulk, error, integer, map } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { setName } from './name';
@@ -106,7 +106,10 @@ const greeting = ({ client, process: { server }, reports: { mode } }: ServerCall
     ...(mode === undefined
       ? [[bulk('role'), bulk(server.master === null ? 'master' : 'replica')] as const]
       : []),
-    [bulk('modules'), modulesOf(server)],
+    [
+      bulk('modules'),
+      mode === undefined || traitsOf(server).sentinelHasModule ? modulesOf(server) : array([]),
+    ],
     ...[server.parameters['availability-zone']]
       .filter((zone) => zone !== '')
       .map((zone) => [bulk('availability_zone'), bulk(zone)] as const),

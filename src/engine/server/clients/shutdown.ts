@@ -156,7 +156,7 @@ function cancel(server: ServerState, out: Outbox, asker: Connected | null = null
   for (const client of server.clients.values()) {
     if (client.blocked?.type !== 'shutdown') continue;
     endWaitingWith(server, client, error('ERR Errors trying to SHUTDOWN. Check logs.'), out);
-    client.isFatal = client !== asker && !traitsOf(server).survivesUnblocking;
+    client.isFatal = client !== asker;
   }
   unpauseClients(server, 'shutdown', out);
 }

@@ -13,6 +13,7 @@ import { appendOnlyFile } from './disk';
 import { takeBase } from './rdbFile';
 import type { Child, RdbFile } from './shapes';
 import { followSync } from './synced';
+import { traitsOf } from '../../versions';
 
 /** D6. Whether commands are appended, also to a new file whose first base is still being written. */
 export const isAppending = ({ persistence: { aof, child } }: ServerState): boolean =>
@@ -91,6 +92,19 @@ export function startAppendOnly(server: ServerState, out: Outbox, inTransaction 
     killRewrite(server);
     rewriteInBackground(server, out);
   }
+}
+
+/** R31. Begins the file with a full copy as its base, if the version does that. Returns whether it has. */
+export function adoptAsBase(server: ServerState, file: RdbFile): boolean {
+  if (!traitsOf(server).reusesCopyAsBase || !server.parameters['aof-use-rdb-preamble']) return false;
+  const { aof } = server.persistence;
+  setBase(server, file, { appended: 0, changes: 0 });
+  aof.currentBytes = file.bytes;
+  aof.rewriteBase = file.bytes;
+  aof.dirtySeen = server.dirty;
+  aof.syncedOffset = server.offset;
+  aof.state = 'on';
+  return true;
 }
 
 /** D6. Turns the file off. It stays on the disk as it is. */

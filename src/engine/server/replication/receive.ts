@@ -6,7 +6,7 @@ import { thawDataset } from '../keyspace/dataset';
 import { dropKeys } from '../keyspace/changes';
 import { emptyDataset } from '../keyspace/slots';
 import type { SnapshotMessage } from '../messages';
-import { startAppendOnly, stopAppendOnly } from '../persistence/aof';
+import { adoptAsBase, startAppendOnly, stopAppendOnly } from '../persistence/aof';
 import { killSave } from '../persistence/child';
 import { unixTime } from '../persistence/clock';
 import { replaceRdb } from '../persistence/disk';
@@ -85,7 +85,7 @@ export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): voi
   onLinkUp(server, master, out);
   if (master.connection === null) loseMaster(server, out);
   else if (streamed) acknowledge(server, master, out);
-  if (server.parameters.appendonly) startAppendOnly(server, out);
+  if (server.parameters.appendonly && !adoptAsBase(server, file)) startAppendOnly(server, out);
 }
 
 /** How much of a full copy has arrived, from 0 to 1. Null if none is under way. */

@@ -28,12 +28,12 @@ import {
 /** R6, R22. Connects to the master. If its name does not resolve, the next cron tries again. */
 export function connectToMaster(server: ServerState, out: Outbox): void {
   const link = linkOf(server);
+  link.attempts += 1;
+  link.allAttempts += 1;
   const ip = out.resolve(link.address.ip);
   if (ip === null) return;
   link.at = { ip, port: link.address.port };
   link.connection = out.connect(link.at, 'client');
-  link.attempts += 1;
-  link.allAttempts += 1;
   link.state = 'connecting';
   link.awaiting = null;
   link.transfer = null;
