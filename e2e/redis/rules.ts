@@ -1,6 +1,8 @@
 // The table of what is hidden before replies are compared, each entry with its reason: what differs between any two runs of a
 // real server, or belongs to the machine. What has no order is orders.ts. Everything else must be equal.
 
+import { migrationMasks } from './versions/migrationMasks';
+
 export interface Moment {
   /** Milliseconds since 1970 on the clock of whoever answered. */
   readonly now: number;
@@ -57,6 +59,7 @@ function sortReplicas(lines: string): string {
 }
 
 export const masks: readonly Mask[] = [
+  ...migrationMasks,
   {
     of: /^pttl/i,
     find: /(?<=^\(integer\) )\d+$/,
