@@ -17,6 +17,7 @@ export type FieldsOf<T extends NoteType> = {
 
 export type Examples = { readonly [T in NoteType]: readonly [process: string, fields: FieldsOf<T>] };
 
+const moving = { slots: '0-99', from: 'n1', to: 'n2' };
 const [about, master, slots, key, address] = ['n1', 'n1', '0-5460', 'foo', '127.0.0.1:7009'];
 const [epoch, offset, slot, socket, needed, quorum, keys, bytes] = [7, 420, 12_182, 1, 2, 2, 50, 900];
 const argv = ['SET', key, 'bar'];
@@ -95,6 +96,12 @@ const members = {
   keyMigrated: ['n3', { key, to: 'n2', copy: false }],
   migrationFailed: ['n3', { to: 'n2', error: 'BUSYKEY Target key name already exists.' }],
   keysDeleted: ['n1', { slots: '0-99', keys }],
+  slotMigrationStarted: ['n2', moving],
+  slotSnapshotBegun: ['n1', { ...moving, keys }],
+  slotMigrationPaused: ['n1', moving],
+  slotsTakenOver: ['n2', { ...moving, epoch }],
+  slotMigrationFailed: ['n2', { ...moving, why: 'connectionLost', retries: true }],
+  slotsTrimmed: ['n1', { slots: '0-99', keys }],
   redirected: ['n1', { slot, to: 'n3', how: 'MOVED' }],
   epochCollision: ['n1', { with: 'n2', epoch }],
   epochBumped: ['n2', { epoch, why: 'SETSLOT' }],

@@ -10,6 +10,7 @@ import { code, codes, entries, table } from './markdown';
 import type { Regions } from './markdown';
 import { examples, groups } from './noteExamples';
 import type { FieldsOf } from './noteExamples';
+import { migrationFailures } from '../../src/i18n/en/migration/notes';
 
 const subjects: Readonly<Record<string, string>> = {
   clients: 'A real client',
@@ -80,7 +81,8 @@ const whys: Choices<'why'> = {
   handoverSkipped: { oldReplica: true, noReplica: true },
   clusterDown: { uncovered: true, minority: true },
   replicates: { told: true, followed: true },
-  epochBumped: { BUMPEPOCH: true, SETSLOT: true, TAKEOVER: true },
+  epochBumped: { BUMPEPOCH: true, SETSLOT: true, TAKEOVER: true, MIGRATION: true },
+  slotMigrationFailed: migrationFailures,
   gaveUp: { hops: true, timeout: true, unreachable: true },
   writeLost: catalogue.reading.ledger.why,
 };

@@ -2,6 +2,8 @@
 import type { Survey } from '../../src/engine';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { oneOf } from './randomWorld';
+import type { Order } from '../../src/engine/versions/migrationOrder';
+import { drawMigration } from '../../src/node/cli/swarm/drawMigration';
 
 export interface PlannedMove {
   readonly line: string;
@@ -27,5 +29,25 @@ export function brokenReshard({ nodes }: Survey, chance: Chance): PlannedMove[] 
       line: `${oneOf(chance, ['kill', 'kill', 'kill', 'unplug', 'freeze'])} ${oneOf(chance, [from, to, to])}`,
       wait: 2_000_000 + chance(10_000_000),
     },
+  ];
+}
+
+/** The same for an atomic migration, which may also be cancelled or left alone. */
+export function brokenMigration(survey: Survey, chance: Chance): PlannedMove[] {
+  const drawn = drawMigration(survey, chance);
+  if (drawn === null) return [];
+  const { source, target, begin, cancel } = drawn;
+  const lineOf = ({ id, argv }: Order): string => `node ${id} ${argv.join(' ')}`;
+  const end = oneOf(chance, [source, target]);
+  const faults = [
+    `kill ${end}`,
+    `freeze ${end}`,
+    `cut ${source} | ${target}`,
+    lineOf(cancel),
+    `node ${end} PING`,
+  ];
+  return [
+    ...begin.map((order) => ({ line: lineOf(order), wait: 1000 + chance(oneOf(chance, [3000, 300_000])) })),
+    { line: oneOf(chance, faults), wait: 2_000_000 + chance(10_000_000) },
   ];
 }

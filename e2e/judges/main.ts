@@ -1,4 +1,4 @@
-// `npm run judge -- claims|sequence|service|verdicts|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
+// `npm run judge -- claims|migrations|sequence|service|verdicts|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
 import { parseArgs } from 'node:util';
 import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
@@ -24,6 +24,7 @@ import { screensOf } from './screens';
 import { checkSequence } from './sequence/checkSequence';
 import { checkService } from './probes';
 import { quantile } from '../../src/analysis/study/summary';
+import { judgeMigrations } from './migrations';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -138,8 +139,13 @@ function read(): void {
   }
 }
 
-const command = new Map(Object.entries({ claims, sequence, service, verdicts, read })).get(
+function migrations(): void {
+  const failed = seeds.flatMap((seed) => judgeMigrations(seed) ?? []);
+  report(failed.map((transcript) => ({ kind: /: (.{2,12})/.exec(transcript)?.[1] ?? '', transcript })));
+}
+
+const command = new Map(Object.entries({ claims, migrations, sequence, service, verdicts, read })).get(
   positionals[0] ?? '',
 );
-if (!command) throw new Error('expected claims, sequence, service, verdicts or read');
+if (!command) throw new Error('expected claims, migrations, sequence, service, verdicts or read');
 command();

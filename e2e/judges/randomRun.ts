@@ -7,7 +7,8 @@ import type { DrawnVersions } from '../../src/node/cli/swarm/drawVersions';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { copyRun, isMistake, parseTimed } from '../../src/runs/transcript';
-import { brokenReshard } from './brokenReshard';
+import { migratesAtomically } from '../../src/engine/versions';
+import { brokenMigration, brokenReshard } from './brokenReshard';
 import type { PlannedMove } from './brokenReshard';
 import { keyLoss } from './keyLoss';
 import { drawLines } from './randomActions';
@@ -69,6 +70,9 @@ function firstMoves(simulation: Simulation, chance: Chance, breaksReshard: boole
   const { seed, config } = simulation;
   if (isLabSeed(seed)) return drawSetUp(seed, chance);
   if (seed >= FIRST_PRELOADED_SEED && chance(5) > 0) return keyLoss(simulation.survey(), config, chance);
+  const isAtomic = simulation.survey().nodes.every((node) => migratesAtomically(node, node));
+  if (isAtomic && config.deployment === 'cluster' && (breaksReshard || seed % 2 === 0))
+    return brokenMigration(simulation.survey(), chance);
   return breaksReshard ? brokenReshard(simulation.survey(), chance) : [];
 }
 

@@ -177,3 +177,4 @@ export interface Listener {
 
 export type ProcessStatus = 'up' | 'frozen' | 'dead';
 export type { Duration, Instant, Message, NoteNumber, ProcessIndex };
+export type { MigrationFailure } from './cluster/notes';

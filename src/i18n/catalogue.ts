@@ -35,6 +35,7 @@ import type { YoursTexts } from './yours';
 import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
 import type { StartTexts } from './start';
+import type { MigrationNote } from './migration';
 
 /** The note of one type, also if several types share a shape. */
 export type NoteOf<K extends NoteType, N = Note> = N extends { readonly type: infer T }
@@ -68,6 +69,7 @@ export type OperationNote =
   | 'keyMigrated'
   | 'migrationFailed'
   | 'keysDeleted'
+  | MigrationNote
   | 'replicaMigrated'
   | 'manualFailoverStarted'
   | 'writesPaused'

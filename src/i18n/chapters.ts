@@ -5,6 +5,7 @@ import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
 import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
 import type { PresetName } from './labels';
+import type { MigrationSummary } from './migration';
 
 /** `cluster` replaces any master by itself, `anyCluster` may not. `lowQuorum` is less than a majority of the sentinels. */
 export type StartKind =
@@ -256,6 +257,7 @@ export type ChapterSummary =
       readonly before: number;
       readonly writes: number;
     }
+  | MigrationSummary
   | {
       readonly type: 'moved';
       readonly from: readonly string[];

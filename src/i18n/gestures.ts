@@ -6,6 +6,7 @@ export interface GestureRefusal {
     | 'busy' // redis-cli --cluster is at work
     | 'stopped' // `node` is dead or frozen
     | 'openSlot' // at `node`
+    | 'migrating' // `node` takes part in an atomic migration
     | 'unsettled' // any other trouble in the cluster
     | 'noTarget'
     | 'notEmpty' // slots are dropped elsewhere than on a master without any

@@ -143,5 +143,7 @@ export type PresetName =
   | 'partition'
   | 'zones'
   | 'upgrade'
+  | 'reshard'
+  | 'atomic-migration'
   | 'lab'
   | 'sentinel-zones';

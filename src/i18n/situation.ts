@@ -2,6 +2,7 @@
 // Boundary: types only; scene/story finds out which one holds.
 import type { CopyLoop, Range } from '../engine/survey/view';
 import type { Away, Outage } from './outage';
+import type { MigrationSituation } from './migration';
 
 /** The page's text. The headline begins with its subject and has at most about 45 characters. */
 export interface Said {
@@ -261,7 +262,8 @@ export type Situation =
   | { readonly type: 'notHandedOver'; readonly node: string; readonly master: string }
   /** redis-cli moves slots to another master. `from` and `to` are null if there are several. */
   | { readonly type: 'moving'; readonly from: string | null; readonly to: string | null }
-  /** The same for a slot that is open while redis-cli does not move it. */
+  | MigrationSituation
+  /** Like `moving`, for a slot that is open while redis-cli does not move it. */
   | { readonly type: 'openSlot'; readonly from: string | null; readonly to: string | null }
   /** Every slot is served, but writes are at risk, or were lost with a slot that is still open. */
   | ({ readonly type: 'astray' } & Cost)

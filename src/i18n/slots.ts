@@ -25,6 +25,8 @@ export interface SlotTexts {
   readonly to: string;
   readonly count: string;
   readonly move: string;
+  readonly atomically: string;
+  readonly cancel: (from: string, to: string) => string;
   readonly moving: (count: number, from: string, to: string) => string;
   /** A range was dragged, and its new owner is not chosen yet. */
   readonly chosen: (count: number, from: string) => string;

@@ -31,6 +31,7 @@ export type StateKind =
   | 'newAddress'
   // Planned changes.
   | 'handsOver'
+  | 'givesSlots'
   | 'takesOver'
   | 'shutsDown'
   | 'shutDown'

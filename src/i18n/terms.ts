@@ -24,6 +24,7 @@ export const termIds = [
   'fullResync',
   'acknowledged',
   'moved',
+  'atomicMigration',
   'slotTable',
   'clusterdown',
   'fullCoverage',

@@ -4,22 +4,28 @@ import type { Erasure, Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { isDeletion } from './write';
 import type { Write } from './write';
+import type { Arrival, Handover } from '../cluster/migration/shapes';
+import { contains } from '../cluster/slots';
 
 interface Parent extends Mark {
   /** The child continues the parent's offsets, so a server with less of the child also has less of the parent. */
   readonly shared: boolean;
 }
 
-/** By replid: the history before it, and up to where that belongs to it. */
-export type Histories = Map<string, Parent>;
+export interface Histories {
+  /** By replid: the history before it, and up to where that belongs to it. */
+  readonly parents: Map<string, Parent>;
+  /** W14. The atomic slot migrations that have been completed, in their order. */
+  readonly handovers: Handover[];
+}
 
-export const createHistories = (): Histories => new Map();
+export const createHistories = (): Histories => ({ parents: new Map(), handovers: [] });
 
 /** W2. Notes the parent of a server's new history. `before` is its last mark in the same life, or null after a start. */
 export function learnHistory(histories: Histories, before: Mark | null, server: ServerState): void {
   const parent = before === null ? parentOnDisk(server) : parentInLife(server, before);
-  if (parent === null || parent.replid === server.replid || histories.has(server.replid)) return;
-  histories.set(server.replid, parent);
+  if (parent === null || parent.replid === server.replid || histories.parents.has(server.replid)) return;
+  histories.parents.set(server.replid, parent);
 }
 
 /** A file that names its history is continued at its offset. */
@@ -44,7 +50,7 @@ export function reaches(histories: Histories, from: Mark, mark: Mark): boolean {
   let at = from;
   for (;;) {
     if (at.replid === mark.replid) return isUpTo(mark, at);
-    const parent = histories.get(at.replid);
+    const parent = histories.parents.get(at.replid);
     if (parent === undefined) return false;
     at = parent.shared && at.offset < parent.offset ? { ...parent, offset: at.offset } : parent;
   }
@@ -61,7 +67,7 @@ export const includes = (histories: Histories, extent: Extent, mark: Mark): bool
 /** Whether two histories have the same beginning. */
 export function areRelated(histories: Histories, one: Mark, other: Mark): boolean {
   const rootOf = ({ replid }: Mark): string => {
-    const parent = histories.get(replid);
+    const parent = histories.parents.get(replid);
     return parent === undefined ? replid : rootOf(parent);
   };
   return rootOf(one) === rootOf(other);
@@ -72,6 +78,30 @@ export type Written = Mark & Partial<Pick<Write, 'slot' | 'db' | 'key' | 'leaves
 
 /** W2. Whether a data set contains that write. */
 export function holds(histories: Histories, extent: Extent, write: Written): boolean {
+  if (holdsAt(histories, extent, write)) return true;
+  return (
+    histories.handovers.length > 0 &&
+    laterPlaces(histories, write).some((place) => holdsAt(histories, extent, place))
+  );
+}
+
+/** W14. Where the write is in the history of each target that has taken over its slot with it. */
+function laterPlaces(histories: Histories, write: Written): readonly Written[] {
+  const { slot, key = '' } = write;
+  const places: Written[] = [];
+  if (slot === undefined || write.leaves === 'noKeys') return places;
+  for (const { slots, arrivals } of histories.handovers) {
+    if (!contains(slots, slot)) continue;
+    const brings = ({ from, keys }: Arrival): boolean =>
+      (keys?.has(key) ?? true) &&
+      (holdsAt(histories, from, write) || places.some((place) => holdsAt(histories, from, place)));
+    const arrival = arrivals.find(brings);
+    if (arrival) places.push({ ...write, ...arrival.at });
+  }
+  return places;
+}
+
+function holdsAt(histories: Histories, extent: Extent, write: Written): boolean {
   if (!includes(histories, extent, write)) return false;
   if (extent.erased.length === 0) return true;
   return !extent.erased.some(

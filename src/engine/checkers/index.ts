@@ -13,7 +13,7 @@ import type { Memories } from './deleted';
 import { judgeAdrift, judgeLateReply } from './losses';
 import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
-import { isServer, serverNamed, writerOf } from './world';
+import { isServer, serverAt, serverNamed, writerOf } from './world';
 import { strayKey } from './rest';
 import { reviewRisk } from './risk';
 import { forgetFinal } from './undone';
@@ -32,6 +32,7 @@ interface Turn {
     | 'writeAcknowledged'
     | 'keyMigrated'
     | 'slotsAssigned'
+    | 'slotsTakenOver'
     | 'epochBumped'
     | 'epochCollision'
     | 'configEpochSet'
@@ -98,6 +99,8 @@ const upheavals: ReadonlySet<string> = new Set([
   'slotClosed',
   'slotsAssigned',
   'slotsUpdated',
+  'slotsTakenOver',
+  'slotsTrimmed',
   'epochBumped',
   'epochCollision',
   'keyMigrated',
@@ -117,6 +120,7 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
       state.ending = true;
       return;
     case 'keysDeleted':
+    case 'slotsTrimmed':
     case 'nodeReset':
     case 'leftShard':
       state.ledger.past.upheavals.set(process, note);
@@ -138,6 +142,7 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
     case 'promoted':
     case 'voted':
     case 'keyMigrated':
+    case 'slotsTakenOver':
     case 'slotsAssigned':
     case 'epochBumped':
     case 'epochCollision':
@@ -170,6 +175,7 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   const { ledger } = state;
   const process = world.processes[index];
   if (state.ending) lookAtEnd(state, watch);
+  if (state.turns.some(isTakeover)) learnHandover(ledger, world, index);
   if (process && isServer(process.kind))
     lookAfter(ledger, watch, index, (process.state as ServerProcess).server, input);
   else if (process && isClient(process.kind)) {
@@ -179,6 +185,14 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   if (state.turns.length > 0) judgeTurns(state, watch, input, index);
   if (state.promises) checks?.checkAfter(state.promises, world, index, say);
   if (world.now >= state.sweepAt) sweep(state, watch);
+}
+
+const isTakeover = ({ type }: Turn): boolean => type === 'slotsTakenOver';
+
+/** W14. */
+function learnHandover({ histories }: Ledger, world: Observed, index: number): void {
+  const handover = serverAt(world, index)?.cluster?.migrations?.handover;
+  if (handover) histories.handovers.push(handover);
 }
 
 /** A person's action has been carried out. */
@@ -234,6 +248,7 @@ function judge(
     case 'voted':
       if (promises) checks?.checkVote(promises, world, process, turn.epoch, say);
       return;
+    case 'slotsTakenOver':
     case 'slotsAssigned':
     case 'epochBumped':
     case 'epochCollision':

@@ -327,7 +327,7 @@ export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'b
   const place = placeOf(to);
   // The key takes along only the writes that its old owner had: not a deletion, if the key has come back.
   const isTaken = (write: Write): boolean =>
-    isDeletion(write) ? isInMemory(ledger, from, write) : includes(ledger.histories, from.server, write);
+    isInMemory(ledger, from, write) || (!isDeletion(write) && includes(ledger.histories, from.server, write));
   const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
   const earlier = ledger.earlier.writes.get(place);
   if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));

@@ -96,10 +96,10 @@ export function judgeAdrift(ledger: Ledger, world: Observed, say: Say): void {
 /** Notes each lost write once. Writes that may still arrive have to wait. */
 function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], say: Say): void {
   if (losses.length === 0) return;
-  const { extents: byReplica, keys } = underWay(world);
+  const { extents: byReplica, brings } = underWay(world);
   const extents = [...byReplica.values()];
   const isExpected = ({ write }: LostWrite): boolean =>
-    keys.has(write.key) || extents.some((extent) => holds(ledger.histories, extent, write));
+    brings(write.key) || extents.some((extent) => holds(ledger.histories, extent, write));
   for (const loss of losses.filter(isExpected)) ledger.adrift.set(loss.write.number, loss);
   const certain = losses.filter((loss) => !isExpected(loss));
   dismiss(

@@ -124,7 +124,7 @@ export function countLostKeys(watching: Watching, looking: Looking, gone: readon
     if (each.way !== 'slots' && each.way !== 'reset' && copies.some(goesOn)) continue;
     const lost = keysTaken(watching, looking, each).filter((key) => {
       const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
-      if (!place || coming.keys.has(key) || shows(owners.of(keySlot(key)), key)) return false;
+      if (!place || coming.brings(key) || shows(owners.of(keySlot(key)), key)) return false;
       return ![place, placeAt(had, key), ...(copy ? [placeAt(copy, key)] : [])].some(isHeld);
     });
     for (const key of lost) preloaded.places.set(key, null);

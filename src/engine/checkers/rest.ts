@@ -11,6 +11,7 @@ import { copiesOf, versionIn } from './survival';
 import { mastersIn, nodeAt, nodesOf, ownersIn, serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
+import { isSlotHidden } from '../server/keyspace/imports';
 
 /** True, or the first thing that is wrong: a text that begins with the rule. */
 export function atRest(world: Observed, ledger: Ledger, strangers: readonly number[]): true | string {
@@ -62,7 +63,12 @@ export function strayKey({ cluster, server }: SeenServer): string | null {
   if (cluster === null || !iAmMaster(cluster)) return null;
   for (const { key } of entriesIn(databaseAt(server.dataset, 0))) {
     const slot = keySlot(key);
-    if (ownerOf(cluster.ownership, slot) !== cluster.id && !cluster.importing.has(slot)) return key;
+    if (
+      ownerOf(cluster.ownership, slot) !== cluster.id &&
+      !cluster.importing.has(slot) &&
+      !isSlotHidden(server.dataset, slot)
+    )
+      return key;
   }
   return null;
 }

@@ -11,6 +11,8 @@ import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
+import type { SlotSync } from '../cluster/migration/link';
+import { isSlotHidden } from '../server/keyspace/imports';
 
 /** For each key, the last acknowledged write and the last lost one. */
 export interface Survival {
@@ -70,7 +72,9 @@ export function checkSurvival({ written, lost }: Survival, world: Observed, { ro
     }
   }
   for (const [place, write] of nextInLine(lost)) {
-    const copy = copies.find(({ dataset }) => versionIn(dataset, write) === versionAt(write));
+    const copy = copies.find(
+      ({ dataset }) => versionIn(dataset, write) === versionAt(write) && !isSlotHidden(dataset, write.slot),
+    );
     if (copy === undefined) continue;
     lost.delete(place);
     wrong.push(`write ${write.version} to ${write.key} is lost, and ${copy.name} has it`);
@@ -110,6 +114,8 @@ export function copiesOf({ name, server }: SeenServer): Copy[] {
 function isComing(world: Observed, write: Write): boolean {
   for (const { message: sent } of arrivals(world)) {
     const message = sent as ServerMessage;
+    if (sent.kind === 'slotSync' && (sent as SlotSync).commands.some((argv) => isWriting(argv, write)))
+      return true;
     if (message.kind === 'request' && isWriting(message.argv, write)) return true;
     if (message.kind === 'stream' && message.commands.some((argv) => isWriting(argv, write))) return true;
     if (message.kind === 'snapshot' && message.file !== null)

@@ -11,11 +11,16 @@ import { extentOf } from '../server/persistence/rdbFile';
 import type { ServerState } from '../server/state';
 import { serverAt } from './world';
 import type { Observed } from './world';
+import type { SlotSync } from '../cluster/migration/link';
+import { tasksOf } from '../cluster/migration/task';
+import { NO_SLOTS, contains, union } from '../cluster/slots';
+import { keySlot } from '../server/keyspace/slot';
 
 export interface UnderWay {
   /** By process index: what replicas will have when they have read it. */
   readonly extents: ReadonlyMap<number, Extent>;
-  readonly keys: ReadonlySet<string>;
+  /** Whether the key is on its way to another node: by MIGRATE, or with slots that their target is about to take. */
+  readonly brings: (key: string) => boolean;
 }
 
 export interface Arrival {
@@ -27,18 +32,23 @@ export interface Arrival {
 export function underWay(world: Observed): UnderWay {
   const extents = new Map<number, Extent>();
   const keys = new Set<string>();
+  let slots = NO_SLOTS;
   for (const { to, connection, message: sent } of arrivals(world)) {
     const server = serverAt(world, to)?.server;
     const message = sent as ServerMessage;
     if (server === undefined) continue;
-    if (message.kind === 'request') {
+    if (sent.kind === 'slotSync') {
+      const cluster = (sent as SlotSync).step === 'go' ? serverAt(world, to)?.cluster : null;
+      const task = cluster && tasksOf(cluster).find((each) => each.connection === connection);
+      if (task) slots = union(slots, task.slots);
+    } else if (message.kind === 'request') {
       if (message.argv[0]?.startsWith('RESTORE')) keys.add(message.argv[1] ?? '');
     } else if (server.master?.connection === connection) {
       const extent = readTo(extents.get(to) ?? beginningOf(server), message);
       if (extent !== null) extents.set(to, extent);
     }
   }
-  return { extents, keys };
+  return { extents, brings: (key) => keys.has(key) || (slots.count > 0 && contains(slots, keySlot(key))) };
 }
 
 /** The point from which a replica's stream continues. Null if a full copy has not arrived yet. */

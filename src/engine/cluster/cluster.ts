@@ -13,6 +13,7 @@ import { noEntries } from '../kernel/rare';
 import { NO_SLOTS } from './slots';
 import type { PeerTable, Rows } from './table';
 import { isMaster, masterOf } from './table';
+import type { Migrations } from './migration/shapes';
 
 export interface NodeState {
   readonly kind: 'node';
@@ -36,6 +37,8 @@ export interface ClusterState {
   /** Open slots: the node that takes over a slot's keys, and the node that gives them away. */
   readonly migrating: Map<number, OpenSlot>;
   readonly importing: Map<number, OpenSlot>;
+  /** Atomic slot migrations. Null if this node has known none. */
+  migrations: Migrations | null;
   /** Forgotten ids, and the second of the node's clock until which gossip cannot bring them back. */
   readonly forgotten: Map<number, { readonly until: number; readonly why: NoteNumber }>;
   /** S31. Peers that answer but have no link of their own, and since when or their last MEET. */
@@ -206,6 +209,7 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
   unclaimed: NO_SLOTS,
   migrating: new Map(),
   importing: new Map(),
+  migrations: null,
   forgotten: new Map(),
   oneSided: noEntries(),
   unlisted: noEntries(),

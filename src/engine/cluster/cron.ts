@@ -27,6 +27,7 @@ import {
   pongReceived,
 } from './table';
 import { meetOneSided } from './meetAgain';
+import { cronForMigrations } from './migration/watch';
 
 const RANDOM_PING_EVERY = 10; // ticks: one second
 const RANDOM_PING_CANDIDATES = 5;
@@ -45,6 +46,7 @@ export function clusterCron(node: NodeState, out: Outbox): void {
   pingWaitingReplica(node, out);
   startReplication(node, out);
   expireManualFailover(node, now, out);
+  if (cluster.migrations !== null) cronForMigrations(node, out);
   if (!iAmMaster(cluster)) {
     stepManualFailover(node, out);
     stepElection(node, out);

@@ -31,6 +31,10 @@ import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restoreP
 import { completeShardIds } from './shardIds';
 import { copyOpenSlots, offerOpenSlots } from './openSlots';
 import { strayKeyCommands } from './commands/strayKeys';
+import { trimSlotsCommand } from './migration/importCommands';
+import { SNAPSHOT_TIMER } from './migration/snapshot';
+import { onSnapshotTimer } from './migration/source';
+import { onCopied, onFlushed, stepMigrations, takeInput } from './migration/watch';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -40,7 +44,12 @@ export const clusterNode: Behaviour<NodeState> = {
 
 const deployment: Deployment<NodeState> = {
   library: everyCommand,
-  commands: { ...strayKeyCommands, asking: askingCommand, cluster: clusterCommand },
+  commands: {
+    ...strayKeyCommands,
+    asking: askingCommand,
+    cluster: clusterCommand,
+    trimslots: trimSlotsCommand,
+  },
   infoCluster: () => ['cluster_enabled:1'],
   clusterInfo: (process) => infoText(process).trimEnd().split('\r\n'),
   busConnections: ({ cluster }) => busConnections(cluster.table),
@@ -59,6 +68,9 @@ const deployment: Deployment<NodeState> = {
   cron: clusterCron,
   beforeSleep,
   handleBus,
+  takeInput,
+  flushed: onFlushed,
+  copied: onCopied,
 };
 
 function handleBus(node: NodeState, input: Input, out: Outbox): void {
@@ -90,6 +102,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
       break;
     case 'timer':
       if (input.timer === 'acknowledged') onAcknowledged(cluster, input.key, out);
+      else if (input.timer === SNAPSHOT_TIMER) onSnapshotTimer(node, out);
       break;
     case 'accepted': // the first packet shows whose connection it is
     case 'action':
@@ -135,6 +148,7 @@ function beforeSleep(node: NodeState, out: Outbox): void {
     todo.failover = false; // E11. a manual attempt begins in the same turn
     stepElection(node, out);
   }
+  stepMigrations(node, out);
   if (state || todo.state) updateState(node, out);
   if (todo.save) {
     saveConf(node.cluster);

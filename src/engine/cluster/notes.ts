@@ -15,7 +15,7 @@ export type VoteRefusal =
   | 'slotEpoch';
 
 /** Why a node takes a config epoch without a vote. */
-export type EpochReason = 'BUMPEPOCH' | 'SETSLOT' | 'TAKEOVER';
+export type EpochReason = 'BUMPEPOCH' | 'SETSLOT' | 'TAKEOVER' | 'MIGRATION';
 
 /** Why a replica of a failed master does not stand. `forbidden`: cluster-replica-no-failover. */
 export type ElectionRefusal = 'dataTooOld' | 'noSlots' | 'forbidden';
@@ -26,6 +26,26 @@ export type BusRefusal =
 
 /** The option of CLUSTER FAILOVER. */
 export type ManualHow = 'FAILOVER' | 'FORCE' | 'TAKEOVER';
+
+/** Why an atomic slot migration does not go on. `pauseOver`: the target has not taken the slots in time. */
+export type MigrationFailure =
+  | 'unreachable'
+  | 'refused'
+  | 'connectionLost'
+  | 'timeout'
+  | 'pauseOver'
+  | 'cancelled'
+  | 'flushed'
+  | 'ownerChanged'
+  | 'roleChanged'
+  | 'outOfMemory';
+
+/** The slots of an atomic migration, its source and its target. */
+interface Moving {
+  readonly slots: string;
+  readonly from: string;
+  readonly to: string;
+}
 
 export type ClusterNote = NoteBody &
   /** `silence`: how long the observer has waited (the smaller of ping and data age, as the rule counts it). */
@@ -148,6 +168,19 @@ export type ClusterNote = NoteBody &
         readonly how: 'migrating' | 'importing';
         readonly with: string;
       }
+    | ({ readonly type: 'slotMigrationStarted' } & Moving)
+    | ({ readonly type: 'slotSnapshotBegun'; readonly keys: number } & Moving)
+    /** The source takes no writes until the target has the slots. */
+    | ({ readonly type: 'slotMigrationPaused' } & Moving)
+    | ({ readonly type: 'slotsTakenOver'; readonly epoch: number } & Moving)
+    /** Each end notes it by itself. `retries`: this end will try again. */
+    | ({
+        readonly type: 'slotMigrationFailed';
+        readonly why: MigrationFailure;
+        readonly retries: boolean;
+      } & Moving)
+    /** A master drops the keys of slots that it has handed over, or has not got after all. */
+    | { readonly type: 'slotsTrimmed'; readonly slots: string; readonly keys: number }
     /** A replica leaves `from`, which has others, for a master that has lost its last one. */
     | { readonly type: 'replicaMigrated'; readonly master: string; readonly from: string }
     /** A replica was told to take over from `master`, which is running, or `byMaster` as that one shut down. */

@@ -30,6 +30,7 @@ import { clientAddress } from './announce';
 import { addressText } from './links';
 import { profileOf } from './profiles';
 import { shardIdOf } from './shardIds';
+import { tasksOf } from './migration/task';
 
 type Texts = Pick<Outbox, 'textOf'>;
 
@@ -155,15 +156,15 @@ export function infoText({ cluster, server }: NodeState): string {
     ...messageLines('received', cluster.received),
     ...(countsFailingNodes ? byteLines(cluster) : []),
     'total_cluster_links_buffer_limit_exceeded:0',
-    ...(countsMigrations ? migrationLines() : []),
+    ...(countsMigrations ? migrationLines(cluster) : []),
   ];
   return lines.map((line) => `${line}\r\n`).join('');
 }
 
 /** Keys of slots that have moved are deleted at once here, so no trim is ever under way. */
-const migrationLines = (): string[] =>
+const migrationLines = (cluster: ClusterState): string[] =>
   [
-    'active_tasks:0',
+    `active_tasks:${tasksOf(cluster).filter(({ phase }) => phase !== 'followed').length}`,
     'active_trim_running:0',
     'active_trim_current_job_keys:0',
     'active_trim_current_job_trimmed:0',

@@ -55,7 +55,10 @@ export function readDisk({ name }: DiskQuestion, { run }: Looked): SeenDisk | nu
     appendfsync: parameters.appendfsync,
     rdb: disk.rdb && { keys: disk.rdb.keys, bytes: disk.rdb.bytes },
     aof: disk.aof && shownFile(disk.aof),
-    child: child && !dead ? { type: child.type, startedAt: child.startedAt, endsAt: child.endsAt } : null,
+    child:
+      child && child.type !== 'slots' && child.target !== 'slots' && !dead
+        ? { type: child.type, startedAt: child.startedAt, endsAt: child.endsAt }
+        : null,
     inMemory: dead ? 0 : countKeys(dataset),
     afterKill: kept(disk),
     afterOutage: kept(dead ? disk : diskAfterOutage(server, now)),

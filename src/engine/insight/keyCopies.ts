@@ -12,6 +12,7 @@ import type { Value } from '../server/keyspace/value';
 import { hashPairs } from '../server/keyspace/hash';
 import { itemsOf } from '../server/keyspace/sequence';
 import { membersOf } from '../server/keyspace/stringSet';
+import { isHidden } from '../server/keyspace/imports';
 
 export interface Stored {
   readonly value: Value;
@@ -36,7 +37,8 @@ export interface KeyCopy {
 }
 
 function storedIn({ status, server }: SeenServer, key: string, now: number): Stored | null {
-  const entry = status === 'dead' ? null : findEntry(databaseAt(server.dataset, 0), key);
+  const entry =
+    status === 'dead' || isHidden(server.dataset, key) ? null : findEntry(databaseAt(server.dataset, 0), key);
   if (!entry || hasRunOut(entry, unixTimeMs(server, now as Instant))) return null;
   const { value, expiresAt } = entry;
   return { value, until: expiresAt === null ? null : (expiresAt - server.startTimeMs) * 1000 + 999 };

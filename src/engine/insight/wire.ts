@@ -11,6 +11,7 @@ import type { RunState } from '../kernel/state';
 import type { ServerMessage } from '../server/messages';
 import { nameOfId } from '../survey/survey';
 import type { Looked } from './looked';
+import type { SlotSync } from '../cluster/migration/link';
 
 export interface WireQuestion {
   readonly kind: 'wire';
@@ -109,8 +110,13 @@ const gossipOf = (run: RunState, gossip: readonly number[]): SeenMessage['gossip
   }));
 
 /** For messages to and from a client port. */
-function plainly(message: ServerMessage): SeenMessage['says'] {
+function plainly(message: ServerMessage | SlotSync): SeenMessage['says'] {
   switch (message.kind) {
+    case 'slotSync':
+      return [
+        ['step', message.step],
+        ['commands', String(message.commands.length)],
+      ];
     case 'request':
       return [['command', message.argv.join(' ').slice(0, 200)]];
     case 'stream':

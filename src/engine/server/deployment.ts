@@ -78,4 +78,8 @@ export interface Deployment<P extends ServerProcess> extends Reports<P> {
   beforeSleep(process: P, out: Outbox): void;
   /** Inputs on the bus port, boot (after the server's own), and timers other than the server's. */
   handleBus(process: P, input: Input, out: Outbox): void;
+  /** A1. Handles input on the client port that is the deployment's own, and returns whether it did. */
+  takeInput?(process: P, input: Input, out: Outbox): boolean;
+  /** A full copy has replaced the data. */
+  copied?(process: P): void;
 }

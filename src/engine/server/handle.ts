@@ -102,6 +102,7 @@ function finishLoading<P extends ServerProcess>(process: P, out: Outbox, deploym
   if (loading.source === 'master' && 'keys' in loading.file) {
     finishCopy(server, loading.file, out);
     if (loading.file.openSlots) deployment.copyOpenSlots?.(process, loading.file.openSlots);
+    deployment.copied?.(process);
   } else {
     finishStart(server, loading, deployment.startsAsReplica(process), out);
     deployment.verifyData(process, out);
@@ -145,7 +146,7 @@ function handleInput<P extends ServerProcess>(
     return handleMasterLink(server, input, out, receiverOf(process, deployment));
   if (server.migrations.sockets.size > 0 && isMigrationSocket(server, input.connection))
     return onMigrationSocket(process, input, out);
-  handleClient(process, input, out, deployment);
+  if (!deployment.takeInput?.(process, input, out)) handleClient(process, input, out, deployment);
 }
 
 const receiverOf = <P extends ServerProcess>(process: P, deployment: Deployment<P>): Receiver => ({

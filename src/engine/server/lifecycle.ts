@@ -70,6 +70,7 @@ export const settledServer = (options: ServerOptions): ServerState => ({
   caches: createCaches(),
   unsent: [],
   propagating: [],
+  exported: null,
   replid: options.replid,
   offset: options.offset,
   unheard: 0,

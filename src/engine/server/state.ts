@@ -276,6 +276,8 @@ export interface ServerState {
   /** Commands that are not sent yet: first those of the current call, then those of the current turn. */
   propagating: { readonly db: number; readonly argv: readonly string[] }[];
   unsent: (readonly string[])[];
+  /** A2. The changes since the source of an atomic slot migration last looked. Null if this server is no source. */
+  exported: (readonly string[])[] | null;
   /** Changes made to the data set, as in `server.dirty`. */
   dirty: number;
   dataset: Dataset;

@@ -149,8 +149,13 @@ function promotion(run: RunState, { process, at }: Note): NoteContext {
 }
 
 const demotion: Reader<'demoted'> = (run, note, previous) => {
-  const { attempt, migrating } = clusterOf(run, note);
-  const isTarget = [...migrating.values()].some(({ peer }) => nameOf(run, peer) === note.master);
+  const { attempt, migrating, migrations } = clusterOf(run, note);
+  const ended = migrations?.past.filter(
+    ({ phase, changedAt }) => phase === 'completed' && changedAt === run.now,
+  );
+  const isTarget = [...migrating.values(), ...(ended ?? [])].some(
+    ({ peer }) => nameOf(run, peer) === note.master,
+  );
   // A master that thaws also pauses for an old request, after the replica has been elected without it.
   const isAwaited = attempt !== null && nameOf(run, attempt.replica) === note.master;
   return {

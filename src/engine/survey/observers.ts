@@ -77,6 +77,7 @@ const turns: ReadonlySet<string> = new Set([
   'becameReplica',
   'slotsUpdated',
   'slotsAssigned',
+  'slotsTakenOver',
   'slotsReleased',
   'slotsFound',
   'forgotten',

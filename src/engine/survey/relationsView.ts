@@ -90,3 +90,15 @@ export interface Relations {
   /** E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election. */
   readonly mustWait: boolean;
 }
+
+/** An atomic slot migration, as one of its ends believes it to be. */
+export interface MigrationView {
+  readonly end: 'source' | 'target';
+  /** The node at the other end. */
+  readonly peer: string;
+  readonly slots: readonly (readonly [first: number, last: number])[];
+  /** `retrying`: it has failed at this target, which tries again. */
+  readonly step: 'starting' | 'copying' | 'paused' | 'retrying';
+  /** At the source: the part of the snapshot that is written, from 0 to 1 in hundredths. */
+  readonly share: number;
+}

@@ -27,6 +27,8 @@ export function followScaling(scalings: Scalings, process: string, body: NoteBod
     case 'slotOpened':
       if (note.how === 'migrating') set(scalings, process, 'gaveSlots', true);
       return;
+    case 'slotsTakenOver':
+      return set(scalings, note.from, 'gaveSlots', true);
     case 'promoted': // a master may be without slots now for another reason
       for (const name of scalings.keys()) set(scalings, name, 'gaveSlots', false);
       return;

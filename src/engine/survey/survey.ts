@@ -51,6 +51,7 @@ import { withRelations } from './relations';
 import { blank } from './blank';
 import { copiedBy, holdersOf } from './sharedIds';
 import { withService } from './served';
+import { migrationsOf } from './migrations';
 
 export const survey = (run: RunState, config: Config): Survey => withRelations(run, observe(run, config));
 
@@ -277,6 +278,7 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
     downBecause: downBecause(each),
     needsCoverage: each.server.parameters['cluster-require-full-coverage'],
     ...whole.moves.get(index),
+    ...migrationsOf(run, each),
     nodeTimeout: nodeTimeoutUs(each),
     knows: cluster.table.members.ids.length,
     suspectedBy: doubt?.by ?? [],

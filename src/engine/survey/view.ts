@@ -3,13 +3,13 @@
 import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
-import type { Range, Relations } from './relationsView';
+import type { MigrationView, Range, Relations } from './relationsView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { DataView, DiskView, HotKey, Unreplicated } from './dataView';
-export type { LossReason, Range, Relations };
+export type { LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */
 export type NodeView = ServerView | SentinelView;
@@ -76,7 +76,7 @@ export interface ServerView extends ProcessView {
   readonly busyWith: string | null;
   /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
   readonly hotKey: string | null;
-  readonly pausedBy: 'command' | 'failover' | 'shutdown' | null;
+  readonly pausedBy: 'command' | 'failover' | 'shutdown' | 'slotMigration' | null;
   /** Set from its `exited` note until the process is gone. */
   readonly ending?: Ending;
   /** Its latest conditions, the present one included. */
@@ -102,6 +102,7 @@ export interface ServerView extends ProcessView {
   readonly movesSlotsTo: string | null;
   /** redis-cli is carrying out that move. Otherwise the slot is only open. Absent without a move. */
   readonly isResharded?: boolean;
+  readonly migrations?: readonly MigrationView[];
   /** Its present cluster-node-timeout, µs; 0 without a cluster. */
   readonly nodeTimeout: number;
   /** How many nodes it knows, itself included; 0 without a cluster. */

@@ -6,3 +6,4 @@ export { FORK, isSimulated, nearestBeside, nearestVersion, parseRelease, version
 export type { Release } from './nearest';
 export { canShareCluster, traitsOf, versionName, versionNames, versionsAmong } from './traits';
 export type { Traits } from './traits';
+export { cancelOrder, migratesAtomically, migrationOrder } from './migrationOrder';

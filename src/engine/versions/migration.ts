@@ -1,3 +1,21 @@
 // The traits of atomic slot migration. Boundary: values only; a rule reads them where it is.
+import { row } from './names';
 
-export const migrationTraits = {} as const;
+export const migrationTraits = {
+  /** A1. The end that is told to begin an atomic slot migration. Each has its own commands and words. */
+  migrationStarter: row(null, 'target', 'source'),
+  /** A7. A migration that has failed stays, and its target tries again every second. */
+  retriesMigration: row(false, true, false),
+  /** A2. The kind of child that writes the snapshot of slots. One of kind `rdb` is not killed when its reader goes. */
+  slotSnapshotChild: row('rdb', 'rdb', 'slots'),
+  /** A2. That child sends its bytes in pieces of this size. */
+  slotSnapshotPiece: row(1, 1, 16_384),
+  /** A3. The target confirms the pause, and takes the slots only when the source has granted that. */
+  grantsTakeover: row(false, false, true),
+  /** A5. INFO keyspace counts the keys of an import that is under way. */
+  countsImportedKeys: row(false, true, false),
+  /** A6. A replica lists the imports of its master. */
+  listsMastersImports: row(false, false, true),
+  /** A8. A manual failover, DELSLOTS and FORGET cancel a migration at once. */
+  cancelsMigrationEarly: row(false, true, false),
+} as const;

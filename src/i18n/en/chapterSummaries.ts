@@ -24,6 +24,7 @@ import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName } from '../../engine/names';
+import { migration } from './migration/story';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
@@ -315,6 +316,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: moveLine,
   },
   claimed,
+  migration,
   added,
   joined: { title: ({ node }) => `${node} joins the cluster`, line: () => 'It owns no slots yet.' },
   forgotten: { title: ({ node, by }) => `${some(by)} forget${s(by)} ${node}` },

@@ -172,6 +172,14 @@ export const chapters: ChapterTexts = {
       title: 'A master in each of three zones',
       line: 'Kill a whole zone: the masters of the two others are a majority and replace it.',
     },
+    reshard: {
+      title: 'A slot is about to move, key by key',
+      line: 'Meanwhile a client reads its keys: it gets ASK for one that has left, and TRYAGAIN for two that are apart.',
+    },
+    'atomic-migration': {
+      title: 'A slot is about to move atomically',
+      line: 'Meanwhile a client reads its keys, and n3 answers as usual. Afterwards the client gets one MOVED.',
+    },
     'sentinel-zones': {
       title: 'A sentinel in each of three zones',
       line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',

@@ -16,6 +16,10 @@ export const compare: CompareTexts = {
       title: 'One server, or a watched group?',
       text: 'Kill n1: the single server stays down until you restart it.',
     },
+    reshardAtomic: {
+      title: 'Move a slot key by key, or atomically?',
+      text: 'The same reads meet both moves: ASK and TRYAGAIN in one world, one MOVED in the other.',
+    },
     rdbAof: {
       title: 'Snapshots, or a log?',
       text: 'Kill n1 and restart it: how many keys come back from the disk?',

@@ -20,6 +20,7 @@ export const gestures: GestureTexts = {
     busy: () => 'redis-cli --cluster is still at work. Wait for it, or stop it.',
     stopped: (node) => `${node} is not running.`,
     openSlot: (node) => `A slot is still open for a move on ${node}. Repair that first.`,
+    migrating: (node) => `${node} is busy with an atomic migration. Wait for it, or cancel it.`,
     unsettled: () => 'Slots can be dragged only while all nodes are well and agree.',
     noTarget: (node) => `Drop ${node} on its new master.`,
     notEmpty: () => 'Drop the slots on a master that has none.',

@@ -153,6 +153,11 @@ export const glossary: Glossary = {
     meaning:
       'The answer of a node that does not own the slot: MOVED, the slot, and the owner’s address. A cluster client asks there at once and refreshes its slot table. A client without cluster support reports an error.',
   },
+  atomicMigration: {
+    word: 'atomic slot migration',
+    meaning:
+      'In Redis 8.8 and Valkey 9.1, a way to move whole slots at once: the source sends a snapshot and the writes since, pauses writes, and the target takes the slots. Clients get one MOVED, and neither ASK nor TRYAGAIN. In Redis the target is told to begin, and tries again after a failure. In Valkey the source is told, and a failure ends it.',
+  },
   slotTable: {
     word: 'slot table',
     meaning:

@@ -94,6 +94,8 @@ export const labels: Labels = {
     'lagging-replica': 'A lagging replica',
     partition: 'A partition',
     zones: 'Zones',
+    reshard: 'Reshard, key by key',
+    'atomic-migration': 'Atomic slot migration',
     'sentinel-zones': 'Sentinels in zones',
   },
   stage: {

@@ -6,6 +6,7 @@ import { readable } from '../wire';
 import { say, term } from '../text';
 import type { Text } from '../text';
 import { count, namedSlots, number } from './format';
+import { migrationNotes } from './migration/notes';
 
 const configEpoch = term('configEpoch', 'config epoch');
 
@@ -13,6 +14,7 @@ const bumps = {
   BUMPEPOCH: 'as it was told',
   SETSLOT: 'so that the others accept it as the owner',
   TAKEOVER: 'without a vote',
+  MIGRATION: 'so that the others accept it as the owner',
 } as const;
 
 const manual = {
@@ -22,6 +24,7 @@ const manual = {
 } as const;
 
 export const operations: Pick<NoteTexts, OperationNote> = {
+  ...migrationNotes,
   added: ({ process }) =>
     isLabName(process) ? say`started ${process}` : say`added ${process}, an empty node outside the cluster`,
   meetStarted: ({ address }) => say`connects to ${address} to meet a node`,

@@ -8,6 +8,7 @@ import { few, isAway } from './said';
 const pauses = {
   command: 'CLIENT PAUSE is in force.',
   failover: 'It was told to hand over to a replica.',
+  slotMigration: 'It is handing slots over to another master.',
   shutdown: 'It waits for replicas, then shuts down.',
 } as const;
 

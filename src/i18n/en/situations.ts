@@ -25,6 +25,7 @@ import {
   waiting,
   SERVED_AGAIN,
 } from './said';
+import { migrating } from './migration/story';
 
 const STEADY = 'Every slot was served all the time.';
 
@@ -302,6 +303,7 @@ export const situations: SituationTexts = {
     headline: `${node} has given all its slots away`,
     line: `It is now a replica of ${master}, which got the last one.`,
   }),
+  migrating,
   moving: ({ from, to }) => ({
     headline: from && to ? `Slots move from ${from} to ${to}` : 'Slots move between masters',
     line: 'Every key can still be used. If a key has moved already, its client is redirected (ASK).',

@@ -29,6 +29,8 @@ export const slots: SlotTexts = {
   to: 'To',
   count: 'How many',
   move: 'Move',
+  atomically: 'Move atomically where both servers can, also when dragging on the ring',
+  cancel: (from, to) => `Cancel the migration from ${from} to ${to}`,
   moving: (count, from, to) => `${slotsOf(count)} from ${from} to ${to}`,
   chosen: (count, from) =>
     `${slotsOf(count)} of ${from}. Drag them to another colour, or choose below where they go.`,

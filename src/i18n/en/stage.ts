@@ -127,6 +127,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   outOfMemory: () => ['refuses writes: out of memory', 'out of memory'],
   noReplicas: () => ['refuses writes: too few replicas', 'too few replicas'],
   newAddress: () => ['new address, not known to all', 'new address'],
+  givesSlots: () => ['pauses to hand over slots', 'hands over slots'],
   handsOver: () => ['pauses for a planned failover', 'planned failover'],
   takesOver: () => ['told to take over'],
   shutDown: () => ['shut down'],

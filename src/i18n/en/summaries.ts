@@ -70,6 +70,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   outOfMemory: ({ name }) => `${name} refuses writes: it is out of memory`,
   noReplicas: ({ name }) => `${name} refuses writes: too few replicas keep up`,
   newAddress: ({ name, address }) => `${name} has moved to ${address}, and not all others know that`,
+  givesSlots: ({ name }) => `${name} holds writes back to hand over slots`,
   handsOver: ({ name }) => `${name} holds writes back for a planned failover`,
   takesOver: ({ name }) => `${name} was told to take over`,
   shutDown: ({ name }) => `${name} has left, and was shut down`,

@@ -15,6 +15,7 @@ import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
 import { isClientName } from '../../engine/names';
+import { migration } from './migration/story';
 
 const done: Readonly<Record<Did, string>> = {
   killed: '강제 종료했습니다',
@@ -307,6 +308,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: moveLine,
   },
   claimed,
+  migration,
   added,
   joined: {
     title: ({ node }) => `${josa(node, '이/가')} 클러스터에 참여했습니다`,

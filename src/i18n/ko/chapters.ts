@@ -176,6 +176,14 @@ export const chapters: ChapterTexts = {
       title: '존마다 마스터 1대',
       line: '존 하나를 통째로 종료해도 남은 마스터 2대가 과반수라서 레플리카를 승격합니다.',
     },
+    reshard: {
+      title: '곧 슬롯 하나를 키 단위로 옮깁니다',
+      line: '그동안 이미 옮겨진 키를 읽으면 ASK, 두 노드에 나뉜 키를 함께 읽으면 TRYAGAIN 응답을 받습니다.',
+    },
+    'atomic-migration': {
+      title: '곧 슬롯 하나를 원자적으로 옮깁니다',
+      line: '그동안에도 n3이 평소처럼 읽기에 응답합니다. 이동이 끝난 뒤 MOVED를 한 번 받습니다.',
+    },
     'sentinel-zones': {
       title: '존마다 센티널 1대',
       line: '마스터가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 마스터를 정합니다.',

@@ -16,6 +16,10 @@ export const compare: CompareTexts = {
       title: '단일 서버와 센티널',
       text: 'n1을 강제 종료해 보세요. 단일 서버는 재시작할 때까지 복구되지 않습니다.',
     },
+    reshardAtomic: {
+      title: '키 단위 리샤딩과 원자적 마이그레이션',
+      text: '같은 읽기 요청이 한쪽에서는 ASK와 TRYAGAIN을, 다른 쪽에서는 MOVED 한 번만 받습니다.',
+    },
     rdbAof: {
       title: 'RDB와 AOF',
       text: 'n1을 강제 종료하고 재시작해 보세요. 디스크에서 키가 몇 개나 복구될까요?',

@@ -153,6 +153,11 @@ export const glossary: Glossary = {
     meaning:
       '해당 슬롯을 맡지 않은 노드의 응답으로, 슬롯 번호와 담당 노드의 주소를 알려 줍니다. 클러스터 클라이언트는 그 주소로 다시 요청하고 슬롯 테이블을 갱신합니다. 클러스터를 지원하지 않는 클라이언트는 오류로 처리합니다.',
   },
+  atomicMigration: {
+    word: '원자적 슬롯 마이그레이션(atomic slot migration)',
+    meaning:
+      'Redis 8.8과 Valkey 9.1에서 슬롯을 한 번에 옮기는 방식입니다. 원본 노드가 스냅샷과 그 뒤의 쓰기를 보내고 쓰기를 잠시 멈추면 대상 노드가 슬롯을 넘겨받습니다. 클라이언트는 ASK나 TRYAGAIN 없이 MOVED만 한 번 받습니다. Redis는 대상 노드에서 시작하고 실패하면 재시도하며, Valkey는 원본 노드에서 시작하고 실패하면 그대로 끝납니다.',
+  },
   slotTable: {
     word: '슬롯 테이블(slot table)',
     meaning:

@@ -95,6 +95,8 @@ export const labels: Labels = {
     'lagging-replica': '뒤처진 레플리카',
     partition: '네트워크 파티션',
     zones: '존 3개',
+    reshard: '키 단위 리샤딩',
+    'atomic-migration': '원자적 슬롯 마이그레이션',
     'sentinel-zones': '존별 센티널',
   },
   stage: {

@@ -8,6 +8,7 @@ import { josa } from '../josa';
 import { say, term } from '../text';
 import type { Text } from '../text';
 import { number } from './format';
+import { migrationNotes } from './migration/notes';
 
 const configEpoch = term('configEpoch', 'config epoch');
 const replica = term('replica', '레플리카');
@@ -16,6 +17,7 @@ const bumps = {
   BUMPEPOCH: '명령에 따름',
   SETSLOT: '새 슬롯 담당 노드로 인정받기 위함',
   TAKEOVER: '투표 생략',
+  MIGRATION: '새 슬롯 담당 노드로 인정받기 위함',
 } as const;
 
 const manual = {
@@ -27,6 +29,7 @@ const manual = {
 } as const;
 
 export const operations: Pick<NoteTexts, OperationNote> = {
+  ...migrationNotes,
   added: ({ process }) =>
     isLabName(process)
       ? say`${josa(process, '을/를')} 시작했습니다`

@@ -9,6 +9,7 @@ import { isAway } from './said';
 const pauses = {
   command: 'CLIENT PAUSE가 적용 중입니다.',
   failover: '명령에 따라 레플리카로 마스터를 전환하는 중입니다.',
+  slotMigration: '다른 마스터에 슬롯을 넘기는 중입니다.',
   shutdown: '종료하기 전에 레플리카를 기다립니다.',
 } as const;
 

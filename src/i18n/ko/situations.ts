@@ -22,6 +22,7 @@ import {
   waiting,
   SERVED_AGAIN,
 } from './said';
+import { migrating } from './migration/story';
 
 const STEADY = '서비스 중단은 없었습니다.';
 
@@ -284,6 +285,7 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} 슬롯을 모두 넘겼습니다`,
     line: `마지막 슬롯을 받은 ${master}의 레플리카가 됐습니다.`,
   }),
+  migrating,
   moving: ({ from, to }) => ({
     headline:
       from && to

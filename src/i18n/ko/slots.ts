@@ -26,6 +26,8 @@ export const slots: SlotTexts = {
   to: '받는 노드',
   count: '개수',
   move: '옮기기',
+  atomically: '두 서버가 지원하면 원자적으로 이동(링에서 드래그할 때도 적용)',
+  cancel: (from, to) => `${from} → ${to} 마이그레이션 취소`,
   moving: (count, from, to) => `슬롯 ${count}개: ${from} → ${to}`,
   chosen: (count, from) =>
     `${from}의 슬롯 ${count}개를 골랐습니다. 다른 색으로 끌거나 아래에서 받는 노드를 고르세요.`,

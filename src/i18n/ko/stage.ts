@@ -136,6 +136,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   outOfMemory: () => ['메모리 부족으로 쓰기 거부', '메모리 부족'],
   noReplicas: () => ['레플리카 부족으로 쓰기 거부', '레플리카 부족'],
   newAddress: () => ['새 주소가 전파되지 않음', '주소 바뀜'],
+  givesSlots: () => ['슬롯을 넘기는 동안 쓰기 보류', '슬롯 인계'],
   handsOver: () => ['수동 페일오버로 쓰기 보류', '수동 페일오버'],
   takesOver: () => ['수동 페일오버 시도 중', '수동 페일오버'],
   shutDown: () => ['정상 종료됨'],

@@ -63,6 +63,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   outOfMemory: ({ name }) => `${name} 쓰기 거부 · 메모리 부족`,
   noReplicas: ({ name }) => `${name} 쓰기 거부 · 복제 중인 레플리카 부족`,
   newAddress: ({ name, address }) => `${name} 새 주소 ${address} · 이전 주소로 찾는 노드 있음`,
+  givesSlots: ({ name }) => `${name} 쓰기 보류 중 · 슬롯 인계`,
   handsOver: ({ name }) => `${name} 쓰기 보류 중 · 수동 페일오버`,
   takesOver: ({ name }) => `${name} · 수동 페일오버 시도 중`,
   shutDown: ({ name }) => `${name} · 제거 후 정상 종료됨`,

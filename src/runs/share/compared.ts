@@ -14,6 +14,7 @@ export const pairs = {
   sentinelCluster: ['sentinel', 'three-masters'],
   clusterGuarded: ['partition', GUARDED],
   aloneSentinel: ['alone', 'sentinel'],
+  reshardAtomic: ['reshard', 'atomic-migration'],
   rdbAof: ['alone-rdb', 'alone-aof'],
 } as const satisfies Readonly<Record<string, readonly [PresetName, Comparable]>>;
 export type PairName = keyof typeof pairs;

@@ -26,6 +26,8 @@ export const presetNames = [
   'partition',
   'zones',
   'upgrade',
+  'reshard',
+  'atomic-migration',
 ] as const;
 /** The lab has a name like the others. It shows nothing by itself, so it is in no list of presets. */
 export const scenarioNames = [...presetNames, 'lab'] as const;
@@ -99,6 +101,31 @@ const rollTo = (version: Version): readonly TimedAction[] => [
   })),
   ...restarted('n1', 4.25),
 ];
+
+const CART_SLOT = '15997'; // of n3
+const cart = Array.from({ length: 12 }, (_, i) => `{cart}:${i + 1}`);
+const order = (seconds: number, id: string, ...argv: string[]): TimedAction => ({
+  at: at(seconds),
+  action: { type: 'command', id, argv },
+});
+
+/** A slot of twelve keys goes from n3 to n2, slowly enough for a client's reads to meet the move. */
+const movingCart = (name: PresetName, move: TimedAction): Preset => ({
+  name,
+  config: { version: 'redis-8.8', masters: 3, replicas: 1, rate: 100, latency: 20_000 as Duration },
+  seed: 7,
+  timeline: [
+    order(0.1, 'n3', 'CONFIG', 'SET', 'rdb-key-save-delay', '150000'),
+    order(0.2, 'c1', 'MSET', ...cart.flatMap((key) => [key, '1'])),
+    move,
+    order(3, 'c1', 'GET', '{cart}:12'),
+    order(3.9, 'c1', 'MGET', '{cart}:1', '{cart}:12'),
+    order(6, 'c1', 'GET', '{cart}:1'),
+  ],
+  from: at(1),
+});
+
+const byKey = ['--cluster-from', 'n3', '--cluster-to', 'n2', '--cluster-pipeline', '1'];
 
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
@@ -191,6 +218,11 @@ const worlds: readonly Preset[] = [
     from: at(2.5),
     isUpgrade: true,
   },
+  movingCart('reshard', {
+    at: at(2),
+    action: { type: 'operate', argv: ['move-slots', 'n3', CART_SLOT, ...byKey] },
+  }),
+  movingCart('atomic-migration', order(2, 'n2', 'CLUSTER', 'MIGRATION', 'IMPORT', CART_SLOT, CART_SLOT)),
 ];
 
 const KEYS = configFields.keys.preset as number;

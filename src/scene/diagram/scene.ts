@@ -12,7 +12,7 @@ import { pathOf } from './motion';
 import { readPicked } from './picked';
 import type { Seat } from './seating';
 import { nodeShapes } from './nodes';
-import { segmentShapes } from './segments';
+import { migrationShapes, segmentShapes } from './segments';
 import { isServer, shardOf } from './servers';
 import type { Scene, SpokeShape } from './shapes';
 import type { Exchange, ServerView, StageInput } from './stage';
@@ -93,6 +93,7 @@ export function scene(request: SceneRequest): Scene {
   const shapes: Omit<Scene, 'chips' | 'pin'> = {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
+    migrations: migrationShapes(input, layout.detail === 'bands'),
     zones: zoneShapes(input, layout),
     spokes: spokeShapes(input, layout),
     links,

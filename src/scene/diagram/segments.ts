@@ -3,7 +3,8 @@ import { slotAngle } from './geometry';
 import { ringFacts } from './histogram';
 import { bandHue } from './hues';
 import { slotsName } from './picked';
-import type { SegmentShape } from './shapes';
+import { isServer } from './servers';
+import type { MigrationShape, SegmentShape } from './shapes';
 import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];
@@ -49,4 +50,23 @@ export function segmentShapes(
       selected: selection === name,
     };
   });
+}
+
+/** The ranges that a running source is sending. */
+export function migrationShapes({ nodes }: StageInput, isBand: boolean): MigrationShape[] {
+  const servers = nodes.filter(isServer);
+  return servers.flatMap(({ name, process, migrations = [] }) =>
+    migrations.flatMap(({ end, peer, slots, share }) => {
+      const target = servers.find((node) => node.name === peer);
+      if (end !== 'source' || process === 'dead' || !target) return [];
+      let left = share * slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+      return slots.map(([first, last]) => {
+        const sent = Math.min(left, last - first + 1);
+        left -= sent;
+        const shard = isBand ? bandHue(target.shard) : target.shard;
+        const [from, to, copied] = [slotAngle(first), slotAngle(last + 1), slotAngle(first + sent)];
+        return { key: `${name} ${first}`, shard, from, to, copied };
+      });
+    }),
+  );
 }

@@ -94,6 +94,11 @@ export interface SegmentShape {
   readonly selected: boolean;
 }
 
+/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
+export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
+  readonly copied: number;
+}
+
 /** A line from the ring to the node that serves the slots; or a stub from the track to any other node. */
 export interface SpokeShape {
   readonly key: string;
@@ -221,6 +226,7 @@ export interface ZoneShape {
 export interface Scene {
   readonly layout: Layout;
   readonly segments: readonly SegmentShape[];
+  readonly migrations: readonly MigrationShape[];
   readonly zones: readonly ZoneShape[];
   readonly spokes: readonly SpokeShape[];
   readonly links: readonly LinkShape[];

@@ -119,6 +119,7 @@ export function standingOf(node: ServerView, world: StatusContext): Standing {
 /** What is wrong with the running server itself. It comes before what the others conclude from it. */
 function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: ServerView): StateKind | null {
   if (ending) return 'ending';
+  if (condition === 'paused' && pausedBy === 'slotMigration') return 'givesSlots';
   if (condition === 'paused' && pausedBy !== 'command')
     return pausedBy === 'shutdown' ? 'shutsDown' : 'handsOver';
   if (relations.addressUnknown && (condition === null || condition === 'noReplicas')) return 'newAddress';
@@ -242,7 +243,10 @@ const usual: readonly Kind[] = [
 const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
   ['failed', ['unserved', 'dead', 'failed']],
   ['frozen', ['frozen']],
-  ['asking', ['waitingVotes', 'waitingDelay', 'chosen', 'asksVotes', 'leads', 'handsOver', 'takesOver']],
+  [
+    'asking',
+    ['waitingVotes', 'waitingDelay', 'chosen', 'asksVotes', 'leads', 'handsOver', 'givesSlots', 'takesOver'],
+  ],
   ['quiet', ['awaitsCopy', 'copying', 'shutDown', 'tilt', 'says', 'idle']],
 ];
 

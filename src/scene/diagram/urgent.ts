@@ -35,6 +35,7 @@ const pressing: readonly (StateKind | WatchKind)[] = [
   'loading',
   'shutsDown',
   'handsOver',
+  'givesSlots',
   'newAddress',
   'cannotCopy',
   'copiesAgain',

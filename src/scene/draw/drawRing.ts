@@ -5,7 +5,7 @@ import type { Brush, Layer } from './brush';
 import { pathThrough, polar, ringNumbers, ringSlice } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import type { Scene, SegmentShape, SpokeShape, ZoneShape } from '../diagram/shapes';
+import type { MigrationShape, Scene, SegmentShape, SpokeShape, ZoneShape } from '../diagram/shapes';
 import { fade } from './tween';
 import type { TypeScale } from '../diagram/type';
 
@@ -95,6 +95,33 @@ export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
       group.select('.hs-strokes').attr('d', failing && strokes(span.from, span.to, failing));
     },
   );
+}
+
+/** A range is at least so wide, px, so that a single slot can be seen. */
+const leastWidth = 6;
+
+/** A dashed outline on the ring, which fills with the target's colour. */
+export function drawMigrations(layer: Layer, { migrations, layout }: Scene): void {
+  const { ring, ringInner } = layout.geometry;
+  const inset = (ring - ringInner) * 0.2;
+  const slice = ({ from, to }: MigrationShape, share: number): string => {
+    const width = Math.max(to - from, leastWidth / ring);
+    const start = (from + to - width) / 2;
+    return ringSlice({ from: start, to: start + width * share }, ringInner + inset, ring - inset);
+  };
+  layer
+    .selectAll<SVGGElement, MigrationShape>('g.hs-migration')
+    .data(migrations, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('aria-hidden', 'true');
+      for (const part of ['hs-to-copy', 'hs-copied']) group.append('path').attr('class', part);
+      return group;
+    })
+    .attr('class', ({ shard }) => `hs-migration ${hueClass(shard)}`)
+    .raise()
+    .call((groups) => groups.select('.hs-to-copy').attr('d', (shape) => slice(shape, 1)))
+    .select('.hs-copied')
+    .attr('d', (shape) => slice(shape, (shape.copied - shape.from) / (shape.to - shape.from)));
 }
 
 // ── Zones ──────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -5,7 +5,7 @@ import { drawData, drawHistogram } from './drawData';
 import { drawClient, drawPills, drawRays } from './drawExchange';
 import { drawLabels, drawLinks } from './drawLabels';
 import { drawNodes } from './drawNodes';
-import { drawClientButton, drawMark, drawSegments, drawSpokes, drawZones } from './drawRing';
+import { drawClientButton, drawMark, drawMigrations, drawSegments, drawSpokes, drawZones } from './drawRing';
 import { drawTags } from './drawTags';
 import { drawWalls } from './drawWalls';
 import type { Scene } from '../diagram/shapes';
@@ -16,6 +16,7 @@ export function drawScene(layers: Layers, picture: Scene, brush: Brush): void {
   drawZones(layers.zones, picture);
   drawSpokes(layers.spokes, picture, brush);
   drawSegments(layers.segments, picture);
+  drawMigrations(layers.segments, picture);
   drawHistogram(layers.keys, picture);
   drawWalls(layers.walls, picture, brush);
   drawLinks(layers.links, picture);

@@ -134,7 +134,7 @@ const kinds: ReadonlyMap<SituationType, Kind> = new Map([
     'copying',
     'spare',
   ),
-  ...all('lasting', 'newcomer', 'drained', 'unsynced', 'staleRead', 'moving', 'openSlot'),
+  ...all('lasting', 'newcomer', 'drained', 'unsynced', 'staleRead', 'moving', 'migrating', 'openSlot'),
 ]);
 
 export const kindOf = (known: Known): Kind | undefined =>

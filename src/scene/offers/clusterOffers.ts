@@ -57,13 +57,13 @@ const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefin
     ? mastersOf(context).find((node) => node !== but)
     : undefined;
 
-/** What `redis-cli --cluster check` asks for: all slots have an owner, and none is open. */
+/** What `redis-cli --cluster check` asks for: all slots have an owner, and none is open. SETSLOT also needs that none migrates. */
 const isHealthy = (context: OfferContext): boolean =>
   membersOf(context)
     .filter(isUp)
     .every(
-      ({ clusterState, relations: { freeSlots, migrating, importing } }) =>
-        clusterState === 'ok' && freeSlots.length + migrating.length + importing.length === 0,
+      ({ clusterState, migrations, relations: { freeSlots, migrating, importing } }) =>
+        clusterState === 'ok' && !migrations && freeSlots.length + migrating.length + importing.length === 0,
     );
 
 /** redis-cli would find nothing wrong with the cluster, and could move slots. */

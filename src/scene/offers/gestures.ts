@@ -20,6 +20,8 @@ import {
 import type { Offer, OfferContext } from './offer';
 import { followings } from './slotlessOffers';
 import { MOVE_SLOTS } from './typed';
+import { migratesAtomically, migrationOrder } from '../../engine/versions';
+import type { Order } from '../../engine/versions/migrationOrder';
 
 const refusal = (why: GestureRefusal['why'], node = '', other = ''): GestureRefusal => ({ why, node, other });
 
@@ -34,6 +36,8 @@ export function whyNoMove(names: readonly string[], context: OfferContext): Gest
   if (isOperated(context)) return refusal('busy');
   const stopped = context.servers.find((node) => names.includes(node.name) && !isUp(node));
   if (stopped) return refusal('stopped', stopped.name);
+  const busy = context.servers.find((node) => isUp(node) && node.migrations);
+  if (busy) return refusal('migrating', busy.name);
   const open = openSlotAt(context);
   if (open) return refusal('openSlot', open.node);
   return canReshard(context) ? null : refusal('unsettled');
@@ -75,6 +79,16 @@ export function reshardOf({ from, to, count, ranges }: SlotMove, context: OfferC
   return countOf(below) === count
     ? operate('reshard', from, ...ends, '--cluster-slots', `${count}`, '--cluster-yes')
     : operate(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
+}
+
+/** The same move as an atomic migration. Null if the two servers cannot do that. */
+export function atomicMoveOf(
+  { from, to, ranges }: Pick<SlotMove, 'from' | 'to' | 'ranges'>,
+  { servers }: Pick<OfferContext, 'servers'>,
+): (Order & { readonly type: 'command' }) | null {
+  const [source, target] = [from, to].map((name) => servers.find((node) => node.name === name));
+  if (!source || !target || !migratesAtomically(source, target)) return null;
+  return { type: 'command', ...migrationOrder(source, target, ranges) };
 }
 
 /** A replica, or a server without keys to serve. */

@@ -41,6 +41,8 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   smallest: { steps: [kill('n1'), restart('n1')], shows: 'noReplica' },
   'lagging-replica': { steps: [kill('n1'), restart('n1')], shows: 'lost' },
   partition: { steps: [heal], shows: 'lost' },
+  reshard: { steps: [], shows: 'moved' },
+  'atomic-migration': { steps: [], shows: 'migration' },
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
   upgrade: { steps: ['n1', 'n2', 'n3'].map((who) => ({ kind: 'upgrade', who })), shows: 'copied' },
 };

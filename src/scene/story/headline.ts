@@ -83,6 +83,7 @@ const situationTone: Readonly<Record<Situation['type'], Tone>> = {
   manualFailover: 'asking',
   handedOver: 'agreed',
   moving: 'redirected',
+  migrating: 'redirected',
   openSlot: 'redirected',
   astray: 'failed',
   stranded: 'failed',

@@ -14,7 +14,7 @@ const whole: ReadonlySet<Any['type']> = new Set(['quiet', 'recovered', 'alone'] 
 /** Their line says that every key can be used, or that nothing was lost. */
 const reassuring: ReadonlySet<Any['type']> = new Set([
   ...whole,
-  ...(['moving', 'openSlot', 'doubted', 'unsynced', 'replicaAway', 'cutLine'] as const),
+  ...(['moving', 'migrating', 'openSlot', 'doubted', 'unsynced', 'replicaAway', 'cutLine'] as const),
   ...(['promoted', 'handedOver', 'well', 'back'] as const),
 ]);
 

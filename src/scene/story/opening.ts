@@ -38,6 +38,7 @@ function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: R
   const isChanged =
     [...scripted].some((due) => !actions.some(({ at }) => at === due)) ||
     Object.keys(run.config.parameters).some((name) => !own.includes(name)) ||
+    (preset.config.version !== undefined && preset.config.version !== run.config.version) ||
     cuts.length > 0 ||
     chapters.some(({ summary, at }) => summary.type === 'did' && !scripted.has(at)) ||
     notes.some((note) => note.type === 'typed' && /\b(?:config|sentinel)\s+(?:set|re)/i.test(note.line));

@@ -3,7 +3,7 @@
 import type { Situation } from '../../i18n';
 import { calm, passing, trouble, unlessAstray } from './cluster/calm';
 import { failover, withoutCluster } from './cluster/failover';
-import { asked, manualFailover, moving, newcomer, reset, unowned } from './cluster/operations';
+import { asked, manualFailover, migrating, moving, newcomer, reset, unowned } from './cluster/operations';
 import { outcome, returning, switchover } from './cluster/outcome';
 import { clusterDown, isAllServed } from './cluster/service';
 import { repeatedCopyOf } from './copyLoop';
@@ -11,6 +11,7 @@ import { latest } from './facts';
 import type { Known } from './facts';
 import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
+import { newsIn } from './cluster/nodes';
 
 export const situationOf = (known: Known): Situation =>
   withoutCluster(known) ??
@@ -42,6 +43,7 @@ function serving(known: Known): Situation {
     asked(known) ??
     strainOf({ ...known, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
     (isMoveNews ? moving(known) : null) ??
+    (newsIn(known).some(({ type }) => type === 'slotSnapshotBegun') ? migrating(known) : null) ??
     repeatedCopyOf(known) ??
     wrongPasswordOf(known) ??
     newcomer(known) ??
@@ -50,6 +52,7 @@ function serving(known: Known): Situation {
     returning(known) ??
     trouble(known) ??
     moving(known) ??
+    migrating(known) ??
     passing(known) ??
     calm(known)
   );

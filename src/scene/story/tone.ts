@@ -43,6 +43,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   copied: 'quiet',
   lost: 'failed',
   moved: 'suspected',
+  migration: 'suspected',
   claimed: 'asking',
   joined: 'quiet',
   forgotten: 'quiet',

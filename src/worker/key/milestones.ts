@@ -20,6 +20,8 @@ export interface Move {
   readonly from: string;
   readonly node: string;
   readonly slot: number;
+  /** It came with its whole slot, in an atomic migration. */
+  readonly isAtomic?: true;
   readonly n: number;
   readonly at: number;
 }
@@ -47,4 +49,19 @@ export function moveOf(
   return !copy && target?.stored
     ? { type: 'moved', from: process, node: target.name, slot: keySlot(key), n, at }
     : null;
+}
+
+/** The note comes while the target still hides the key, so the source's copy tells whether there is one. */
+export function takeoverOf(
+  { slots, from, to, n, at }: Extract<Note, { readonly type: 'slotsTakenOver' }>,
+  key: string,
+  copies: readonly KeyCopy[],
+): Move | null {
+  const slot = keySlot(key);
+  const isAmong = slots.split(',').some((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return first <= slot && slot <= last;
+  });
+  const isHeld = copies.some(({ name, stored }) => name === from && stored !== null);
+  return isAmong && isHeld ? { type: 'moved', from, node: to, slot, isAtomic: true, n, at } : null;
 }

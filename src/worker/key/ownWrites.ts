@@ -3,7 +3,7 @@
 import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
 import { keyCopies, storedAt } from '../../engine';
 import { hasSeat, isWorkloadName } from '../../engine/names';
-import { moveOf, withSent } from './milestones';
+import { moveOf, takeoverOf, withSent } from './milestones';
 import type { Delivery, Expiry, Move, Receipt } from './milestones';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
@@ -296,10 +296,13 @@ function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run
   return [...sentTo, ...notSentTo].includes(process) || copy.follows === (write.fate?.node ?? write.by);
 }
 
-function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated'>, run: Run): void {
-  const record = all.get(note.key);
-  const move = record && moveOf(note, copiesOf(run, note.key));
-  if (move) update(all, note.key, { fates: [...record.fates, move].slice(-MOST_FATES) });
+function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>, run: Run): void {
+  for (const [key, { fates }] of all) {
+    if (note.type === 'keyMigrated' && note.key !== key) continue;
+    const copies = copiesOf(run, key);
+    const move = note.type === 'keyMigrated' ? moveOf(note, copies) : takeoverOf(note, key, copies);
+    if (move) update(all, key, { fates: [...fates, move].slice(-MOST_FATES) });
+  }
 }
 
 const endings: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'exited']);
@@ -330,7 +333,7 @@ const isAddress = (by: string): boolean => by.includes(':');
 
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   recordExpiries(all, run);
-  if (note.type === 'keyMigrated') return hearMove(all, note, run);
+  if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(all, note, run);
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
   if (note.type === 'keysDeleted') return retractLoad(all, run);

@@ -19,6 +19,7 @@ import { asksToLead, promotedBy, sentinelClaims } from './sentinel';
 import { replayed } from './replayed';
 import { hasCondition, serverClaims } from './servers';
 import { growsOnTime, isOnTime } from './times';
+import { migration } from './migration';
 
 const condition: Claim<'condition'> = (said, at, before) => {
   const { node, command, overAt } = said;
@@ -65,6 +66,7 @@ const claims: Claims = {
   ...sentinelClaims,
   condition,
   keysLost,
+  migration,
 };
 
 /** A chapter of doubts has grown after a later fault, which may be their real cause. */

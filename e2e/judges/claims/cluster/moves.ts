@@ -6,6 +6,9 @@ import type { TerminalState } from '../../../../src/engine/terminal/state';
 import type { Screen } from '../../screens';
 import { allNodes } from './nodes';
 import { openMarks } from '../../openMarks';
+import { slotsOf, without } from '../../../../src/engine/cluster/slots';
+import type { Claims } from './claim';
+import type { Clauses } from '../headlines/truth';
 
 export function openMoves(screen: Screen): string[] {
   const { state } = screen.run.simulation;
@@ -31,3 +34,25 @@ export function movesAtWork({ run: { simulation } }: Screen): string[] {
       [source, target].map((at) => run.processes[listenerAt(run, at)]?.name).join(' '),
     );
 }
+
+export const migrating: Claims['migrating'] = {
+  now({ from, to, isRetrying }, screen): Clauses {
+    const { state } = screen.run.simulation;
+    const [self, other] = isRetrying ? [to, from] : [from, to];
+    const cluster = allNodes(screen).find(({ name }) => name === self)?.cluster;
+    const tasks = (cluster?.migrations?.current ?? []).filter(
+      ({ peer, end }) =>
+        state.processes[state.claims.get(peer) ?? -1]?.name === other && (end === 'target') === isRetrying,
+    );
+    if (isRetrying) return { 'it keeps a task that has failed': tasks.some(({ error }) => error !== '') };
+    return {
+      'the source sends slots that it still owns': tasks.some(
+        ({ phase, slots }) =>
+          phase !== 'stalled' &&
+          !!cluster &&
+          without(slots, slotsOf(cluster.ownership, cluster.id)).count === 0,
+      ),
+      'it has no open slot': cluster?.migrating.size === 0,
+    };
+  },
+};

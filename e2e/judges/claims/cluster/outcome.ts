@@ -11,7 +11,7 @@ import { isAllServed, processOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { ancestryOf, isByCreate, lastNote, refusedClauses } from './claim';
 import type { Claims } from './claim';
-import { movesAtWork, openMoves } from './moves';
+import { migrating, movesAtWork, openMoves } from './moves';
 import {
   claims,
   flaggedBy,
@@ -194,6 +194,7 @@ export const outcomeClaims = {
       ),
     }),
   },
+  migrating,
   openSlot: {
     now: ({ from, to }, screen) => ({
       'a slot is open between them':

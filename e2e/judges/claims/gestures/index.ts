@@ -57,6 +57,7 @@ const refusals: Readonly<
   busy: (_, __, { state }) => state.processes.some((process) => isAtWork(process.state)),
   stopped: (node, _, { isUp }) => !isUp(node),
   openSlot: (node, _, { cluster }) => countOpen(cluster(node)) > 0,
+  migrating: (node, _, { cluster }) => (cluster(node).migrations?.current.length ?? 0) > 0,
   sentinel: (_, other, { process }) => process(other).kind === 'sentinel',
   already: (node, other, { masterOf }) => masterOf(node) === other,
   replica: (_, other, { masterOf, server }) => masterOf(other) !== null || server(other).master !== null,

@@ -70,10 +70,10 @@ function deliveryChecks({ node, value, sentTo, notSentTo }: SetChapter, n: numbe
   };
 }
 
-const moveChecks = ({ from, node, slot, at }: Move, run: KeyRun): Checks => ({
+const moveChecks = ({ from, node, slot, at, isAtomic }: Move, run: KeyRun): Checks => ({
   'that is not its slot': slot === keySlot(run.key),
   'the source did not have it': foundAt(run, from, at - 1)?.text != null,
-  'the source has kept it': foundAt(run, from, at)?.text == null,
+  'the source has kept it': isAtomic === true || foundAt(run, from, at)?.text == null,
   'the target did not have it': foundAt(run, node, at)?.text != null,
 });
 

@@ -5,6 +5,7 @@ import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { findEntry } from '../../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Value } from '../../../../src/engine/server/keyspace/value';
+import { isHidden } from '../../../../src/engine/server/keyspace/imports';
 
 export interface Found {
   /** As a chip would print it. The runs write strings, and collections from the words `1 v7`. */
@@ -36,7 +37,7 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
     if ((kind !== 'node' && kind !== 'server') || status === 'dead') continue;
     const { server, cluster } = own as Pick<NodeState, 'server'> & Partial<NodeState>;
     const [database] = server.dataset.databases;
-    const entry = database && findEntry(database, key);
+    const entry = database && !isHidden(server.dataset, key) ? findEntry(database, key) : null;
     const expiresAt = entry?.expiresAt ?? null;
     const msLeft = expiresAt === null ? null : expiresAt - server.startTimeMs - Math.floor(now / 1000);
     const text = entry && (msLeft ?? 0) >= 0 ? printed(entry.value) : null;

@@ -101,7 +101,7 @@ function isSoughtElsewhere(name: string, truth: Truth): boolean {
 }
 
 const pause =
-  (purpose: 'command' | 'failover' | 'shutdown'): Claim =>
+  (purpose: 'command' | 'failover' | 'shutdown' | 'slotMigration'): Claim =>
   ({ name }, truth) => ({
     [`it pauses for a ${purpose}`]: truth.server(name).pauses.has(purpose),
   });
@@ -146,6 +146,7 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
       ),
   }),
   paused: pause('command'),
+  givesSlots: pause('slotMigration'),
   handsOver: pause('failover'),
   ending: ({ name, node, screen }) => ({
     'it is ending in that way': node.ending !== undefined && node.ending === endingOf(screen, name),

@@ -31,6 +31,16 @@ const refuses = ({ notes }: Fork): boolean =>
   notes.some((note) => note.type === 'clientError' && note.error.startsWith('NOREPLICAS'));
 const onlyFirstWrites = ({ simulation }: Fork): boolean =>
   simulation.wholeLedger().every(({ by }) => by === 'n1');
+/** The redirects and errors that the person's client has got, in their order. */
+const detours = ({ notes }: Fork): string =>
+  notes
+    .flatMap((note) => {
+      if (note.process !== 'c1') return [];
+      if (note.type === 'redirectFollowed') return note.how;
+      if (note.type === 'clientError') return note.error.split(' ', 1);
+      return note.type === 'reply' && note.reply.type === 'error' ? note.reply.text.split(' ', 1) : [];
+    })
+    .join(' ');
 const healed = [20, 'heal', 30];
 
 /** Null for a preset without a paragraph of its own. */
@@ -74,6 +84,8 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
     (copy) => lost(copy) === 0 && noted('promoted')(copy) && noted('copyUnreadable')(copy),
   ),
   partition: after(healed, (copy) => lost(copy) > 0),
+  reshard: after([1], (copy) => /ASK.* TRYAGAIN/.test(detours(copy))),
+  'atomic-migration': after([1], (copy) => detours(copy) === 'MOVED' && noted('slotsTakenOver')(copy)),
   zones: after(['kill z1', 30], noted('promoted')),
   'sentinel-zones': after(['kill z1', 30], noted('+promoted-slave')),
 };

@@ -20,6 +20,7 @@ import { replicasOf } from '../roles';
 import { hasBeenReplicated, replicateFirst } from '../../server/clients/blocking';
 import { readTimeoutMs } from '../../server/commands/timeout';
 import { crash } from '../../server/diagnosis/debug';
+import { objectionToSetSlot } from '../migration/commands';
 
 const NOT_A_MASTER = error('ERR Target node is not a master');
 const MALFORMED = error('ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP');
@@ -89,6 +90,8 @@ function readOrder(call: NodeCall): Order | Reply {
     return error('ERR Please use SETSLOT only with masters.');
   const slot = parseSlot(argv[2] ?? '');
   if (slot === null) return INVALID_SLOT;
+  const objection = objectionToSetSlot(process, slot);
+  if (objection !== null) return objection;
   const action = actions.find((each) => each === argv[3]?.toLowerCase());
   const surplus = argv.length - (action === 'stable' ? 4 : 5);
   if (action === undefined || surplus < 0 || (surplus > 0 && !replicatesOpenSlots)) return MALFORMED;

@@ -52,7 +52,7 @@ export type Blocked =
   | { readonly type: 'shutdown'; readonly request: Request; readonly until: null };
 
 /** Why clients are paused: CLIENT PAUSE, a manual failover, or a shutdown that waits for replicas. Source: pause_purpose. */
-export type PausePurpose = 'command' | 'failover' | 'shutdown';
+export type PausePurpose = 'command' | 'failover' | 'shutdown' | 'slotMigration';
 
 export interface Pause {
   readonly until: Instant;

@@ -12,6 +12,7 @@ import type { ServerProcess, ServerState } from '../state';
 import { readInt, readRange } from './integers';
 import { command } from './table';
 import type { Call, Command } from './table';
+import { countHidden } from '../keyspace/imports';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -65,6 +66,7 @@ const flush =
     const [, how, ...rest] = call.argv;
     if (rest.length > 0 || (how !== undefined && !/^a?sync$/i.test(how))) return SYNTAX_ERROR;
     const isLater = how?.toLowerCase() === 'async';
+    call.reports.flushed?.(call.process, which === 'all' ? 'FLUSHALL' : 'FLUSHDB', call.cause, call.out);
     const dropped = dropKeys(call.process.server, which === 'all' ? 'all' : call.client.db);
     if (!isLater) call.work += Math.max(0, dropped - 1);
     propagateChange(call, dropped);
@@ -74,7 +76,7 @@ const flush =
 
 export const databaseCommands: readonly Command<ServerProcess>[] = [
   command('select', select),
-  command('dbsize', (call) => integer(keysIn(databaseOf(call)))),
+  command('dbsize', (call) => integer(keysIn(databaseOf(call)) - countHidden(call.process.server.dataset))),
   command('swapdb', swapdb),
   command('flushdb', flush('one')),
   command('flushall', flush('all')),

@@ -34,7 +34,7 @@ const expire =
     if (typeof expiresAt !== 'bigint') return expiresAt;
     const entry = lookupKeyWrite(call, key);
     if (entry === null || !holds(conditions, entry.expiresAt, Number(expiresAt))) return integer(0);
-    if (expiresAt <= BigInt(nowMs) && process.server.master === null) {
+    if (expiresAt <= BigInt(nowMs) && process.server.master === null && !call.client.isMaster) {
       deleteKey(call, key);
       notify(call, 'g', 'del', key);
       propagateChange(call, 1, deletionOf(process.server, key));

@@ -20,6 +20,7 @@ import { readInt } from './integers';
 import { commitFound } from './scan';
 import { command } from './table';
 import type { Call, Command } from './table';
+import { countHidden, isHidden } from '../keyspace/imports';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -58,6 +59,8 @@ function keys(call: ServerCall): Reply {
   const nowMs = unixTimeMs(call.process.server, call.out.now);
   const { index, expires } = databaseOf(call);
   const over = new Set(itemsOf(expires).flatMap(({ key, value }) => (nowMs > value ? [key] : [])));
+  const { dataset } = call.process.server;
+  if (dataset.imports) eachItem(index, ({ key }) => void (isHidden(dataset, key) && over.add(key)));
   call.work += index.length;
   if (pattern === '*' && over.size === 0) return textsOf('array', index, ({ key }) => key);
   const found: Reply[] = [];
@@ -72,8 +75,11 @@ const MOST_TRIES = 100; // then all keys seem to have expired, and none may be d
 /** K6. Every key has the same chance. If the drawn one has expired, it draws again. Source: dbRandomKey. */
 function randomkey(call: ServerCall): Reply {
   const database = databaseOf(call);
-  for (let tries = 0; keysIn(database) > 0; tries++) {
+  const { dataset } = call.process.server;
+  const hidden = countHidden(dataset);
+  for (let tries = 0; keysIn(database) > hidden; tries++) {
     const key = keyAt(database, call.out.random('keys', keysIn(database)));
+    if (isHidden(dataset, key)) continue;
     if (tries < MOST_TRIES && present(call, key) === null) continue;
     commitFound(call);
     return bulk(key);

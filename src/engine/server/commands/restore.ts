@@ -78,7 +78,7 @@ function restore(call: ServerCall): Reply {
   const replaced = options.replace && deleteKey(call, key);
   const nowMs = unixTimeMs(process.server, call.out.now);
   const expiresAt = time === 0 ? null : options.absolute ? time : time + nowMs;
-  if (expiresAt !== null && expiresAt <= nowMs && process.server.master === null) {
+  if (expiresAt !== null && expiresAt <= nowMs && process.server.master === null && !call.client.isMaster) {
     if (!replaced) return OK;
     notify(call, 'g', 'del', key);
     propagateChange(call, 1, deletionOf(process.server, key, 'server-del'));

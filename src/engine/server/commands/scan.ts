@@ -15,6 +15,7 @@ import { readLong } from './integers';
 import { command } from './table';
 import type { Call, Command } from './table';
 import { readTyped } from './typed';
+import { isHidden } from '../keyspace/imports';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -86,6 +87,7 @@ function scan(call: ServerCall): Reply {
   const options = readScanOptions(call.argv, 2, { withType: true });
   if (isRefusal(options)) return options;
   const reply = scanPart(databaseOf(call).index, cursor, options, (key) => {
+    if (isHidden(call.process.server.dataset, key)) return [];
     const entry = lookupKeyQuietly(call, key);
     const fits = entry !== null && (options.type === null || typeOf(entry.value) === options.type);
     return fits ? [key] : [];

@@ -28,6 +28,8 @@ export interface Reports<P extends ServerProcess> {
   /** E15. Only in a cluster: whether this is a master with slots, and its last deed if it is to hand over as it shuts down. */
   hasVote?(process: P): boolean;
   handOver?(process: P, cause: NoteNumber, out: Outbox): void;
+  /** A8. A client is about to empty the data set with this command. */
+  flushed?(process: P, command: string, cause: NoteNumber, out: Outbox): void;
 }
 
 /** One command being carried out for one connection. */

@@ -54,7 +54,11 @@ export interface Database {
 /** The databases by number. A node of a cluster has only one. */
 export interface Dataset {
   databases: Database[];
+  /** A5. The imports that are under way. Their keys are hidden. Files and full copies keep this list with the keys. */
+  imports?: readonly { readonly immutable: true; readonly id: string; readonly ranges: readonly Range[] }[];
 }
+
+export type Range = readonly [firstSlot: number, lastSlot: number];
 
 /** W12. The value of each key that exists at time 0. */
 export const PRELOADED = 'initial';
@@ -82,7 +86,8 @@ export const createDatabase = (): Database => ({
 });
 
 /** The data set as a file keeps it. Later writes do not change it, and the times of access are left out. */
-export const freezeDataset = ({ databases }: Dataset): Dataset => ({
+export const freezeDataset = ({ databases, imports }: Dataset): Dataset => ({
+  ...(imports && { imports }),
   databases: databases.map((database) => ({
     ...database,
     groups: database.groups.slice(),
@@ -94,10 +99,10 @@ export const freezeDataset = ({ databases }: Dataset): Dataset => ({
 
 /** The data set of a file that is read in that second. */
 export const thawDataset = (frozen: Dataset, second: number): Dataset => {
-  const { databases } = freezeDataset(frozen);
-  for (const database of databases)
+  const thawed = freezeDataset(frozen);
+  for (const database of thawed.databases)
     database.accessed = new Uint32Array(keysIn(database) + database.freeRows.length).fill(second);
-  return { databases };
+  return thawed;
 };
 
 export function databaseAt({ databases }: Dataset, index: number): Database {

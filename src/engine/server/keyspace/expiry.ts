@@ -11,6 +11,7 @@ import type { Scope } from './scope';
 import type { Database, Entry } from './dataset';
 import { countBefore, slice } from './sequence';
 import type { TableEntry } from './table';
+import { isHidden } from './imports';
 
 /** Milliseconds since 1970. */
 export const unixTimeMs = (server: ServerState, now: Instant): number => server.startTimeMs + toMs(now);
@@ -42,7 +43,7 @@ export function cronForExpiry(server: ServerState, now: Instant): void {
     while (database.expires.length > 0) {
       const sample = takeSample(database);
       countTimeLeft(database, sample, nowMs);
-      const over = sample.filter(({ value }) => nowMs > value);
+      const over = sample.filter(({ key, value }) => nowMs > value && !isHidden(server.dataset, key));
       for (const { key } of over) deleteExpired({ process: { server }, client: { db } }, key);
       server.statistics.expiredByCron += over.length;
       if ((over.length * 100) / sample.length <= ACCEPTED) return;

@@ -55,7 +55,8 @@ export function present(call: ServerCall, key: string): Entry | null {
   if (entry === null || entry.expiresAt === null) return entry;
   const { server } = call.process;
   if (!hasRunOut(entry, unixTimeMs(server, call.out.now))) return entry;
-  if (server.master !== null) return call.client.isMaster ? entry : null;
+  if (call.client.isMaster) return entry;
+  if (server.master !== null) return null;
   if (pausedNow(server) === null) deleteExpired(call, key);
   return null;
 }

@@ -79,10 +79,10 @@ export function reapChild(server: ServerState, out: Outbox): Child | null {
   const { child } = persistence;
   if (child === null || (child.endsAt > out.now && !child.isKilled)) return null;
   persistence.child = null;
-  if (child.type === 'aof') return child;
+  if (child.type !== 'rdb') return child;
   const now = unixTime(server, out.now);
   persistence.lastSaveTook = now - unixTime(server, child.startedAt);
-  if (child.target === 'replicas' || child.isKilled) return child;
+  if (child.target !== 'disk' || child.isKilled) return child;
   replaceRdb(server, child.file, out.now);
   settleChanges(server, child.dirty);
   persistence.lastSave = now;

@@ -96,9 +96,9 @@ export interface Disk {
 /** The one child process that writes a file in the background. Source: redisFork, child_type, rdb_child_type. */
 export interface Child {
   readonly immutable: true;
-  readonly type: 'rdb' | 'aof';
-  /** An RDB that goes to the sockets of replicas leaves no file on the disk. */
-  readonly target: 'disk' | 'replicas';
+  readonly type: 'rdb' | 'aof' | 'slots';
+  /** What goes to the sockets of replicas, or to the target of migrating slots, leaves no file on the disk. */
+  readonly target: 'disk' | 'replicas' | 'slots';
   readonly file: RdbFile;
   readonly startedAt: Instant;
   readonly endsAt: Instant;

@@ -54,6 +54,7 @@ function commit(server: ServerState, together: boolean): void {
   server.propagating = [];
   if (isAppending(server)) appendToFile(server, propagating, together);
   if (server.master !== null) return; // our own replicas get our master's stream unchanged
+  if (server.exported !== null) for (const { argv } of propagating) server.exported.push(argv);
   if (server.backlog === null) {
     server.unheard += propagating.length; // no replica could ever ask for it, so the offset does not count it
     const framing = together && propagating.length > 1 ? 2 : 0;

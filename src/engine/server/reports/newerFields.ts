@@ -133,7 +133,9 @@ const valkey: Changes = {
   clients_in_timeout_table: followedBy((server, now) => [...keyLines(server), ...pauseLines(server, now)]),
   mem_total_replication_buffers: followedByZeros('mem_replicas_repl_buffer'),
   mem_cluster_links: followedByZeros('mem_cluster_slot_import mem_cluster_slot_export'),
-  module_fork_last_cow_size: followedByZeros('slot_migration_fork_in_progress'),
+  module_fork_last_cow_size: followedBy(({ persistence: { child } }) => [
+    `slot_migration_fork_in_progress:${Number(child?.type === 'slots')}`,
+  ]),
   total_net_repl_output_bytes: followedByZeros(
     'total_net_cluster_slot_import_bytes total_net_cluster_slot_export_bytes',
   ),

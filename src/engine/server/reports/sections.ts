@@ -7,6 +7,7 @@ import { keysIn } from '../keyspace/dataset';
 import type { Reported } from '../commands/table';
 import type { ServerState } from '../state';
 import { secondsAgo } from './figures';
+import { countHidden } from '../keyspace/imports';
 
 type Lines = (reported: Reported) => readonly string[];
 
@@ -73,6 +74,7 @@ export const cpuLines: Lines = () =>
 export const keyspaceLines: Lines = ({ process: { server } }) =>
   server.dataset.databases.flatMap((database, db) => {
     const { expires, averageTtl } = database;
-    const keys = keysIn(database);
+    const isHiding = db === 0 && !traitsOf(server).countsImportedKeys;
+    const keys = keysIn(database) - (isHiding ? countHidden(server.dataset) : 0);
     return keys === 0 ? [] : [`db${db}:keys=${keys},expires=${expires.length},avg_ttl=${averageTtl}`];
   });

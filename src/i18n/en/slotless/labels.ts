@@ -55,6 +55,8 @@ export const labels: SlotlessLabels = {
     'lagging-replica': 'Acknowledged writes get lost',
     partition: 'A minority stops, the majority goes on',
     zones: 'Three zones: kill one, or cut it off',
+    reshard: 'While a slot moves, a client gets ASK and TRYAGAIN',
+    'atomic-migration': 'The same slot moves at once: one MOVED',
     'sentinel-zones': 'A sentinel and a server in each of three zones',
   },
   own: 'Build your own',

@@ -8,6 +8,7 @@ import { withChaos } from './faultPlan';
 import type { FaultPlan } from './faultPlan';
 import { drawSentinelPlan } from './sentinelPlan';
 import { drawServersPlan } from './serversPlan';
+import { withMigrations } from './drawMigration';
 
 /** Tests name the runs of lower seeds, which are 7.0. So is one in seven of the others. */
 const FIRST_VERSIONED_SEED = 61;
@@ -16,7 +17,9 @@ const ONLY_OLD_EVERY = 7;
 export function drawFaultPlan(seed: number): FaultPlan {
   const plan = drawDeployment(seed, chanceFrom(seed));
   const whole = { ...plan, timeline: withChaos(seed, plan.timeline) };
-  return seed < FIRST_VERSIONED_SEED || seed % ONLY_OLD_EVERY === 0 ? whole : withVersions(whole);
+  return seed < FIRST_VERSIONED_SEED || seed % ONLY_OLD_EVERY === 0
+    ? whole
+    : withMigrations(withVersions(whole));
 }
 
 function withVersions(plan: FaultPlan): FaultPlan {

@@ -68,8 +68,13 @@ export const latest = (
 /** The preset's settings are told when it opens; its faults are part of the story. */
 const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
 
-export const isSetUp = ({ setUp, scripted }: Known, { type, at, causes }: Note): boolean =>
-  (settings.has(type) && scripted.has(at)) || causes.some((cause) => setUp.has(cause));
+/** So are its moves of slots, and the reads that meet them. */
+const isTold = (note: Note): boolean =>
+  note.type === 'command' && /^(?:M?GET|move-slots|CLUSTER MIGRATION) /.test(note.argv.join(' '));
+
+export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
+  (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||
+  note.causes.some((cause) => setUp.has(cause));
 
 export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
 
@@ -103,7 +108,7 @@ function learnAgreement(agreed: Set<string>, note: Note): void {
 }
 
 function learnPast({ past, scripted }: Known, note: Note): void {
-  if (note.type === 'slotOpened' || note.type === 'slotsAssigned') past.add('resharded');
+  if (['slotOpened', 'slotsAssigned', 'slotsTakenOver'].includes(note.type)) past.add('resharded');
   else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
 }
 

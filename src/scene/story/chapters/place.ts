@@ -9,6 +9,7 @@ import type { Gathered, NotedType } from './chapter';
 import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
 import { decides } from './slotClaim';
+import { migrationPlace } from './migration';
 
 export interface Place {
   readonly type: NotedType;
@@ -298,6 +299,12 @@ const places: Places = {
   migrationFailed: () => joins('moved'),
   slotClosed: () => joins('moved'),
   keysDeleted: () => joins('moved'),
+  slotMigrationStarted: migrationPlace,
+  slotSnapshotBegun: migrationPlace,
+  slotMigrationPaused: migrationPlace,
+  slotsTakenOver: migrationPlace,
+  slotMigrationFailed: migrationPlace,
+  slotsTrimmed: migrationPlace,
   added: (note) => begins('added', note.process),
   meetStarted: (note) => joins('added', note.process),
   met: (note) => (note.context?.isNewcomer ? opens : joins)('joined', note.process),

@@ -10,6 +10,7 @@ import { claimed } from './slotClaim';
 import { timeOf } from './time';
 import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
 import { isVersion, versionName } from '../../../engine/versions';
+import { migration } from './migration';
 
 const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
@@ -154,6 +155,7 @@ const summarizers: Summarizers<NotedType> = {
   action,
   cut,
   moved,
+  migration,
   claimed,
   copied,
   asked,

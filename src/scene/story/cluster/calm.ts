@@ -109,6 +109,7 @@ export function passing(known: Known): Situation | null {
 /** These say or suggest that no key is missing. */
 const reassuring: ReadonlySet<Situation['type']> = new Set([
   'moving',
+  'migrating',
   'openSlot',
   'drained',
   'newcomer',

@@ -66,6 +66,18 @@ export function moving({ nodes }: Known): Situation | null {
   return second ? { type, from: null, to: null } : { type, from: first.name, to: first.movesSlotsTo };
 }
 
+/** An atomic migration, as long as its source owns the slots. */
+export function migrating(known: Known): Situation | null {
+  for (const node of known.nodes.filter(isUp))
+    for (const { end, peer, step, slots } of node.migrations ?? []) {
+      if (step === 'retrying') return { type: 'migrating', from: peer, to: node.name, isRetrying: true };
+      const isOwned = slots.every(([first, last]) => node.slots.some(([a, b]) => a <= first && last <= b));
+      if (end === 'source' && step !== 'starting' && isOwned && node.movesSlotsTo === null)
+        return { type: 'migrating', from: node.name, to: peer, isRetrying: false };
+    }
+  return null;
+}
+
 const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
 
 /** A master that has lost its table, by CLUSTER RESET or with its disk, while the others still count on it. */

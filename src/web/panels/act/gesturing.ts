@@ -2,12 +2,13 @@
 import { createStore } from 'zustand';
 import type { GestureRefusal } from '../../../i18n/gestures';
 import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
-import type { Boundary, Half } from '../../../scene/diagram/boundaries';
-import { reshardOf, undoingOf, whyNoFill, whyNoMove } from '../../../scene/offers/gestures';
+import type { Boundary, Half, SlotMove } from '../../../scene/diagram/boundaries';
+import { atomicMoveOf, reshardOf, undoingOf, whyNoFill, whyNoMove } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import type { Offer, OfferContext } from '../../../scene/offers/offer';
 import { typedLine } from '../../../scene/offers/typed';
 import { frames } from '../../store';
+import { useAtomicMoves } from '../../store/atomicMoves';
 import { carryOut, takeStep } from './carryOut';
 
 export interface MovedReplica {
@@ -36,6 +37,9 @@ export const tell = (news: Partial<Outcome> = {}): void => outcome.setState({ ..
 export const whyFixed = ({ before, after }: Boundary, context: OfferContext): GestureRefusal | null =>
   whyNoMove([before.owner, after.owner], context);
 
+const actionOf = (move: SlotMove, context: OfferContext) =>
+  (useAtomicMoves.getState().isChosen && atomicMoveOf(move, context)) || reshardOf(move, context);
+
 /** `now` are the boundaries at the end of the drag: the ring may have changed meanwhile. */
 export function moveBoundary(
   boundary: Boundary,
@@ -48,7 +52,7 @@ export function moveBoundary(
   if (refusal) return tell({ refusal });
   const isCancelled = !now.some((each) => isSameBoundary(each, boundary) && clamped(each, by) === by);
   tell({ isCancelled });
-  if (!isCancelled) takeStep([reshardOf(moveOf(boundary, by), context)]);
+  if (!isCancelled) takeStep([actionOf(moveOf(boundary, by), context)]);
 }
 
 export function moveHalf(half: Half, to: string | null, context: OfferContext): void {
@@ -57,7 +61,7 @@ export function moveHalf(half: Half, to: string | null, context: OfferContext): 
   const [first, last] = half.range;
   const isCancelled = !serverNamed(context, half.from)?.slots.some(([a, b]) => a <= first && last <= b);
   tell({ isCancelled });
-  if (!isCancelled) takeStep([reshardOf(moveOfHalf(half, to), context)]);
+  if (!isCancelled) takeStep([actionOf(moveOfHalf(half, to), context)]);
 }
 
 export function moveReplica(offer: Offer, context: OfferContext): void {

@@ -1,11 +1,12 @@
 // Moves slots without the mouse: from which master, to which, how many or which ones. It sends the same command as a drag.
 import { useId, useState } from 'react';
-import type { FormEvent } from 'react';
+import type { FormEvent, ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
 import type { SlotTexts } from '../../../i18n';
 import { between } from './cells';
 import type { Drag, Mapped, Owner } from './cells';
 import { typedNumber } from '../../ui/typedNumber';
+import { useAtomicMoves } from '../../store/atomicMoves';
 
 interface Props {
   readonly texts: SlotTexts;
@@ -16,6 +17,7 @@ interface Props {
   readonly chosen: Drag | null;
   readonly choose: (drag: Drag) => void;
   readonly move: (drag: Drag) => void;
+  readonly children: ReactNode;
 }
 
 /** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
@@ -93,10 +95,11 @@ function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, 
   return isNamed ? texts.named(from.name) : texts.lowest;
 }
 
-export function Reshard({ texts, map, masters, chosen, choose, move }: Props) {
+export function Reshard({ texts, map, masters, chosen, choose, move, children }: Props) {
   const { owners } = map;
   const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
   const id = useId();
+  const isAtomic = useAtomicMoves((state) => state.isChosen);
   const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
   if (!from) return null;
   const targets = masters.filter((name) => name !== from.name);
@@ -141,8 +144,9 @@ export function Reshard({ texts, map, masters, chosen, choose, move }: Props) {
         />
       </div>
       <p id={`${id}-says`} className={wrong ? 'refused' : 'muted'} role={wrong ? 'alert' : undefined}>
-        {saidOf(texts, wrong, from, range !== null)}
+        {(wrong || !isAtomic || !range) && saidOf(texts, wrong, from, range !== null)}
       </p>
+      {children}
       <button type="submit" className="primary" disabled={to === ''}>
         {texts.move}
       </button>

@@ -8,12 +8,18 @@ import { isServer } from '../../../scene/diagram/servers';
 import { useLook } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { mapped, meant, moveArgv, openMoves } from './cells';
+import { mapped, meant, moveArgv, openMoves, rangesIn } from './cells';
 import type { Drag, Mapped } from './cells';
 import { KeyFinder } from './KeyFinder';
 import { SLOTS } from './paint';
 import { Reshard } from './Reshard';
 import { SlotCanvas } from './SlotCanvas';
+import type { Order } from '../../../engine/versions/migrationOrder';
+import { atomicMoveOf } from '../../../scene/offers/gestures';
+import type { ServerView } from '../../../scene/run';
+import { useAtomicMoves } from '../../store/atomicMoves';
+import { Atomic } from './Atomic';
+import { takeStep } from '../act/carryOut';
 
 const LOOK_EVERY_MS = 250;
 const NONE: ReadonlySet<number> = new Set();
@@ -87,11 +93,19 @@ interface BodyProps {
 }
 
 /** The slots that are being moved, and the command that was sent. */
-function useMoving() {
+function useMoving(map: Mapped, servers: readonly ServerView[]) {
+  const isAtomic = useAtomicMoves((state) => state.isChosen);
+  const [order, setOrder] = useState<Order | null>(null);
   const [chosen, setChosen] = useState<Drag | null>(null);
   const [sent, setSent] = useState<Drag | null>(null);
   const move = (drag: Drag) => {
-    controls.operate(moveArgv(drag));
+    const ranges = rangesIn(meant(map, drag));
+    const atomic = isAtomic
+      ? atomicMoveOf({ from: drag.from, to: drag.to ?? '', ranges }, { servers })
+      : null;
+    if (atomic) takeStep([atomic]);
+    else controls.operate(moveArgv(drag));
+    setOrder(atomic);
     setSent(drag);
     setChosen(null);
   };
@@ -99,7 +113,7 @@ function useMoving() {
     if (done && drag?.to) return move(drag);
     setChosen(done && drag?.count === 1 ? null : drag); // a click selects nothing
   };
-  return { chosen, setChosen, sent, move, onDrag };
+  return { chosen, setChosen, sent, order, move, onDrag };
 }
 
 interface HintProps {
@@ -151,8 +165,9 @@ function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts 
 function Body({ seen, texts }: BodyProps) {
   const words = useWords();
   const nodes = useRunState((state) => state.nodes);
-  const map = useMemo(() => mapped(seen, nodes.filter(isServer)), [seen, nodes]);
-  const { chosen, setChosen, sent, move, onDrag } = useMoving();
+  const servers = useMemo(() => nodes.filter(isServer), [nodes]);
+  const map = useMemo(() => mapped(seen, servers), [seen, servers]);
+  const { chosen, setChosen, sent, order, move, onDrag } = useMoving(map, servers);
   const [pointed, setPointed] = useState<number | null>(null);
   const [found, setFound] = useState<number | null>(null);
   const marked = useMemo(() => ({ chosen: chosen ? meant(map, chosen) : NONE, found }), [map, chosen, found]);
@@ -175,8 +190,16 @@ function Body({ seen, texts }: BodyProps) {
         <Table map={map} open={seen.open} texts={texts} />
         <p className="muted">{texts.legend}</p>
       </section>
-      <Reshard {...onForm} masters={masters.map(({ name }) => name)} />
-      {sent && <Sent drag={sent} texts={texts} />}
+      <Reshard {...onForm} masters={masters.map(({ name }) => name)}>
+        <Atomic servers={servers} texts={texts} />
+      </Reshard>
+      {sent && !order && <Sent drag={sent} texts={texts} />}
+      {order && (
+        <div className="slots-sent" role="status">
+          {texts.sent}
+          <code>{`${order.id}> ${order.argv.join(' ')}`}</code>
+        </div>
+      )}
     </>
   );
 }

@@ -127,3 +127,14 @@ export const moveArgv = ({ from, to, count, range }: Drag): readonly string[] =>
   '1',
   '--cluster-yes',
 ];
+
+/** `slots` are in ascending order. */
+export function rangesIn(slots: ReadonlySet<number>): [first: number, last: number][] {
+  const ranges: [number, number][] = [];
+  for (const slot of slots) {
+    const last = ranges.at(-1);
+    if (last?.[1] === slot - 1) last[1] = slot;
+    else ranges.push([slot, slot]);
+  }
+  return ranges;
+}

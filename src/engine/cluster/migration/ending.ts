@@ -1,0 +1,88 @@
+// How an atomic slot migration ends at one of its ends: completed, failed for now or for good, cancelled.
+// Source: SPEC A4, A7, A8; asmTaskSetFailed, asmTaskCancel, finishSlotMigrationJob. Boundary: others notice the reason.
+import { NO_NOTE } from '../../kernel/process';
+import type { Outbox } from '../../kernel/process';
+import { unpauseClients } from '../../server';
+import { traitsOf } from '../../versions';
+import type { NodeState } from '../cluster';
+import { iAmMaster } from '../cluster';
+import { peerAddress } from '../links';
+import { note } from '../notes';
+import type { MigrationFailure } from '../notes';
+import { NOBODY, slotsText } from '../slots';
+import { knows } from '../table';
+import { closeImport, retire } from './imports';
+import { hangUp } from './link';
+import { stopSnapshot } from './snapshot';
+import { enter, tasksOf } from './task';
+import type { Task } from './shapes';
+import { errorText } from './words';
+import type { Trouble } from './words';
+
+/** The fields that all notes about a task have. */
+export function about({ end, peer, slots }: Task, out: Outbox) {
+  const [self, other] = [out.nameOf(out.self), out.ownerName(peer)];
+  const [from, to] = end === 'source' ? [self, other] : [other, self];
+  return { slots: slotsText(slots), from, to };
+}
+
+export function complete(node: NodeState, task: Task, out: Outbox): void {
+  task.error = '';
+  task.failure = null;
+  enter(task, 'completed', out.now);
+  retire(node, task);
+  release(node, task, out);
+}
+
+/** A7. The failures after which a target may try again. All others cancel the task. */
+const passing: ReadonlySet<MigrationFailure> = new Set([
+  'unreachable',
+  'refused',
+  'connectionLost',
+  'timeout',
+  'pauseOver',
+]);
+
+/** A7, A8. The source keeps its slots and takes writes again. The target drops what it has got. */
+export function fail(node: NodeState, task: Task, trouble: Trouble, out: Outbox): void {
+  const { cluster, server } = node;
+  const { why } = trouble;
+  const { retriesMigration } = traitsOf(server);
+  const stays = retriesMigration && passing.has(why);
+  if (isNews(task, why, stays)) {
+    const isSilent = passing.has(why) && why !== 'refused' && knows(cluster.table, task.peer);
+    const fault = isSilent ? [out.blame(peerAddress(cluster.table, task.peer, out))] : [];
+    const retries = stays && task.end === 'target';
+    const causes = [task.why, ...fault, trouble.cause ?? NO_NOTE].filter((each) => each !== NO_NOTE);
+    task.why = note(out, { type: 'slotMigrationFailed', ...about(task, out), why, retries, causes });
+  }
+  task.error = errorText(server, task, trouble);
+  task.failure = why;
+  const isCancelled = why === 'cancelled' || retriesMigration;
+  enter(task, stays ? 'stalled' : isCancelled ? 'cancelled' : 'failed', out.now);
+  if (!stays) retire(node, task);
+  release(node, task, out);
+  if (task.end === 'target' && iAmMaster(cluster)) closeImport(node, task, 'failed', out);
+}
+
+/** A target that tries in vain every second says so once. A source that has failed has said all. */
+function isNews(task: Task, why: MigrationFailure, stays: boolean): boolean {
+  if (task.peer === NOBODY || (task.end === 'source' && task.phase === 'stalled')) return false;
+  return !stays || why !== task.failure || (task.phase !== 'connecting' && task.phase !== 'opening');
+}
+
+/** Gives up the connection, the child, the pause and the feed, as far as no other task needs them. */
+function release(node: NodeState, task: Task, out: Outbox): void {
+  const { cluster, server } = node;
+  hangUp(node, task, out);
+  stopSnapshot(server, task, out);
+  task.held = [];
+  if (task.phase !== 'completed') {
+    task.pause = null;
+    task.arrivals = [];
+  }
+  const others = tasksOf(cluster).filter((other) => other.end === 'source' && other.phase !== 'stalled');
+  if (others.length === 0) server.exported = null;
+  if (server.pauses.has('slotMigration') && others.every(({ pause }) => pause === null))
+    unpauseClients(server, 'slotMigration', out);
+}

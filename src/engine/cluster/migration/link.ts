@@ -1,0 +1,94 @@
+// What travels between the two ends of an atomic slot migration, on a connection to the client port.
+// Source: SPEC A1 to A3; the subcommands of CLUSTER SYNCSLOTS. Boundary: Redis's two connections are one here.
+import type { ConnectionId, Message, NoteNumber, Outbox } from '../../kernel/process';
+import { createRequest, respBytes } from '../../server';
+import { closeClient } from '../../server/clients/forget';
+import type { Range } from '../../server/keyspace/dataset';
+import type { Request } from '../../server/messages';
+import type { Extent } from '../../server/persistence/shapes';
+import type { NodeState } from '../cluster';
+import { peerAddress } from '../links';
+import { enter } from './task';
+import type { Task } from './shapes';
+
+/** The first request. A server that knows no such migration reads only `argv`, and answers with an error. */
+export interface Opening extends Request {
+  readonly opens: {
+    readonly id: string;
+    /** The sender, and which end it is. */
+    readonly node: number;
+    readonly end: Task['end'];
+    readonly ranges: readonly Range[];
+    readonly password: string;
+  };
+}
+
+/**
+ * accepted · begin, keys, lastKeys: the snapshot · writes: those since · caughtUp: the target has the snapshot ·
+ * paused, ready: the pause is confirmed · go: the target may take the slots · alive.
+ */
+export type SyncStep =
+  'accepted' | 'begin' | 'keys' | 'lastKeys' | 'writes' | 'caughtUp' | 'paused' | 'ready' | 'go' | 'alive';
+
+export interface SlotSync extends Message {
+  readonly kind: 'slotSync';
+  readonly step: SyncStep;
+  readonly commands: readonly (readonly string[])[];
+  readonly aside: {
+    readonly cause: NoteNumber;
+    /** For the ledger: the part of the source's history that the commands come from. */
+    readonly from: Extent | null;
+  };
+}
+
+const CONTROL_BYTES = 42; // CLUSTER SYNCSLOTS and one more word
+
+export function tell(
+  { connection, why }: Task,
+  step: SyncStep,
+  out: Outbox,
+  data?: Pick<SlotSync, 'commands'> & { readonly from: Extent },
+): void {
+  if (connection === null) return;
+  const commands = data?.commands ?? [];
+  const message: SlotSync = {
+    immutable: true,
+    kind: 'slotSync',
+    bytes: commands.reduce((sum, argv) => sum + respBytes(argv), 0) || CONTROL_BYTES,
+    step,
+    commands,
+    aside: { cause: why, from: data?.from ?? null },
+  };
+  out.send(connection, message);
+}
+
+/** A1. */
+export function connect({ cluster }: NodeState, task: Task, out: Outbox): void {
+  const { ip, port } = peerAddress(cluster.table, task.peer, out);
+  task.connection = out.connect({ ip, port }, 'client');
+  task.startedAt = task.heardAt = out.now;
+  enter(task, 'connecting', out.now);
+}
+
+/** A1. A target authenticates by the secret of the cluster, a source by masterauth. */
+export function open({ cluster, server }: NodeState, task: Task, to: ConnectionId, out: Outbox): void {
+  const { id, end, ranges, why } = task;
+  const words = ['SOURCE', out.textOf(cluster.id), 'NAME', id, 'SLOTSRANGE', ...ranges.flat().map(String)];
+  const argv =
+    end === 'target' ? ['AUTH', 'internal connection', id] : ['CLUSTER', 'SYNCSLOTS', 'ESTABLISH', ...words];
+  const opening: Opening = {
+    ...createRequest(argv, { exchange: 0, cause: why }),
+    opens: { id, node: cluster.id, end, ranges, password: server.parameters.masterauth },
+  };
+  out.send(to, opening);
+  enter(task, 'opening', out.now);
+}
+
+export function hangUp({ server }: NodeState, task: Task, out: Outbox): void {
+  const { connection } = task;
+  if (connection === null) return;
+  task.connection = null;
+  const client = server.clients.get(connection);
+  if (client === undefined) out.close(connection);
+  else closeClient(server, client, out);
+}

@@ -1,0 +1,81 @@
+// What the recordings of real servers cannot show: a migration under load, at its narrowest instants, and in a mixed cluster.
+import { describe, expect, test } from 'vitest';
+import { create } from '../..';
+import { violationsOf } from '../../checkers';
+import { atRest } from '../../checkers/rest';
+import { watched } from '../../checkers/testdata/watched';
+import type { Watched } from '../../checkers/testdata/watched';
+import { keyCount } from '../../server';
+import { countHidden } from '../../server/keyspace/imports';
+import { migrationOrder, traitsOf } from '../../versions';
+import type { Version } from '../../versions';
+
+/** With `upgraded`, only that node has the version. */
+function begun(version: Version, upgraded?: string): Watched {
+  const parameters = { 'rdb-key-save-delay': '5000', 'repl-diskless-sync-delay': '0' };
+  const world = { ...(!upgraded && { version }), rate: 200, keys: 3000, preload: 3000, reads: 0, parameters };
+  const run = watched(create, world, 7);
+  const end = (name: string) => ({ name, version, id: run.run.texts[run.node(name).cluster.id] ?? '' });
+  run.until(0.5);
+  if (upgraded) {
+    run.act({ type: 'kill', id: upgraded });
+    run.act({ type: 'restart', id: upgraded, version });
+    run.forAnother(0.5);
+  }
+  run.act({ type: 'command', ...migrationOrder(end('n1'), end('n2'), [[0, 2999]]) });
+  return run;
+}
+
+function expectSound({ run, checkers }: Watched): void {
+  expect(violationsOf(checkers)).toEqual([]);
+  expect(atRest(run, checkers.ledger, [])).toBe(true);
+}
+
+describe.each(['redis-8.8', 'valkey-9.1'] as const)('%s', (version) => {
+  test('[A2] [A4] [A9] [W14] writes move with their slots, and a client gets MOVED only', () => {
+    const run = begun(version);
+    run.until(5);
+    expect(run.said('slotsTakenOver')).toMatchObject([{ slots: '0-2999', from: 'n1', to: 'n2', epoch: 7 }]);
+    expect(new Set(run.said('redirected').map(({ how }) => how))).toEqual(new Set(['MOVED']));
+    expect(keyCount(run.node('n4').server)).toBe(keyCount(run.node('n1').server));
+    expect(run.node('n1').cluster.migrations?.past).toMatchObject([{ phase: 'completed' }]);
+    expect(run.said('writeLost')).toEqual([]);
+    expectSound(run);
+  });
+
+  test('[A5] [A6] [A7] the heir of a target drops the hidden keys', () => {
+    const run = begun(version);
+    run.until(3);
+    expect(countHidden(run.node('n5').server.dataset)).toBeGreaterThan(0);
+    run.act({ type: 'kill', id: 'n2' });
+    run.untilNote('promoted', 10);
+    run.forAnother(1);
+    expect([...run.said('slotsTrimmed'), ...run.said('keysDeleted')]).toMatchObject([{ process: 'n5' }]);
+    expect(run.node('n5').server.dataset.imports).toBeUndefined();
+    expectSound(run);
+  });
+
+  test('[A3] the pause of a source ends although its target is lost at the handover', () => {
+    const run = begun(version);
+    run.untilNote('slotsTakenOver', 5);
+    run.act({ type: 'unplug', id: 'n2' });
+    run.forAnother(12);
+    expect(run.node('n1').server.pauses.size).toBe(0);
+    expect(violationsOf(run.checkers)).toEqual([]);
+  });
+
+  test('[A8] FLUSHALL ends it at that end', () => {
+    const run = begun(version);
+    run.until(1);
+    run.act({ type: 'command', id: 'n2', argv: ['FLUSHALL'] });
+    run.forAnother(0.1);
+    expect(run.said('slotMigrationFailed').map(({ why }) => why)).toEqual(['flushed', 'connectionLost']);
+  });
+
+  test('[A1] a server of 7.0 refuses', () => {
+    const starter = traitsOf({ version }).migrationStarter === 'target' ? 'n2' : 'n1';
+    const run = begun(version, starter);
+    run.forAnother(3);
+    expect(run.said('slotMigrationFailed')).toMatchObject([{ why: 'refused' }]);
+  });
+});

@@ -1,0 +1,137 @@
+// The beginning of an atomic slot migration: what forbids one, and how the end that was told to begin asks the other.
+// Source: SPEC A1, A7; validateImportSlotRanges, clusterSyncSlotsCommand, clusterCommandSyncSlotsEstablish.
+import type { NoteNumber, Outbox } from '../../kernel/process';
+import { randomId } from '../../server';
+import type { Connected } from '../../server';
+import { answerPlainly } from '../../server/clients/answer';
+import { pausedNow } from '../../server/clients/pause';
+import type { Range } from '../../server/keyspace/dataset';
+import { error } from '../../server/reply';
+import type { ClusterState, NodeState } from '../cluster';
+import { iAmMaster } from '../cluster';
+import { note } from '../notes';
+import { NOBODY, eachPiece, intersection, sameSlots, slotRange } from '../slots';
+import { isMaster, knows } from '../table';
+import { about, fail } from './ending';
+import { announceImport, trim } from './imports';
+import { connect, tell } from './link';
+import type { Opening } from './link';
+import { addTask, enter, ownersOf, slotsIn, tasksOf } from './task';
+import type { Task } from './shapes';
+
+/** A1. The owner of the slots that a target may ask for, or why it may not. The source checks the same. */
+export function sourceOf(cluster: ClusterState, ranges: readonly Range[], asking?: Task): number | string {
+  if (!iAmMaster(cluster)) return 'slot migration not allowed on replica.';
+  if (cluster.importing.size + cluster.migrating.size > 0)
+    return 'all slot states must be STABLE to start a slot migration task.';
+  let source = NOBODY;
+  for (const [first, last] of ranges) {
+    const range = slotRange(first, last);
+    if (tasksOf(cluster).some((task) => task !== asking && isImporting(task, range)))
+      return `overlapping import exists for slot range: ${first}-${last}`;
+    const objections: string[] = [];
+    eachPiece(cluster.ownership, range, (slot, _, owner) => {
+      source ||= owner;
+      if (owner === NOBODY) objections.push(`slot has no owner: ${slot}`);
+      else if (owner !== source) objections.push('slots belong to different source nodes');
+    });
+    if (objections[0] !== undefined) return objections[0];
+  }
+  return source;
+}
+
+const isImporting = (task: Task, slots: Task['slots']): boolean =>
+  task.end === 'target' && intersection(task.slots, slots).count > 0;
+
+/** A1. What forbids both ends of a migration that the source begins. */
+export function objectionToExport(cluster: ClusterState): string | null {
+  if (!iAmMaster(cluster)) return 'Slot migration can only be used on primary nodes.';
+  if (cluster.importing.size > 0) return 'Slots are being manually imported';
+  return cluster.migrating.size > 0 ? 'Slots are being manually migrated' : null;
+}
+
+/** A1. A person has told this end to begin. */
+export function startTask(
+  node: NodeState,
+  order: Pick<Task, 'end' | 'ranges' | 'peer'> & { readonly cause: NoteNumber },
+  out: Outbox,
+): Task {
+  const { end, ranges, peer, cause } = order;
+  const task = addTask(
+    node.cluster,
+    { id: randomId(out), end, ranges, peer, phase: 'new', why: cause },
+    out.now,
+  );
+  task.why = note(out, { type: 'slotMigrationStarted', ...about(task, out), causes: [cause] });
+  if (end === 'source') connect(node, task, out);
+  return task;
+}
+
+/** A1, A7. Each attempt of a target goes to whoever owns the slots by then. It waits for the end of a pause. */
+export function attempt(node: NodeState, task: Task, out: Outbox): void {
+  const { cluster, server } = node;
+  if (pausedNow(server) !== null) return;
+  const source = sourceOf(cluster, task.ranges, task);
+  if (typeof source === 'string' || source === cluster.id) {
+    const detail = typeof source === 'string' ? source : 'slots owned by myself now';
+    return fail(node, task, { why: 'ownerChanged', detail }, out);
+  }
+  task.peer = source;
+  trim(node, task.slots, task.why, out);
+  connect(node, task, out);
+}
+
+export function onAccepted(node: NodeState, task: Task, out: Outbox): void {
+  enter(task, 'waiting', out.now);
+  if (task.end === 'target') announceImport(node, task);
+}
+
+/** A1. The other end asks this one to take part. */
+export function onOpening(node: NodeState, client: Connected, opening: Opening, out: Outbox): void {
+  const { opens, aside } = opening;
+  const isLoading = node.server.persistence.loading !== null;
+  const join = opens.end === 'target' ? joinAsSource : joinAsTarget;
+  const task = isLoading ? 'LOADING Redis is loading the dataset in memory' : join(node, opening, out);
+  if (typeof task === 'string') return answerPlainly(client, error(task), 0, out);
+  client.lastCommand = 'cluster|syncslots';
+  task.connection = client.connection;
+  task.why = aside.cause;
+  task.heardAt = out.now;
+  tell(task, 'accepted', out);
+  onAccepted(node, task, out);
+}
+
+function joinAsSource(node: NodeState, { opens, aside }: Opening, out: Outbox): Task | string {
+  const { cluster } = node;
+  const { id, ranges, node: peer } = opens;
+  const source = sourceOf(cluster, ranges);
+  if (typeof source === 'string') return `ERR ${source}`;
+  if (source !== cluster.id) return 'ERR This node is not the owner of the slots';
+  if (!knows(cluster.table, peer) || !isMaster(cluster.table, peer))
+    return `ERR Destination node ${out.textOf(peer)} is not a master`;
+  const [current] = tasksOf(cluster);
+  if (current !== undefined) {
+    if (current.phase !== 'stalled') return 'ERR Another ASM task is already in progress';
+    if (current.id === id && current.peer === peer && sameSlots(current.slots, slotsIn(ranges))) {
+      current.retries += 1;
+      return current;
+    }
+    fail(node, current, { why: 'cancelled', detail: 'new migration requested' }, out);
+  }
+  return addTask(cluster, { id, end: 'source', ranges, peer, phase: 'waiting', why: aside.cause }, out.now);
+}
+
+function joinAsTarget({ cluster, server }: NodeState, { opens, aside }: Opening, out: Outbox): Task | string {
+  const { id, ranges, node: peer, password } = opens;
+  const { requirepass } = server.parameters;
+  if (requirepass !== '' && password !== requirepass) return 'NOAUTH Authentication required.';
+  const objection = objectionToExport(cluster);
+  if (objection !== null) return `ERR ${objection}`;
+  if (!knows(cluster.table, peer)) return 'ERR Target node does not know the source node';
+  const slots = slotsIn(ranges);
+  if (tasksOf(cluster).some((task) => isImporting(task, slots)))
+    return 'ERR Slot is already being imported on the target by a different migration';
+  if (ownersOf(cluster, slots).some((owner) => owner !== peer))
+    return 'ERR Target node does not agree about current slot ownership';
+  return addTask(cluster, { id, end: 'target', ranges, peer, phase: 'waiting', why: aside.cause }, out.now);
+}

@@ -1,0 +1,84 @@
+// The snapshot of the slots that migrate: a child writes their keys as commands, while the source goes on.
+// Source: SPEC A2; slotSnapshotSaveRio, slotExportJobBeginSnapshotToTargetSocket. Boundary: the writes since are source.ts.
+import type { Outbox } from '../../kernel/process';
+import { after, microseconds } from '../../kernel/time';
+import type { Instant } from '../../kernel/time';
+import { respBytes } from '../../server';
+import type { ServerState } from '../../server';
+import { databaseAt, slotEntries } from '../../server/keyspace/dataset';
+import type { Entry } from '../../server/keyspace/dataset';
+import { writePayload } from '../../server/payload/write';
+import { fork } from '../../server/persistence/child';
+import { takeRdb } from '../../server/persistence/rdbFile';
+import { BYTES_PER_US } from '../../server/replication/transfer';
+import { traitsOf } from '../../versions';
+import { eachRange } from '../slots';
+import { tell } from './link';
+import type { Snapshot, Task } from './shapes';
+
+export const SNAPSHOT_TIMER = 'slotSnapshot';
+const PART = microseconds(100_000); // this much time of the transfer is one message
+const FORK = 500; // µs until a child has begun to write (ours)
+
+function commandFor(server: ServerState, entry: Entry): readonly string[] {
+  const { key, value, expiresAt } = entry;
+  if (typeof value !== 'string')
+    return ['RESTORE', key, String(expiresAt ?? 0), writePayload(entry, server), 'ABSTTL', 'REPLACE'];
+  return expiresAt === null ? ['SET', key, value] : ['SET', key, value, 'PXAT', String(expiresAt)];
+}
+
+/** A2. Returns the number of keys. */
+export function beginSnapshot(server: ServerState, task: Task, out: Outbox): number {
+  const file = takeRdb(server, null);
+  const entries: Entry[] = [];
+  eachRange(task.slots, (first, last) => {
+    for (let slot = first; slot <= last; slot++)
+      for (const entry of slotEntries(databaseAt(file.dataset, 0), slot) ?? []) entries.push(entry);
+  });
+  let bytes = 0;
+  const ends = entries.map((entry) => (bytes += respBytes(commandFor(server, entry))));
+  const delay = Math.max(0, server.parameters['rdb-key-save-delay']);
+  const takes = microseconds(FORK + bytes / BYTES_PER_US + entries.length * delay);
+  const endsAt = after(out.now, takes);
+  fork(server, { type: traitsOf(server).slotSnapshotChild, target: 'slots', file, takes }, out);
+  task.snapshot = { immutable: true, entries, ends, startedAt: out.now, endsAt, aside: file.aside };
+  task.sent = 0;
+  setTimer(endsAt, out);
+  return entries.length;
+}
+
+const setTimer = (end: Instant, out: Outbox): void =>
+  out.setTimer(SNAPSHOT_TIMER, 0, Math.min(end, after(out.now, PART)) as Instant);
+
+/** How many keys the child has written by now. It rests after each one. */
+export const keysWritten = ({ entries, startedAt, endsAt }: Snapshot, now: number): number =>
+  Math.min(entries.length, Math.floor((entries.length * (now - startedAt)) / (endsAt - startedAt)) + 1);
+
+/** A2. Sends what the child has written since the last part. Returns whether that was the end. */
+export function sendKeys(server: ServerState, task: Task, snapshot: Snapshot, out: Outbox): boolean {
+  const { entries, ends, endsAt, aside: from } = snapshot;
+  const isLast = out.now >= endsAt;
+  const piece = traitsOf(server).slotSnapshotPiece;
+  const flushed = Math.floor((ends[keysWritten(snapshot, out.now) - 1] ?? 0) / piece) * piece;
+  const upTo = isLast ? entries.length : ends.findLastIndex((end) => end <= flushed) + 1;
+  const commands = entries.slice(task.sent, upTo).map((entry) => commandFor(server, entry));
+  task.sent = upTo;
+  if (isLast || commands.length > 0) tell(task, isLast ? 'lastKeys' : 'keys', out, { commands, from });
+  if (isLast) task.snapshot = null;
+  else setTimer(endsAt, out);
+  return isLast;
+}
+
+/** A7. A child that is not killed ends when it finds its connection closed, at its next key. */
+export function stopSnapshot({ persistence }: ServerState, task: Task, out: Outbox): void {
+  const { snapshot } = task;
+  const { child } = persistence;
+  if (snapshot === null) return;
+  task.snapshot = null;
+  out.cancelTimer(SNAPSHOT_TIMER, 0);
+  if (child?.target !== 'slots') return;
+  const { entries, startedAt, endsAt } = snapshot;
+  const share = entries.length === 0 ? 1 : keysWritten(snapshot, out.now) / entries.length;
+  const nextKeyAt = after(startedAt, microseconds((endsAt - startedAt) * share));
+  persistence.child = child.type === 'slots' ? { ...child, isKilled: true } : { ...child, endsAt: nextKeyAt };
+}

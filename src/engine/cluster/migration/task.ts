@@ -1,0 +1,65 @@
+// The atomic slot migrations of a node: making one, and questions about them and their slots. Source: SPEC A1, A9.
+// Boundary: source.ts and target.ts move a task on, and ending.ts ends it.
+import type { Instant } from '../../kernel/time';
+import type { Range } from '../../server/keyspace/dataset';
+import type { ClusterState } from '../cluster';
+import { NO_SLOTS, eachPiece, eachRange, slotRange, union } from '../slots';
+import type { SlotSet } from '../slots';
+import type { Phase, Task } from './shapes';
+
+const NONE: readonly Task[] = [];
+
+/** The newest comes first. */
+export const tasksOf = ({ migrations }: ClusterState): readonly Task[] => migrations?.current ?? NONE;
+
+export function addTask(
+  cluster: ClusterState,
+  given: Pick<Task, 'id' | 'end' | 'ranges' | 'peer' | 'phase' | 'why'>,
+  now: Instant,
+): Task {
+  cluster.migrations ??= { count: 0, current: [], past: [], handover: null };
+  const task: Task = {
+    ...given,
+    number: ++cluster.migrations.count,
+    slots: slotsIn(given.ranges),
+    connection: null,
+    error: '',
+    failure: null,
+    retries: 0,
+    createdAt: now,
+    startedAt: given.phase === 'new' ? null : now,
+    changedAt: now,
+    heardAt: now,
+    pause: null,
+    snapshot: null,
+    sent: 0,
+    held: [],
+    arrivals: [],
+  };
+  cluster.migrations.current = [task, ...cluster.migrations.current];
+  return task;
+}
+
+export function enter(task: Task, phase: Phase, now: Instant): void {
+  task.phase = phase;
+  task.changedAt = now;
+}
+
+export const slotsIn = (ranges: readonly Range[]): SlotSet =>
+  ranges.reduce((set, [first, last]) => union(set, slotRange(first, last)), NO_SLOTS);
+
+export function rangesOf(slots: SlotSet): Range[] {
+  const ranges: Range[] = [];
+  eachRange(slots, (first, last) => void ranges.push([first, last]));
+  return ranges;
+}
+
+export const rangesText = (ranges: readonly Range[]): string =>
+  ranges.map(([first, last]) => `${first}-${last}`).join(' ');
+
+/** The owners of these slots in this node's map, each once. NOBODY stands for slots without one. */
+export function ownersOf({ ownership }: ClusterState, slots: SlotSet): number[] {
+  const owners = new Set<number>();
+  eachPiece(ownership, slots, (_first, _last, owner) => void owners.add(owner));
+  return [...owners];
+}

@@ -1,0 +1,136 @@
+// How each family of servers names the states and the failures of an atomic slot migration.
+// Source: SPEC A7 to A9; recordings of both servers. Boundary: texts only.
+import type { NoteNumber } from '../../kernel/process';
+import { traitsOf } from '../../versions';
+import type { ServerState } from '../../server';
+import type { MigrationFailure } from '../notes';
+import type { Phase, Task } from './shapes';
+
+/** For the source and for the target. */
+type ByEnd = string | readonly [source: string, target: string];
+
+const at = ({ end }: Task, words: ByEnd): string =>
+  typeof words === 'string' ? words : words[end === 'source' ? 0 : 1];
+
+const importStates: Readonly<Record<Phase, ByEnd>> = {
+  new: 'none',
+  connecting: 'connecting',
+  opening: 'auth-reply',
+  waiting: ['wait-bgsave-start', 'init-rdbchannel'],
+  snapshot: ['send-bulk-and-stream', 'accumulate-buffer'],
+  stream: ['send-stream', 'wait-stream-eof'],
+  paused: 'handoff',
+  handedOver: 'stream-eof',
+  followed: 'none',
+  stalled: 'failed',
+  completed: 'completed',
+  failed: 'failed',
+  cancelled: 'canceled',
+};
+
+const exportStates: Readonly<Record<Phase, ByEnd>> = {
+  new: 'connecting',
+  connecting: 'connecting',
+  opening: 'reading-establish-response',
+  waiting: ['waiting-to-snapshot', 'receiving-snapshot'],
+  snapshot: ['snapshotting', 'receiving-snapshot'],
+  stream: ['replicating', 'waiting-for-paused'],
+  paused: ['failover-paused', 'failover-requested'],
+  handedOver: 'failover-granted',
+  followed: 'occurring-on-primary',
+  stalled: 'failed',
+  completed: 'success',
+  failed: 'failed',
+  cancelled: 'cancelled',
+};
+
+const isPulled = (server: ServerState): boolean => traitsOf(server).migrationStarter === 'target';
+
+export const stateText = (server: ServerState, task: Task): string =>
+  at(task, (isPulled(server) ? importStates : exportStates)[task.phase]);
+
+/** `detail` is the other end's error, or the reason for cancelling. */
+export interface Trouble {
+  readonly why: MigrationFailure;
+  readonly detail?: string;
+  /** The note of the command that has brought it about. */
+  readonly cause?: NoteNumber;
+}
+
+export const errorText = (server: ServerState, task: Task, trouble: Trouble): string =>
+  isPulled(server)
+    ? withStates(task, importError(server, task, trouble), trouble)
+    : exportError(task, trouble);
+
+const SYNC = 'Main channel - Failed to sync with source node:';
+
+function importError({ parameters }: ServerState, task: Task, { why, detail = '' }: Trouble): string {
+  const channel = task.phase === 'snapshot' ? 'RDB channel' : 'Main channel';
+  switch (why) {
+    case 'unreachable':
+      return `${SYNC} Connection refused`;
+    case 'refused':
+      return `${SYNC} Error reply to ${isAboutAuth(detail) ? 'AUTH' : 'CLUSTER SYNCSLOTS SYNC'} from the source: -${detail}`;
+    case 'connectionLost':
+      if (task.end === 'source') return 'Main and RDB channel clients are disconnected.';
+      return task.phase === 'snapshot' || task.phase === 'stream'
+        ? `${channel} - Connection is closed`
+        : `${SYNC} Source node did not respond to command during SYNCSLOTS handshake`;
+    case 'timeout':
+      return `${channel} - Connection timeout`;
+    case 'pauseOver':
+      return `Write pause timeout during slot handoff: destination did not take ownership within ${parameters['cluster-slot-migration-write-pause-timeout']} ms.`;
+    case 'cancelled':
+    case 'flushed':
+    case 'ownerChanged':
+    case 'roleChanged':
+    case 'outOfMemory':
+      return `Cancelled due to ${detail}`;
+  }
+}
+
+const isAboutAuth = (error: string): boolean => error.startsWith('WRONGPASS');
+
+const channelStates: Readonly<Partial<Record<Phase, ByEnd>>> = {
+  waiting: ['wait-bgsave-start', 'rdbchannel-reply'],
+  snapshot: 'rdbchannel-transfer',
+  stream: 'completed',
+  paused: 'completed',
+  handedOver: 'completed',
+};
+
+/** A task that has failed before still has the state that its second connection had then. */
+function withStates(task: Task, text: string, { why, detail = '' }: Trouble): string {
+  const state = why === 'refused' && !isAboutAuth(detail) ? 'syncslots-reply' : importStates[task.phase];
+  const before = task.phase === 'stalled' ? /([\w-]+)\)$/.exec(task.error)?.[1] : undefined;
+  const channel = before ?? at(task, channelStates[task.phase] ?? 'none');
+  return `${text} (state: ${at(task, state)}, rdb_channel_state: ${channel})`;
+}
+
+function exportError(task: Task, { why, detail = '' }: Trouble): string {
+  const other = task.end === 'source' ? 'target' : 'source';
+  switch (why) {
+    case 'unreachable':
+      return 'Unable to connect to target node: Connection refused';
+    case 'refused':
+      return `Received error during handshake to target: -${detail}\r\n`;
+    case 'connectionLost':
+      return `Connection lost to ${other}. Check CLUSTER GETSLOTMIGRATIONS on the ${other} node for more information.`;
+    case 'timeout':
+      return 'Timed out after too long with no interaction';
+    case 'pauseOver':
+      return task.phase === 'paused'
+        ? 'Timed out before streaming completed'
+        : 'Unpaused before migration completed (migration may have succeeded with lost writes)';
+    case 'cancelled':
+      return '';
+    case 'flushed':
+      return 'Data was flushed';
+    case 'ownerChanged':
+      return `Slots are no longer owned by ${task.end === 'source' ? 'myself' : 'source node'}`;
+    case 'roleChanged':
+      return task.end === 'source' ? 'Slots are no longer owned by myself' : detail;
+    case 'outOfMemory':
+      return 'Ran out of memory (OOM) during slot import';
+  }
+}

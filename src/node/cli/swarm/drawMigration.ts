@@ -1,0 +1,57 @@
+// Atomic slot migrations in random runs, with a snapshot that is slow enough for faults to meet it.
+// Boundary: pure. The servers may refuse what is drawn.
+import { create } from '../../../engine';
+import type { Survey } from '../../../engine';
+import type { Instant, TimedAction } from '../../../engine/record';
+import { cancelOrder, migrationOrder } from '../../../engine/versions';
+import type { FaultPlan } from './faultPlan';
+import { chanceFrom, pick } from './faults';
+import type { Chance } from './faults';
+import type { Order } from '../../../engine/versions/migrationOrder';
+
+type Command = Order & { readonly type: 'command' };
+
+export interface DrawnMigration {
+  readonly source: string;
+  readonly target: string;
+  readonly begin: readonly Command[];
+  readonly cancel: Command;
+}
+
+export function drawMigration({ nodes }: Pick<Survey, 'nodes'>, chance: Chance): DrawnMigration | null {
+  const masters = nodes.filter(({ slots }) => slots.length > 0);
+  const source = pick(chance, masters);
+  const target = pick(
+    chance,
+    masters.filter((node) => node !== source),
+  );
+  const [first, last] = pick(chance, source?.slots ?? []) ?? [];
+  if (!source || !target || first === undefined || last === undefined) return null;
+  const from = first + chance(Math.ceil((last - first + 1) / 2));
+  const ranges = chance(8) === 0 ? source.slots : [[from, Math.min(last, from + chance(3000))]];
+  const delay = String(pick(chance, [0, 20_000, 100_000, 300_000]));
+  return {
+    source: source.name,
+    target: target.name,
+    begin: [
+      { type: 'command', id: source.name, argv: ['CONFIG', 'SET', 'rdb-key-save-delay', delay] },
+      { type: 'command', ...migrationOrder(source, target, ranges) },
+    ],
+    cancel: { type: 'command', ...cancelOrder(source, target) },
+  };
+}
+
+const STREAM = 0x51a7_0000;
+
+/** Some of the plan's actions get a migration shortly before them. */
+export function withMigrations(plan: FaultPlan): FaultPlan {
+  if (!plan.peopleAtWork || (plan.config.deployment ?? 'cluster') !== 'cluster') return plan;
+  const chance = chanceFrom(plan.seed + STREAM);
+  const survey = create(plan.config, plan.seed).survey();
+  const added = plan.timeline.flatMap(({ at }): TimedAction[] => {
+    const drawn = at < plan.quietAt && chance(4) === 0 ? drawMigration(survey, chance) : null;
+    const begins = Math.max(0, at - chance(chance(2) === 0 ? 3000 : 1_000_000)) as Instant;
+    return drawn?.begin.map((action) => ({ at: begins, action })) ?? [];
+  });
+  return { ...plan, timeline: [...plan.timeline, ...added].toSorted((a, b) => a.at - b.at) };
+}
