@@ -2,6 +2,7 @@
 // Boundary: what has moved is counted from the notes of the nodes, and what will move from the operator's own plan.
 import { OPERATOR } from '../actions/operator';
 import { serverNamed } from '../checkers/world';
+import { parseRange } from '../operator/nodes';
 import type { MigrateRanges, MoveSlots } from '../operator/program';
 import { start } from '../operator/programs';
 import { MOVE_SLOTS } from '../operator/state';
@@ -61,6 +62,24 @@ const errorIn = (line: string): string | undefined =>
     line,
   )?.[0];
 
+/** O14. The slots and keys of the atomic migrations that the command has begun and that have succeeded. */
+function movedAtomically(since: readonly Note[], n: number): { slots: number; keys: number } {
+  const moved = { slots: 0, keys: 0 };
+  /** By the latest note of each migration: the keys of its snapshot. */
+  const keysBy = new Map([[n, 0]]);
+  for (const note of since) {
+    const keys = note.causes.map((cause) => keysBy.get(cause)).find((each) => each !== undefined);
+    if (keys === undefined) continue;
+    if (note.type === 'slotMigrationStarted' || note.type === 'slotMigrationPaused') keysBy.set(note.n, keys);
+    else if (note.type === 'slotSnapshotBegun') keysBy.set(note.n, note.keys);
+    else if (note.type === 'slotsTakenOver') {
+      for (const [first, last] of note.slots.split(/[, ]+/).map(parseRange)) moved.slots += last - first + 1;
+      moved.keys += keys;
+    }
+  }
+  return moved;
+}
+
 function tally(since: readonly Note[], n: number) {
   const counted = { slots: 0, keys: [] as string[], error: '', end: null as Note | null };
   for (const note of since) {
@@ -117,6 +136,7 @@ export function readReshard(looked: Looked): ReshardProgress | null {
   const command = notes[at];
   if (command?.type !== 'command' || !moves(command.argv)) return null;
   const { slots, keys, error, end } = tally(notes.slice(at), command.n);
+  const atomic = movedAtomically(notes.slice(at), command.n);
   const state = !end ? 'running' : end.type !== 'operatorDone' ? 'stopped' : end.ok ? 'done' : 'failed';
   const { argv } = command;
   const isByHand = argv[0] === MOVE_SLOTS;
@@ -127,8 +147,8 @@ export function readReshard(looked: Looked): ReshardProgress | null {
     argv,
     state,
     endedAt: end?.at ?? null,
-    slots,
-    keys: keys.length,
+    slots: slots + atomic.slots,
+    keys: keys.length + atomic.keys,
     total: totalOf((operator.state as OperatorState).jobs),
     error: state === 'failed' ? error : '',
     migrated: isByHand ? firstMigrate(keys, argv, coming) : null,
