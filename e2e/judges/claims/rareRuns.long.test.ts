@@ -7,6 +7,7 @@ import { claimJudges } from '.';
 test.each([
   ['a forced failover whose only candidate is being made a replica', 10_098],
   ['a lone master that no report reaches', 10_133],
+  ['a crashed master of Valkey that is back before the promotion', 1_000_091],
   ['a FAIL message that is lost in a cut', 10_243],
   ['an election that outlasts its manual failover', 10_393],
   ['two replicas that copy each other', 30_228],

@@ -2,6 +2,7 @@
 // The run calls three hooks: `onNote` for every note when it is made, `afterInput` when a handler has returned, `afterAction`
 // when an action has been carried out. Promises are checked only if the caller hands them in. Their data are in the run's state.
 import type { ClientState } from '../client/state';
+import { traitsOf } from '../versions';
 import { addFailures } from './failures';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
 import type { ServerProcess } from '../server';
@@ -262,7 +263,7 @@ function judge(
     }
     case 'promoted': {
       const at = serverNamed(world, process);
-      if (at && strayKey(at) !== null) strangers.push(at.index);
+      if (at && !traitsOf(at.server).checksKeysOnPromotion && strayKey(at) !== null) strangers.push(at.index);
       return;
     }
     case '+elected-leader':

@@ -30,6 +30,10 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
       expect(outcome).toEqual({ code: 0, out: `${count} seeds, 0 failed\n`, err: '' });
     },
   );
+  test('seeds 61 to 72, with versions', { timeout: 300_000 }, async () => {
+    const outcome = await hashslot(['swarm', '--from', '61', '--seeds', '12']);
+    expect(outcome).toEqual({ code: 0, out: '12 seeds, 0 failed\n', err: '' });
+  });
   test(
     'a seed that hangs is named, with the world that it drew, and those after it have their turn',
     { timeout: 60_000 },

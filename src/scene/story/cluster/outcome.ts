@@ -92,7 +92,10 @@ function longCommandOf(master: ServerView | undefined, before: number, { notes }
     (period.overAt ?? (master.condition === 'busy' ? Infinity : 0)) < failedAt
   )
     return null;
-  return { node: master.name, command: period.command };
+  const hasRestarted = notes.some(
+    ({ type, process, at }) => type === 'restarted' && process === master.name && at >= period.from,
+  );
+  return hasRestarted ? null : { node: master.name, command: period.command };
 }
 
 function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Known): Situation | null {
