@@ -46,16 +46,10 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   'availability-zone': 'the zone that a server names in INFO, HELLO and CLUSTER SHARDS',
   'cluster-manual-failover-timeout': 'milliseconds after which a manual failover is given up',
   'cluster-blacklist-ttl': 'seconds for which a forgotten node is kept out',
-  'cluster-ping-interval': 'milliseconds after which a peer is pinged again; 0: half the node timeout',
-  'cluster-message-gossip-perc': 'percentage of the nodes that a heartbeat tells about',
-  'cluster-slot-migration-handoff-max-lag-bytes': 'the source pauses writes when the target lags by less',
   'cluster-slot-migration-write-pause-timeout':
     'milliseconds after which a migration with paused writes fails',
-  'cluster-slot-migration-sync-buffer-drain-timeout': 'milliseconds that the target has to catch up',
   'cluster-slot-migration-max-archived-tasks': 'finished migrations that a node remembers',
   'cluster-slot-migration-log-max-len': 'finished migrations that a node remembers',
-  'slot-migration-max-failover-repl-bytes':
-    'the source pauses writes when at most this much is unsent; -1: at once',
   'repl-rdb-channel': 'sends a full copy and the writes since on two connections',
   'replica-full-sync-buffer-limit': 'writes that a replica holds during such a copy; 0: its output limit',
   'dual-channel-replication-enabled': 'sends a full copy and the writes since on two connections',

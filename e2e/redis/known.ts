@@ -14,6 +14,8 @@ export const newerReasons = {
   dataCommand:
     'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past.',
   encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
+  migrateWithoutKeys:
+    'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
   debugSubcommand: 'DEBUG subcommands that 7.0 lacks say that they are not simulated.',
 } as const;
 
@@ -52,7 +54,10 @@ const onBoth: readonly Difference[] = [
   ...all('debugSubcommand', 'expert', 'node n1 DEBUG DICT-RESIZING 1'),
 ];
 
-const onRedis88: readonly Difference[] = [...onBoth];
+const onRedis88: readonly Difference[] = [
+  ...onBoth,
+  ...all('migrateWithoutKeys', 'migrate', 'node n3 MIGRATE 127.0.0.1 7000 "" 0 1000 KEYS'),
+];
 
 const onValkey91: readonly Difference[] = [
   ...onBoth,

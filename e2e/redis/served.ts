@@ -17,6 +17,7 @@ import { inOrder } from './replies';
 import type { Arrival, Story, Told } from './replies';
 
 const SETTLE_MS = 30; // for what other connections are told because of a command: a bus hop, a served waiter
+const REPLICATE_MS = 5; // the next line may ask a replica, and Redis 8.8 answers before the write has reached it
 const PATIENCE_MS = 2000; // a busy machine is no silent server
 const HOPS = 5;
 
@@ -153,6 +154,7 @@ async function perform(stage: Stage, action: Action): Promise<Arrival | null> {
       const arrival: Arrival = { at, how: 'reply', argv, reply };
       noteClientId(arrival, stage.clientIds);
       if (closing.test(argv.join(' '))) await sleep(SETTLE_MS);
+      else if (argv[0] === 'SET') await sleep(REPLICATE_MS);
       return arrival;
     }
     case 'operate': {

@@ -94,15 +94,10 @@ export const definitions = {
   'availability-zone': text('', valkey),
   'cluster-manual-failover-timeout': integer(5000, 1n, INT_MAX, valkey), // ms
   'cluster-blacklist-ttl': integer(60, -LONG_MAX - 1n, LONG_MAX, valkey), // s; the server reads a negative number as a huge one
-  'cluster-ping-interval': integer(0, 0n, LONG_MAX, { ...both, hidden }), // ms; 0 = half the node timeout
-  'cluster-message-gossip-perc': integer(10, 1n, 100n, { ...valkey, hidden }),
   // Atomic slot migration
-  'cluster-slot-migration-handoff-max-lag-bytes': memory(1_048_576, 0n, LONG_MAX, redis),
   'cluster-slot-migration-write-pause-timeout': integer(10_000, 0n, LONG_MAX, redis), // ms
-  'cluster-slot-migration-sync-buffer-drain-timeout': integer(60_000, 0n, LONG_MAX, { ...redis, hidden }), // ms
   'cluster-slot-migration-max-archived-tasks': integer(32, 1n, INT_MAX, { ...redis, hidden }),
   'cluster-slot-migration-log-max-len': integer(1000, 0n, LONG_MAX, valkey),
-  'slot-migration-max-failover-repl-bytes': memory(0, -1n, LONG_MAX, valkey),
   // Replication
   'repl-ping-replica-period': integer(10, 1n, INT_MAX, { alias: 'repl-ping-slave-period' }), // s
   'repl-timeout': integer(60, 1n, INT_MAX), // s

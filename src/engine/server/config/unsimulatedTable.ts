@@ -168,6 +168,7 @@ use-exit-on-panic~ no
 @integer 0 2147483647
 watchdog-period~ 0
 @integer 0 9223372036854775807
+cluster-ping-interval!~ 0
 set-max-listpack-entries 128
 set-max-listpack-value 64
 @integer 1 64
@@ -204,6 +205,7 @@ array-sparse-kmax 10
 array-sparse-kmin 5
 @integer 0 9223372036854775807
 aof-load-corrupt-tail-max-size 0
+cluster-slot-migration-sync-buffer-drain-timeout~ 60000
 @integer 1 10000
 stream-idmp-maxsize 100
 @integer 1 86400
@@ -216,6 +218,8 @@ slowlog-entry-max-string-len! 128
 slowlog-entry-max-argc! 32
 @integer 256 65536
 array-slice-size 4096
+@memory 0 9223372036854775807
+cluster-slot-migration-handoff-max-lag-bytes 1048576
 `,
   valkey: `
 @choice disabled on-empty-db swapdb flush-before-load
@@ -264,12 +268,16 @@ tls-auto-reload-interval 0
 @integer 0 9223372036854775807
 commandlog-large-reply-max-len 128
 commandlog-large-request-max-len 128
+@integer 1 100
+cluster-message-gossip-perc!~ 10
 @integer 1 256
 io-threads 1
 @integer 1 2147483647
 cluster-databases#! 1
 @integer 65536 16777216
 rdma-rx-size# 1048576
+@memory -1 9223372036854775807
+slot-migration-max-failover-repl-bytes 0
 @ipv6
 cluster-announce-client-ipv6 
 @text
