@@ -11,7 +11,7 @@ const wait: Summarize<'election'> = (chapter) => {
     .map((note) => {
       const own = moves.filter(({ causes }) => causes.includes(note.n));
       const moved = own.reduce(
-        (sum, { type, delay }) => sum + (type === 'electionAdvanced' ? -delay : delay),
+        (sum, { type, delay }) => (type === 'electionAdvanced' ? sum - delay : sum + delay),
         0,
       );
       return { ...note, delay: note.delay + moved, shardRank: (own.at(-1) ?? note).shardRank ?? 0 };
