@@ -56,3 +56,12 @@ test('a sentinel is news when it holds a server down, and so is that server', ()
     's3 up',
   ]);
 });
+
+test('a node that gains an optional field is news', () => {
+  const sent = nothingSent();
+  const simulation = create({ version: 'redis-8.8' }, 1);
+  changesIn(sent, simulation.survey());
+  simulation.act({ type: 'command', id: 'n2', argv: ['CLUSTER', 'MIGRATION', 'IMPORT', '0', '9'] });
+  while (!simulation.survey().nodes.some(({ migrations }) => migrations)) simulation.step();
+  expect(changesIn(sent, simulation.survey()).nodes).toMatchObject([{ name: 'n2' }]);
+});

@@ -50,5 +50,7 @@ function isSame(a: unknown, b: unknown, but?: ReadonlySet<string>): boolean {
     return Array.isArray(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]));
   const [one, other] = [a, b] as Readonly<Record<string, unknown>>[];
   for (const name in one) if (!but?.has(name) && !isSame(one[name], other?.[name])) return false;
-  return but !== undefined || Object.keys(a).length === Object.keys(b).length; // segments have optional fields
+  // An optional field may have appeared.
+  for (const name in other) if (!but?.has(name) && !(name in a) && other[name] !== undefined) return false;
+  return true;
 }

@@ -10,6 +10,8 @@ import { firstFalse, indexOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from '../labels/truth';
 
+const startsMigration = /^(?:MIGRATE|CLUSTER MIGRATESLOTS|CLUSTER MIGRATION IMPORT) /i;
+
 /** How many directions a person has cut, and so could heal. */
 const cuts: Readonly<Record<LinkCut, number>> = { none: 0, oneWay: 1, both: 2 };
 
@@ -32,7 +34,7 @@ const purposes: Readonly<
     run.simulation.processes.some((asker) =>
       wire?.sent(asker, from).some(({ message }) => {
         const sent = message as ServerMessage;
-        return sent.kind === 'request' && sent.argv[0]?.toUpperCase() === 'MIGRATE';
+        return sent.kind === 'request' && startsMigration.test(sent.argv.join(' '));
       }),
     ),
   command: ({ from }, truth) => isKind(from, truth, 'sentinel'),
