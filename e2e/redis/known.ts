@@ -16,6 +16,8 @@ export const newerReasons = {
   encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
   migrateWithoutKeys:
     'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
+  oldReport:
+    'A Valkey sentinel still counts an old report of a dead sentinel in `+odown`. Here it expires, as on 7.0.',
   debugSubcommand: 'DEBUG subcommands that 7.0 lacks say that they are not simulated.',
 } as const;
 
@@ -61,6 +63,7 @@ const onRedis88: readonly Difference[] = [
 
 const onValkey91: readonly Difference[] = [
   ...onBoth,
+  ...all('oldReport', 'sentinel-down', 'run for=8500ms'),
   ...all('dataCommand', 'scan', 'node n1 SCAN 0 TYPE nope'),
   ...all('dataCommand', 'expert', 'node n1 EXPIRE e3 -1'),
 ];

@@ -90,11 +90,11 @@ test('ids, addresses, quotes and waits are written for the shell', () => {
   ]);
 });
 
-test('only one lesson shows CLUSTER FAILOVER as its solution', () => {
+test('CLUSTER FAILOVER solves one lesson, and is a step of the upgrade', () => {
   const names = [...lessons].filter(([, lesson]) =>
     taskOf(lesson).challenge.solution.lines.some((line) => line.includes('CLUSTER FAILOVER')),
   );
-  expect(names.map(([name]) => name)).toEqual(['failover']);
+  expect(names.map(([name]) => name)).toEqual(['failover', 'upgrade']);
 });
 
 test('neighbours in a class get different servers in a case, and the stored names stay', () => {

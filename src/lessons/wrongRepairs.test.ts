@@ -59,6 +59,10 @@ test.each([
   ['slots', 'client c1 SET foo 1; client c1 SET user:7 1; client c1 SET user:8 1; 1'],
   ['moved', 'node n1 SET city a; node n1 SET name b; 1'],
   ['gossip', 'node n1 CLUSTER FORGET <n4>; kill n4; 5'],
+  [
+    'upgrade',
+    `${['n1', 'n2', 'n3'].map((name) => `kill ${name}; restart ${name} version=valkey-9.1`).join('; ')}; 10`,
+  ],
   ['case-night', 'node n2 FLUSHALL; 2'],
   ['case-change', 'node n3 CONFIG SET min-replicas-to-write 0; 2'],
   ['case-change', 'node n3 CONFIG SET requirepass s3cret; 6'],

@@ -28,7 +28,7 @@ export const replicationTraits = {
   waitErrorNamesRelease: row(true, true, false),
   /** R37. Clients that wait for something are only sent away when a FAILOVER has succeeded. */
   unblocksAfterFailover: row(false, false, true),
-  /** R3. SET … PXAT travels as it came, SET with a past expiry as a deletion, and SPOP as one SREM. */
+  /** R3. SET … PXAT travels as it came, SET with a past expiry as a deletion, SPOP as one SREM, and SELECT after MULTI. */
   compactStream: row(false, true, true),
   /** R3. The default of lazyfree-lazy-expire and lazyfree-lazy-server-del: such a deletion travels as UNLINK. */
   freesLazily: row(false, false, true),

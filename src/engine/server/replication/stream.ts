@@ -62,9 +62,11 @@ function commit(server: ServerState, together: boolean): void {
     return;
   }
   const framed = together && propagating.length > 1;
+  const selectsInside = framed && traitsOf(server).compactStream;
+  if (selectsInside) append(server, MULTI);
   propagating.forEach(({ db, argv }, i) => {
     select(server, db);
-    if (framed && i === 0) append(server, MULTI);
+    if (framed && i === 0 && !selectsInside) append(server, MULTI);
     append(server, argv);
   });
   if (framed) append(server, EXEC);
