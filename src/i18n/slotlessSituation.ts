@@ -82,11 +82,11 @@ interface OfSentinels {
     readonly forced: boolean;
     readonly atRisk: number;
   };
-  /** SENTINEL FAILOVER … COORDINATED, up to the promotion. `votes`: it is not elected yet. */
+  /** SENTINEL FAILOVER … COORDINATED, up to the promotion. `ballot`: it is not elected yet. */
   readonly coordinated: {
     readonly sentinel: string;
     readonly replica: string | null;
-    readonly votes: Count | null;
+    readonly ballot: Count | null;
   };
   readonly tooFew: Irreplaceable & Count & { readonly shortage: Shortage };
   readonly noReplica: Irreplaceable & { readonly unsuitable: Unsuitable };

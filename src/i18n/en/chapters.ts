@@ -156,10 +156,6 @@ export const chapters: ChapterTexts = {
       title: 'Three masters without replicas',
       line: 'Kill one: the others agree that it has failed, but there is no replica to take over.',
     },
-    upgrade: {
-      title: 'The servers are about to be upgraded',
-      line: 'Replicas go first, and then take over. No write is lost. But when n1 restarts as Redis 7.0, it cannot read the copy of its newer master.',
-    },
     'lagging-replica': {
       title: 'Replicas that are behind',
       line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',

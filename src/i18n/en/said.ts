@@ -98,7 +98,7 @@ export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): S
 
 export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
   headline: `${node} cannot read the full copy of ${master}`,
-  line: `${version} does not know the format that ${masterVersion} writes. ${node} ${isEmpty ? 'is empty' : 'has only its old data'}, and asks again and again.`,
+  line: `${version} does not know the format of ${masterVersion}. ${node} ${isEmpty ? 'is empty' : 'has only its old data'}, and asks again and again.`,
 });
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({

@@ -54,6 +54,8 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   condition: 'busy',
   ending: 'saves',
   symptom: 'silence',
+  version: 'redis-8.8',
+  masterVersion: 'Valkey 9.1',
 };
 const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|unaware|slots)$/;
 
@@ -75,6 +77,8 @@ const anything = (
         if (key === 'awaited') return { node: name, away: 'killed' };
         if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));
         if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN', overtakenBy: name };
+        if (key === 'unreadable') return { format: figure, dropped: true };
+        if (key === 'ballot') return { have: figure, need: figure };
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
         if (lists && (oneOrMany.test(key) || manyOrCount.test(key))) return [name];

@@ -87,13 +87,13 @@ function coordinated(
   group: Group,
   { leader, step, replica, have, need }: SentinelOutlook,
 ): SlotlessSituation {
-  const votes = step === 'election' && have < need ? { have, need } : null;
+  const ballot = step === 'election' && have < need ? { have, need } : null;
   return (
     outageOf(group, ({ cause }) => cause !== 'readOnly' && cause !== 'paused') ?? {
       type: 'coordinated',
       sentinel: leader ?? '',
       replica,
-      votes,
+      ballot,
     }
   );
 }

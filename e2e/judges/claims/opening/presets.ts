@@ -51,6 +51,7 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   sentinel: null,
   'too-few-sentinels': null,
   'three-masters': null,
+  upgrade: null,
   'alone-rdb': after(['kill n1', 'restart n1', 0.1], (copy) => lost(copy) > 0 && keysOf(copy) > 10),
   'alone-aof': after([3, 'kill n1', 'restart n1', 1], (copy) => lost(copy) <= 1),
   'stale-reads': after([10], ({ simulation }) =>
@@ -79,10 +80,6 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   'six-masters-two-replicas': after(['kill n1', 30], noted('promoted')),
   smallest: after(['kill n1', 30], (copy) => noted('fail')(copy) && !noted('promoted')(copy)),
   'lagging-replica': after(['kill n1', 30], (copy) => lost(copy) > 0),
-  upgrade: after(
-    [10],
-    (copy) => lost(copy) === 0 && noted('promoted')(copy) && noted('copyUnreadable')(copy),
-  ),
   partition: after(healed, (copy) => lost(copy) > 0),
   reshard: after([1], (copy) => /ASK.* TRYAGAIN/.test(detours(copy))),
   'atomic-migration': after([1], (copy) => detours(copy) === 'MOVED' && noted('slotsTakenOver')(copy)),

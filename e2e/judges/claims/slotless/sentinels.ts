@@ -244,7 +244,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     },
   },
   coordinated: {
-    now({ sentinel, replica, votes }, screen): Clauses {
+    now({ sentinel, replica, ballot }, screen): Clauses {
       const own = named(screen, sentinel);
       if (!own?.coordinated) return { 'it was told to coordinate a failover': false };
       const chosen = [...own.replicas.values()].find(({ promoted }) => promoted);
@@ -254,8 +254,8 @@ export const sentinelClaims: Claims<SentinelSituation> = {
       return {
         'it has chosen that replica, or none': replica === (chosen ? nameAt(screen, chosen.address) : null),
         'it has and needs so many votes':
-          votes === null ||
-          (own.failover === 'wait_start' && given.length === votes.have && votesToWin(own) === votes.need),
+          ballot === null ||
+          (own.failover === 'wait_start' && given.length === ballot.have && votesToWin(own) === ballot.need),
       };
     },
   },

@@ -105,10 +105,10 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       .join(' ')
       .trim(),
   }),
-  coordinated: ({ sentinel, replica, votes }) => ({
-    headline: `${sentinel} ${votes ? 'asks to lead' : 'leads'} a coordinated failover`,
-    line: votes
-      ? `It needs ${some(votes.need, 'vote', 'votes')} and has ${few(votes.have)}.`
+  coordinated: ({ sentinel, replica, ballot }) => ({
+    headline: `${sentinel} ${ballot ? 'asks to lead' : 'leads'} a coordinated failover`,
+    line: ballot
+      ? `It needs ${some(ballot.need, 'vote', 'votes')} and has ${few(ballot.have)}.`
       : replica === null
         ? 'It chooses the best replica.'
         : `The master is to hold back writes, and to hand over when ${replica} has them all.`,

@@ -106,10 +106,10 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       .join(' ')
       .trim(),
   }),
-  coordinated: ({ sentinel, replica, votes }) => ({
-    headline: `${josa(sentinel, '이/가')} COORDINATED 페일오버${votes ? '의 리더 투표를 요청합니다' : '를 진행합니다'}`,
-    line: votes
-      ? `${number(votes.need)}표가 필요합니다. 지금은 ${number(votes.have)}표입니다.`
+  coordinated: ({ sentinel, replica, ballot }) => ({
+    headline: `${josa(sentinel, '이/가')} COORDINATED 페일오버${ballot ? '의 리더 투표를 요청합니다' : '를 진행합니다'}`,
+    line: ballot
+      ? `${number(ballot.need)}표가 필요합니다. 지금은 ${number(ballot.have)}표입니다.`
       : replica === null
         ? '승격할 레플리카를 고릅니다.'
         : `마스터가 쓰기를 보류하고, ${josa(replica, '이/가')} 모두 복제하면 역할을 넘깁니다.`,
