@@ -3,7 +3,7 @@
 import { isConfigError, parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { DEFAULT_VERSION } from '../../engine/versions';
-import { otherWorld } from './compared';
+import { otherWorld, versionsOfPreset } from './compared';
 import type { RunStart } from './compared';
 import { comparables, preloaded, presetNamed, versioned } from './presets';
 import { MAX_START_US } from './query';
@@ -42,7 +42,9 @@ export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
 /** Null when only a link can name them. */
 export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
   const preset = presetNamed(world.preset ?? '');
-  const { preload = 0, version = DEFAULT_VERSION } = world.config;
+  const { preload = 0 } = world.config;
+  const fitting = versionsOfPreset(world);
+  const version = fitting.includes(preset?.config.version ?? DEFAULT_VERSION) ? null : fitting[0];
   const isNamed =
     preset && isSameWorld(world, { ...versioned(preloaded(preset, preload), version), preset: preset.name });
   if (!isNamed || world.from > MAX_START_US) return null;
@@ -53,7 +55,7 @@ export function queryOf(world: RunStart, other: RunStart | null): Partial<Query>
   if (other && !compare) return null;
   return {
     scenario: preset.name,
-    ...(version !== (preset.config.version ?? DEFAULT_VERSION) && { version }),
+    ...(version && { version }),
     ...(compare && { compare }),
     seed: world.seed === preset.seed ? null : world.seed,
     ...(preload !== preset.config.preload && { preload }),

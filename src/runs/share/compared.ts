@@ -3,8 +3,9 @@
 import type { Config } from '../../engine/config';
 import { parseConfig, withVersion } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
-import { isVersion } from '../../engine/versions';
-import { GUARDED, deploymentOf, kept, picked, presetNamed, workOf } from './presets';
+import { DEFAULT_VERSION, isVersion, versions } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import { GUARDED, deploymentOf, kept, picked, presetNamed, versioned, workOf } from './presets';
 import type { Comparable, PresetName } from './presets';
 
 export const guard = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' };
@@ -49,12 +50,39 @@ const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-millis
 const isPatient = (deployment: Config['deployment']): deployment is keyof typeof patience =>
   Object.hasOwn(patience, deployment);
 
+type Scripted = Pick<RunStart, 'preset' | 'timeline'> & { readonly config: unknown };
+
+/** The versions with which its preset is this world. A preset's script may depend on the version, and so may its servers. */
+export function versionsOfPreset({ preset: name, config, timeline }: Scripted): readonly Version[] {
+  const preset = presetNamed(name ?? '');
+  const own = (config as Partial<Config>).version ?? DEFAULT_VERSION;
+  return versions.filter((version) => {
+    const one = preset && versioned(preset, version);
+    const script = JSON.stringify(timeline.slice(0, one?.timeline.length));
+    return one && (one.config.version ?? DEFAULT_VERSION) === own && JSON.stringify(one.timeline) === script;
+  });
+}
+
+/** The same world on another version. A preset gets its script for that version. */
+export function onVersion<World extends Scripted>(world: World, version: Version): World {
+  const config = world.config as Partial<Config>;
+  const preset = presetNamed(world.preset ?? '');
+  const [present] = versionsOfPreset(world);
+  if (!preset || !present) return { ...world, config: withVersion(config, version) };
+  const [before, after] = [versioned(preset, present), versioned(preset, version)];
+  return {
+    ...world,
+    config: withVersion(config, after.config.version ?? DEFAULT_VERSION),
+    timeline: [...after.timeline, ...world.timeline.slice(before.timeline.length)],
+  };
+}
+
 /** Null when there is no world of that name. */
 export function otherWorld(choice: Comparable, world: RunStart): RunStart | null {
   const { config, seed } = world;
   if (choice === GUARDED)
     return { ...world, config: { ...config, parameters: { ...config.parameters, ...guard } } };
-  if (isVersion(choice)) return { ...world, config: withVersion(config, choice) };
+  if (isVersion(choice)) return onVersion(world, choice);
   const other = presetNamed(choice);
   if (!other) return null;
   const first = parseConfig(config) as Config; // valid, since it is that of a running world or of a preset

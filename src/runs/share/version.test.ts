@@ -1,8 +1,9 @@
 // A version in the address: of a scenario, of the world beside it, and of a figure's transcript.
 import { expect, test } from 'vitest';
+import { versions } from '../../engine/versions';
 import { isMistake } from '../transcript';
-import { queryOf } from './address';
-import { otherWorld } from './compared';
+import { isSameWorld, queryOf } from './address';
+import { onVersion, otherWorld } from './compared';
 import { parseFigureScript } from './figureScript';
 import { presets, versioned } from './presets';
 import { parseQuery, printQuery } from './query';
@@ -30,6 +31,17 @@ test('the address names a scenario on one version beside the same on another', (
   );
   expect(otherWorld('sentinel', world)?.config.version).toBe('redis-8.8');
 });
+
+test.each(presets.map((preset) => [preset.name, preset] as const))(
+  'the address of %s opens the world that the menu does, on each version',
+  (name, preset) => {
+    for (const version of versions) {
+      const world = onVersion({ ...preset, preset: name }, version);
+      const query = queryOf(world, null) ?? expect.fail(version);
+      expect(isSameWorld({ ...versioned(preset, query.version), preset: name }, world)).toBe(true);
+    }
+  },
+);
 
 test("a figure's version takes the place of the one in its transcript", () => {
   const script = parseFigureScript('# a figure\ncluster version=redis-8.8 seed=3\nkill n1', {

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { MAX_SEED } from '../../engine/config';
+import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
@@ -138,7 +139,8 @@ function openSeed(seed: number): void {
     return;
   }
   const preset = presetNamed(run?.preset ?? '');
-  if (preset) controls.open({ ...versioned(preset, run?.config.version), seed, preset: preset.name });
+  const [version = run?.config.version] = opened ? versionsOfPreset(opened.world) : [];
+  if (preset) controls.open({ ...versioned(preset, version), seed, preset: preset.name });
   else if (run) controls.openConfig(run.config, seed);
 }
 

@@ -1,8 +1,9 @@
 // Opens runs: presets, configurations, saved and shared runs; and a second one beside the first.
-import { MAX_SEED, checkSeed, isConfigError, parseConfig, withVersion } from '../../engine/config';
+import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
+import { onVersion } from '../../runs/share/compared';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { createPump } from '../../worker/pump';
 import type { PumpClock } from '../../worker/pump';
@@ -171,11 +172,8 @@ export function openAs(version: Version): ConfigError | null {
   const present = opened();
   if (!present) return null;
   const { lesson: _, ...opening } = present;
-  const config = withVersion(opening.config as Partial<Config>, version);
-  const preset = presetNamed(opening.preset ?? '');
   endLesson();
-  if (preset?.isUpgrade) return open({ ...opening, timeline: versioned(preset, version).timeline });
-  return open({ ...opening, config });
+  return open(onVersion(opening, version));
 }
 
 /** The present run as it was opened. */

@@ -65,6 +65,10 @@ export function openBook(wanted: Study, shard: Shard, keeping: Keeping): Book {
   };
 }
 
+/** Earlier releases studied every reported deployment by the rules of 7.0. */
+const namesVersion = ({ blocks }: Study): boolean =>
+  blocks.some(({ transcript }) => / version=/.test(transcript));
+
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
 function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping): Merged {
   const saved = readSaved(file, { isAppendedTo: true });
@@ -74,7 +78,9 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping)
     return { study, done: [] };
   }
   const { by, blocks, remarks } = saved.study;
-  const like = by === study.by ? 'unrelated' : (likeness?.(saved.study) ?? 'unrelated');
+  const isOfOtherRules = likeness !== undefined && namesVersion(study) && !namesVersion(saved.study);
+  const usual = by === study.by ? 'unrelated' : (likeness?.(saved.study) ?? 'unrelated');
+  const like = isOfOtherRules ? 'changed' : usual;
   const difference =
     like === 'unrelated'
       ? differenceOf(study, { ...saved.study, by: study.by })
@@ -84,13 +90,14 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping)
   if (index !== shard.index || count !== shard.count)
     throw new UsageError(`--keep ${file} has shard ${index}/${count}, not ${shard.index}/${shard.count}`);
   const done = wantedIn({ ...saved, study });
-  if (by === study.by) {
+  if (by === study.by && !isOfOtherRules) {
     begin('\n'); // the last line may have been cut short
     return { study, done };
   }
   const all = tasksOf(study, shard).length;
   if (like !== 'changed' && done.length === all) return { study: { ...study, by, blocks, remarks }, done };
-  const has = like === 'changed' ? 'other servers or another loss' : `${done.length} of ${all} runs`;
+  const other = isOfOtherRules ? 'runs by the rules of Redis 7.0' : 'other servers or another loss';
+  const has = like === 'changed' ? other : `${done.length} of ${all} runs`;
   warn([
     `${file} has ${has}, made by ${by}. It is kept as ${setAside(file)}, and all runs are computed anew.`,
   ]);

@@ -2,11 +2,11 @@
 // what clients have met with in both.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import { versionedIn, withVersion } from '../../../engine/config';
+import { versionedIn } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
-import { otherWorld, pairs } from '../../../runs/share/compared';
+import { onVersion, otherWorld, pairs } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
 import { presetNamed, presetNames, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
@@ -25,7 +25,11 @@ const pairNames = Object.keys(pairs) as PairName[];
 function openPair(pair: PairName, { seed, config }: RunInfo): void {
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
-  const first = preset && { ...versioned(preset, config.version), seed, preset: name };
+  const first = preset && {
+    ...versioned(preset, preset.config.version ?? config.version),
+    seed,
+    preset: name,
+  };
   const other = first && otherWorld(choice, first);
   if (first && other) controls.compare(first, { ...other, from: first.from });
 }
@@ -45,7 +49,7 @@ function openVariant({ config, seed }: RunInfo, variant: Variant): void {
 
 function openVersion({ config, seed }: RunInfo, version: Version): void {
   const opened = controls.opened();
-  if (opened) openBeside({ ...opened, config: withVersion(config, version), seed });
+  if (opened) openBeside(onVersion({ ...opened, config, seed }, version));
 }
 
 function openPreset(run: RunInfo, name: PresetName): void {

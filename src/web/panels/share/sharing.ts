@@ -22,6 +22,7 @@ import { ledgerOf, notesOf } from './texts';
 import { MAX_START_US, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
 import { DEFAULT_VERSION } from '../../../engine/versions';
+import { versionsOfPreset } from '../../../runs/share/compared';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
@@ -133,7 +134,8 @@ export function snippetOf(
   const preset = presetNamed(info?.preset ?? '');
   const isUntouched = preset !== null && run.timeline.length === preset.timeline.length;
   const { speed, director, selection } = run.view;
-  const { preload, version } = run.config;
+  const { preload } = run.config;
+  const version = versionsOfPreset({ ...run, preset: preset?.name ?? null });
   const { moves, from, until } = choices;
   const shown = {
     speed: director ? null : speed,
@@ -144,7 +146,10 @@ export function snippetOf(
     query: {
       ...(isUntouched && { scenario: preset.name, seed: run.seed, ...shown }),
       ...(isUntouched && preload !== preset.config.preload && { preload }),
-      ...(isUntouched && version !== (preset.config.version ?? DEFAULT_VERSION) && { version }),
+      ...(isUntouched &&
+        !version.includes(preset.config.version ?? DEFAULT_VERSION) && {
+          version: version[0] ?? run.config.version,
+        }),
       t: startAt(moves ? Math.min(from, until) : until),
       until: moves ? startAt(until) : null,
       view: named(choices.view),

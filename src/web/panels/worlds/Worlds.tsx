@@ -5,6 +5,7 @@ import type { Config, ConfigError } from '../../../engine/config';
 import { versionName, versions, versionsAmong } from '../../../engine/versions';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
+import { versionsOfPreset } from '../../../runs/share/compared';
 import { deploymentOf, presets } from '../../../runs/share/presets';
 import { controls, useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
@@ -70,7 +71,8 @@ function VersionChoice() {
   const world = useStore(({ opened }) => opened?.world);
   const [refused, setRefused] = useState<ConfigError | null>(null);
   const config = parseConfig({ ...(world?.config as Partial<Config>) });
-  const present = isConfigError(config) ? '' : versionsAmong(versionedIn(config)).join();
+  const listed = isConfigError(config) ? '' : versionsAmong(versionedIn(config)).join();
+  const present = (world && versionsOfPreset(world).at(-1)) ?? listed;
   return (
     <fieldset className="world-versions">
       <legend>{labels.page.version}</legend>
