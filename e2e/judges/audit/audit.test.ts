@@ -11,7 +11,7 @@ import {
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 
-test.each([1, 2, 3, 62, 198])('losses end as in the world that printed the text, seed %i', (seed) => {
+test.each([1, 2, 3, 62, 198, 207])('losses end as in the world that printed the text, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkRoundTrip(seed, counts)).toEqual([]);
   expect(counts.get('same')).toBeGreaterThan(0);

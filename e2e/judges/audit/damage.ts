@@ -73,7 +73,7 @@ const failOverAndReturn: Damage = (world) => {
 
 function cutReplica(world: Draft): ServerView | undefined {
   const replica = pick(world, isReplica);
-  if (replica) act(world, `cut ${replica.name} | ${replica.master}`);
+  if (replica?.master) act(world, `cut ${replica.name} | ${replica.master}`);
   return replica;
 }
 
