@@ -3,7 +3,7 @@
 import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import type { Duration, Instant, TimedAction } from '../../engine/record';
-import { DEFAULT_VERSION, NEWEST_VERSION, versions } from '../../engine/versions';
+import { DEFAULT_VERSION, NEWEST_VERSION, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 
 export const presetNames = [
@@ -43,6 +43,8 @@ interface Preset {
   readonly from: number;
   /** Its script upgrades servers from 7.0, so a chosen version is where that leads. */
   readonly isUpgrade?: true;
+  /** Its script begins an atomic migration, which each version does in its own way, and 7.0 not at all. */
+  readonly isAtomic?: true;
 }
 
 /** The preset that opens when only a deployment is named. */
@@ -126,6 +128,18 @@ const movingCart = (name: PresetName, move: TimedAction): Preset => ({
 });
 
 const byKey = ['--cluster-from', 'n3', '--cluster-to', 'n2', '--cluster-pipeline', '1'];
+
+/** By the end that is told. The source needs the target's id, which valkey-cli looks up. */
+const atomicMoves: Readonly<Record<'target' | 'source', TimedAction>> = {
+  target: order(2, 'n2', 'CLUSTER', 'MIGRATION', 'IMPORT', CART_SLOT, CART_SLOT),
+  source: {
+    at: at(2),
+    action: {
+      type: 'operate',
+      argv: ['move-slots', 'n3', CART_SLOT, ...byKey, '--cluster-use-atomic-slot-migration'],
+    },
+  },
+};
 
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
@@ -222,7 +236,7 @@ const worlds: readonly Preset[] = [
     at: at(2),
     action: { type: 'operate', argv: ['move-slots', 'n3', CART_SLOT, ...byKey] },
   }),
-  movingCart('atomic-migration', order(2, 'n2', 'CLUSTER', 'MIGRATION', 'IMPORT', CART_SLOT, CART_SLOT)),
+  { ...movingCart('atomic-migration', atomicMoves.target), isAtomic: true },
 ];
 
 const KEYS = configFields.keys.preset as number;
@@ -247,6 +261,12 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
 /** The preset on that version. Null leaves it as it is. */
 export function versioned(preset: Preset, version: Version | null | undefined): Preset {
   if (!version) return preset;
+  if (preset.isAtomic) {
+    const starter = traitsOf({ version }).migrationStarter;
+    if (!starter) return preset;
+    const { timeline } = movingCart(preset.name, atomicMoves[starter]);
+    return { ...preset, config: withVersion(preset.config, version), timeline };
+  }
   if (!preset.isUpgrade) return { ...preset, config: withVersion(preset.config, version) };
   return version === DEFAULT_VERSION ? preset : { ...preset, timeline: rollTo(version) };
 }

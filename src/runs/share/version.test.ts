@@ -1,11 +1,12 @@
 // A version in the address: of a scenario, of the world beside it, and of a figure's transcript.
 import { expect, test } from 'vitest';
+import { create } from '../../engine';
 import { versions } from '../../engine/versions';
 import { isMistake } from '../transcript';
 import { isSameWorld, queryOf } from './address';
 import { onVersion, otherWorld } from './compared';
 import { parseFigureScript } from './figureScript';
-import { presets, versioned } from './presets';
+import { presetNamed, presets, versioned } from './presets';
 import { parseQuery, printQuery } from './query';
 
 test.each([
@@ -42,6 +43,20 @@ test.each(presets.map((preset) => [preset.name, preset] as const))(
     }
   },
 );
+
+test.each(['redis-8.8', 'valkey-9.1'] as const)('the atomic migration ends well on %s', (version) => {
+  const { config, seed, timeline } = versioned(presetNamed('atomic-migration') ?? expect.fail(), version);
+  const types = new Set<string>();
+  const run = create({ ...config, rate: 0 }, seed, {
+    listener: { note: ({ type }) => void types.add(type) },
+  });
+  for (const { at, action } of timeline) {
+    run.runUntil(at);
+    expect(run.act(action)).toBeNull();
+  }
+  expect(run.survey().ring.find(({ first }) => first === 15_997)?.owner).toBe('n2');
+  expect([...types].join()).toMatch(/migration/i);
+});
 
 test("a figure's version takes the place of the one in its transcript", () => {
   const script = parseFigureScript('# a figure\ncluster version=redis-8.8 seed=3\nkill n1', {

@@ -57,6 +57,8 @@ interface Said {
   readonly role: readonly string[];
   readonly state: readonly string[];
   readonly keys?: KeyCount | null;
+  /** What stands below a long name while all is well, if that is more than the shortest role. */
+  readonly brief?: readonly string[];
 }
 
 /** The first line of a label, the longest wording first. It has the name if the node cannot show it. */
@@ -74,7 +76,7 @@ function labelOf(
   name: string,
   seat: Seat,
   place: Label,
-  { status, role: standing, state: said, keys = null }: Said,
+  { status, role: standing, state: said, keys = null, brief = standing.slice(-1) }: Said,
   request: Marked,
 ): NodeLabel | null {
   const { type, measure } = request;
@@ -82,7 +84,7 @@ function labelOf(
   const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
   const role = titlesOf(seat, standing, request).find((text) => fits(text, 'strong', type.title));
   const isAlone = lines === 1 || role === undefined; // then it is written like a first line
-  const state = (isLong(name) && isUsual(status) ? standing.slice(-1) : said).find((text) =>
+  const state = (isLong(name) && isUsual(status) ? brief : said).find((text) =>
     isAlone ? fits(text, 'strong', type.title) : fits(text, 'plain', type.facts),
   );
   const first: Line[] = role === undefined ? [] : [{ text: role, tone: 'ink' }];
@@ -192,11 +194,17 @@ function ofSentinel(
 }
 
 /** A label of one line has no room for both the version and the number of keys. */
-const withVersion = (said: Said, node: NodeView, place: Label | undefined): Said => ({
-  ...said,
-  role: [...rolesWithVersion(said.role.at(-1) ?? '', node), ...said.role],
-  ...(place?.lines === 1 && { keys: null }),
-});
+function withVersion(said: Said, node: NodeView, { labels, height }: Layout): Said {
+  const short = said.role.at(-1) ?? '';
+  const roles = rolesWithVersion(short, node, height);
+  const isOneLine = labels.get(node.name)?.lines === 1;
+  return {
+    ...said,
+    role: [...roles, ...said.role],
+    brief: [...roles, short],
+    ...(isOneLine && { keys: null }),
+  };
+}
 
 const asLost = (label: NodeLabel): NodeLabel => ({
   ...label,
@@ -211,7 +219,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const [own, say] = isServer(node) ? ofServer(node, world, request) : ofSentinel(node, world, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
-  const said = world.isMixed ? withVersion(say(), node, place) : say();
+  const said = world.isMixed ? withVersion(say(), node, layout) : say();
   const spoken = world.isMixed ? `${own.spoken}, ${versionName(node.version)}` : own.spoken;
   // Behind a border, a label stays as far away as that of a master.
   const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, said, request);

@@ -14,9 +14,12 @@ const NEAR = 18;
 
 const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
+/** On a lower stage (px), a long label would reach the buttons in its corners. */
+const LOW = 300;
+
 /** The longest wording first. */
-export const rolesWithVersion = (role: string, node: NodeView): readonly string[] => [
-  `${role} · ${versionName(node.version)}`,
+export const rolesWithVersion = (role: string, node: NodeView, height: number): readonly string[] => [
+  ...(height < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
   `${role} · ${numberOf(node)}`,
   numberOf(node),
 ];

@@ -6,7 +6,7 @@ import { versionedIn } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
-import { onVersion, otherWorld, pairs } from '../../../runs/share/compared';
+import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
 import { presetNamed, presetNames, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
@@ -90,7 +90,11 @@ function AnyOther({ texts, run }: Props) {
 
 /** The same actions in another world. The lab has no settings to change, and its lines run nowhere else. */
 function Changed({ texts, run }: Props) {
-  const others = versions.filter((version) => versionedIn(run.config).some((own) => own.version !== version));
+  const world = useStore(({ opened }) => opened?.world);
+  const same = world ? versionsOfPreset(world) : [];
+  const others = versions.filter(
+    (version) => !same.includes(version) && versionedIn(run.config).some((own) => own.version !== version),
+  );
   return (
     <>
       <section>
