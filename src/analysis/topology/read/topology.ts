@@ -114,6 +114,9 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
     watched: group.watched && { ...group.watched, master },
   };
+  const unread = unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]);
+  const moved = partition ? movedPods(witnesses) : [];
+  const unusedPods = ignoredPods(pods, [...serverPods, ...sentinelPods, ...moved]);
   const known = {
     deployment: deploymentOf(found),
     ...withViews(members, found, group, merged),
@@ -123,17 +126,9 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     ...(areAllHeard(lines, group, sentinels.length) && { areSentinelsHeard: true as const }),
     ...versionSignIn(lines, found, named),
     managed: managedBy(found, merged.servers),
-    ignored: eachOnce([
-      ...group.ignored,
-      ...strangers,
-      ...ignoredPods(pods, [...serverPods, ...sentinelPods, ...(partition ? movedPods(witnesses) : [])]),
-      ...allOf(found, 'ignored').map(({ fact }) => fact),
-      ...facts.ignored,
-    ]),
+    ignored: eachOnce([...group.ignored, ...strangers, ...unusedPods, ...ignoredIn(found), ...facts.ignored]),
     read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
-    unread: unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]).filter(
-      (one) => !isUsed(one, named),
-    ),
+    unread: unread.filter((one) => !isUsed(one, named)),
   };
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
@@ -173,6 +168,9 @@ function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): re
     ),
   );
 }
+
+const ignoredIn = (found: readonly Finding[]): readonly IgnoredFact[] =>
+  allOf(found, 'ignored').map(({ fact }) => fact);
 
 const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [
   ...new Map(facts.map((fact) => [`${fact.what} ${fact.name}`, fact])).values(),

@@ -40,7 +40,7 @@ export function namedVersions(lines: readonly Line[], locate: Locate): readonly 
     if (host !== undefined) server = locate({ host, port: null }) ?? server;
     const sign = signIn(text);
     if (!sign || named.length >= MOST) continue;
-    named.push({ ...sign, line: number, server: /^image:/.test(text) ? server : undefined });
+    named.push({ ...sign, line: number, server: text.startsWith('image:') ? server : undefined });
     server = undefined;
   }
   return named;
