@@ -2,7 +2,7 @@
 // Source: rdb.c and replication.c of 7.0.15, and copies between real versions. Boundary: the script of a fix asks the servers too.
 import { FORK, canCopy, isSimulated, nearestVersion, traitsOf } from '../../engine/versions';
 import type { Server, Topology } from '../topology';
-import { releaseIn } from './versions';
+import { releaseIn } from './releases';
 
 /** version: of the snapshot · masterauth: it is empty, and the master has a password · tls: tls-replication differs · memory: maxmemory. */
 export type Obstacle = 'version' | 'masterauth' | 'tls' | 'memory';

@@ -20,7 +20,7 @@ import type { Answers } from './assumptions';
 import { sentinelName } from './members';
 import { modelOf } from './model';
 import type { Model } from './model';
-import { plainRelease } from './versions';
+import { plainRelease } from './releases';
 
 export const HIDDEN = '***';
 

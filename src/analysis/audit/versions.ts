@@ -8,23 +8,18 @@ import {
   parseRelease,
   versions,
 } from '../../engine/versions';
-import type { Release, Version } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import type { Topology } from '../topology';
 import { command } from './assumptions';
 import type { Assumption, Assumptions } from './assumptions';
 import type { Members } from './members';
+import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
   /** Of the sentinels, and of each server that is not in `own`. */
   readonly usual: Version;
   readonly own: ReadonlyMap<string, Version>;
 }
-
-/** Without whatever a provider has appended. '' if it is no release. */
-export const plainRelease = (text: string | null): string =>
-  /^(?:Redis|Valkey)(?: \d+(?:\.\d+){0,2})?/.exec(text ?? '')?.[0] ?? '';
-
-export const releaseIn = (text: string | null): Release | null => parseRelease(plainRelease(text));
 
 /** A product's name alone, or an image's major version, leaves the release open. */
 const isNumbered = (text: string | null): boolean =>
