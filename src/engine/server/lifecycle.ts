@@ -176,8 +176,7 @@ export function attachReplica(
 ): void {
   const { announcesVersion, release } = traitsOf({ version });
   const client = createClient(connection, from, { id: master.nextClientId++, now: ZERO });
-  // A password that is set later does not affect it. On 7.0 it does, wrongly, since stored runs must keep their hashes.
-  client.authenticated = master.version !== DEFAULT_VERSION;
+  client.authenticated = true; // a password that is set later does not affect it
   client.replica = {
     ...createAttachedReplica(ZERO),
     state: 'online',

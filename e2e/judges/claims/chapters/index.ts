@@ -46,6 +46,7 @@ const condition: Claim<'condition'> = (said, at, before) => {
     '+fix-slave-config',
   );
   if (orders.some(({ about }) => about === node)) sent.push('EXEC');
+  if (serverOf(replayed(at, at.chapter.at), node).replicas > 0) sent.push('REPLCONF'); // their acknowledgements
   return {
     'it was in that condition': before !== undefined || hasCondition(replayed(at, at.chapter.at), said),
     'it got that command': command === null || sent.includes(command) || /^(?:MIGRATE|RESTORE)/.test(command),

@@ -25,7 +25,7 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
     const { busyUntil, attending } = processOf(screen, node);
     if (ending || busyUntil === Infinity) return ending === endingOf(screen, node);
     const asked = JSON.stringify(screen.run.timeline).toUpperCase();
-    const isByTool = /^(?:MIGRATE|RESTORE|GET$|SET$)/.test(command ?? '');
+    const isByTool = /^(?:MIGRATE|RESTORE|REPLCONF$|GET$|SET$)/.test(command ?? '');
     const isBusy = busyUntil >= stateOf(screen).now || attending !== EVERYBODY;
     return isBusy && (command === null || isByTool || asked.includes(command));
   },
