@@ -1,6 +1,7 @@
 // The reference is up to date, and its examples work. They are read from the pages, as a user would copy them.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { versionName, versions } from '../../src/engine/versions';
 import { create } from '../../src/engine';
 import type { Note } from '../../src/engine';
 import { actionTable } from '../../src/engine/actions/fields';
@@ -67,9 +68,11 @@ describe('docs/settings.md', () => {
 
   test('writing out a default changes neither the settings nor what CONFIG GET shows', () => {
     expect(rows.length).toBeGreaterThan(80);
-    for (const [, name, deployment = 'standalone', value] of rows) {
+    for (const [row, name, deployment = 'standalone', value] of rows) {
+      const only = versions.find((one) => row.includes(`(${versionName(one)}`));
+      const world = only ? `${deployment} version=${only}` : deployment;
       const [written, omitted] = [`${name}=${value}`, ''].map((setting) => {
-        const { triple, text } = run(`${deployment} ${setting}\nnode n1 CONFIG GET ${name} show=reply`);
+        const { triple, text } = run(`${world} ${setting}\nnode n1 CONFIG GET ${name} show=reply`);
         return { ...triple.config, parameters: text.split('----')[1] };
       });
       expect(written, name).toEqual(omitted);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { create } from '../create';
+import { processAtIndex } from '../kernel/state';
 import type { ServerProcess } from '../server';
 import type { Simulation } from '../simulation';
 import type { Version } from '../versions';
@@ -34,7 +35,7 @@ test('[U3] Redis 8 and Valkey are refused in one cluster: at the start, at a res
   expect(run.act({ type: 'add', version: 'valkey-9.1' })).toBeNull();
 });
 
-const serverOf = ({ state }: Simulation) => (state.processes[0]?.state as ServerProcess).server;
+const serverOf = ({ state }: Simulation) => (processAtIndex(state, 0).state as ServerProcess).server;
 
 function afterRestart(from: Version, to: Version, parameters: Record<string, string> = {}) {
   const run = create({ deployment: 'standalone', version: from, parameters }, 1);

@@ -58,6 +58,7 @@ const ticksOf = ({ cronPhase }: Pick<ServerOptions, 'cronPhase'>): number => Mat
  * A server that has been running for a while and has nothing to do. What every input and every cron reads stands first: side by
  * side it is found sooner in the memory of a thousand servers.
  */
+// oxlint-disable-next-line max-lines-per-function -- one literal, so that all servers have one shape
 export const settledServer = (options: ServerOptions): ServerState => ({
   master: options.master === null ? null : settledLink(options.master),
   persistence: createPersistence(options.disk ?? EMPTY_DISK, options.startTime ?? DEFAULT_START_TIME),

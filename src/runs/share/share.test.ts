@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { versions } from '../../engine/versions';
 import type { Config } from '../../engine/config';
 import { isConfigError, MAX_SEED, parseConfig } from '../../engine/config';
 import { otherWorld, pairs } from './compared';
@@ -103,6 +104,7 @@ describe('the query', () => {
       scenario: 'partition',
       deployment: 'sentinel',
       compare: 'guarded',
+      version: null,
       seed: 7,
       speed: 0.02,
       theme: 'dark',
@@ -187,6 +189,7 @@ describe('the query', () => {
       scenario: fc.option(fc.constantFrom(...presetNames)),
       deployment: fc.option(fc.constantFrom(...(Object.keys(firstPresets) as (keyof typeof firstPresets)[]))),
       compare: fc.option(fc.constantFrom(...comparables)),
+      version: fc.option(fc.constantFrom(...versions)),
       seed: fc.option(fc.integer({ min: 0, max: MAX_SEED })),
       speed: fc.option(fc.constantFrom(0.001, 0.02, 0.5, 1, 2.5, 100)),
       theme: fc.option(fc.constantFrom(...themes)),
