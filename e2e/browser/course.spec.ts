@@ -56,8 +56,11 @@ test('a case explains nothing until it is repaired, and the number chooses the s
   await send(page, 'n2', 'CONFIG GET maxmemory');
   await expect(page.getByRole('log')).toContainText('$ redis-cli -p 7001 CONFIG GET maxmemory');
   await expect(page.getByRole('log')).toContainText('"104857600"');
+  await page.locator('[data-node="n3"]').click();
+  await page.getByLabel('Line for Terminal').focus();
   await send(page, 'n3', 'config set maxmemory 0');
   await expect(page.getByText('You did it.')).toBeVisible();
+  await expect(page.getByLabel('Line for Terminal')).toBeFocused();
   await expect(page.locator('.headline')).not.toHaveText('Repair the cluster');
 });
 

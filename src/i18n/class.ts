@@ -15,6 +15,7 @@ export interface ClassTexts {
     readonly firstCounts: string;
     readonly otherNumber: (number: number, onPage: number) => string;
     readonly noNumber: string;
+    readonly hasHandedIn: (number: number) => string;
     readonly goOnAs: (number: number) => string;
     readonly mine: (onPage: number) => string;
     readonly solvedBefore: string;

@@ -10,7 +10,7 @@ import { isMissedForGood } from './missed';
 import { parseFact } from './facts';
 import { lessonFor, rotate } from './rotate';
 import { beginnings, scriptOf } from './script';
-import { lengthsFrom, movesOf } from './solution';
+import { lengthsFrom, movesOf, withIds } from './solution';
 import type { Move } from './solution';
 
 const lessons = builtInLessons('en');
@@ -119,4 +119,10 @@ test.for([
   ['n1 keys = 0', 3, false],
 ] as const)('%s with %d is missed for good: %s', ([text, number, isMissed]) => {
   expect(isMissedForGood(parseFact(text), number)).toBe(isMissed);
+});
+
+test('the id of a dead server is written out, since the server cannot be asked', () => {
+  const n4 = { name: 'n4', address: '127.0.0.1:7003', id: 'ab12' };
+  expect(withIds('CLUSTER FORGET <n4>', [{ ...n4, process: 'dead' }])).toBe('CLUSTER FORGET ab12');
+  expect(withIds('<n4>', [{ ...n4, process: 'up' }])).toBe('$(redis-cli -p 7003 CLUSTER MYID)');
 });

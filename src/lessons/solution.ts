@@ -17,6 +17,7 @@ export type Move =
 export interface Server {
   readonly name: string;
   readonly address: string;
+  readonly id?: string;
   readonly role?: string;
   readonly process?: string;
 }
@@ -44,11 +45,12 @@ export function buttonsOf(part: Part, { buttons = [], solution }: Challenge): re
   return [...new Map(actions.map((action) => [JSON.stringify(action), action])).values()];
 }
 
-/** `<n4>` stands for the id of n4. */
+/** `<n4>` stands for the id of n4. A server that cannot be asked for it has it written out. */
 export const withIds = (line: string, servers: readonly Server[]): string =>
   line.replaceAll(/<([\w.-]+)>/g, (word, name) => {
     const server = servers.find((one) => one.name === name);
-    return server ? `$(${openingLine(server)} CLUSTER MYID)` : word;
+    if (!server) return word;
+    return server.id && server.process !== 'up' ? server.id : `$(${openingLine(server)} CLUSTER MYID)`;
   });
 
 function shellWord(bytes: string): string {

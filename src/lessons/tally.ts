@@ -61,9 +61,13 @@ export function tally(
   });
 }
 
+/** Links that a device has kept have no names. */
+const isSameByNumberAlone = (a: Author, b: Author): boolean =>
+  a.number !== null && a.number === b.number && a.beside === '' && b.beside === '';
+
 /** A student with several links counts once, with the first answer to each question. */
 function add(sheet: Sheet, sheets: Sheet[]): void {
-  const known = sheets.find((other) => isSameStudent(other, sheet));
+  const known = sheets.find((other) => isSameStudent(other, sheet) || isSameByNumberAlone(other, sheet));
   if (known) known.answers = known.answers.map((answer, i) => answer ?? sheet.answers[i] ?? null);
   else sheets.push(sheet);
 }

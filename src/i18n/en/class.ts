@@ -13,6 +13,7 @@ export const classTexts: ClassTexts = {
     otherNumber: (number, onPage) =>
       `This page is for number ${onPage}, but this browser has work that was done with number ${number}.`,
     noNumber: 'This browser has work that was done without a number.',
+    hasHandedIn: (number) => `Number ${number} has handed in earlier, and this device still has that link.`,
     goOnAs: (number) => `Go on as number ${number}`,
     mine: (onPage) => `It is mine, and my number is ${onPage}`,
     solvedBefore: 'You have solved this task before. That still counts when you hand in.',

@@ -13,6 +13,7 @@ export const classTexts: ClassTexts = {
     otherNumber: (number, onPage) =>
       `이 페이지는 ${onPage}번으로 열렸지만, 브라우저에는 ${number}번으로 학습한 기록이 있습니다.`,
     noNumber: '이 브라우저에 번호 없이 푼 기록이 있습니다.',
+    hasHandedIn: (number) => `${number}번이 앞서 제출한 링크는 이 기기에 그대로 보관되어 있습니다.`,
     goOnAs: (number) => `${number}번으로 계속`,
     mine: (onPage) => `내 기록입니다. ${onPage}번으로 변경`,
     solvedBefore: '이미 푼 과제입니다. 제출하면 그때의 결과가 인정됩니다.',

@@ -60,6 +60,7 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
   useEffect(() => {
     const { activeElement } = document;
     if (activeElement === document.body || activeElement?.closest('#panel')) answer.current?.focus();
+    inSight(answer.current);
   }, []);
   const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
   return (

@@ -9,6 +9,7 @@ import type { LessonPlace } from '../../store';
 import { typedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
+import { hasHandedIn } from './class/keptLinks';
 import { goTo } from './moves';
 import { firstOf } from './Next';
 import { eraseProgress } from './progress';
@@ -128,6 +129,7 @@ export function WhoseWork({
   return (
     <div className="student-whose">
       <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, onPage)}</p>
+      {hasHandedIn(onPage) && <p>{texts.hasHandedIn(onPage)}</p>}
       {number !== 'none' && (
         <button type="button" className="soft" onClick={() => goOnAs(number)}>
           {texts.goOnAs(number)}

@@ -64,7 +64,12 @@ export function Scene(props: Props) {
   }, []);
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
-  const onPress = useCallback((name: string | null) => press((old) => (old === name ? null : name)), []);
+  // In a case there is no menu, and none may open later for a press of that time.
+  const onPress = useCallback(
+    (name: string | null) =>
+      press((old) => (old === name || useStepScene.getState().isStoryHidden ? null : name)),
+    [],
+  );
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));

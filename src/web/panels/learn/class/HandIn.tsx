@@ -1,5 +1,5 @@
 // Where a student hands in, on any step: what the link will say, the number, and the link. It has no name, and goes to no server.
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useStore as useValue } from 'zustand';
 import { handedInAddress } from '../../../../lessons/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
@@ -50,9 +50,9 @@ interface LinkProps {
 function Link({ address, place: { id, seed }, isStale }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
-  const [isKept, setKept] = useState(false);
   const key = useValue(work, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
-  useEffect(() => setKept(keepLink({ key, address, lesson: id })), [key, address, id]);
+  const keep = useCallback(async () => keepLink({ key, address, lesson: id }), [key, address, id]);
+  const isKept = useLater(keep).value === true;
   const copyLink = async () => setLast({ address, isCopied: await copy(address) });
   return (
     <>

@@ -39,4 +39,7 @@ function save(entries: readonly KeptLink[]): boolean {
 export const keepLink = (link: KeptLink): boolean =>
   save([...keptLinks().filter(({ key }) => key !== link.key), link]);
 
+export const hasHandedIn = (number: number): boolean =>
+  keptLinks().some(({ key }) => key.split(' ')[1] === String(number));
+
 export const deleteKeptLinks = (): boolean => save([]);
