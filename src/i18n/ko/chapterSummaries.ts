@@ -329,7 +329,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      `${by === 'chaos' ? '카오스가 ' : ''}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
+      `${by === 'chaos' ? '카오스가 ' : by === 'world' ? '시나리오가 ' : ''}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),

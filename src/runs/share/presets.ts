@@ -225,8 +225,14 @@ const worlds: readonly Preset[] = [
     from: at(1),
   },
   {
-    name: 'upgrade',
-    config: { masters: 3, replicas: 1, rate: 100, reads: 0.5 },
+    name: 'upgrade', // a restarted replica gets its full copy at once, so it is in sync long before its failover
+    config: {
+      masters: 3,
+      replicas: 1,
+      rate: 100,
+      reads: 0.5,
+      parameters: { 'repl-diskless-sync-delay': '0' },
+    },
     seed: 7,
     timeline: rollTo(NEWEST_VERSION),
     from: at(2.5),
@@ -257,6 +263,10 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
   preload === null
     ? preset
     : { ...preset, config: { ...preset.config, preload, ...(preload > KEYS && { keys: preload }) } };
+
+/** An upgrade cannot lead to 7.0, and 7.0 has no atomic migration. */
+export const runsOn = (preset: Preset | null, version: Version): boolean =>
+  version !== DEFAULT_VERSION || !(preset?.isUpgrade ?? preset?.isAtomic);
 
 /** The preset on that version. Null leaves it as it is. */
 export function versioned(preset: Preset, version: Version | null | undefined): Preset {

@@ -120,7 +120,7 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   ...slotFixes(context),
   ...deadEnds(context),
   ...context.servers.flatMap(logins),
-  ...context.servers.flatMap(upgrades),
+  ...context.servers.toSorted((a, b) => Number(a.linkUp) - Number(b.linkUp)).flatMap(upgrades),
   ...deadZones(context),
   ...context.nodes
     .filter((node) => context.blockers.length > 0 || node.role === 'sentinel' || !isRetired(node, context))

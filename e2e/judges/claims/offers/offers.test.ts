@@ -189,6 +189,7 @@ const moments = [
   `${cluster}; kill n1; run for=1s`,
   `${cluster}; kill n1; run for=15s`,
   `${cluster}; cut n1 | *; freeze n5; run for=1s`,
+  `${cluster}; kill n1; restart n1 version=valkey-9.1; run for=1s`,
   shared(84, 8000),
   shared(5600, 11_000),
   'standalone rate=10; run for=2s',

@@ -283,3 +283,11 @@ test('a client gives up after the redirect that sent it to a dead master', () =>
   const command = latestCommand(played.notes, 'name');
   expect(command && redirectOf(command, played.notes)).toBe('n2');
 });
+
+test('the commands of a scenario are not called the reader’s', () => {
+  const told = titles(play('upgrade', [], 6));
+  expect(told).toEqual(
+    expect.arrayContaining(['The scenario sent CLUSTER FAILOVER to n4', 'n4 becomes master']),
+  );
+  expect([...told, ...titles(play('atomic-migration', [], 7))].join()).not.toContain('You');
+});

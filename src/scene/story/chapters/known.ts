@@ -68,9 +68,10 @@ export const latest = (
 /** The preset's settings are told when it opens; its faults are part of the story. */
 const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
 
-/** So are its moves of slots, and the reads that meet them. */
+/** So are its failovers, its moves of slots, and the reads that meet them. */
 const isTold = (note: Note): boolean =>
-  note.type === 'command' && /^(?:M?GET|move-slots|CLUSTER MIGRATION) /.test(note.argv.join(' '));
+  note.type === 'command' &&
+  /^(?:M?GET|move-slots|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(note.argv.join(' '));
 
 export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
   (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||

@@ -8,7 +8,7 @@ import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
 import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
-import { presetNamed, presetNames, versioned } from '../../../runs/share/presets';
+import { presetNamed, presetNames, runsOn, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
@@ -93,7 +93,10 @@ function Changed({ texts, run }: Props) {
   const world = useStore(({ opened }) => opened?.world);
   const same = world ? versionsOfPreset(world) : [];
   const others = versions.filter(
-    (version) => !same.includes(version) && versionedIn(run.config).some((own) => own.version !== version),
+    (version) =>
+      runsOn(presetNamed(run.preset ?? ''), version) &&
+      !same.includes(version) &&
+      versionedIn(run.config).some((own) => own.version !== version),
   );
   return (
     <>
