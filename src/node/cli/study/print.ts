@@ -14,7 +14,7 @@ import type { Block, Done, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
-  /** Empty if the transcript cannot be read. */
+  /** Empty if the transcript cannot be read, and in a study of another release, which is printed as it was. */
   readonly versions: readonly Version[];
 }
 
@@ -29,10 +29,10 @@ function versionsIn(transcript: string): readonly Version[] {
   return versionsAmong([...versionedIn(script.world.config), ...later]);
 }
 
-export const rowsOf = ({ blocks }: Study, done: readonly Done[]): readonly Row[] =>
+export const rowsOf = ({ blocks, by }: Study, done: readonly Done[]): readonly Row[] =>
   blocks.flatMap(({ setting, load, transcript }, block) => {
     const summary = summarise(done.filter((one) => one.block === block));
-    return summary ? [{ setting, load, summary, versions: versionsIn(transcript) }] : [];
+    return summary ? [{ setting, load, summary, versions: by === maker ? versionsIn(transcript) : [] }] : [];
   });
 
 const number = new Intl.NumberFormat('en');
