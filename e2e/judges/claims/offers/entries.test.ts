@@ -44,7 +44,10 @@ test.each<[what: string, lines: string, warnings: string[]]>([
   [
     'a promotion by hand',
     `${replicas}; kill n1; run for=1s; node n2 REPLICAOF NO ONE; repoint n2; run for=1s`,
-    [warned('Make n2 a replica of n3')],
+    // n3 still follows n1, and would drop its data for a copy that it cannot read.
+    ['Bring n1 back as Redis 8.8', 'Bring n1 back as Valkey 9.1', 'Make n2 a replica of n3'].map((text) =>
+      warned(text),
+    ),
   ],
   ['a failover by sentinels', `${watched}; kill n1; run for=15s`, []],
   ['a failover in a cluster', `${cluster}; kill n1; run for=8s`, []],
