@@ -56,6 +56,12 @@ test.each([
     'Redis 7.0 + Valkey 9.1',
   ],
   ['Redis server v=8.8.0 sha=00000000:0', 'Redis 8.8, version'],
+  ['cluster_state:ok\ncluster_voting_nodes_pfail:0', 'Valkey 9.1, version'],
+  ['cluster_state:ok\ncluster_slot_migration_active_tasks:0', 'Redis 8.8, version'],
+  [
+    '$ valkey-cli cluster info\ncluster_state:ok\ncluster_slot_migration_active_tasks:0',
+    'Redis 8.8, version',
+  ],
   ['$ valkey-cli cluster nodes', 'Valkey 9.1, version'],
   ['$ redis-cli -u redis://redis:6379 cluster nodes', 'Redis 7.0, version'],
 ])('a cluster and %j: %s', (more, rules) => {

@@ -54,8 +54,8 @@ export interface Topology {
 }
 
 export interface VersionSign {
-  /** program: the output of `--version`, a log, or the INFO of a sentinel · words: only Valkey and its tools print them. */
-  readonly by: 'image' | 'program' | 'words' | 'settings' | 'shardIds';
+  /** program: the output of `--version`, a log, or the INFO of a sentinel · words: only Valkey and its tools print them · fields: of CLUSTER INFO or NODES. */
+  readonly by: 'image' | 'program' | 'words' | 'settings' | 'fields' | 'shardIds';
   /** Such as `Redis 7.4` or `Valkey`. '' is Redis 7.2 or later, or Valkey. */
   readonly release: string;
 }

@@ -9,6 +9,7 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   program: ', going by the version in the text',
   words: ', since the text has Valkey’s words',
   settings: ', since the text has settings that Redis 7.0 lacks',
+  fields: ', since the text has fields that Redis 7.0 does not print',
   shardIds: ', since the text has shard ids, which Redis 7.0 lacks',
 };
 

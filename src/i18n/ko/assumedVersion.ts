@@ -9,6 +9,7 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   program: '(텍스트에 적힌 버전 기준)',
   words: '(텍스트에 Valkey 용어가 있음)',
   settings: '(Redis 7.0에 없는 설정이 있음)',
+  fields: '(Redis 7.0이 출력하지 않는 필드가 있음)',
   shardIds: '(Redis 7.0에 없는 샤드 ID가 있음)',
 };
 

@@ -1,14 +1,18 @@
 // The lines of CLUSTER NODES or of nodes.conf, one after the other, and those that mail has broken in two or more.
 // Boundary: which lines belong together. What one line says is nodeLine.ts.
-import { damageIn } from './damage';
+import { damageIn, isLogLine } from './damage';
 import { EMPTY_CELL } from './lines';
 import type { Line } from './lines';
 import { fitsAt, mayBeginAt, readNodeLine } from './nodeLine';
+import { allOf } from './sighting';
 import type { Finding, Taken } from './sighting';
 
 /** Logs put a time and a name in front, and some clients `txt:`. */
 const PREFIX = 300;
 const start = /(?:^|[^\da-z])(?=[\da-f]{40} (?:\S{0,600}:\d|\S{0,100}[x*>\]] (?:myself|master|slave)\b))/;
+/** A log's own messages name nodes by id and address, too, and then no flags follow. */
+const withFlags = /[\da-f]{40} [^\s(]\S{0,600} (?:myself|master|slave|handshake|noflags|noaddr)\b/;
+const isMessage = (text: string): boolean => isLogLine(text) && !withFlags.test(text.slice(0, PREFIX + 700));
 const isLastLine = (text: string): boolean => text.startsWith('vars currentEpoch');
 
 export function readNodes(lines: readonly Line[], at: number): Taken | null {
@@ -19,7 +23,7 @@ export function readNodes(lines: readonly Line[], at: number): Taken | null {
   for (let line = lines[next]; line; line = lines[next]) {
     const start = startsAt(lines, next);
     const node = start === null ? null : takeNode(lines, next, start);
-    const damage = node ? null : damageIn(line.text);
+    const damage = node || isMessage(line.text) ? null : damageIn(line.text);
     if (node) found.push(...node.found);
     else if (damage) found.push({ type: 'unread', line: line.number, why: damage });
     else if (!isLastLine(line.text)) break;
@@ -31,8 +35,24 @@ export function readNodes(lines: readonly Line[], at: number): Taken | null {
   }
   const hasServer = isFile || found.some(({ type }) => type === 'server');
   const source = isFile ? 'nodes.conf' : 'CLUSTER NODES';
-  const all = isFile ? found.map(asSaved) : found;
+  const all = withMarksAtMaster(isFile ? found.map(asSaved) : found);
   return { next, found: hasServer ? [{ type: 'source', source }, { type: 'cluster' }, ...all] : all };
+}
+
+/** M8. A Valkey replica prints its master's open slots on its own line. */
+function withMarksAtMaster(found: readonly Finding[]): readonly Finding[] {
+  const replica = allOf(found, 'server').find(
+    ({ seen }) => seen.role === 'replica' && seen.migrating.length + seen.importing.length > 0,
+  )?.seen;
+  if (!replica) return found;
+  const { master, migrating, importing } = replica;
+  const masterId = master && 'id' in master ? master.id : undefined;
+  return found.map((one) => {
+    if (one.type !== 'server') return one;
+    const { seen } = one;
+    if (seen.role === 'replica') return { ...one, seen: { ...seen, migrating: [], importing: [] } };
+    return seen.id === masterId && !seen.isOwn ? { ...one, seen: { ...seen, migrating, importing } } : one;
+  });
 }
 
 /** The file is written when roles or slots change, often before the links are up. So `disconnected` says nothing there. */
@@ -52,7 +72,8 @@ const unquote = (text: string): string => text.replace(/["'],?$/, '');
 function startsAt(lines: readonly Line[], at: number): string | null {
   const text = lines[at]?.text ?? '';
   const found = start.exec(text.slice(0, PREFIX + 700));
-  if (found && found.index < PREFIX) return unquote(text.slice(found.index + found[0].length));
+  if (found && found.index < PREFIX)
+    return isMessage(text) ? null : unquote(text.slice(found.index + found[0].length));
   // Broken within the id, right behind it, or within the address.
   if (!/^(?:[\da-f]{4,40}|[\da-f]{40} [\w.:[\]@-]{1,200})$/.test(text)) return null;
   const more = lines[at + 1]?.text.slice(0, PREFIX) ?? '';

@@ -1,4 +1,4 @@
-// What tells the version where no INFO does: an image, a program's own line, Valkey's words, newer parameters, shard ids.
+// What tells the version where no INFO does: an image, a program's own line, Valkey's words, newer parameters and fields, shard ids.
 // Source: the images of Docker Hub and Bitnami, `--version` and the first lines of a log. Boundary: audit/versions.ts picks the rules.
 import { versionsWith } from '../../../engine';
 import { DEFAULT_VERSION, traitsOf } from '../../../engine/versions';
@@ -17,6 +17,9 @@ const tagged =
 const untagged = /\bimage: *["']?(?:\S*\/)?(redis|valkey)(?:-cluster|-sentinel)?(?::[a-z][\w.-]*)?["']?$/i;
 const program = /\b(Redis|Valkey) (?:server v|version)=(\d{1,2}\.\d{1,3}\.\d{1,3})\b/;
 const valkeyWords = /\bvalkey|,availability-zone=|^\[OK\] \d+ keys in \d+ primaries/i;
+/** Fields of CLUSTER INFO, and open slots on a replica's own line (M8). */
+const valkeyFields = /^cluster_voting_nodes_p?fail:| myself,slave\b.* \[\d{1,5}-[<>]-/;
+const redisFields = /^cluster_slot_migration_\w+:/;
 
 interface Named extends VersionSign {
   readonly line: number;
@@ -82,6 +85,8 @@ export function versionSignIn(
     ofSentinel !== undefined && { by: 'program', release: ofSentinel },
     first && { by: first.by, release: first.release },
     settings?.release !== '' && settings,
+    has(valkeyFields) && { by: 'fields', release: 'Valkey' },
+    has(redisFields) && { by: 'fields', release: 'Redis' },
     has(valkeyWords) && { by: 'words', release: 'Valkey' },
     settings,
     has(/,shard-id=/) && { by: 'shardIds', release: '' },
