@@ -34,7 +34,7 @@ can_log_in() {
     rules=$(try "$2" ACL GETUSER default)
     [ -z "$wanted" ] && { [ -z "$rules" ] || [ "$(printf '%s\\n' "$rules" | grep -c -x -e on -e nopass)" = 2 ]; }
   elif [ -n "$user" ] || [ "$password" != "$wanted" ]; then
-    [ "$(printf %s "$password" | $limit \${CLI:-redis-cli} \${CLI_OPTIONS:-} -h "\${2%:*}" -p "\${2##*:}" --raw -x AUTH $user 2>/dev/null)" = OK ] &&
+    [ "$(printf %s "$password" | $limit $CLI \${CLI_OPTIONS:-} -h "\${2%:*}" -p "\${2##*:}" --raw -x AUTH $user 2>/dev/null)" = OK ] &&
       ! try "$2" ACL DRYRUN "\${user:-default}" PSYNC '?' -1 | grep -q 'no permissions'
   fi
 }

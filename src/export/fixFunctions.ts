@@ -1,5 +1,6 @@
 // The fixed parts of the script of a fix: its head, and the shell functions that ask, check, send and wait.
 // Source: POSIX sh, and the replies of Redis 7.0.15. Boundary: nothing here comes from a pasted text.
+import type { Cli } from '../analysis/topology/findingsData';
 
 export const HEAD = `#!/bin/sh
 # Written by Hashslot. Read it before you run it: it changes a live deployment.
@@ -9,11 +10,20 @@ export const HEAD = `#!/bin/sh
 #   REDISCLI_AUTH  the password
 #   SENTINEL_AUTH  that of the sentinels, if it is another one
 #   CLI_OPTIONS    more options, such as '--user admin --tls --cacert ca.crt'
-#   CLI            the program (redis-cli)
+#   CLI            the program (redis-cli or valkey-cli)
 #   WAIT_SECONDS   the longest wait for one copy (600)
 #   NODE_1 ...     another HOST:PORT for a server below
 set -eu
 set -f # options and addresses are split into words, but never match files`;
+
+/** The deployment's own client, unless only the other one is installed. */
+export function chooseCli(own: Cli): string {
+  const other: Cli = own === 'redis-cli' ? 'valkey-cli' : 'redis-cli';
+  return `if [ -z "\${CLI:-}" ]; then
+  CLI=${own}
+  if ! command -v ${own} >/dev/null 2>&1 && command -v ${other} >/dev/null 2>&1; then CLI=${other}; fi
+fi`;
+}
 
 export const COMMON = `
 say() { printf '%s\\n' "$1"; }
@@ -59,7 +69,7 @@ if command -v timeout >/dev/null 2>&1; then limit='timeout 30'; fi
 ask() {
   address=$1
   shift
-  reply=$($limit \${CLI:-redis-cli} \${CLI_OPTIONS:-} -h "\${address%:*}" -p "\${address##*:}" --raw "$@" </dev/null) ||
+  reply=$($limit $CLI \${CLI_OPTIONS:-} -h "\${address%:*}" -p "\${address##*:}" --raw "$@" </dev/null) ||
     fail "$address does not answer $*"
   case $reply in
     ERR* | NO[A-Z]* | WRONGPASS* | DENIED* | LOADING* | BUSY* | INPROG*) fail "$address answers $* with: $reply" ;;

@@ -26,8 +26,9 @@ function run(model: Model, cases = '', more: Readonly<Record<string, string>> = 
     writeFileSync(join(folder, 'cli'), standIn(cases));
     writeFileSync(join(folder, 'log'), '');
     writeFileSync(join(folder, 'fix.sh'), fixScript(model, planFix(model)));
+    writeFileSync(join(folder, 'valkey-cli'), `#!/bin/sh${standIn(cases)}`, { mode: 0o755 });
     const env = { PATH: process.env['PATH'], CLI: 'sh cli', WAIT_SECONDS: '0', ...more };
-    const { status, stderr } = spawnSync('sh', ['fix.sh'], { cwd: folder, env, encoding: 'utf8' });
+    const { status, stderr } = spawnSync('/bin/sh', ['fix.sh'], { cwd: folder, env, encoding: 'utf8' });
     return {
       status,
       stderr,
@@ -52,6 +53,13 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     expect(
       sent.match(/^--tls --user admin -h 10\.1\.0\.\d -p 26379 --raw SENTINEL SET shop quorum 2$/gm),
     ).toHaveLength(3);
+  });
+  test('uses valkey-cli for Valkey', () => {
+    const valkey: Model = { ...highQuorum, config: { ...highQuorum.config, version: 'valkey-9.1' } };
+    // Should the script choose another program, it finds none.
+    const { stderr, sent } = run(valkey, '', { CLI: '', PATH: '.' });
+    expect(stderr).not.toContain('redis-cli');
+    expect(sent).toContain('--raw');
   });
   test('takes pasted names as text', () => {
     const name = `a'; touch ran; '$(touch ran)\`touch ran\`"*`;

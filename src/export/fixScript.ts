@@ -1,13 +1,14 @@
 // A fix as a script for a POSIX shell. It checks that the deployment is still as pasted, sends the steps, and waits for each.
 // Boundary: names and addresses are untrusted text, so they appear only in single quotes. fixFunctions.ts has the fixed parts.
 import type { Model } from '../analysis/audit';
+import { cliOf } from '../analysis/audit/cli';
 import { copiesOf } from '../analysis/audit/fix';
 import type { Fix, FixStep } from '../analysis/audit/fix';
 import { directiveOf } from '../analysis/audit/layout';
 import { isSentinelName } from '../engine/names';
 import type { PlacedServer } from '../engine/servers';
 import { CHECKS } from './fixChecks';
-import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL } from './fixFunctions';
+import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL, chooseCli } from './fixFunctions';
 
 /** Control characters could drive the terminal that shows the script. */
 const quote = (text: string): string => `'${text.replace(/\p{C}/gu, '?').replaceAll("'", String.raw`'\''`)}'`;
@@ -32,6 +33,7 @@ export function fixScript(model: Model, fix: Fix): string {
   const checks = preflight(script, fix);
   const blocks = [
     [HEAD],
+    [chooseCli(cliOf(model))],
     running.map(({ name }) => addressLine(script, name)),
     [isCluster ? allNodes(script) : masterName(model)],
     [

@@ -1,6 +1,7 @@
 // The shape of a language's texts for what is wrong with a deployment.
 // Boundary: the rules are in src/analysis/topology; here are only the words for what they find.
 import type { Audit } from '../analysis/audit';
+import { textWithCli } from '../analysis/audit/cli';
 import type { Fix, FixStep, Missing } from '../analysis/audit/fix';
 import type { ManagedService } from '../analysis/topology';
 import type { Symptom } from '../analysis/topology/topology';
@@ -8,7 +9,7 @@ import type { Finding, FindingType, PromotionCheck, Severity, Step } from '../an
 
 /** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
 export function placeOf({ argv: [program, verb] }: Step): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
-  if (program === 'redis-cli' || program === 'kubectl') return 'shell';
+  if (program === 'redis-cli' || program === 'valkey-cli' || program === 'kubectl') return 'shell';
   if (program !== 'SENTINEL') return 'server';
   return verb === 'SET' || verb === 'RESET' ? 'everySentinel' : 'sentinel';
 }
@@ -82,6 +83,18 @@ export function findingParts<Type extends FindingType>(
   texts: FindingTexts,
   finding: Finding<Type>,
 ): FindingText & ToDo {
+  const { title, cost, rule, todo, afterwards } = partsOf(texts, finding);
+  const named = (text: string): string => textWithCli(text, finding.cli);
+  return {
+    title: named(title),
+    cost: named(cost),
+    rule: named(rule),
+    todo: named(todo),
+    ...(afterwards && { afterwards: named(afterwards) }),
+  };
+}
+
+function partsOf<Type extends FindingType>(texts: FindingTexts, finding: Finding<Type>): FindingText & ToDo {
   const { afterwards, ...text } = texts.of[finding.type](finding);
   if (finding.awaitsLastCopy) return { ...text, todo: texts.afterLastCopy };
   if (finding.isDeferred) return { ...text, todo: texts.afterRepair };

@@ -23,7 +23,9 @@ export const endingIn = ({ outage }: Outcome): Ending =>
 /** What a ruling allows. It leaves everything to the trials only where a shard may be short of replicas. */
 export function endingsBy(ruling: Ruling): readonly Ending[] {
   if (ruling.rule === 'emptyHeir') return ['comes back'];
-  if (ruling.rule === 'minReplicas' && ruling.isChance) return ['comes back', 'stays down'];
+  // If a replica of another master migrates, the loss of a replica stops nothing.
+  if (ruling.rule === 'minReplicas' && ruling.isChance)
+    return [...(ruling.byMigration ? (['goes on'] as const) : []), 'comes back', 'stays down'];
   if (ruling.rule !== 'open') return [stops(ruling) ? 'stays down' : 'goes on'];
   return ruling.kind.includes('short') ? ['goes on', 'comes back', 'stays down'] : ['comes back'];
 }

@@ -49,8 +49,10 @@ export type Ruling =
       readonly need: number;
       /** The replicas that ask for so many, where the lost master or another candidate does not. */
       readonly heirs?: Names;
-      /** A replica that takes writes may be promoted instead. */
+      /** A replica that takes writes may be promoted instead, or a replica of another master may migrate. */
       readonly isChance?: true;
+      /** They lose the replica to a master that is left without any. */
+      readonly byMigration?: true;
     }
   /** Flagged `noaddr`: never marked as failed, so never replaced. */
   | { readonly rule: 'noAddress'; readonly masters: Names; readonly slots: number }
@@ -81,7 +83,8 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   if (layout.isUnreached) return { rule: 'unreached', masters: [...layout.serving.keys()] };
   const ruling = judgeMoves(layout, lost, judgeFailover(layout, lost, names));
   if (stops(ruling)) return ruling;
-  const writes = judgeWrites(layout, lost, ruling);
+  const direct = judgeWrites(layout, lost, ruling);
+  const writes = stops(direct) ? direct : (judgeMigration(layout, lost, ruling) ?? direct);
   const refusing = layout.refusing.filter(({ name }) => layout.written.has(name) && !lost.has(name));
   const cause = refusing[0]?.cause;
   if (!cause && layout.refusing.length > 0 && (!stops(writes) || 'isChance' in writes))
@@ -222,6 +225,39 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
   }
   const open = ruling.rule === 'open' ? ruling : { masters: [], slots: 0, kind: '' };
   return { ...open, rule: 'open', kind: `${open.kind} short ${shards.length}`, isUncertain: true };
+}
+
+/** S25. A master with the most replicas gives one to each orphan, whatever its own min-replicas-to-write asks for. */
+function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling | null {
+  if (!layout.needsSeveral) return null;
+  const { config, serving } = layout;
+  const countOf = (name: string): number => leftOf(layout, lost, name).length - Number(lost.has(name));
+  const hit = ruling.rule === 'served' ? ruling.bare : ruling.rule === 'open' ? ruling.masters : [];
+  const orphans = hit.filter((name) => serving.has(name) && countOf(name) === 0).length;
+  if (orphans === 0) return null;
+  const most = Math.max(...[...serving.keys()].map(countOf));
+  const donors = donorsIn(layout, lost).map((name) => {
+    const heads = lost.has(name)
+      ? firstChoices(leftOf(layout, lost, name), layout)
+      : [serving.get(name) ?? []].flat();
+    const needs = heads.map((head) => minReplicasOf(head, config));
+    return { name, count: countOf(name), need: Math.max(0, ...needs), least: Math.min(...needs) };
+  });
+  // Before a master is left short, all others have given what they have beyond its need.
+  const drained = donors.filter(({ count, need }) => {
+    const before = donors.reduce((sum, other) => sum + Math.max(0, other.count - need), 0);
+    return need > 1 && count >= need && before < orphans && most - orphans < need;
+  });
+  if (drained.length === 0) return null;
+  const first = donors.filter(({ count }) => count === most);
+  const isSure = first.length > 0 && first.every(({ count, least }) => count <= least);
+  return {
+    rule: 'minReplicas',
+    masters: drained.map(({ name }) => name),
+    need: Math.max(...drained.map(({ need }) => need)),
+    byMigration: true,
+    ...(!isSure && { isChance: true }),
+  };
 }
 
 /** S24. The masters whose shards keep more replicas than their migration barrier. */

@@ -59,6 +59,8 @@ export interface Layout extends Deployment {
   readonly unowned: number;
   /** Masters that refuse writes before any loss. */
   readonly short: Names;
+  /** Some server needs two replicas or more, so one that migrates may be missed. */
+  readonly needsSeveral: boolean;
 }
 
 /** Made once, so that judging a loss looks only at what is lost: there may be a thousand servers, and a thousand losses. */
@@ -93,6 +95,7 @@ export function layoutOf(deployment: Deployment): Layout {
       config.servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master]])),
     ),
     unowned: isCluster ? serving.reduce((left, server) => left - slotsOf(server), SLOTS) : 0,
+    needsSeveral: config.servers.some((one) => minReplicasOf(one, config) > 1),
     short: written.filter((one) => inSync(one) < minReplicasOf(one, config)).map(({ name }) => name),
   };
 }

@@ -92,6 +92,31 @@ test('with a quorum above the majority, the master cannot be lost with any senti
   expect(auditOf(model(watchedBy(3, 2, 2))).verdict.type).toBe('survives');
 });
 
+describe('[S25] a replica that migrates', () => {
+  function ruling(sizes: readonly number[], lost: string, answers: Answers = {}) {
+    const read = shardsOf(sizes);
+    const settings = { 'min-replicas-to-write': '2' };
+    const servers = read.servers.map((one) =>
+      one.name === 'm0' ? { ...one, settings } : { ...one, settings: { 'min-replicas-to-write': '0' } },
+    );
+    return judge(layoutOf(model({ ...read, servers }, answers)), [lost]);
+  }
+  test.each(['m1', 'm1-0'])('is missed by a master that needs it, once %s is lost', (lost) => {
+    expect(ruling([2, 1, 1], lost)).toEqual({
+      rule: 'minReplicas',
+      masters: ['m0'],
+      need: 2,
+      byMigration: true,
+    });
+    expect(ruling([2, 1, 2], lost)).toMatchObject({ rule: 'minReplicas', isChance: true });
+  });
+  test('comes from the master with the most, and only to one without any', () => {
+    expect(ruling([2, 1, 3], 'm1').rule).toBe('open');
+    expect(ruling([3, 1, 1], 'm1').rule).toBe('open');
+    expect(ruling([2, 2, 1], 'm1').rule).toBe('open');
+  });
+});
+
 describe('fatal pairs', () => {
   test.each([31, 500])('are found among %i masters with a replica each', (masters) => {
     expect(rows(model(shardsOf(Array(masters).fill(1)))).at(-1)).toBe(`pair ${masters}: noReplica`);

@@ -118,7 +118,7 @@ function kindOf(ruling: Ruling): string {
     case 'refusing':
       return `refusing ${ruling.masters.length} ${ruling.cause} ${ruling.isChance}`;
     case 'minReplicas':
-      return `minReplicas ${ruling.masters.length} ${ruling.heirs !== undefined} ${ruling.isChance}`;
+      return `minReplicas ${ruling.masters.length} ${ruling.heirs !== undefined} ${ruling.isChance} ${ruling.byMigration}`;
     default:
       return `${ruling.rule} ${ruling.masters.length}`;
   }

@@ -3,8 +3,10 @@
 import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
 import type { Config, ConfigError } from '../../engine';
 import type { IgnoredFact, SourceName, Topology } from '../topology';
+import type { Cli } from '../topology/findingsData';
 import { collectAssumptions } from './assumptions';
 import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
+import { cliOf, stepWithCli } from './cli';
 import { assumeEarlier } from './earlier';
 import { healthOf } from './health';
 import type { Health } from './health';
@@ -115,11 +117,14 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
     config,
     topology,
     answers,
-    assumptions: gaps.all,
+    assumptions: withCli(gaps.all, cliOf({ config, topology })),
     wrongAnswers: [...gaps.wrong, ...unknownIn(answers, gaps, places)],
     ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
   };
 }
+
+const withCli = (assumptions: readonly Assumption[], cli: Cli): readonly Assumption[] =>
+  assumptions.map((one) => (one.ask ? { ...one, ask: stepWithCli(one.ask, cli) } : one));
 
 function unknownIn(
   answers: Answers,

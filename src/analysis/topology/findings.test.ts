@@ -104,7 +104,11 @@ describe('slots', () => {
     const from = master('m1', [thirds[0]], { migrating: [{ slot: 7, other: 'm2' }] });
     const to = master('m2', [thirds[1]], { importing: [7, 8].map((slot) => ({ slot, other: 'm1' })) });
     expect(one('openSlots', sixNodes(from, to))).toMatchObject({ slots: [[7, 8]], from: 'm1', to: 'm2' });
-    expect(mend('openSlots', sixNodes(from, to))).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
+    expect(mend('openSlots', sixNodes(from, to))).toEqual([
+      'm1> CLUSTER SETSLOT 8 MIGRATING #m2',
+      'm1> CLUSTER GETKEYSINSLOT 7 100',
+      'm1> MIGRATE 10.0.0.2 6379 "" 0 5000 REPLACE KEYS <keys>',
+    ]);
   });
   test('are closed if they are open towards a server that is gone', () => {
     const reported = sixNodes(master('m1', [thirds[0]], { migrating: [{ slot: 7, other: '#gone' }] }));

@@ -1,5 +1,6 @@
 // What is wrong with a deployment, the gravest first, and the commands that fix it.
 // Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
+import { cliOf, stepWithCli } from '../audit/cli';
 import { addressOf, sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
@@ -87,11 +88,13 @@ export function findingsOf(model: Model): readonly Finding[] {
   const all = lastCopy
     ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
     : usual;
+  const cli = cliOf(model);
   return order
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({
       ...one,
-      mend: one.mend.map((step) => ({ ...step, ...addressFor(facts, step.on) })),
+      ...(cli !== 'redis-cli' && { cli }),
+      mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
     }));
 }
 

@@ -7,6 +7,8 @@ import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topo
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
 export type Severity = 'down' | 'risk' | 'hint';
 
+export type Cli = 'redis-cli' | 'valkey-cli';
+
 /** A command that mends something. Steps are in order. */
 export interface Step {
   /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
@@ -105,6 +107,8 @@ export interface FindingData {
     readonly isReplicated?: true;
     /** The target has been replaced. `successor` has the keys that have moved; null while the old target is down. */
     readonly successor?: string | null;
+    /** The commands move the keys of the first slot by hand. Then `name`, with this id, is made its owner. */
+    readonly newOwner?: { readonly name: string; readonly id: string };
   };
 
   // Masters and replicas.
@@ -248,6 +252,8 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly isDeferred?: true;
     /** The same, until the last copy of the data is safe. */
     readonly awaitsLastCopy?: true;
+    /** The client that its texts name, if it is not redis-cli. */
+    readonly cli?: Cli;
     /** Its commands only ask; the promotion depends on the answers. */
     readonly check?: PromotionCheck;
   } & FindingData[T];

@@ -9,7 +9,8 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
-import { beforeFix, saveFirst, withoutHeir, reopenMove } from './lostSlots';
+import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
@@ -31,11 +32,6 @@ const firstBringBack = (unreachable: readonly string[]): string =>
   `Promote the replica of a dead master before you start that master, or the replica may lose its data. Then bring back ${names(unreachable)}: redis-cli fixes slots only while it reaches all masters.`;
 const clearSlotless = (unreachable: readonly string[]): string =>
   `redis-cli fixes slots only while it reaches all masters, even those without slots, such as ${names(unreachable)}. Start ${them(unreachable)} again, or remove ${them(unreachable)} with CLUSTER FORGET on every node. Then paste the cluster again.`;
-
-const afterFailover = (target: string, successor: string | null): string =>
-  successor === null
-    ? `${target} has no slots any more, and its successor, if it has one, has the keys that have moved. Start ${target} again, and paste the cluster again to get the commands. ${reopenMove}`
-    : `${successor} has replaced ${target}, and has the keys that have moved. This opens the move again with ${successor}, and ends it. Without the SETSLOT commands, Redis 8 leaves those keys behind.`;
 
 const places = {
   shell: 'in a shell',
@@ -160,22 +156,17 @@ export const findings: FindingTexts = {
       rule: 'When the two hear each other, the one with the smaller config epoch gives up the slots and deletes their keys.',
       todo: 'Open the bus port (the port + 10,000) between them, in both directions. If it is open, read both again: the texts may be of different times.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, isReplicated, successor, mend }) => ({
-      title: `The move of ${slotsOf(slots)} from ${from} to ${to} has not ended`,
-      cost: isReplicated
+    openSlots: (finding) => ({
+      title: `The move of ${slotsOf(finding.slots)} from ${finding.from} to ${finding.to} has not ended`,
+      cost: finding.isReplicated
         ? 'Commands with several keys can fail with TRYAGAIN.'
         : 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
-      rule: isReplicated
+      rule: finding.isReplicated
         ? 'The replicas know about the move, too, so it outlasts a failover. Nothing ends it by itself.'
         : 'Only the two masters know about the move. Their replicas do not, and nothing ends it by itself.',
-      todo:
-        successor !== undefined
-          ? afterFailover(to, successor)
-          : mend.length === 0 && unreachable.length > 0
-            ? (areSlotless ? clearSlotless : firstBringBack)(unreachable)
-            : gone
-              ? `One side is gone. This leaves the slots with the other one. ${reopenMove}`
-              : 'If no reshard is running, this ends the move, or brings the keys back to the owner.',
+      ...(finding.successor === undefined && finding.mend.length === 0 && finding.unreachable.length > 0
+        ? { todo: (finding.areSlotless ? clearSlotless : firstBringBack)(finding.unreachable) }
+        : endMove(finding)),
     }),
     twoMasters: ({ masters, alone }) => ({
       title: `${names(masters)} are masters at the same time`,

@@ -30,6 +30,3 @@ export function withoutHeir(
     : 'in this order: CLUSTER FORGET with the old id on every node, then there CLUSTER DELSLOTS for any slot of another master, CLUSTER ADDSLOTS for the slots that it lacks, CLUSTER SET-CONFIG-EPOCH with a number above all epochs, and CLUSTER MEET.';
   return `${names(holders)} ${verb} alone and ${holders.length === 1 ? 'has' : 'have'} keys of these slots. Copy the data files, then give the slots back to ${it} ${how} An earlier CLUSTER MEET can delete the keys. Do not use redis-cli --cluster fix: it gives the slots to other masters, and their keys are given up.${down.length > 0 ? ` ${rejoin(down)}` : ''}`;
 }
-
-export const reopenMove =
-  'Keys that had moved to a replaced target come back only if you open the move again (SETSLOT IMPORTING on its successor, MIGRATING on the source) before redis-cli --cluster fix.';

@@ -3,7 +3,8 @@ import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
-import { beforeFix, withoutHeir, reopenMove } from './lostSlots';
+import { beforeFix, withoutHeir } from './lostSlots';
+import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
 import {
   checkFiles,
   checkReplicas,
@@ -88,6 +89,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
+      if (ruling.byMigration)
+        return `${they(ruling.masters, 'has', 'have')} min-replicas-to-write ${ruling.need}. Replica migration ${ruling.isChance || ruling.masters.length > 1 ? 'may take' : 'takes'} a replica from there for a master that has none, and too few are left to take writes (NOREPLICAS).`;
       if (ruling.heirs)
         return `${they(ruling.heirs, 'has', 'have')} min-replicas-to-write ${ruling.need} and ${ruling.isChance ? 'may' : 'would'} be promoted, with too few replicas left to take writes (NOREPLICAS).`;
       return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')} in sync, and the ${ruling.masters.length === 1 ? 'shard' : 'shards'} of ${they(ruling.masters, 'is', 'are')} left with ${ruling.need === 1 ? 'none' : 'fewer'}.`;
@@ -145,7 +148,9 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `Set replica-priority 0 on ${few(ruling.heirs)} until the first sync has ended, and check masterauth and the network. After such a failover, copy the old master’s files before you start it again.`;
     case 'minReplicas':
-      return 'Bring the replicas back, add one, or lower min-replicas-to-write.';
+      return ruling.byMigration
+        ? 'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.'
+        : 'Bring the replicas back, add one, or lower min-replicas-to-write.';
     case 'overdue':
       return 'Start the master again, or force a failover. The sentinels’ logs and SENTINEL CKQUORUM tell why none has come.';
     case 'unreached':
@@ -157,7 +162,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `${beforeFix} Only then give the slots to a master with that command.`;
     case 'openSlot':
-      return `End the move with redis-cli --cluster fix, once all masters answer. ${reopenMove}`;
+      return `End the move once all masters answer: ${inSafeOrder} ${reopenMove} ${fixMayDelete}`;
     case 'refusing':
       return refusals[ruling.cause].todo;
   }

@@ -1,12 +1,13 @@
 // English: nodes of a cluster that disagree about who has a slot.
 import type { Symptom } from '../../analysis/topology';
+import { fixMayDelete } from './openSlots';
 
 type Sign = Omit<Symptom, 'line'>;
 
 const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
 
 const close = ({ sign, name }: Sign): string =>
-  `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them. To bring them back, wait until it lists the new owner, send it SETSLOT IMPORTING with that owner’s id, and run redis-cli --cluster fix.`;
+  `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them. To bring them back, wait until it lists the new owner, send it SETSLOT IMPORTING with that owner’s id, and run redis-cli --cluster fix. ${fixMayDelete}`;
 
 export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
   const { kind, sign, name } = symptom;

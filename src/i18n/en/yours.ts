@@ -1,6 +1,7 @@
 // English: the panel about a person's own cluster.
 import { rulesOf } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
+import { withOwnCli } from '../ownCli';
 import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
@@ -18,6 +19,7 @@ const shortly = (loss: Loss): string =>
 export const yours: YoursTexts = {
   ...verdict,
   ...losses,
+  ...withOwnCli(verdict, losses),
   ...assumptions,
   name: 'Your cluster',
   lead: 'Paste what your own servers say, and see what each loss would do. Nothing leaves this page.',

@@ -10,7 +10,8 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { list, number } from './format';
-import { beforeFix, saveFirst, withoutHeir, reopenMove } from './lostSlots';
+import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
@@ -25,11 +26,6 @@ const firstBringBack = (unreachable: readonly string[]): string =>
   `종료된 마스터에 레플리카가 있다면 데이터가 지워지지 않도록 레플리카부터 승격하세요. 그다음 ${josa(names(unreachable), '을/를')} 복구하세요. redis-cli는 모든 마스터에 연결될 때만 슬롯을 복구합니다.`;
 const clearSlotless = (unreachable: readonly string[]): string =>
   `redis-cli는 슬롯이 없는 마스터까지 모두 연결될 때만 슬롯을 복구합니다. 슬롯이 없는 ${josa(names(unreachable), '을/를')} 다시 시작하거나 모든 노드에서 CLUSTER FORGET 명령으로 제거한 뒤 출력을 다시 붙여 넣으세요.`;
-
-const afterFailover = (target: string, successor: string | null): string =>
-  successor === null
-    ? `${target}에는 이제 슬롯이 없고, 이미 옮긴 키는 그 자리를 이어받은 마스터가 있다면 거기에 있습니다. ${josa(target, '을/를')} 다시 시작한 뒤 출력을 다시 붙여 넣으면 명령을 안내합니다. ${reopenMove}`
-    : `이미 옮긴 키는 ${josa(target, '을/를')} 대체한 ${successor}에 있습니다. 아래 명령은 그 노드를 대상으로 이동을 다시 열고 끝냅니다. Redis 8에서는 SETSLOT 명령을 생략하면 그 키를 찾지 못합니다.`;
 
 const places = {
   shell: '셸',
@@ -148,22 +144,17 @@ export const findings: FindingTexts = {
       rule: '두 마스터가 다시 통신하면 config epoch가 작은 쪽이 슬롯을 넘기고 해당 키를 삭제합니다.',
       todo: '두 노드 사이에서 포트 번호에 10000을 더한 버스 포트가 양방향으로 열려 있는지 확인하세요. 열려 있다면 출력 시점이 서로 달랐을 수 있으니 다시 확인하세요.',
     }),
-    openSlots: ({ slots, from, to, gone, unreachable, areSlotless, isReplicated, successor, mend }) => ({
-      title: `${slotsOf(slots)} 이동 미완료(${from} → ${to})`,
-      cost: isReplicated
+    openSlots: (finding) => ({
+      title: `${slotsOf(finding.slots)} 이동 미완료(${finding.from} → ${finding.to})`,
+      cost: finding.isReplicated
         ? '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있습니다.'
         : '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
-      rule: isReplicated
+      rule: finding.isReplicated
         ? '이동 상태가 레플리카에도 복제돼 페일오버 뒤에도 유지됩니다. 중단된 이동은 저절로 끝나지 않습니다.'
         : '이동 상태는 두 마스터에만 있고 레플리카에는 복제되지 않으며, 중단된 이동은 저절로 끝나지 않습니다.',
-      todo:
-        successor !== undefined
-          ? afterFailover(to, successor)
-          : mend.length === 0 && unreachable.length > 0
-            ? (areSlotless ? clearSlotless : firstBringBack)(unreachable)
-            : gone
-              ? `한쪽 노드가 없습니다. 아래 명령은 남은 쪽이 슬롯을 맡도록 정리합니다. ${reopenMove}`
-              : '진행 중인 리샤딩이 없다면 아래 명령으로 이동을 마치거나 키를 원래 마스터로 되돌리세요.',
+      ...(finding.successor === undefined && finding.mend.length === 0 && finding.unreachable.length > 0
+        ? { todo: (finding.areSlotless ? clearSlotless : firstBringBack)(finding.unreachable) }
+        : endMove(finding)),
     }),
     twoMasters: ({ masters, alone }) => ({
       title: `마스터 중복: ${names(masters)}`,

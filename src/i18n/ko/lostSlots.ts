@@ -31,6 +31,3 @@ export function withoutHeir(
     : '모든 노드에서 CLUSTER FORGET 명령으로 이전 ID를 제거하세요. 그 서버에서는 CLUSTER DELSLOTS 명령으로 다른 마스터의 슬롯을 빼고 CLUSTER ADDSLOTS 명령으로 빠진 슬롯을 추가하세요. 그다음 CLUSTER SET-CONFIG-EPOCH 명령으로 다른 모든 노드보다 큰 값을 지정하고 CLUSTER MEET 명령을 실행하면 됩니다.';
   return `${josa(names(holders), '이/가')} 이 슬롯의 키를 가진 채 혼자 실행 중입니다. 데이터 파일을 복사해 둔 뒤 ${it}에 슬롯을 돌려주세요. ${how} CLUSTER MEET 명령을 먼저 실행하면 키가 삭제될 수 있습니다. redis-cli --cluster fix는 슬롯을 다른 마스터에 할당해 키를 포기하게 되므로 쓰지 마세요.${down.length > 0 ? ` ${rejoin(down)}` : ''}`;
 }
-
-export const reopenMove =
-  '교체된 대상 노드로 이미 옮긴 키를 되찾으려면 redis-cli --cluster fix 전에 이동을 다시 여세요(새 마스터에서 SETSLOT IMPORTING, 원본 노드에서 MIGRATING).';

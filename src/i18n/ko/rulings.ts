@@ -4,7 +4,8 @@ import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { josa } from '../josa';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
-import { beforeFix, withoutHeir, reopenMove } from './lostSlots';
+import { beforeFix, withoutHeir } from './lostSlots';
+import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
 import {
   checkFiles,
   checkReplicas,
@@ -90,6 +91,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
+      if (ruling.byMigration)
+        return `${few(ruling.masters)}의 min-replicas-to-write 값은 ${ruling.need}입니다. 레플리카 마이그레이션으로 한 대가 레플리카 없는 마스터로 ${ruling.isChance || ruling.masters.length > 1 ? '옮겨 갈 수 있습니다' : '옮겨 갑니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
       if (ruling.heirs)
         return `min-replicas-to-write 값이 ${ruling.need}인 ${josa(few(ruling.heirs), '이/가')} ${ruling.isChance ? '승격될 수 있습니다' : '승격됩니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
       return `min-replicas-to-write 설정상 동기화된 레플리카 ${ruling.need}대가 필요한데 ${few(ruling.masters)}의 샤드에는 ${ruling.need === 1 ? '없습니다' : '부족합니다'}.`;
@@ -150,7 +153,9 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       return `첫 동기화가 끝날 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크를 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
     case 'minReplicas':
-      return '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
+      return ruling.byMigration
+        ? '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.'
+        : '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
     case 'overdue':
       return '마스터를 다시 시작하거나 강제로 페일오버하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.';
     case 'unreached':
@@ -162,7 +167,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
     case 'openSlot':
-      return `모든 마스터가 응답하면 redis-cli --cluster fix로 슬롯 이동을 끝내세요. ${reopenMove}`;
+      return `모든 마스터가 응답하면 슬롯 이동을 끝내세요. ${inSafeOrder} ${reopenMove} ${fixMayDelete}`;
     case 'refusing':
       return refusals[ruling.cause].todo;
   }

@@ -1,10 +1,11 @@
 // Korean: nodes of a cluster that disagree about who has a slot.
 import type { Symptom } from '../../analysis/topology';
+import { fixMayDelete } from './openSlots';
 
 type Sign = Omit<Symptom, 'line'>;
 
 const close = ({ sign, name }: Sign): string =>
-  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 되찾으려면 이 노드가 새 소유자를 인식한 뒤, 그 소유자의 ID로 SETSLOT IMPORTING 명령을 보내고 redis-cli --cluster fix를 실행하세요.`;
+  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 되찾으려면 이 노드가 새 소유자를 인식한 뒤, 그 소유자의 ID로 SETSLOT IMPORTING 명령을 보내고 redis-cli --cluster fix를 실행하세요. ${fixMayDelete}`;
 
 export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
   const { kind, sign, name } = symptom;

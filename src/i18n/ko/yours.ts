@@ -1,6 +1,7 @@
 // Korean: the panel about a person's own cluster.
 import { rulesOf } from '../../analysis/audit';
 import type { Loss } from '../../analysis/audit';
+import { withOwnCli } from '../ownCli';
 import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
@@ -19,6 +20,7 @@ const shortly = (loss: Loss): string =>
 export const yours: YoursTexts = {
   ...verdict,
   ...losses,
+  ...withOwnCli(verdict, losses),
   ...assumptions,
   name: '내 클러스터',
   lead: '서버의 출력을 붙여 넣으면 장애가 났을 때 어떻게 되는지 보여 줍니다. 붙여 넣은 내용은 이 페이지 밖으로 나가지 않습니다.',

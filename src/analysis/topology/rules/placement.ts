@@ -49,7 +49,7 @@ export const majority: Rule = (facts) =>
 /** Only shards that lose several servers there: noSpareReplica says it if one is enough. */
 export const replicasTogether: Rule = (facts) =>
   facts.places.flatMap(({ of, name: place, names, ruling }): readonly Finding[] => {
-    if (ruling.rule !== 'minReplicas') return [];
+    if (ruling.rule !== 'minReplicas' || ruling.byMigration) return [];
     const shards = names.map((name) => facts.layout.masterOf.get(name) ?? name);
     const masters = ruling.masters.filter((name) => shards.indexOf(name) !== shards.lastIndexOf(name));
     if (masters.length === 0) return [];

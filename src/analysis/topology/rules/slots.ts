@@ -121,38 +121,87 @@ export const openSlots: Rule = (facts) =>
         ({ name, master }) =>
           ![from, to].includes(master ?? name) || traitsIn(config, name).replicatesOpenSlots,
       ) && !gone;
-    const replaced = source && runs(from) && withSuccessor(facts, source, side(to), slots, mend);
+    const ending = source && runs(from) && endOfMove(facts, source, side(to), slots, mend);
     return {
       type: 'openSlots',
       severity: isDown ? 'down' : 'risk',
       ...found,
-      ...replaced,
+      ...ending,
       ...(isReplicated && { isReplicated }),
     };
   });
 
-/** Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind. */
-function withSuccessor(
-  { reported, runs }: Facts,
+/** By hand, if both ends are known. The keys that had moved to a replaced target are on its successor. */
+function endOfMove(
+  facts: Facts,
   source: Server,
   target: Server | undefined,
   slots: readonly number[],
   fix: readonly Step[],
-): Pick<Finding<'openSlots'>, 'successor' | 'mend'> | undefined {
+): Pick<Finding<'openSlots'>, 'successor' | 'mend' | 'newOwner'> | undefined {
+  const { reported, runs } = facts;
   if (!target || source.master !== null) return undefined;
-  if (target.master === null)
-    return !runs(target.name) && target.slots.length === 0 ? { successor: null, mend: [] } : undefined;
-  const successor = reported.get(target.master);
-  if (!successor || successor === source || fix.length === 0) return undefined;
-  const open = (slot: number, on: Server, how: string, other: Server): Step => ({
-    on: on.name,
-    argv: ['CLUSTER', 'SETSLOT', String(slot), how, other.id ?? `<id of ${other.name}>`],
-  });
-  const steps = slots.flatMap((slot) => [
-    open(slot, successor, 'IMPORTING', source),
-    open(slot, source, 'MIGRATING', successor),
+  if (target.master === null && !runs(target.name) && target.slots.length === 0)
+    return { successor: null, mend: [] };
+  const end = reported.get(target.master ?? target.name);
+  if (!end || end === source || fix.length === 0) return undefined;
+  const manual = canMoveByHand(facts, source, [target, end], slots) ? byHand(source, end, slots) : undefined;
+  if (end === target) return manual;
+  // Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind.
+  return { successor: end.name, ...(manual ?? { mend: [...openings(source, end, slots), ...fix] }) };
+}
+
+/** The source owns the slots, and no third master has a part in their move. */
+function canMoveByHand(
+  { model }: Facts,
+  source: Server,
+  targets: readonly Server[],
+  slots: readonly number[],
+): boolean {
+  const [open, ends] = [new Set(slots), new Set(namesOf([source, ...targets]))];
+  const isOwned = (slot: number): boolean =>
+    source.slots.some(([first, last]) => first <= slot && slot <= last);
+  const hasOtherMark = ({ name, migrating, importing }: Server): boolean =>
+    [...migrating, ...importing].some(
+      ({ slot, other }) => open.has(slot) && !(ends.has(name) && ends.has(other)),
+    );
+  return [...open].every(isOwned) && !model.topology.servers.some(hasOtherMark);
+}
+
+const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
+
+/** The marks that no text shows. */
+function openings(source: Server, target: Server, slots: readonly number[]): readonly Step[] {
+  const open = (slot: number, on: Server, how: 'importing' | 'migrating', to: Server): readonly Step[] =>
+    on[how].some((mark) => mark.slot === slot && mark.other === to.name)
+      ? []
+      : [{ on: on.name, argv: ['CLUSTER', 'SETSLOT', String(slot), how.toUpperCase(), idOf(to)] }];
+  return [...new Set(slots)].flatMap((slot) => [
+    ...open(slot, target, 'importing', source),
+    ...open(slot, source, 'migrating', target),
   ]);
-  return { successor: successor.name, mend: [...steps, ...fix] };
+}
+
+/**
+ * `--cluster fix` makes the end with more keys the owner first, and the source may hear of that and delete its keys before they
+ * have moved. SETSLOT NODE does the same if it comes early, so it is no step: the text says when to send it.
+ */
+function byHand(
+  source: Server,
+  target: Server,
+  slots: readonly number[],
+): Pick<Finding<'openSlots'>, 'mend' | 'newOwner'> {
+  const place = [target.ip || (target.hostname ?? 'HOST'), String(target.port || 'PORT')];
+  const first = slots.reduce((a, b) => Math.min(a, b));
+  return {
+    newOwner: { name: target.name, id: idOf(target) },
+    mend: [
+      ...openings(source, target, slots),
+      { on: source.name, argv: ['CLUSTER', 'GETKEYSINSLOT', String(first), '100'] },
+      // A key that both have is read at the source, so that copy counts.
+      { on: source.name, argv: ['MIGRATE', ...place, '""', '0', '5000', 'REPLACE', 'KEYS', '<keys>'] },
+    ],
+  };
 }
 
 const stable = ({ name }: Server, slot: number): Step => ({

@@ -86,11 +86,12 @@ test('a replica of a replica is not counted a second time', () => {
   expect(audit('sentinel-chain').model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
 });
 
-test('a move to a replaced target is opened again with its successor before it is fixed', () => {
+test('a move to a replaced target is opened again with its successor before its keys move', () => {
   const mend = findingsOf(audit('replaced-target').model)[0]?.mend ?? [];
   expect(mend.map(({ on, argv }) => `${on} ${argv.slice(0, 4).join(' ')}`)).toEqual([
     '23095 CLUSTER SETSLOT 12706 IMPORTING',
     '23092 CLUSTER SETSLOT 12706 MIGRATING',
-    'null redis-cli --cluster fix 127.0.0.1:23095',
+    '23092 CLUSTER GETKEYSINSLOT 12706 100',
+    '23092 MIGRATE 127.0.0.1 23095 ""',
   ]);
 });

@@ -1,0 +1,48 @@
+// Korean: how to end the move of a slot without losing keys.
+import type { Finding } from '../../analysis/topology/findings';
+import type { ToDo } from '../findings';
+import { josa } from '../josa';
+import { sentences } from '../sentences';
+
+/** Goes with every advice to end a move with redis-cli --cluster fix. */
+export const fixMayDelete =
+  'redis-cli --cluster fix는 아직 옮기지 않은 키를 삭제하고도 성공으로 끝날 수 있습니다. 먼저 양쪽 노드에서 SAVE를 실행해 파일을 복사해 두세요.';
+
+export const reopenMove =
+  '교체된 대상 노드로 이미 옮긴 키를 되찾으려면 이동을 다시 연 뒤(새 마스터에서 SETSLOT IMPORTING, 원본 노드에서 MIGRATING) 끝내야 합니다.';
+
+export const inSafeOrder =
+  '원본 노드에 남은 키를 MIGRATE 명령으로 모두 옮긴 다음에만 대상 노드, 원본 노드 순서로 SETSLOT NODE 명령을 실행하세요.';
+
+/** Where the commands can be given, or the old target must run first. */
+export function endMove({ slots, from, to, gone, successor, newOwner, mend }: Finding<'openSlots'>): ToDo {
+  if (successor === null)
+    return {
+      todo: `${to}에는 이제 슬롯이 없고, 이미 옮긴 키는 그 자리를 이어받은 마스터가 있다면 거기에 있습니다. ${josa(to, '을/를')} 다시 시작한 뒤 출력을 다시 붙여 넣으면 명령을 안내합니다. ${reopenMove}`,
+    };
+  const replaced =
+    successor !== undefined &&
+    `이미 옮긴 키는 ${josa(to, '을/를')} 대체한 ${successor}에 있습니다. 아래 명령은 그 노드를 대상으로 이동을 다시 엽니다.`;
+  if (!newOwner)
+    return {
+      todo: sentences(
+        replaced ||
+          (gone
+            ? `한쪽 노드가 없습니다. 아래 명령은 남은 쪽이 슬롯을 맡도록 정리합니다. ${reopenMove}`
+            : '진행 중인 리샤딩이 없다면 아래 명령으로 이동 상태를 정리하세요.'),
+        mend.some(({ argv }) => argv[2] === 'fix') && fixMayDelete,
+      ),
+    };
+  const [slot, last] = [slots[0]?.[0], slots.at(-1)?.[1]];
+  return {
+    todo: sentences(
+      replaced,
+      '진행 중인 리샤딩이 없다면 남은 키부터 옮기세요. GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.',
+    ),
+    afterwards: sentences(
+      `그다음에만 ${newOwner.name}, ${from} 순서로 CLUSTER SETSLOT ${slot} NODE ${newOwner.id} 명령을 실행하세요. 먼저 실행하면 ${from}에 남은 키가 삭제됩니다.`,
+      slot !== last && '나머지 슬롯도 마찬가지입니다.',
+      'redis-cli --cluster fix도 남은 키를 삭제할 수 있으니 여기서는 쓰지 마세요.',
+    ),
+  };
+}
