@@ -33,7 +33,7 @@ export const membershipTraits = {
   /** S6. The replicas also delete the keys of a lost slot, with this command. */
   lostKeysDeletion: row(null, 'DEL', 'UNLINK'),
   /** S23. REPLICATE of the present master does nothing. */
-  keepsSameMaster: row(false, true, true),
+  keepsSameMaster: row(false, false, true),
   /** S26. What a master does at its start with keys of another's slot. */
   strayKeys: row('import', 'delete', 'delete'),
   /** S22. The keys of a slot that its shard neither owns nor imports are not counted or listed. */

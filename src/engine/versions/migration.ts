@@ -12,6 +12,10 @@ export const migrationTraits = {
   slotSnapshotPiece: row(1, 1, 16_384),
   /** A3. The target confirms the pause, and takes the slots only when the source has granted that. */
   grantsTakeover: row(false, false, true),
+  /** A1. A target that still has a key of one of the slots crashes. */
+  crashesOnLeftovers: row(false, false, true),
+  /** A4. Replicas are told to drop the keys of slots by one TRIMSLOTS, and obey that command. */
+  trimsByCommand: row(false, true, false),
   /** A5. INFO keyspace counts the keys of an import that is under way. */
   countsImportedKeys: row(false, true, false),
   /** A6. A replica lists the imports of its master. */

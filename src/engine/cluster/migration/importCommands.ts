@@ -1,5 +1,8 @@
 // The commands of a cluster in which the target begins a migration: CLUSTER MIGRATION and TRIMSLOTS.
 // Source: SPEC A1, A8, A9; clusterMigrationCommand, trimslotsCommand. Boundary: the other family is exportCommands.ts.
+import { keysInSlot } from '../../server';
+import { deleteKey } from '../../server/keyspace/changes';
+import { propagateChange } from '../../server/replication/stream';
 import { parseLong } from '../../server/commands/integers';
 import { command } from '../../server/commands/table';
 import type { Range } from '../../server/keyspace/dataset';
@@ -13,7 +16,7 @@ import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { INVALID_SLOT, parseSlot, subcommand } from '../commands/subcommand';
 import { NO_SLOTS, intersection, slotRange, slotsOf, union } from '../slots';
 import { fail } from './ending';
-import { trim } from './imports';
+import { filledAmong, trim } from './imports';
 import { sourceOf, startTask } from './opening';
 import { rangesOf, rangesText, slotsIn, tasksOf } from './task';
 import type { Task } from './shapes';
@@ -106,7 +109,8 @@ function migration(call: NodeCall): Reply {
 }
 
 /** A4. Drops the keys of slots that this master does not own. */
-function trimSlots({ argv, process, out, cause }: NodeCall): Reply {
+function trimSlots(call: NodeCall): Reply {
+  const { argv, process, out, cause } = call;
   const { cluster } = process;
   if (argv[1]?.toLowerCase() !== 'ranges') return error('ERR missing ranges argument');
   const count = parseLong(argv[2] ?? '');
@@ -114,9 +118,18 @@ function trimSlots({ argv, process, out, cause }: NodeCall): Reply {
   if (count * 2n !== BigInt(argv.length - 3)) return error('ERR invalid number of ranges');
   const ranges = readRanges(argv.slice(3));
   if (!Array.isArray(ranges)) return ranges;
+  if (call.client.isMaster) return trimAsReplica(call, ranges);
   const [own] = intersection(slotsIn(ranges), slotsOf(cluster.ownership, cluster.id)).bounds;
   if (own !== undefined) return error(`ERR the slot ${own} is served by this node`);
   trim(process, slotsIn(ranges), cause, out);
+  return OK;
+}
+
+function trimAsReplica(call: NodeCall, ranges: readonly Range[]): Reply {
+  const { server } = call.process;
+  const keys = filledAmong(server, slotsIn(ranges)).flatMap((slot) => keysInSlot(server, slot));
+  for (const key of keys) deleteKey(call, key);
+  if (keys.length > 0) propagateChange(call, keys.length);
   return OK;
 }
 

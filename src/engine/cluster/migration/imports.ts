@@ -49,14 +49,26 @@ function reveal({ dataset }: ServerState, id: string): void {
   else delete dataset.imports;
 }
 
-/** A4. Drops the keys of these slots, and has the replicas do the same. */
-export function trim({ server }: NodeState, slots: SlotSet, cause: NoteNumber, out: Outbox): void {
+/** Those of the slots in which the server has keys. */
+export function filledAmong(server: ServerState, slots: SlotSet): number[] {
   const filled: number[] = [];
   eachRange(slots, (first, last) => {
     for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) filled.push(slot);
   });
+  return filled;
+}
+
+function trimCommand(slots: SlotSet): string[] {
+  const bounds: string[] = [];
+  eachRange(slots, (first, last) => void bounds.push(String(first), String(last)));
+  return ['TRIMSLOTS', 'RANGES', String(bounds.length / 2), ...bounds];
+}
+
+/** A4. Drops the keys of these slots, and tells the replicas to do the same. */
+export function trim({ server }: NodeState, slots: SlotSet, cause: NoteNumber, out: Outbox): void {
+  const filled = filledAmong(server, slots);
   if (filled.length === 0) return;
-  const keys = deleteKeysInSlots(server, filled);
+  const keys = deleteKeysInSlots(server, filled, traitsOf(server).trimsByCommand ? trimCommand(slots) : null);
   note(out, { type: 'slotsTrimmed', slots: slotsText(slots), keys, causes: [cause] });
 }
 

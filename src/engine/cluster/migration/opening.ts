@@ -6,14 +6,16 @@ import type { Connected } from '../../server';
 import { answerPlainly } from '../../server/clients/answer';
 import { pausedNow } from '../../server/clients/pause';
 import type { Range } from '../../server/keyspace/dataset';
+import { note as serverNote } from '../../server/notes';
 import { error } from '../../server/reply';
+import { traitsOf } from '../../versions';
 import type { ClusterState, NodeState } from '../cluster';
 import { iAmMaster } from '../cluster';
 import { note } from '../notes';
 import { NOBODY, eachPiece, intersection, sameSlots, slotRange } from '../slots';
 import { isMaster, knows } from '../table';
 import { about, fail } from './ending';
-import { announceImport, trim } from './imports';
+import { announceImport, filledAmong, trim } from './imports';
 import { connect, tell } from './link';
 import type { Opening } from './link';
 import { addTask, enter, ownersOf, slotsIn, tasksOf } from './task';
@@ -93,6 +95,8 @@ export function onOpening(node: NodeState, client: Connected, opening: Opening, 
   const join = opens.end === 'target' ? joinAsSource : joinAsTarget;
   const task = isLoading ? 'LOADING Redis is loading the dataset in memory' : join(node, opening, out);
   if (typeof task === 'string') return answerPlainly(client, error(task), 0, out);
+  if (traitsOf(node.server).crashesOnLeftovers && filledAmong(node.server, task.slots).length > 0)
+    return out.exit(serverNote(out, { type: 'exited', how: 'crash', causes: [aside.cause] }));
   client.lastCommand = 'cluster|syncslots';
   task.connection = client.connection;
   task.why = aside.cause;

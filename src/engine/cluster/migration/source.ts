@@ -53,9 +53,8 @@ export function forwardWrites({ cluster, server }: NodeState, out: Outbox): void
   }
 }
 
-/** Beyond the last slot if the command has no key. */
+/** Beyond the last slot if the command has no key. So FLUSHSLOT does not reach the target. */
 function slotOf(argv: readonly string[]): number {
-  if (/^cluster flushslot$/i.test(`${argv[0]} ${argv[1]}`)) return Number(argv[2]);
   const command = everyCommand.get(argv[0]?.toLowerCase() ?? '');
   const key = command && keysOf(command, argv)[0];
   return key === undefined ? Infinity : keySlot(key);

@@ -18,15 +18,9 @@ import { tell } from './link';
 import type { SlotSync } from './link';
 import { enter } from './task';
 import type { Task } from './shapes';
-import { slotCommands } from '../commands/slots';
-import { clusterCommandOf } from '../commands/subcommand';
 import type { Commands } from '../../server/commands/lookup';
 
-/** FLUSHSLOT is among the writes. */
-const known: Readonly<Commands<NodeState>> = {
-  library: everyCommand,
-  commands: { cluster: clusterCommandOf(slotCommands) },
-};
+const known: Readonly<Commands<NodeState>> = { library: everyCommand, commands: {} };
 
 export function onSourcesWord(node: NodeState, task: Task, message: SlotSync, out: Outbox): void {
   const { server } = node;

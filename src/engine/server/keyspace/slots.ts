@@ -22,8 +22,9 @@ export const keysInSlot = (server: ServerState, slot: number): string[] =>
 /**
  * S6. Deletes the keys of slots that went to another node. In 7.0 this is not
  * propagated, and transactions that watch a key do not fail.
+ * With an `order`, the replicas get that command instead of the deletions.
  */
-export function deleteKeysInSlots(server: ServerState, slots: readonly number[]): number {
+export function deleteKeysInSlots(server: ServerState, slots: readonly number[], order: readonly string[] | null = null): number {
   const database = databaseAt(server.dataset, 0);
   const { lostKeysDeletion } = traitsOf(server);
   const keys = slots.flatMap((slot) => keysInSlot(server, slot));
@@ -32,11 +33,12 @@ export function deleteKeysInSlots(server: ServerState, slots: readonly number[])
     removeEntry(database, key);
     if (lostKeysDeletion === null) continue;
     touchKey(server, 0, key);
-    propagate(server, [lostKeysDeletion, key]);
+    if (order === null) propagate(server, [lostKeysDeletion, key]);
     server.dirty += 1;
   }
+  if (order !== null) propagate(server, order);
   if (lostKeysDeletion !== null) commitEach(server);
-  const told = lostKeysDeletion === null ? {} : { told: markOf(server) };
+  const told = lostKeysDeletion === null ? {} : { told: markOf(server), ...(order && { isTrim: true }) };
   server.erased = [...server.erased, { immutable: true, upTo, slots, ...told }];
   return keys.length;
 }

@@ -35,6 +35,8 @@ export interface Erasure {
   readonly slots: readonly number[] | null;
   /** Where the deletions end, if they are in the stream. */
   readonly told?: Mark;
+  /** The stream has one TRIMSLOTS for them, which not every replica knows. */
+  readonly isTrim?: boolean;
   /** What a client has deleted on a writable replica: `0 key` for a key of database 0, and `0` for all its keys. */
   readonly deleted?: ReadonlySet<string>;
 }

@@ -2,6 +2,7 @@
 // processCommand for a client that must be obeyed. Boundary: no checks, no replies, no propagation.
 import type { ConnectionId, Outbox } from '../../kernel/process';
 import { ZERO } from '../../kernel/time';
+import { traitsOf } from '../../versions';
 import { createClient } from '../clients/client';
 import { feedMonitors } from '../clients/monitor';
 import { timeFor, workOf } from '../clients/serviceTime';
@@ -34,8 +35,10 @@ const noReports: Reports<ServerProcess> = {
   publish: () => undefined,
 };
 
-/** M8. One that this version lacks fails, as any other command of the stream may. */
-function subcommandOf<P extends ServerProcess>(
+const ofCluster: ReadonlySet<string> = new Set(['cluster', 'trimslots']);
+
+/** M8, A4. One that this version lacks fails, as any other command of the stream may. */
+function clusterCommandIn<P extends ServerProcess>(
   known: Commands<P>,
   server: ServerState,
   argv: readonly string[],
@@ -81,7 +84,7 @@ export function applyStream<P extends ServerProcess>(
       continue;
     }
     if (name === 'select') continue;
-    const command = name === 'cluster' ? subcommandOf(known, server, argv) : known.library.get(name);
+    const command = ofCluster.has(name) ? clusterCommandIn(known, server, argv) : known.library.get(name);
     if (command === undefined) throw new Error(`the stream carries an unknown command: ${name}`);
     client.db = server.selectedByMaster;
     if (name === 'flushall') server.offset = begins + bytesOf(commands.slice(0, unit));
@@ -90,6 +93,7 @@ export function applyStream<P extends ServerProcess>(
     const time = timeFor(server.serviceTime, workOf(call.work, argv, reply));
     if (time > 0) out.spend(time);
     countError(statistics, reply);
+    if (name !== 'trimslots' || traitsOf(server).trimsByCommand)
     recordCall(server, { name, flags: command.flags, argv, client, usec: time }, out.now);
     if (!inTransaction) commitCall(server);
   }

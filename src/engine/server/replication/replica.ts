@@ -325,7 +325,8 @@ export function readStream(
     at += respBytes(argv);
   }
   server.offset = offset;
-  if (message.aside.erased) server.erased = [...server.erased, ...message.aside.erased];
+  const erased = message.aside.erased?.filter(({ isTrim }) => !isTrim || traitsOf(server).trimsByCommand);
+  if (erased?.length) server.erased = [...server.erased, ...erased];
   feedReplicas(server, message, out);
 }
 
