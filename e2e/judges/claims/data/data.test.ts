@@ -102,3 +102,15 @@ test.each([
   const writes = (pile?.writes ?? 0) + more;
   expect(read(lines, (data) => ({ ...data, atRisk: [{ name, writes }] })).wrong.join()).toContain(clause);
 });
+
+test.each(['{b}1', '{b}2'])('[W13] a write of two keys is at risk where its key %s is stranded', (key) => {
+  const lines = [
+    'cluster masters=3 replicas=1 cluster-node-timeout=1000 seed=7; run until=1s',
+    'client c1 MSET {b}1 1 {b}2 2; run for=1s',
+    'node n2 CLUSTER SETSLOT 3300 IMPORTING <n1>; node n1 CLUSTER SETSLOT 3300 MIGRATING <n2>',
+    `node n1 MIGRATE 127.0.0.1 7001 ${key} 0 1000; run for=1s; kill n1; run for=5s`,
+  ].join('; ');
+  expect(read(lines)).toMatchObject({ data: { atRisk: [{ name: 'n2', writes: 1 }] }, wrong: [] });
+  const elsewhere = read(lines, (data) => ({ ...data, atRisk: [{ name: 'n3', writes: 1 }] }));
+  expect(elsewhere.wrong.join()).toContain('that server has so many');
+});

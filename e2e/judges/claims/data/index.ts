@@ -113,10 +113,21 @@ function pileClauses({ name, writes, isPartial }: Unreplicated, screen: Screen):
   };
 }
 
-function riskClauses(name: string, { atRisk }: DataView, { run: { simulation } }: Screen): Clauses {
+/** A row follows the first key of its write. The others have no row, share its slot, and can migrate without it. */
+function slotsWithOtherKeys(screen: Screen, name: string, named: ReadonlySet<string>): ReadonlySet<number> {
+  const slots = new Set<number>();
+  const seen = serversOn(screen).find((each) => each.name === name);
+  if (seen?.cluster)
+    eachEntry(seen.server.dataset, ({ key }) => void (named.has(key) || slots.add(keySlot(key))));
+  return slots;
+}
+
+function riskClauses(name: string, { atRisk }: DataView, screen: Screen): Clauses {
+  const { simulation } = screen.run;
   const { writes = 0 } = atRisk.find((pile) => pile.name === name) ?? {};
   const rows = simulation.wholeLedger().filter(({ number }) => number !== null);
-  const there = rows.filter(({ by, on }) => by === name || on.includes(name));
+  const slots = slotsWithOtherKeys(screen, name, new Set(rows.map(({ key }) => key)));
+  const there = rows.filter(({ by, on, key }) => by === name || on.includes(name) || slots.has(keySlot(key)));
   // The ledger's rows do not say what a dead server has on its disk.
   const isDead = serversOf(simulation.state).some((seen) => seen.name === name && seen.status === 'dead');
   return {

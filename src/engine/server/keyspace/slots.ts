@@ -24,7 +24,11 @@ export const keysInSlot = (server: ServerState, slot: number): string[] =>
  * propagated, and transactions that watch a key do not fail.
  * With an `order`, the replicas get that command instead of the deletions.
  */
-export function deleteKeysInSlots(server: ServerState, slots: readonly number[], order: readonly string[] | null = null): number {
+export function deleteKeysInSlots(
+  server: ServerState,
+  slots: readonly number[],
+  order: readonly string[] | null = null,
+): number {
   const database = databaseAt(server.dataset, 0);
   const { lostKeysDeletion } = traitsOf(server);
   const keys = slots.flatMap((slot) => keysInSlot(server, slot));

@@ -94,7 +94,7 @@ export function applyStream<P extends ServerProcess>(
     if (time > 0) out.spend(time);
     countError(statistics, reply);
     if (name !== 'trimslots' || traitsOf(server).trimsByCommand)
-    recordCall(server, { name, flags: command.flags, argv, client, usec: time }, out.now);
+      recordCall(server, { name, flags: command.flags, argv, client, usec: time }, out.now);
     if (!inTransaction) commitCall(server);
   }
 }
