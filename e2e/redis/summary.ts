@@ -26,7 +26,7 @@ export function summaryOf(
     version: VERSION,
     ...totals(judged),
     awaited: results.filter((result) => !judged.includes(result)).map(({ name }) => name),
-    newer: (JSON.parse(before) as Stored).newer,
+    newer: (JSON.parse(before) as Stored).newer ?? {}, // keeps its place among the keys
     leftOut,
     differences: byReason(differences),
     hidden: [...new Set(hidden)],
@@ -51,8 +51,10 @@ export function withNewerFigures(page: string, version: Version, results: readon
   const { scenarios, replies, differing } = totals(results);
   const requests = byReason(knownOn(version).differences);
   const reasons = Object.entries(newerReasons).flatMap(([reason, why]) => {
-    const asked = [...new Set(requests[reason])].map((request) => `\`${request}\``);
-    return asked.length === 0 ? [] : [`- ${why} (${asked.join(', ')})`];
+    const lines = [...new Set(requests[reason])];
+    if (lines.length === 0) return [];
+    const asked = lines.filter((line) => !line.startsWith('run ')).map((request) => `\`${request}\``);
+    return [asked.length === 0 ? `- ${why}` : `- ${why} (${asked.join(', ')})`];
   });
   const head = `**${versionName(version)}**: ${count(replies)} replies of ${scenarios} scenarios; ${count(replies - differing)} are equal, and ${differing} differ, for a reason of 7.0 or for one of these:`;
   const region = new RegExp(`(?<=<!-- ${version} -->\\n)[^]*?(?=<!-- /${version} -->)`);
