@@ -54,7 +54,7 @@ async function otherVersion(page: Page): Promise<void> {
   await expect.poll(() => now(page)).toBeCloseTo(3, 0);
   await node(page, 'n2').click();
   await button(page, 'Kill n2').first().click();
-  await expect(button(page, '2 versions')).toBeVisible();
+  await expect(button(page, '2 branches')).toBeVisible();
 }
 
 test('the track is dragged back, and what was done otherwise leaves the old future to the bit', async ({
@@ -67,13 +67,13 @@ test('the track is dragged back, and what was done otherwise leaves the old futu
   const before = await toldAtRest(page);
   await otherVersion(page);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
-  await button(page, '2 versions').click();
+  await button(page, '2 branches').click();
   await expect(button(page, /^Kill n2 at 0:0[23]\.\d, shown now$/)).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
   await button(page, 'Switch to “The first run”').click();
   await expect(button(page, 'The first run, shown now')).toBeVisible();
   await button(page, /^Rename “Kill n2/).click();
-  await page.getByLabel('Name of the version').fill('both die');
+  await page.getByLabel('Name of the branch').fill('both die');
   await page.keyboard.press('Enter');
   await expect(button(page, 'Switch to “both die”')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -88,7 +88,7 @@ test('two versions stand side by side in step, with their first difference and w
 }) => {
   await failedOver(page);
   await otherVersion(page);
-  await button(page, '2 versions').click();
+  await button(page, '2 branches').click();
   await button(page, 'Compare with “The first run”').click();
   const other = page.locator('.other-pane');
   await expect(other.locator('[data-node="n2"]')).toHaveAttribute('data-process', 'up');
@@ -108,7 +108,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await page.keyboard.press('Control+z');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expect(clock(page)).toHaveText('0:02.0');
-  await page.getByRole('button', { name: '2 versions' }).click();
+  await page.getByRole('button', { name: '2 branches' }).click();
   await expect(page.getByRole('button', { name: 'Redo Kill n1' })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+Shift+Z');
@@ -147,11 +147,11 @@ test('seeing it again, starting over and another seed throw nothing away', async
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
   await choose(/^Restart/);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
-  await expect(button(page, '2 versions')).toBeVisible();
+  await expect(button(page, '2 branches')).toBeVisible();
   await choose(/^Another seed/);
-  await expect(button(page, '2 versions')).toHaveCount(0);
+  await expect(button(page, '2 branches')).toHaveCount(0);
   await button(page, 'Back to your run').click();
-  await expect(button(page, '2 versions')).toBeVisible();
+  await expect(button(page, '2 branches')).toBeVisible();
 });
 
 test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody @long', async ({
@@ -164,7 +164,7 @@ test('a reload offers the run again with all its versions, and storage that is f
   await expect(page.getByText('Three masters, three replicas, 2 actions')).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
   await button(page, 'Back to your run').click();
-  await expect(button(page, '2 versions')).toBeVisible();
+  await expect(button(page, '2 branches')).toBeVisible();
   await node(page, 'n2').click();
   await expect.poll(() => told(page)).toEqual(before);
   await page.addInitScript(() => {

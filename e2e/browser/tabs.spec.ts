@@ -82,7 +82,7 @@ test('a run that the first release kept opens whole', async ({ page }) => {
   await openPage(page);
   await expect(page.getByText('A partition, 3 actions, at 0:13.8')).toBeVisible();
   await expectBack(page, 'n2, n6');
-  await expect(page.getByRole('button', { name: '2 versions' })).toBeVisible();
+  await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
 });
 
 test('where other pages of the site have filled the storage, a reload still finds the run @long', async ({

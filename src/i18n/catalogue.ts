@@ -131,6 +131,8 @@ export interface Catalogue {
   /** The client that is connected to one server. */
   readonly clientOf: (server: string) => string;
   readonly chaos: string;
+  /** The subject of what a preset's script does. */
+  readonly scenario: string;
   /** The subject of a sentence; empty if there is none. */
   readonly subject: (who: string) => string;
   /** A whole sentence from subject and rest, for screen readers. */
@@ -175,6 +177,7 @@ export interface TroubleTexts {
   /** An invalid value in the address, which counts as not given. */
   /** The address names a release that is not simulated. */
   readonly nearestVersion: (given: string, version: string) => string;
+  readonly newerVersion: (given: string, version: string) => string;
   readonly valueFellBack: (error: ConfigError) => string;
 }
 

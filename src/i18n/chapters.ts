@@ -84,7 +84,7 @@ export type ChapterSummary =
   | { readonly type: 'healed'; readonly by: By; readonly isWhole: boolean }
   | { readonly type: 'repointed'; readonly node: string }
   /** Any other action: the text of its note is used. */
-  | { readonly type: 'did'; readonly outcome: FixOutcome | null }
+  | { readonly type: 'did'; readonly outcome: FixOutcome | null; readonly isScripted?: true }
   | {
       readonly type: 'condition';
       readonly node: string;

@@ -44,7 +44,12 @@ export interface GestureTexts {
   readonly reading: string;
   readonly running: (slots: number, total: number, keys: number) => string;
   readonly ended: Readonly<Record<'done' | 'stopped' | 'failed', (slots: number, keys: number) => string>>;
-  readonly leftOpen: (slot: number, node: string) => string;
+  /** The client of an atomic move was stopped. The servers do not need it. */
+  readonly unwatched: (slots: number, keys: number) => string;
+  readonly goesOn: string;
+  /** The names of the target's version and of the source's. */
+  readonly cannotRead: (target: string, own: string, other: string) => string;
+  readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
   readonly paused: string;
   readonly stop: string;
   readonly commands: string;

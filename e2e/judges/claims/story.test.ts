@@ -318,10 +318,8 @@ test.each([
 
 test('the chapter of redis-cli --cluster fix ends with its outcome', () => {
   const fix = ['operator fix n1', 'run for=1s'];
-  expect(judged(cluster, ...fix).story).toContain('--cluster fix / redis-cli has finished');
-  expect(judged(cluster, 'kill n1', ...fix).story).toContain(
-    '--cluster fix / redis-cli has ended with an error',
-  );
+  expect(judged(cluster, ...fix).story).toContain('--cluster fix / It has finished');
+  expect(judged(cluster, 'kill n1', ...fix).story).toContain('--cluster fix / It has ended with an error');
 });
 
 describe('the judges reject', () => {

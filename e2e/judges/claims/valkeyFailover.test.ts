@@ -6,8 +6,8 @@ const world = (rest: string, timeout = 1000): string =>
   `cluster version=valkey-9.1 cluster-node-timeout=${timeout} rate=0 ${rest}\nrun until=1s`;
 
 test('why it notices later, and elects sooner', () => {
-  const { story } = judged(world('seed=7', 4000), 'kill n1', 'run for=8s');
-  expect(story).toContain('Valkey pauses 200 ms between attempts to reconnect');
+  const { story } = judged(world('seed=7', 15_000), 'kill n1', 'run for=28s');
+  expect(story).toContain('Valkey pauses 750 ms between attempts to reconnect');
   expect(story).toContain('the replica that is first in line does not wait');
 });
 
@@ -21,4 +21,10 @@ test('a master hands over as it shuts down, or says why not', () => {
   expect(handed.story).toContain('n1 gave the order as it shut down');
   const alone = judged(world('replicas=0 seed=7'), 'node n1 SHUTDOWN FAILOVER', 'run for=300ms');
   expect(alone.story).toContain('no replica has confirmed all its data');
+});
+
+test('it is not said to notice later at a node timeout where it does not', () => {
+  const { story } = judged(world('seed=7', 5000), 'kill n1', 'run for=8s');
+  expect(story).toContain('suspect');
+  expect(story).not.toContain('notice later');
 });

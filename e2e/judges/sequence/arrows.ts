@@ -1,6 +1,7 @@
 // The claims of an arrow: the engine sent such a message, with these ends and times, and it holds what the label says.
 import type { BusMessage, Flight, ServerMessage } from '../../../src/engine';
 import { nodeAt } from '../../../src/engine/checkers/world';
+import type { SlotSync } from '../../../src/engine/cluster/migration/link';
 import { gossipFlags, gossipId } from '../../../src/engine/cluster/messages';
 import { FAILING, MASTER } from '../../../src/engine/cluster/table';
 import { nameOfId } from '../../../src/engine/survey/survey';
@@ -15,6 +16,9 @@ const wordsOf = (message: Message): string =>
     : 'reply' in message
       ? JSON.stringify(message.reply)
       : '';
+
+const stepOf = (message: { readonly kind: string }): string =>
+  message.kind === 'slotSync' ? (message as SlotSync).step : '';
 
 function holds(message: Message, says: Says, { simulation: { state } }: RandomRun): boolean {
   const words = wordsOf(message);
@@ -33,7 +37,12 @@ function holds(message: Message, says: Says, { simulation: { state } }: RandomRu
     reply: () => 'reply' in message && !isError,
     error: () => isError && 'text' in says && words.includes(says.text.split(' ')[0] ?? ''),
     redirect: () => isError && 'how' in says && words.includes(`"${says.how} `) && hasPort,
-    packet: () => 'text' in says && says.text.toLowerCase() === message.kind.toLowerCase(),
+    packet: () =>
+      'text' in says && says.text === (stepOf(message) ? 'CLUSTER SYNCSLOTS' : message.kind.toUpperCase()),
+    slotSnapshot: () => ['begin', 'keys', 'lastKeys'].includes(stepOf(message)),
+    slotWrites: () => stepOf(message) === 'writes',
+    slotPause: () => stepOf(message) === 'paused',
+    slotHandover: () => stepOf(message) === 'go',
     copy: () => message.kind === 'stream',
     snapshot: () => message.kind === 'snapshot',
     mfstart: () => message.kind === 'mfstart',

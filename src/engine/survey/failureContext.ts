@@ -16,8 +16,8 @@ export function agreementAt(node: NodeState): NoteContext {
   return { reports: accusers.length, masters: new Set([...voters, ...accusers]).size };
 }
 
-/** A shorter pause is hardly more than a cron, ms. */
-const NOTICEABLE_MS = 200;
+/** The pause at a node timeout of 15 s, ms. At 5 s, Valkey was not measured to notice later than Redis. */
+const NOTICEABLE_MS = 750;
 
 /** G2. The peer that it has just begun to suspect is the only one without a link, and is tried only now and then. */
 export function slowRetryAt(node: NodeState, now: Instant): NoteContext {

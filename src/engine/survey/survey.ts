@@ -15,6 +15,7 @@ import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
+import { countHidden } from '../server/keyspace/imports';
 import { clients } from './clients';
 import { newLinkView } from './firstCopy';
 import { keyLossesOf } from './data';
@@ -202,7 +203,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     copying: copyProgress(server),
     copyLoop: copyLoopOf(copyLoopsOf(run), name, server),
     scaling: scalingsOf(run).get(name) ?? null,
-    keys: keyCount(server),
+    keys: keyCount(server) - countHidden(server.dataset),
     maxmemory: server.parameters.maxmemory,
     commandTime: server.serviceTime.command,
   };

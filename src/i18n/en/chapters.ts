@@ -6,8 +6,8 @@ import { summaries } from './chapterSummaries';
 export const chapters: ChapterTexts = {
   summaries,
   operatorOutcomes: {
-    finished: 'redis-cli has finished its checks and repairs.',
-    failed: 'redis-cli has ended with an error.',
+    finished: 'It has finished its checks and repairs.',
+    failed: 'It has ended with an error.',
     harmless: 'Its error is harmless: the emptied master is a replica now, and refused SETSLOT.',
   },
   ahead: {

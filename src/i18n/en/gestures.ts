@@ -1,6 +1,6 @@
 // Growing and shrinking on the stage, in English.
 import type { GestureTexts } from '../gestures';
-import { count, number } from './format';
+import { count, list, number } from './format';
 
 const slotCount = (n: number): string => count(n, 'slot', 'slots');
 const keyCount = (n: number): string => count(n, 'key', 'keys');
@@ -45,7 +45,10 @@ export const gestures: GestureTexts = {
     stopped: (slots, keys) => `Stopped after ${slotCount(slots)} and ${keyCount(keys)}`,
     failed: (slots, keys) => `Failed after ${slotCount(slots)} and ${keyCount(keys)}`,
   },
-  leftOpen: (slot, node) => `Slot ${slot} is still open on ${node}.`,
+  unwatched: (slots, keys) => `valkey-cli stopped; ${slotCount(slots)} and ${keyCount(keys)} moved`,
+  goesOn: 'Stopping it does not cancel a migration that has begun. CLUSTER CANCELSLOTMIGRATIONS does.',
+  cannotRead: (target, own, other) => `${target} runs ${own} and cannot read keys that come from ${other}.`,
+  leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
   stop: 'Stop',
   commands: 'Commands',

@@ -38,7 +38,7 @@ import { embed } from './embed';
 const subject = (who: string): string => (who === '-' ? '' : who);
 
 /** Subjects that are not names, at the beginning of a sentence. */
-const begins: Readonly<Record<string, string>> = { you: 'You', chaos: 'Chaos' };
+const begins: Readonly<Record<string, string>> = { you: 'You', chaos: 'Chaos', scenario: 'The scenario' };
 
 export const catalogue: Catalogue = {
   language: 'en',
@@ -77,6 +77,7 @@ export const catalogue: Catalogue = {
   you: 'you',
   clientOf: (server) => `${server}’s client`,
   chaos: 'chaos',
+  scenario: 'scenario',
   subject,
   whole: (who, what) => `${begins[who] ?? subject(who)} ${what}`.trim(),
   also: (others) =>

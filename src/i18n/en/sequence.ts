@@ -13,6 +13,10 @@ export const sequence: SequenceTexts = {
   arrows: {
     copy: () => 'copy',
     snapshot: () => 'full copy',
+    slotSnapshot: () => 'snapshot of the slots',
+    slotWrites: () => 'writes since the snapshot',
+    slotPause: () => 'SYNCSLOTS: writes paused',
+    slotHandover: () => 'SYNCSLOTS: take the slots',
     voteRequest: () => 'vote for me?',
     vote: () => 'yes',
     isDown: (node) => `is ${node} down?`,

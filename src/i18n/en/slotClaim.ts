@@ -28,14 +28,14 @@ const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'
   emptied !== undefined
     ? `All slots of ${emptied} have moved. No slot is left half moved.${unevenLine(uneven)}`
     : hasFailed
-      ? 'redis-cli stopped before it had finished.'
+      ? 'The command stopped before it had finished.'
       : step === 'moving' && from.length > 0
         ? 'If a key has moved already, its client is redirected (ASK).'
         : '';
 
 export const moveLine = (of: SummaryOf<'moved'>): string =>
   [
-    of.took !== undefined && `The first slot moved at this time. redis-cli ended ${length(of.took)} later.`,
+    of.took !== undefined && `The first slot moved at this time. The command ended ${length(of.took)} later.`,
     of.isStopped ? 'The move was stopped before it had finished.' : stateLine(of),
   ]
     .filter(Boolean)

@@ -1,4 +1,4 @@
-// Time in English: the track, versions, and the run that was kept.
+// Time in English: the track, branches, and the run that was kept.
 import type { TimeTexts } from '../time';
 import { count } from './format';
 
@@ -54,7 +54,7 @@ export const time: TimeTexts = {
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   wholeRun: 'Whole run',
-  versions: (many) => `${many} versions`,
+  versions: (many) => `${many} branches`,
   original: 'The first run',
   branch: (act, at) => `${act} at ${at}`,
   without: (act) => `Without “${act}”`,
@@ -66,7 +66,7 @@ export const time: TimeTexts = {
   renameOf: (name) => `Rename “${name}”`,
   compareOf: (name) => `Compare with “${name}”`,
   switchTo: (name) => `Switch to “${name}”`,
-  name: 'Name of the version',
+  name: 'Name of the branch',
   save: 'Save',
   failover: 'time to failover',
   noFailover: 'none',

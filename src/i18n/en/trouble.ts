@@ -49,6 +49,8 @@ export const trouble: TroubleTexts = {
   },
   actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
   configRefused: ({ field, value, allowed }) => `${field} cannot be ${value}. Allowed: ${allowed}.`,
+  newerVersion: (given, version) =>
+    `This scenario needs a newer version than “${given}”, so it uses ${version}.`,
   nearestVersion: (given, version) =>
     `Version “${given}” is not simulated. It gets the nearest rules, those of ${version}.`,
   valueFellBack: ({ field, value, allowed }) =>

@@ -6,8 +6,8 @@ import { summaries } from './chapterSummaries';
 export const chapters: ChapterTexts = {
   summaries,
   operatorOutcomes: {
-    finished: 'redis-cli가 점검과 복구 작업을 마쳤습니다.',
-    failed: 'redis-cli가 오류로 종료됐습니다.',
+    finished: '점검과 복구 작업을 마쳤습니다.',
+    failed: '명령이 오류로 종료됐습니다.',
     harmless:
       '이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 마스터가 레플리카가 되어 SETSLOT을 거부한 것입니다.',
   },

@@ -1,7 +1,7 @@
 // Growing and shrinking on the stage, in Korean.
 import type { GestureTexts } from '../gestures';
 import { josa } from '../josa';
-import { number } from './format';
+import { list, number } from './format';
 
 const moved = (slots: number, keys: number): string => `슬롯 ${number(slots)}개, 키 ${number(keys)}개 이동`;
 
@@ -47,7 +47,11 @@ export const gestures: GestureTexts = {
     stopped: (slots, keys) => `${moved(slots, keys)} 후 중단`,
     failed: (slots, keys) => `${moved(slots, keys)} 후 실패`,
   },
-  leftOpen: (slot, node) => `${node}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,
+  unwatched: (slots, keys) => `valkey-cli 중단 · ${moved(slots, keys)}`,
+  goesOn: '이미 시작된 마이그레이션은 계속됩니다. 취소하려면 CLUSTER CANCELSLOTMIGRATIONS를 보내세요.',
+  cannotRead: (target, own, other) =>
+    `${josa(target, '은/는')} ${own} 버전이라 ${other} 버전이 보낸 키를 읽지 못합니다.`,
+  leftOpen: (slot, nodes) => `${list(nodes)}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,
   paused: '재생을 누르면 실행됩니다.',
   stop: '중단',
   commands: '명령',

@@ -14,6 +14,10 @@ export const sequence: SequenceTexts = {
   arrows: {
     copy: () => '복제',
     snapshot: () => '전체 복사',
+    slotSnapshot: () => '슬롯 스냅샷',
+    slotWrites: () => '스냅샷 이후의 쓰기',
+    slotPause: () => 'SYNCSLOTS: 쓰기 보류',
+    slotHandover: () => 'SYNCSLOTS: 슬롯 인계',
     voteRequest: () => '투표 요청',
     vote: () => '찬성',
     isDown: (node) => `${node} 다운 여부 확인`,

@@ -27,14 +27,14 @@ const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'
   emptied !== undefined
     ? `${emptied}의 슬롯을 모두 옮겼습니다. 옮기다 만 슬롯은 없습니다.${unevenLine(uneven)}`
     : hasFailed
-      ? 'redis-cli가 작업 도중 중단됐습니다.'
+      ? '명령이 실행 도중 중단됐습니다.'
       : step === 'moving' && from.length > 0
         ? '이미 옮겨진 키를 요청하면 ASK로 안내합니다.'
         : '';
 
 export const moveLine = (of: SummaryOf<'moved'>): string =>
   [
-    of.took !== undefined && `이때 첫 슬롯을 옮겼고, redis-cli는 ${length(of.took)} 뒤에 끝났습니다.`,
+    of.took !== undefined && `이때 첫 슬롯을 옮겼고, 명령은 ${length(of.took)} 뒤에 끝났습니다.`,
     of.isStopped ? '이동이 끝나기 전에 중지됐습니다.' : stateLine(of),
   ]
     .filter(Boolean)

@@ -69,6 +69,8 @@ export const trouble: TroubleTexts = {
   },
   actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
   configRefused,
+  newerVersion: (given, version) =>
+    `이 시나리오에는 “${given}”보다 새 버전이 필요해 ${version} 버전을 사용합니다.`,
   nearestVersion: (given, version) =>
     `“${given}” 버전은 시뮬레이션하지 않아 가장 가까운 ${version} 규칙을 대신 적용합니다.`,
   valueFellBack: ({ field, value, allowed }) =>

@@ -268,6 +268,10 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
 export const runsOn = (preset: Preset | null, version: Version): boolean =>
   version !== DEFAULT_VERSION || !(preset?.isUpgrade ?? preset?.isAtomic);
 
+/** The version that it has, or leads to, if none is chosen. */
+export const ownVersion = ({ config, isUpgrade }: Preset): Version =>
+  isUpgrade ? NEWEST_VERSION : (config.version ?? DEFAULT_VERSION);
+
 /** The preset on that version. Null leaves it as it is. */
 export function versioned(preset: Preset, version: Version | null | undefined): Preset {
   if (!version) return preset;

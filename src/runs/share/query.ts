@@ -1,10 +1,10 @@
 // The query of the page and of the embed: ?scenario=partition&seed=7&speed=1/50&theme=dark&lang=ko&autoplay=yes&t=12.5s
 // Boundary: unknown names are ignored. An invalid value counts as not given and is reported, so that the page can say so.
 import { MAX_PRELOAD, MAX_SEED } from '../../engine/config';
-import { isSimulated, nearestVersion, parseRelease, versions } from '../../engine/versions';
+import { isSimulated, isVersion, nearestVersion, parseRelease, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities';
-import { comparables, firstPresets, scenarioNames } from './presets';
+import { comparables, firstPresets, ownVersion, presetNamed, runsOn, scenarioNames } from './presets';
 import type { Comparable, PresetName } from './presets';
 import { languageCodes } from './languages';
 import type { Language } from './languages';
@@ -76,6 +76,8 @@ export interface QueryProblem {
   readonly allowed: string;
   /** The value is a release that is not simulated, and this version stands in for it. */
   readonly nearest?: Version;
+  /** The scenario does not run on that version, and has this one. */
+  readonly instead?: Version;
 }
 
 const oneOf =
@@ -161,10 +163,20 @@ const parseLoosely = <T>(value: string, parse: (value: string) => T | null): T |
   parse(value) ?? parse(value.replace(MARKS, ''));
 
 /** A release in between gets the nearest rules, and is reported. */
-function readVersion(value: string | null, problems: QueryProblem[]): Version | null {
+function readVersion(
+  value: string | null,
+  scenario: PresetName | null,
+  problems: QueryProblem[],
+): Version | null {
   if (value === null) return null;
   const release = parseLoosely(value.normalize('NFKC'), parseRelease);
   const nearest = release && nearestVersion(release);
+  const preset = presetNamed(scenario ?? '');
+  if (preset && nearest && !runsOn(preset, nearest)) {
+    const allowed = versions.filter((version) => runsOn(preset, version)).join(', ');
+    problems.push({ field: 'version', value, allowed, instead: ownVersion(preset) });
+    return null;
+  }
   if (!release || !isSimulated(release))
     problems.push({ field: 'version', value, allowed: versions.join(', '), ...(nearest && { nearest }) });
   return nearest;
@@ -187,11 +199,13 @@ export function parseQuery(search: string): Query {
     if (parsed === null) problems.push({ field, value, allowed });
     return parsed;
   };
+  const scenario = read('scenario', oneOf(scenarioNames), scenarioNames.join(', '));
+  const others = comparables.filter((one) => !isVersion(one) || runsOn(presetNamed(scenario ?? ''), one));
   return {
-    scenario: read('scenario', oneOf(scenarioNames), scenarioNames.join(', ')),
+    scenario,
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
-    version: readVersion(input.get('version'), problems),
-    compare: read('compare', oneOf(comparables), comparables.join(', ')),
+    version: readVersion(input.get('version'), scenario, problems),
+    compare: read('compare', oneOf(others), others.join(', ')),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
     speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),

@@ -64,3 +64,14 @@ test("a figure's version takes the place of the one in its transcript", () => {
   });
   expect(!isMistake(script) && script.world).toMatchObject({ config: { version: 'valkey-9.1' }, seed: 3 });
 });
+
+test('a scenario that does not run on 7.0 says so, and is not compared with it', () => {
+  expect(parseQuery('scenario=atomic-migration&version=7.0').problems).toMatchObject([
+    { field: 'version', instead: 'redis-8.8' },
+  ]);
+  expect(parseQuery('scenario=upgrade&version=7.0').problems).toMatchObject([{ instead: 'valkey-9.1' }]);
+  expect(parseQuery('scenario=upgrade&compare=redis-7.0')).toMatchObject({
+    compare: null,
+    problems: [{ field: 'compare' }],
+  });
+});

@@ -18,6 +18,7 @@ import {
   serverNamed,
 } from './offer';
 import { introductions, isOrphan } from './clusterRepairs';
+import { unreadableMoves } from './versionOffers';
 import type { Offer, OfferContext } from './offer';
 
 const mastersOf = ({ servers }: OfferContext): readonly ServerView[] =>
@@ -243,7 +244,9 @@ export function cluster(context: OfferContext): readonly Offer[] {
   const isRefused = entry.relations.listsLostMaster && !isHealthy(context);
   return [
     ...(isHealthy(context) && isUneven(context) ? [offer('rebalance', {}, evened)] : []),
-    ...(!isRefused && membersOf(context).every((node) => isUp(node) || isReplica(node))
+    ...(!isRefused &&
+    unreadableMoves(context).length === 0 &&
+    membersOf(context).every((node) => isUp(node) || isReplica(node))
       ? [offer('repair', {}, operate('fix', entry.name))]
       : []),
   ];

@@ -58,10 +58,15 @@ export function whyNoFill(from: string, to: string | null, context: OfferContext
 /** A running node that has a slot open for a move. */
 export function openSlotAt({
   servers,
-}: OfferContext): { readonly node: string; readonly slot: number } | null {
-  for (const { name, relations } of servers.filter(isUp)) {
+}: OfferContext): { readonly node: string; readonly slot: number; readonly nodes: readonly string[] } | null {
+  const running = servers.filter(isUp);
+  for (const { name, relations } of running) {
     const slot = relations.migrating[0] ?? relations.importing[0];
-    if (slot !== undefined) return { node: name, slot };
+    if (slot === undefined) continue;
+    const ends = running.filter(
+      ({ relations: { migrating, importing } }) => migrating.includes(slot) || importing.includes(slot),
+    );
+    return { node: name, slot, nodes: ends.map((end) => end.name) };
   }
   return null;
 }

@@ -1,14 +1,37 @@
-// The line that tells how far a gesture has come. Pure.
+// The lines that tell how far a gesture has come, and what it has left behind. Pure.
 import type { AnswerTo } from '../../engine';
+import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import type { ServerView } from '../run';
+import { openSlotAt } from './gestures';
+import type { OfferContext } from './offer';
+import { isAtomicMove } from './typed';
+import { unreadableMoves } from './versionOffers';
 
-export function reshardText(
-  { state, slots, total, keys }: AnswerTo<{ readonly kind: 'reshard' }>,
-  texts: GestureTexts,
-): string {
+type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+
+export function reshardText({ state, slots, total, keys, argv }: Reshard, texts: GestureTexts): string {
+  if (state === 'stopped' && isAtomicMove(argv)) return texts.unwatched(slots, keys);
   if (state !== 'running') return texts.ended[state](slots, keys);
   return total === null ? texts.reading : texts.running(slots, total, keys);
+}
+
+/** Below the line of a reshard that has ended. */
+export function reshardNotes(
+  { state, argv, error }: Reshard,
+  context: OfferContext,
+  texts: GestureTexts,
+): readonly string[] {
+  if (state === 'running') return [];
+  const open = openSlotAt(context);
+  const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
+  return [
+    error,
+    state === 'stopped' && isAtomicMove(argv) && texts.goesOn,
+    move &&
+      texts.cannotRead(move.target.name, versionName(move.target.version), versionName(move.source.version)),
+    open && texts.leftOpen(open.slot, open.nodes),
+  ].flatMap((note) => (note ? [note] : []));
 }
 
 /** Once the command is answered, the line names the master that the node has now: a sentinel may have changed it again. */

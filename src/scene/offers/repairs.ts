@@ -23,6 +23,7 @@ import {
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
 import { logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
+import { unreadableMoves } from './versionOffers';
 import {
   detachings,
   followings,
@@ -119,6 +120,8 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   ...forgottenMasters(context),
   ...slotFixes(context),
   ...deadEnds(context),
+  // Once the source has closed the slot, a fix brings back the keys that clients have written at the target.
+  ...unreadableMoves(context).flatMap(({ source }) => closings(source)),
   ...context.servers.flatMap(logins),
   ...context.servers.toSorted((a, b) => Number(a.linkUp) - Number(b.linkUp)).flatMap(upgrades),
   ...deadZones(context),

@@ -1,5 +1,6 @@
 // The commands of a gesture as lines for a shell, with real addresses and node IDs. Pure.
 import type { Action } from '../../engine/record';
+import { traitsOf } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots } from '../diagram/servers';
@@ -10,9 +11,12 @@ import type { OfferContext } from './offer';
 /** The operator's word for a move by hand (SPEC O10). It is no subcommand of redis-cli. */
 export const MOVE_SLOTS = 'move-slots';
 
+export const isAtomicMove = (argv: readonly string[]): boolean =>
+  argv.includes('--cluster-use-atomic-slot-migration');
+
 function lineAt(node: ServerView, command: string): string {
   const [host, port] = placeOf(node);
-  return `redis-cli ${host === '127.0.0.1' ? '' : `-h ${host} `}-p ${port} ${command}`;
+  return `${traitsOf(node).programPrefix}-cli ${host === '127.0.0.1' ? '' : `-h ${host} `}-p ${port} ${command}`;
 }
 
 export function typedLine(action: Action, context: OfferContext): string {
@@ -60,6 +64,17 @@ function keysText(keys: readonly string[], texts: GestureTexts): string {
   return keys.slice(0, mostKeys).map(shellKey).join(' ') + more;
 }
 
+/** O14. The source is told once, and then asked how far it has come. */
+function atomicLines(from: ServerView, to: ServerView, slots: string): readonly string[] {
+  const ranges = slots
+    .split(',')
+    .map((range) => (range.includes('-') ? range.replace('-', ' ') : `${range} ${range}`));
+  return [
+    lineAt(from, `CLUSTER MIGRATESLOTS SLOTSRANGE ${ranges.join(' ')} NODE ${to.id}`),
+    lineAt(from, 'CLUSTER GETSLOTMIGRATIONS'),
+  ];
+}
+
 /** A move by hand is shown by its first slot with keys. Slots without keys need no MIGRATE. */
 export function typedMove(
   { argv, migrated }: SeenMove,
@@ -74,6 +89,7 @@ export function typedMove(
   );
   const slot = migrated?.slot ?? Number.parseInt(argv[2] ?? '', 10);
   if (!from || !to) return { slot: null, lines: [] };
+  if (isAtomicMove(argv)) return { slot: null, lines: atomicLines(from, to, argv[2] ?? '') };
   const told = [
     to,
     from,

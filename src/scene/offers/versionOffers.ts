@@ -1,4 +1,4 @@
-// Offers to bring a dead process back as another version, and whether its data survives that. Pure.
+// Offers to bring a dead process back as another version, whether its data survives that, and moves that versions prevent. Pure.
 import {
   canCopy,
   canShareCluster,
@@ -7,7 +7,7 @@ import {
   versions,
   versionsAmong,
 } from '../../engine/versions';
-import type { NodeView } from '../run';
+import type { NodeView, ServerView } from '../run';
 import { offer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
@@ -47,3 +47,18 @@ export function staysReadable({ who, actions: [action] }: Offer, context: OfferC
   );
   return mayCopy && canStartOn({ reader: version, writer: node.version });
 }
+
+/** R27. The open slots whose target cannot read what MIGRATE sends. `--cluster fix` would send the same again. */
+export const unreadableMoves = ({
+  servers,
+}: OfferContext): readonly Readonly<Record<'source' | 'target', ServerView>>[] =>
+  servers
+    .filter(({ relations }) => relations.migrating.length > 0)
+    .flatMap((source) =>
+      servers
+        .filter(({ relations }) =>
+          relations.importing.some((slot) => source.relations.migrating.includes(slot)),
+        )
+        .filter(({ version }) => !canStartOn({ reader: version, writer: source.version }))
+        .map((target) => ({ source, target })),
+    );

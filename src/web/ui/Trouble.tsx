@@ -73,9 +73,11 @@ export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }
       <Notice
         key={problem.field}
         text={
-          problem.nearest
-            ? trouble.nearestVersion(problem.value, versionName(problem.nearest))
-            : trouble.valueFellBack(problem)
+          problem.instead
+            ? trouble.newerVersion(problem.value, versionName(problem.instead))
+            : problem.nearest
+              ? trouble.nearestVersion(problem.value, versionName(problem.nearest))
+              : trouble.valueFellBack(problem)
         }
         onClose={() => setClosed([...closed, problem.field])}
       />

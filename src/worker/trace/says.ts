@@ -1,7 +1,7 @@
 // What a message says, as a value. A heartbeat or a sentinel's routine request gets its meaning from what the receiver noted.
 // Boundary: no language; commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
-import type { Note, ServerMessage } from '../../engine';
+import type { Note, ServerMessage, SlotSync, SyncStep } from '../../engine';
 import { commandLine, replyLine } from '../wording';
 import { isSearch } from './recording';
 import type { Says, Sent } from './types';
@@ -93,6 +93,21 @@ function reply(
   return { type: body.type === 'error' ? 'error' : 'reply', text: replyLine(argv, body) };
 }
 
+const syncSteps: Partial<Readonly<Record<SyncStep, Says>>> = {
+  begin: { type: 'slotSnapshot' },
+  keys: { type: 'slotSnapshot' },
+  lastKeys: { type: 'slotSnapshot' },
+  writes: { type: 'slotWrites' },
+  paused: { type: 'slotPause' },
+  go: { type: 'slotHandover' },
+};
+
+/** Null unless it belongs to an atomic slot migration. */
+const slotSync = (message: { readonly kind: string }): Says | null =>
+  message.kind === 'slotSync'
+    ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
+    : null;
+
 /** `about` is the node whose failure the story asks about, since one heartbeat may report several. */
 export function saysOf(sent: Sent, about: string | null, reading: Reading): Says {
   const { message } = sent;
@@ -118,7 +133,7 @@ export function saysOf(sent: Sent, about: string | null, reading: Reading): Says
       const [fail, update] = [noteOf(sent, 'fail', reading), noteOf(sent, 'slotsUpdated', reading)];
       if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
       if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
-      return { type: 'packet', text: message.kind.toUpperCase() };
+      return slotSync(message) ?? { type: 'packet', text: message.kind.toUpperCase() };
     }
   }
 }

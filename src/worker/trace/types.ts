@@ -40,6 +40,10 @@ export interface Change extends Stamp {
 type Plain =
   | 'copy'
   | 'snapshot'
+  | 'slotSnapshot'
+  | 'slotWrites'
+  | 'slotPause'
+  | 'slotHandover'
   | 'voteRequest'
   | 'vote'
   | 'isDownYes'

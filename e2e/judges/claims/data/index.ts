@@ -8,6 +8,7 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { DataView, HotKey, Unreplicated } from '../../../../src/engine/survey/view';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { binsIn, ringFacts } from '../../../../src/scene/diagram/histogram';
+import { countHidden } from '../../../../src/engine/server/keyspace/imports';
 import { keyCountOf } from '../../../../src/scene/diagram/keyCounts';
 import { pileText, pilesIn } from '../../../../src/scene/diagram/piles';
 import { storeText, storesIn } from '../../../../src/scene/diagram/stores';
@@ -22,10 +23,11 @@ import { openMarks } from '../../openMarks';
 const serversOn = ({ run }: Screen): readonly SeenServer[] => serversOf(run.simulation.state);
 const figureIn = (text: string): number => Number(text.replaceAll(/\D/g, ''));
 
+/** As DBSIZE: the target of an atomic migration hides what it has got so far. */
 function keysOn(screen: Screen, name: string): number {
   let keys = 0;
   eachEntry(serverOf(screen, name).dataset, () => void keys++);
-  return keys;
+  return keys - countHidden(serverOf(screen, name).dataset);
 }
 
 function barClauses(bars: readonly number[], screen: Screen): Clauses {

@@ -239,10 +239,10 @@ function progress(screen: Screen, context: OfferContext): readonly Statement[] {
   function check(): string | null {
     if (isAtWork(truth.process('op').state) !== (state === 'running')) return `it is not ${state}`;
     if (total !== null && slots > total) return 'more slots have moved than were to';
-    const node = open && truth.cluster(open.node);
-    return !node || node.migrating.has(open.slot) || node.importing.has(open.slot)
-      ? null
-      : 'the slot is closed';
+    const isOpen = open?.nodes
+      .map((name) => truth.cluster(name))
+      .every((node) => node.migrating.has(open.slot) || node.importing.has(open.slot));
+    return isOpen === false ? 'the slot is closed' : null;
   }
   function checkInFork(): string | null {
     const copy = fork(screen);

@@ -52,7 +52,7 @@ test('a key moves with its slot, and expires on its new master', () => {
 
 test('a move says when it ended, and a redirect whose request it was', () => {
   const { story } = judged(cluster.replace('rate=10', 'rate=100'), reshard);
-  expect(story).toMatch(/n2 to n3 \/ The first slot moved at this time\. redis-cli ended \d\.\d.s later\./);
+  expect(story).toMatch(/n2 to n3 \/ The first slot moved at this time\. The command ended \d\.\d.s later\./);
   expect(story).toMatch(
     /moved to n\d \/ A background client asked for a key in slot \d+\. n\d owns that slot\./,
   );

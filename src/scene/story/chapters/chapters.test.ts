@@ -289,5 +289,7 @@ test('the commands of a scenario are not called the reader’s', () => {
   expect(told).toEqual(
     expect.arrayContaining(['The scenario sent CLUSTER FAILOVER to n4', 'n4 becomes master']),
   );
-  expect([...told, ...titles(play('atomic-migration', [], 7))].join()).not.toContain('You');
+  expect(
+    [...told, ...titles(play('atomic-migration', [], 7)), ...titles(play('reshard', [], 7))].join(),
+  ).not.toContain('You');
 });

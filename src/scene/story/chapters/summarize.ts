@@ -8,6 +8,7 @@ import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
 import { claimed } from './slotClaim';
 import { timeOf } from './time';
+import { isAction } from '../../../engine/actions/notes';
 import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
 import { isVersion, versionName } from '../../../engine/versions';
 import { migration } from './migration';
@@ -161,9 +162,11 @@ const summarizers: Summarizers<NotedType> = {
   asked,
   redirected,
   followed,
-  did: (chapter) => {
+  did: (chapter, scripted) => {
     const [end] = all(chapter, 'operatorDone');
-    return { outcome: end ? (end.ok ? 'finished' : 'failed') : null };
+    const [note] = chapter.notes;
+    const isScripted = isAction(note) && byWhom(note, scripted) === 'world';
+    return { outcome: end ? (end.ok ? 'finished' : 'failed') : null, ...(isScripted && { isScripted }) };
   },
   loaded: (chapter) => {
     const note = all(chapter, 'loaded')[0];

@@ -19,7 +19,14 @@ const withShortIds = (title: string): string => title.replace(NODE_ID, '$1…');
 export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogue): ChapterText {
   if (summary.type === 'did')
     return {
-      title: note ? withShortIds(words.whole(whoOf(words, note), plain(noteText(words, note)))) : '',
+      title: note
+        ? withShortIds(
+            words.whole(
+              summary.isScripted ? words.scenario : whoOf(words, note),
+              plain(noteText(words, note)),
+            ),
+          )
+        : '',
       line: summary.outcome ? words.chapters.operatorOutcomes[summary.outcome] : '',
     };
   const { summaries } = words.chapters;

@@ -6,9 +6,9 @@ import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
-import { isBareNow, openSlotAt } from '../../../scene/offers/gestures';
+import { isBareNow } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
-import { replicaText, reshardText } from '../../../scene/offers/progress';
+import { replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
 import { typedMove } from '../../../scene/offers/typed';
 import { controls, useLive, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
@@ -105,11 +105,10 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
   const context = useOfferContext();
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
-  const { state, slots, total, error } = seen;
+  const { state, slots, total } = seen;
   const isRunning = state === 'running';
   if (isClosed && !isRunning) return null;
   const { slot, lines } = typedMove(seen, context, texts);
-  const open = !isRunning && openSlotAt(context);
   const commands = (
     <>
       {slot !== null && <p>{texts.byHand(slot)}</p>}
@@ -123,11 +122,7 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
       layout={layout}
       text={reshardText(seen, texts)}
       spoken={isRunning ? reshardText({ ...seen, slots: 0, keys: 0 }, texts) : reshardText(seen, texts)}
-      notes={[
-        isRunning && !playing && texts.paused,
-        error || null,
-        open && texts.leftOpen(open.slot, open.node),
-      ]}
+      notes={[isRunning && !playing && texts.paused, ...reshardNotes(seen, context, texts)]}
       commands={commands}
       onStop={isRunning ? () => controls.kill(OPERATOR) : null}
       onClose={() => close(true)}

@@ -1,0 +1,80 @@
+// Moves of slots on the newer versions, and between two versions: what the box, the labels and the suggestions say.
+import { expect, test } from 'vitest';
+import type { Instant, Simulation } from '../../../../src/engine';
+import { answer } from '../../../../src/engine/insight';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { operate } from '../../../../src/scene/offers/offer';
+import { reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
+import { typedMove } from '../../../../src/scene/offers/typed';
+import { screenAfter } from '../labels/screenAfter';
+import { contextOf, textOf } from '../offers/press';
+
+const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);
+
+function boxAfter(lines: string, more?: (run: Simulation) => void) {
+  const { simulation, notes } = screenAfter(lines).run;
+  more?.(simulation);
+  const seen = simulation.read((state) => answer({ kind: 'reshard' }, { ...state, notes }));
+  if (seen?.kind !== 'reshard') throw new Error('no reshard');
+  const context = contextOf(simulation);
+  return {
+    simulation,
+    context,
+    typed: typedMove(seen, context, en.gestures),
+    said: () => [reshardText(seen, en.gestures), ...reshardNotes(seen, context, en.gestures)].join(' / '),
+  };
+}
+
+const world = 'cluster masters=3 replicas=1 cluster-node-timeout=2000 preload=1000 rate=0 seed=7';
+const move = 'operator move-slots n1 0-999 --cluster-from n1 --cluster-to n2';
+const valkey = `${world} version=valkey-9.1 rdb-key-save-delay=50000; run for=1s`;
+
+function moveAtomically(run: Simulation): void {
+  run.act(operate(...move.split(' ').slice(1), '--cluster-use-atomic-slot-migration'));
+  wait(run, 1);
+}
+
+test('an atomic move shows the command that was sent', () => {
+  const { typed, context } = boxAfter(valkey, moveAtomically);
+  expect(typed).toEqual({
+    slot: null,
+    lines: [
+      `valkey-cli -p 7000 CLUSTER MIGRATESLOTS SLOTSRANGE 0 999 NODE ${context.servers[1]?.id}`,
+      'valkey-cli -p 7000 CLUSTER GETSLOTMIGRATIONS',
+    ],
+  });
+});
+
+test('Stop ends the client, and not the atomic move', () => {
+  const { said } = boxAfter(valkey, (run) => {
+    moveAtomically(run);
+    run.act({ type: 'kill', id: 'op' });
+    wait(run, 6);
+  });
+  expect(said()).toMatch(/^valkey-cli stopped; 1,000 slots and \d+ keys moved \/ .* does not cancel/);
+});
+
+test('the keys that a target still hides are not in its label', () => {
+  const keysAfter = (time: string) =>
+    screenAfter(
+      `${world} version=redis-8.8 rdb-key-save-delay=50000; node n2 CLUSTER MIGRATION IMPORT 0 999; run for=${time}`,
+    ).run.simulation.survey().nodes[1]?.keys;
+  expect(keysAfter('2s')).toBe(keysAfter('1us'));
+});
+
+test('a move to a server of 7.0 names the versions and both ends, and the suggestions close the slot', () => {
+  const mixed = `${world} repl-diskless-sync-delay=0; kill n4; restart n4 version=valkey-9.1; run for=3s; node n4 CLUSTER FAILOVER; run for=2s`;
+  const { simulation, context, said } = boxAfter(`${mixed}; ${move.replaceAll('n1', 'n4')}; run for=3s`);
+  expect(nextOffers(context, null).map(({ kind }) => kind)).not.toContain('repair');
+  expect(said()).toMatch(/n2 runs Redis 7.0 and cannot read .* Valkey 9.1.* is still open on n2 and n4\./);
+  const pressed = [1, 2].map(() => {
+    const offer = nextOffers(contextOf(simulation), null).find(({ kind }) => kind !== 'upgrade');
+    for (const action of offer?.actions ?? []) simulation.act(action);
+    wait(simulation, 3);
+    return offer && textOf(offer);
+  });
+  expect(pressed).toEqual(['Cancel the slot migration on n4', 'Check the slots and repair them']);
+  const open = contextOf(simulation).servers.flatMap(({ relations: r }) => [...r.importing, ...r.migrating]);
+  expect(open).toEqual([]);
+});
