@@ -41,6 +41,7 @@ function holds(message: Message, says: Says, { simulation: { state } }: RandomRu
       'text' in says && says.text === (stepOf(message) ? 'CLUSTER SYNCSLOTS' : message.kind.toUpperCase()),
     slotSnapshot: () => ['begin', 'keys', 'lastKeys'].includes(stepOf(message)),
     slotWrites: () => stepOf(message) === 'writes',
+    slotCaughtUp: () => stepOf(message) === 'caughtUp',
     slotPause: () => stepOf(message) === 'paused',
     slotHandover: () => stepOf(message) === 'go',
     copy: () => message.kind === 'stream',

@@ -15,6 +15,7 @@ export const sequence: SequenceTexts = {
     snapshot: () => 'full copy',
     slotSnapshot: () => 'snapshot of the slots',
     slotWrites: () => 'writes since the snapshot',
+    slotCaughtUp: () => 'SYNCSLOTS: got snapshot, pause',
     slotPause: () => 'SYNCSLOTS: writes paused',
     slotHandover: () => 'SYNCSLOTS: take the slots',
     voteRequest: () => 'vote for me?',

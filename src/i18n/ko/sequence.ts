@@ -16,6 +16,7 @@ export const sequence: SequenceTexts = {
     snapshot: () => '전체 복사',
     slotSnapshot: () => '슬롯 스냅샷',
     slotWrites: () => '스냅샷 이후의 쓰기',
+    slotCaughtUp: () => 'SYNCSLOTS: 스냅샷 수신, 보류 요청',
     slotPause: () => 'SYNCSLOTS: 쓰기 보류',
     slotHandover: () => 'SYNCSLOTS: 슬롯 인계',
     voteRequest: () => '투표 요청',

@@ -44,7 +44,7 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   reshard: { steps: [], shows: 'moved' },
   'atomic-migration': { steps: [], shows: 'migration' },
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
-  upgrade: { steps: [], shows: 'copied' },
+  upgrade: { steps: [{ kind: 'upgrade', who: 'n1' }], shows: 'copied' },
 };
 
 export const guideOf = (preset: string | null): Guide | null => {

@@ -98,6 +98,7 @@ const syncSteps: Partial<Readonly<Record<SyncStep, Says>>> = {
   keys: { type: 'slotSnapshot' },
   lastKeys: { type: 'slotSnapshot' },
   writes: { type: 'slotWrites' },
+  caughtUp: { type: 'slotCaughtUp' },
   paused: { type: 'slotPause' },
   go: { type: 'slotHandover' },
 };

@@ -42,6 +42,7 @@ type Plain =
   | 'snapshot'
   | 'slotSnapshot'
   | 'slotWrites'
+  | 'slotCaughtUp'
   | 'slotPause'
   | 'slotHandover'
   | 'voteRequest'

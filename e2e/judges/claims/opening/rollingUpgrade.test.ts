@@ -5,6 +5,7 @@ import type { Instant, Simulation } from '../../../../src/engine';
 import type { Version } from '../../../../src/engine/versions';
 import { presetNamed, versioned } from '../../../../src/runs/share/presets';
 import { nextOffers } from '../../../../src/scene/offers/next';
+import { promptIn } from '../../../../src/scene/offers/prompt';
 import { contextOf } from '../offers/press';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);
@@ -39,6 +40,7 @@ describe.each(['redis-8.8', 'valkey-9.1'] as const)('to %s', (version) => {
 
   test('the suggestions upgrade the rest', () => {
     const run = rolled(version, 7);
+    expect(promptIn(contextOf(run), { notes: [], preset: 'upgrade' })).toBeNull();
     for (const who of ['n1', 'n2', 'n3']) {
       const offer = suggested(run);
       expect(offer).toMatchObject({ kind: 'upgrade', who });
