@@ -1,6 +1,6 @@
 // Atomic slot migrations under load, with faults at any of their events. The ledger is judged by the promises (P13) and by the
 // owners' keys at rest (P6 to P8), a checkpoint by the hash. Boundary: knows nothing of how the ledger follows a migration.
-import { converged, create, promises, whatIsWrongAtRest } from '../../src/engine';
+import { converged, create, promises, subReplicas, whatIsWrongAtRest } from '../../src/engine';
 import type { Action, Config, Instant, Note, Simulation, TimedAction } from '../../src/engine';
 import { drawMigration } from '../../src/node/cli/swarm/drawMigration';
 import type { DrawnMigration } from '../../src/node/cli/swarm/drawMigration';
@@ -90,8 +90,12 @@ function recover(run: Run): string | null {
   act(run, actionOf('heal'));
   const isMigrating = (): boolean => simulation.survey().nodes.some(({ migrations }) => migrations);
   wait(run, 8 * SECOND);
-  for (let left = 100; left > 0 && (converged(simulation.state) !== true || isMigrating()); left--)
+  for (let left = 100; left > 0 && (converged(simulation.state) !== true || isMigrating()); left--) {
+    // S6. A replica of a replica stays one until a person sends it elsewhere, as in the swarm.
+    for (const [name, master] of left === 50 ? subReplicas(simulation.state) : [])
+      act(run, actionOf(`node ${name} CLUSTER REPLICATE ${master}`));
     wait(run, SECOND);
+  }
   if (isMigrating()) return 'a migration does not end';
   const wrong = [converged(simulation.state), whatIsWrongAtRest(simulation.state)].find(
     (each) => each !== true,
