@@ -89,7 +89,7 @@ interface Said {
 /** N16. A real server has sent a packet to a node. */
 function onSaid(state: OutsideState, { socket, link, packet, cause }: Said, out: Outbox): void {
   const names = namesOf(state, out);
-  if (showsExtensions(packet)) link.isExtended = true;
+  if (showsExtensions(packet)) link.hasExtensions = true;
   const message = decode(packet, { ...wireOf(state, names), ip: link.ip, cause });
   const wrong = isUnreadable(message) ? message.wrong : wrongWith(state, message, names, out);
   if (wrong === null) return out.send(link.connection, message as BusMessage);
@@ -136,7 +136,7 @@ const wireOf = ({ startTime }: OutsideState, names: Wire['names']): Wire => ({
 });
 
 function onHeard(state: OutsideState, socket: number, message: BusMessage, out: Outbox): void {
-  const packet = encode(message, { ...wireOf(state, out), isPlain: !state.links.get(socket)?.isExtended });
+  const packet = encode(message, { ...wireOf(state, out), isPlain: !state.links.get(socket)?.hasExtensions });
   const by = out.ownerName(message.header.sender);
   note(out, { type: 'busHeard', socket, by, kind: message.kind, packet });
 }

@@ -9,7 +9,7 @@ export interface RealLink {
   /** A node is connecting, and the real server has not accepted or refused yet. */
   isAwaited: boolean;
   /** The real server has shown that it understands extensions. */
-  isExtended?: true;
+  hasExtensions?: true;
 }
 
 export interface OutsideState {
