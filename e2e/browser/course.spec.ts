@@ -47,6 +47,20 @@ test.describe('on a phone', () => {
     await expect(failure).toHaveCount(0);
     await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
   });
+
+  test('commands go to the same server after a failover, and when the task begins again', async ({
+    page,
+  }) => {
+    await openPage(page, '?lesson=partition&step=task&speed=100');
+    await page.getByRole('button', { name: 'Cut n1 off' }).tap();
+    await expect(page.locator('[data-node="n4"]')).toHaveAccessibleName(/^n4, master/);
+    await page.getByRole('button', { name: 'Heal the network' }).tap();
+    await expect(page.locator('[data-node="n1"]')).toHaveAccessibleName(/^n1, replica/);
+    await expect(page.getByLabel('Send to')).toHaveValue('n1');
+    await send(page, 'n2', 'PING');
+    await page.getByRole('alert').getByRole('button', { name: 'Start again' }).tap();
+    await expect(page.getByLabel('Send to')).toHaveValue('n1');
+  });
 });
 
 test('a case explains nothing until it is repaired, and the number chooses the server', async ({ page }) => {

@@ -12,6 +12,7 @@ export interface Author {
 
 export interface Submitted extends Author {
   readonly row: number;
+  readonly lesson: string;
   readonly seed: number;
   readonly at: number;
   /** The student's actions. */
@@ -68,7 +69,8 @@ const tests = [
 /** The strongest one, if any. */
 export function likenessOf(work: Submitted, earlier: readonly Submitted[]): readonly Likeness[] {
   for (const [kind, isAlike] of tests) {
-    const other = earlier.find((each) => isAlike(work, each));
+    const alike = earlier.filter((each) => isAlike(work, each));
+    const other = alike.find(({ lesson }) => lesson === work.lesson) ?? alike[0];
     if (other) return [{ kind, row: other.row }];
   }
   return [];

@@ -210,7 +210,7 @@ async function judgeRun(
   const { goal, own, remarks } = played;
   const isForeign = remarks.some(({ kind }) => kind === 'otherWorld' || kind === 'otherBeginning');
   if (task.lesson === OWN && task.fingerprint === undefined && isForeign) return { kind: 'otherLesson' };
-  const work = { ...author, seed: run.seed, at: run.at, own };
+  const work = { ...author, lesson: task.lesson, seed: run.seed, at: run.at, own };
   const likeness = likenessOf(work, earlier);
   earlier.push(work);
   const chosen = chosenIn(rubric, task);

@@ -98,7 +98,9 @@ export function Goal(props: Props) {
       <ul>
         {goal.map(
           ({ fact }, i) =>
-            (isAllGuards || !isGuard(fact) || (isRest && !holds[i])) && (
+            (isAllGuards ||
+              !isGuard(fact) ||
+              (!holds[i] && (isRest || (isSeen && counts(fact, 'deleted'))))) && (
               <li key={i} data-holds={holds[i]}>
                 {texts.fact(fact)}
                 {isSeen &&
