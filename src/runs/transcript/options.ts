@@ -29,7 +29,7 @@ type Directive =
   | `${string}${'-' | '_'}${string}`
   | `${'active' | 'append' | 'max' | 'rdb' | 'unixsocket'}${string}`
   | `${'acl' | 'log' | 'pid'}file`
-  | `master${'auth' | 'user'}`
+  | `${'master' | 'primary'}${'auth' | 'user'}`
   | `${'replica' | 'slave'}of`
   | 'bind'
   | 'daemonize'
@@ -38,6 +38,8 @@ type Directive =
   | 'dir'
   | 'hz'
   | 'loglevel'
+  | 'lookahead'
+  | 'mptcp'
   | 'requirepass'
   | 'save'
   | 'supervised'
