@@ -63,6 +63,13 @@ test.describe('on a phone', () => {
   });
 });
 
+test('a server that comes back does not take the commands from the one that had them', async ({ page }) => {
+  await openPage(page, '?lesson=replica&step=task');
+  await page.locator('.lesson').getByRole('button', { name: 'Bring n1 back' }).click();
+  await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
+  await expect(page.getByLabel('Send to')).toHaveValue('n2');
+});
+
 test('a case explains nothing until it is repaired, and the number chooses the server', async ({ page }) => {
   await openPage(page, '?lesson=case-night&step=task&seed=8');
   await expect(page.locator('.headline')).toHaveText('Repair the cluster');

@@ -17,7 +17,7 @@ import { inSight } from './inSight';
 const ANY = '';
 const SKIPPED_S = 5;
 
-/** Until the student chooses a server or sends a command, it is the first one that runs, whatever its role. So it is when the task begins again. */
+/** Until the student chooses a server or sends a command, it is the same one as long as that runs. A task that begins again forgets both. */
 function useTarget(follows: boolean) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
@@ -27,13 +27,17 @@ function useTarget(follows: boolean) {
     setSelected(selection);
     if (nodes.some(({ name }) => name === selection)) choose(selection);
   }
+  const [usual, setUsual] = useState<string | null>(null);
   const acted = useStore(hasActed);
   const [hadActed, setHadActed] = useState(acted);
   if (acted !== hadActed) {
     setHadActed(acted);
     if (!acted) choose(follows ? ANY : null);
   }
-  const chosen = wish ?? usualTarget(nodes, nodes.find(({ process }) => process === 'up')?.name ?? null);
+  const running = nodes.filter(({ process }) => process === 'up').map(({ name }) => name);
+  const first = (acted && usual !== null && running.includes(usual) ? usual : running[0]) ?? null;
+  if (first !== usual) setUsual(first);
+  const chosen = wish ?? usualTarget(nodes, first);
   const server = nodes.find(({ name }) => name === (chosen === ANY ? usualTarget(nodes, null) : chosen));
   return { nodes, follows, choose, chosen, server };
 }
