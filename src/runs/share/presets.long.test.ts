@@ -31,7 +31,10 @@ describe.each(presets)('$name', (preset) => {
     const masters = player.simulation.survey().nodes.filter(({ role }) => role === 'master');
     expect(masters.reduce((sum, { keys }) => sum + keys, 0)).toBe(player.simulation.config.keys);
   });
+});
 
+// An upgrade copies the data, which takes time. It was never published without them.
+describe.each(presets.filter(({ name }) => name !== 'upgrade'))('$name', (preset) => {
   test.each([
     [7, 2_000_000],
     [1, 0],
