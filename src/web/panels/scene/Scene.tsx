@@ -51,6 +51,19 @@ function useView({ view, looks = true }: Props): ReactNode {
   return view ?? (isChosen && looks && !isStoryHidden ? <Sequence looks /> : null);
 }
 
+/** The node whose menu is open. */
+function usePressed() {
+  const [pressed, press] = useState<string | null>(null);
+  const close = useCallback(() => press(null), []);
+  // In a case there is no menu, and none may open later for a press of that time.
+  const onPress = useCallback(
+    (name: string | null) =>
+      press((old) => (old === name || useStepScene.getState().isStoryHidden ? null : name)),
+    [],
+  );
+  return { pressed, close, onPress };
+}
+
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const view = useView(props);
@@ -62,14 +75,7 @@ export function Scene(props: Props) {
   const measure = useCallback((scene: HTMLElement | null) => {
     if (scene) setFirstWidth(scene.clientWidth);
   }, []);
-  const [pressed, press] = useState<string | null>(null);
-  const close = useCallback(() => press(null), []);
-  // In a case there is no menu, and none may open later for a press of that time.
-  const onPress = useCallback(
-    (name: string | null) =>
-      press((old) => (old === name || useStepScene.getState().isStoryHidden ? null : name)),
-    [],
-  );
+  const { pressed, close, onPress } = usePressed();
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
