@@ -331,7 +331,8 @@ export const summaries: ChapterTexts['summaries'] = {
       how === 'hard' ? 'It has a new ID and knows no other node.' : 'It knows no other node.',
   },
   asked: {
-    title: ({ who, command, by }) => `${by === 'chaos' ? 'Chaos' : by === 'world' ? 'The scenario' : 'You'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
+    title: ({ who, command, by }) =>
+      `${by === 'chaos' ? 'Chaos' : by === 'world' ? 'The scenario' : 'You'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),
