@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { versions } from '../../engine/versions';
+import { isVersion, versions } from '../../engine/versions';
 import type { Config } from '../../engine/config';
 import { isConfigError, MAX_SEED, parseConfig } from '../../engine/config';
 import { otherWorld, pairs } from './compared';
-import { comparables, firstPresets, presetNamed, presetNames, presets } from './presets';
+import { comparables, firstPresets, presetNamed, presetNames, presets, runsOn } from './presets';
 import { controlSets, parseQuery, printQuery, themes } from './query';
 import { frameCode, playerCode } from './snippet';
 import { languageCodes } from './languages';
@@ -211,6 +211,9 @@ describe('the query', () => {
     });
     fc.assert(
       fc.property(query, (given) => {
+        const preset = presetNamed(given.scenario ?? '');
+        // A version on which the scenario does not run gets a notice.
+        fc.pre([given.version, given.compare].every((one) => !isVersion(one) || runsOn(preset, one)));
         expect(parseQuery(printQuery(given))).toEqual({ ...given, problems: [] });
       }),
     );
