@@ -28,7 +28,7 @@ interface Props {
 const counts = (fact: Fact, ...names: readonly string[]): boolean =>
   fact.kind === 'count' && names.includes(fact.count);
 
-/** These only rule out wrong repairs. They are listed when nothing else is in the way. */
+/** These only rule out wrong repairs. They are listed when nothing else is in the way; a deletion is listed at once. */
 const isGuard = (fact: Fact): boolean =>
   fact.kind === 'count' &&
   fact.than?.number === 0 &&

@@ -17,7 +17,7 @@ import { inSight } from './inSight';
 const ANY = '';
 const SKIPPED_S = 5;
 
-/** Until the student chooses a server or sends a command, it is the same one as long as that runs. A task that begins again forgets both. */
+/** The server that gets the commands. It changes only if the student chooses another, or if it stops before her first command. Start again resets it. */
 function useTarget(follows: boolean) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);

@@ -55,7 +55,7 @@ function useView({ view, looks = true }: Props): ReactNode {
 function usePressed() {
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
-  // In a case there is no menu, and none may open later for a press of that time.
+  // A case has no menus. A press during it must not open one when it is solved.
   const onPress = useCallback(
     (name: string | null) =>
       press((old) => (old === name || useStepScene.getState().isStoryHidden ? null : name)),
