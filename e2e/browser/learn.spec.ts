@@ -102,6 +102,22 @@ test('by keyboard alone a student predicts, sees what happens, and reads on wher
   expect(await seriousViolations(page)).toEqual([]);
 });
 
+test('Enter has the chosen answer played, and a question that was answered before can be passed', async ({
+  page,
+}) => {
+  await openLesson(page, 2);
+  await expect(button(page, 'Next')).toHaveCount(0);
+  await page.getByRole('radio', { name: 'n4, its replica' }).focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.answer')).toBeFocused();
+  await button(page, 'Next').click();
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(button(page, 'Kill n1 and see')).toBeVisible();
+  await button(page, 'Next').click();
+  await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();
+});
+
 test('a task counts any way to its goal, and shows which part of it holds', async ({ page }) => {
   await openLesson(page, 3);
   const fact = (text: string) => page.getByRole('listitem').filter({ hasText: text });

@@ -5,25 +5,49 @@ import type { Unlinked } from '../lessons/owners';
 import { matchOf, missingIn } from '../lessons/roster';
 import type { Roster, Student } from '../lessons/roster';
 import type { LessonTally } from '../lessons/tally';
-import type { Row } from '../lessons/verdict';
+import type { Judged, Row } from '../lessons/verdict';
 import { toCsv } from '../runs/share/csv';
 
-export const columns = ['row', 'beside', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
-export type Cells = Readonly<Record<(typeof columns)[number], string>>;
+const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
+export type Column = (typeof allColumns)[number];
+/** Programs read these from `check --csv`. */
+export const fixedColumns = allColumns.filter((column) => column !== 'lesson');
+export type Cells = Readonly<Record<Column, string>>;
 /** The first line has the headings. */
 export type Table = readonly (readonly string[])[];
 
-const empty: Cells = { row: '', beside: '', goal: '', predictions: '', actions: '', seed: '', remarks: '' };
+const empty: Cells = {
+  row: '',
+  beside: '',
+  lesson: '',
+  goal: '',
+  predictions: '',
+  actions: '',
+  seed: '',
+  remarks: '',
+};
 
-export function cellsOf(row: Row, texts: ClassTexts, students: readonly Student[] = []): Cells {
+/** The lesson gets a column only where the rows differ in it. */
+export const columnsOf = (lines: readonly Cells[]): readonly Column[] =>
+  new Set(lines.map(({ lesson }) => lesson).filter(Boolean)).size > 1 ? allColumns : fixedColumns;
+
+export function cellsOf(
+  row: Row,
+  texts: ClassTexts,
+  students: readonly Student[] = [],
+  lessonTitle: (verdict: Judged) => string = ({ lesson }) => lesson,
+): Cells {
   const { verdict, number } = row;
-  const known = { ...empty, row: String(row.row), beside: row.beside, seed: String(number ?? '') };
+  const match = matchOf(row, students);
+  const beside = row.beside || (match.kind === 'found' ? match.student.name : '');
+  const known = { ...empty, row: String(row.row), beside, seed: String(number ?? '') };
   const owner = ownerRemarks(row, texts, students);
   if (verdict.kind !== 'judged') return { ...known, remarks: [...owner, texts.unjudged(verdict)].join('; ') };
   const { goal, predictions, actions, seed, remarks } = verdict;
   const right = predictions.filter((one) => one === 'right').length;
   return {
     ...known,
+    lesson: lessonTitle(verdict),
     goal: texts.goal[goal],
     predictions: predictions.length > 0 ? texts.predictions(right, predictions.length) : '',
     actions: String(actions),
@@ -36,7 +60,8 @@ function ownerRemarks(row: Row, { owner }: ClassTexts, students: readonly Studen
   const match = matchOf(row, students);
   switch (match.kind) {
     case 'found':
-      return match.by === 'number' ? [owner.byNumber(match.student.name)] : [];
+      if (match.by !== 'number') return [];
+      return [row.beside ? owner.byNumber(match.student.name) : owner.namedByNumber];
     case 'mixed':
       return [owner.otherNumber(match.other.name)];
     case 'several':
@@ -74,7 +99,7 @@ export function missingCells(
   ].map((cells) => ({ ...empty, ...cells }));
 }
 
-export const tableOf = (lines: readonly Cells[], texts: ClassTexts): Table =>
+export const tableOf = (lines: readonly Cells[], texts: ClassTexts, columns = columnsOf(lines)): Table =>
   [texts.columns, ...lines].map((cells) => columns.map((column) => cells[column]));
 
 export const titleOf = (

@@ -77,6 +77,7 @@ export interface ClassTexts {
     readonly unclear: (near: readonly string[]) => string;
     readonly several: (names: readonly string[]) => string;
     readonly byNumber: (name: string) => string;
+    readonly namedByNumber: string;
     readonly otherNumber: (name: string) => string;
     readonly numbers: (range: string) => string;
     readonly notListed: string;
@@ -97,6 +98,7 @@ export interface ClassTexts {
   readonly columns: {
     readonly row: string;
     readonly beside: string;
+    readonly lesson: string;
     readonly goal: string;
     readonly predictions: string;
     readonly actions: string;

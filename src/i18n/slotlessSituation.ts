@@ -133,7 +133,12 @@ interface OfServers {
     readonly awaited: (About & { readonly away: Away }) | null;
   };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
-  readonly oldAddress: About & { readonly master: string; readonly readable: boolean };
+  readonly oldAddress: About & {
+    readonly master: string;
+    readonly readable: boolean;
+    /** It runs as a replica, and may never have been the master. */
+    readonly isReplica: boolean;
+  };
   /** The server that should be the master is a replica. `isLast`: no other master runs. */
   readonly noMaster: About & {
     readonly served: boolean;

@@ -30,6 +30,19 @@ interface Sheet extends Author {
   answers: Judged['answers'];
 }
 
+const ownLessonOf = ({ lesson, fingerprint }: Judged, own: Course['own']): Lesson | undefined =>
+  own?.find((each) => lesson === OWN && fingerprintOf(each) === fingerprint);
+
+/** The title of the lesson by which a link was judged. */
+export function lessonTitle(
+  verdict: Judged,
+  own: Course['own'],
+  builtIn: ReadonlyMap<string, Lesson>,
+): string {
+  const lesson = ownLessonOf(verdict, own) ?? builtIn.get(verdict.lesson);
+  return lesson ? plainText(lesson.title) : verdict.lesson;
+}
+
 /** One for each lesson and version that has questions. `builtIn` has the words of today's lessons. */
 export function tally(
   rows: readonly Row[],
@@ -44,8 +57,9 @@ export function tally(
     groups.set(key, group);
     add({ beside, number, by, answers: verdict.answers }, group.sheets);
   }
-  return [...groups.values()].map(({ verdict: { lesson: name, version, fingerprint }, sheets }) => {
-    const own = course.own?.find((each) => name === OWN && fingerprintOf(each) === fingerprint);
+  return [...groups.values()].map(({ verdict, sheets }) => {
+    const { lesson: name, version } = verdict;
+    const own = ownLessonOf(verdict, course.own);
     const lesson = own ?? builtIn.get(name);
     const rubric = own ? rubricOf(own) : course.versionsOf(name).find((each) => each.version === version);
     const questions = stepsIn(rubric)
@@ -56,7 +70,7 @@ export function tally(
           sheets.map(({ answers }) => answers[i] ?? null),
         ),
       );
-    const title = lesson ? plainText(lesson.title) : name;
+    const title = lessonTitle(verdict, course.own, builtIn);
     return { lesson: name, version, title, students: sheets.length, questions };
   });
 }

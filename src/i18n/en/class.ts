@@ -77,6 +77,7 @@ export const classTexts: ClassTexts = {
     unclear: (near) => `unclear whose link this is (near ${near.join(' / ')})`,
     several: (names) => `fits several students: ${names.join(' / ')}`,
     byNumber: (name) => `${name}, by the number`,
+    namedByNumber: 'name from your list, by the number',
     otherNumber: (name) => `this number was given to ${name}`,
     numbers: (range) => `(number ${range})`,
     notListed: 'not found in your list of names',
@@ -96,6 +97,7 @@ export const classTexts: ClassTexts = {
   columns: {
     row: 'No.',
     beside: 'Beside the link',
+    lesson: 'Lesson',
     goal: 'Goal',
     predictions: 'Right predictions',
     actions: 'Actions',

@@ -77,6 +77,7 @@ export const classTexts: ClassTexts = {
     unclear: (near) => `제출자 불분명(주변 내용: ${near.join(' / ')})`,
     several: (names) => `해당하는 학생이 여러 명(${names.join(' / ')})`,
     byNumber: (name) => `${name}(번호로 확인)`,
+    namedByNumber: '명단에서 번호로 찾은 이름',
     otherNumber: (name) => `${name} 학생에게 준 번호`,
     numbers: (range) => `(${range}번)`,
     notListed: '명단에서 찾을 수 없음',
@@ -96,6 +97,7 @@ export const classTexts: ClassTexts = {
   columns: {
     row: '행',
     beside: '링크 옆 내용',
+    lesson: '레슨',
     goal: '목표',
     predictions: '맞힌 예측',
     actions: '조작',

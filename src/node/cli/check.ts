@@ -3,6 +3,7 @@
 import { basename } from 'node:path';
 import {
   cellsOf,
+  fixedColumns,
   isUnclear,
   missingCells,
   printTable,
@@ -20,7 +21,7 @@ import { engineOver } from '../../lessons/replay';
 import { missingIn, readStudents } from '../../lessons/roster';
 import type { Student } from '../../lessons/roster';
 import { rubricOf } from '../../lessons/rubric';
-import { tally } from '../../lessons/tally';
+import { lessonTitle, tally } from '../../lessons/tally';
 import type { LessonTally } from '../../lessons/tally';
 import { judge } from '../../lessons/verdict';
 import type { Course, Row } from '../../lessons/verdict';
@@ -50,7 +51,9 @@ export async function check({ files: [file = '-'], flags, values, lists }: Argum
     rows.push(row);
     if (isJson && !isSummary) process.stdout.write(`${JSON.stringify(row)}\n`);
   }
-  const handed = rows.map((row) => cellsOf(row, texts, students));
+  const handed = rows.map((row) =>
+    cellsOf(row, texts, students, (verdict) => lessonTitle(verdict, course.own, builtIn)),
+  );
   const missing = missingCells(rows, unlinked, course, texts);
   const tallies = tally(rows, course, builtIn);
   if (isJson && isSummary)
@@ -59,7 +62,7 @@ export async function check({ files: [file = '-'], flags, values, lists }: Argum
     );
   else if (isJson || (isCsv && !isSummary)) {
     // Programs count on one row for each link.
-    if (isCsv) process.stdout.write(printTable(tableOf(handed, texts), ','));
+    if (isCsv) process.stdout.write(printTable(tableOf(handed, texts, fixedColumns), ','));
     for (const { beside, remarks } of missing) warn(name, `${beside}: ${remarks}`);
   } else {
     const print = isCsv ? (table: Table) => printTable(table, ',') : aligned;

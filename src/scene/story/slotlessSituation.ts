@@ -116,10 +116,13 @@ function masterless({
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
-function oldAddress({ ring, master, readable }: Group): SlotlessSituation | null {
+function oldAddress({ ring, master, nodes, readable }: Group): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
+  const isReplica = nodes.some(
+    (node) => node.name === blocker?.node && isUp(node) && node.role === 'replica',
+  );
   return blocker?.cause === 'oldAddress' && blocker.node !== null && master.isEndpoint === false
-    ? { type: 'oldAddress', node: blocker.node, master: master.name, readable }
+    ? { type: 'oldAddress', node: blocker.node, master: master.name, readable, isReplica }
     : null;
 }
 

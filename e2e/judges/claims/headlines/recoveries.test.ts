@@ -92,7 +92,7 @@ test.each([
   ['a swap that begins with the master', [demote, 1, promote]],
 ])('in the lab, clients keep the old address after %s', { timeout: 30_000 }, (_, swap) => {
   const steps = [...pair, ...swap, 6, '$ redis-cli set a 1', 1];
-  expect(lastOf('lab', ...steps)).toMatch(/^Clients still use the address of 6379/);
+  expect(lastOf('lab', ...steps)).toMatch(/^Clients write to 6379, which is a replica/);
   expect(lastOf('lab', ...steps, '$ redis-cli -p 6380 set a 1', 1)).toMatch(/^6380 is the new master/);
 });
 
@@ -100,18 +100,24 @@ test('a workload that starts after a FAILOVER is given the new master, and stays
   const steps = [...pair, '$ redis-cli failover', 2, 'workload rate=10', 2];
   expect(lastOf('lab', ...steps)).toMatch(/^6380 is the new master/);
   expect(lastOf('lab', ...steps, '$ redis-cli -p 6380 failover', 2)).toMatch(
-    /^Clients still use the address of 6380/,
+    /^Clients write to 6380, which is a replica/,
   );
 });
 
 test('a first server that is made a replica while the lab is set up is no outage', () => {
   const steps = ['$ redis-server & redis-server --port 6380 &', 1, demote, 7];
-  expect(lastOf('lab', ...steps)).not.toMatch(/Clients still use|without service/);
+  expect(lastOf('lab', ...steps)).not.toMatch(/Clients still use|Clients write to|without service/);
 });
 
 test.each([
   ['FAILOVER', ['node n1 FAILOVER']],
   ['a swap', ['node n2 REPLICAOF NO ONE', 1, 'node n1 REPLICAOF 127.0.0.1 7001']],
 ])('outside the lab, clients keep the old address after %s', (_, swap) => {
-  expect(lastOf('replication replicas=1', 1, ...swap, 3)).toMatch(/^Clients still use the address of n1/);
+  expect(lastOf('replication replicas=1', 1, ...swap, 3)).toMatch(/^Clients write to n1, which is a replica/);
+});
+
+test('clients that are pointed at a replica are not told that the master has changed', () => {
+  expect(lastOf('replication replicas=1 rate=10', 1, 'repoint n2', 2)).toMatch(
+    /^Clients write to n2, which is a replica .* n1 is the master, but/,
+  );
 });

@@ -66,7 +66,7 @@ test.each<[what: string, lines: string, said: string[]]>([
   [
     'clients have the address of a dead master',
     `${promoted}; run for=1s`,
-    ['n2: clients use an old address'],
+    ['n2: clients use another address'],
   ],
   [
     'they were given the new one',
@@ -77,7 +77,7 @@ test.each<[what: string, lines: string, said: string[]]>([
   [
     'servers have names',
     `${named}; kill cache-0; node cache-1 REPLICAOF NO ONE`,
-    ['cache-0: former master', 'cache-1: clients use an old address'],
+    ['cache-0: former master', 'cache-1: clients use another address'],
   ],
   [
     'sentinels go back to a master that never was a replica',

@@ -128,7 +128,8 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   oldAddress: {
-    now: ({ node, master, readable }, screen) => ({
+    now: ({ node, master, readable, isReplica }, screen) => ({
+      'it says whether they use a replica': isReplica === replicasIn(screen).includes(node),
       'it says whether reads fail': readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),
       'writes fail there': serviceOf(screen).every(({ blocker }) => blocker?.node === node),
       'that is a master': isMaster(screen, master),

@@ -74,9 +74,11 @@ export const situations: SlotlessSituationTexts = {
             : 'No replica is running that could take its place.',
         }[hope],
   }),
-  oldAddress: ({ node, master, readable }) => ({
-    headline: `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
-    line: `${readable ? 'Their writes' : 'Reads and writes'} fail. ${master} ${node === master ? 'has a new one' : 'is the master now'}, but you have to point them at it.`,
+  oldAddress: ({ node, master, readable, isReplica }) => ({
+    headline: isReplica
+      ? `Clients write to ${node}, which is a replica`
+      : `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
+    line: `${readable ? 'Their writes' : 'Reads and writes'} fail. ${master} ${node === master ? 'has a new one' : `is the master${isReplica ? '' : ' now'}`}, but you have to point them at it.`,
   }),
   noMaster: ({ node, served, readable, isLast }) => ({
     headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,

@@ -71,8 +71,10 @@ export const situations: SlotlessSituationTexts = {
           none: all ? '요청을 처리할 서버가 없습니다.' : '실행 중인 레플리카가 없어 승격할 수 없습니다.',
         }[hope],
   }),
-  oldAddress: ({ node, master, readable }) => ({
-    headline: `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
+  oldAddress: ({ node, master, readable, isReplica }) => ({
+    headline: isReplica
+      ? `클라이언트가 레플리카 ${node}에 쓰기를 보냅니다`
+      : `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
     line: `${readable ? '' : '읽기와 '}쓰기가 실패합니다. 접속 주소를 ${node === master ? '새 주소로' : `현재 마스터 ${josa(master, '으로/로')}`} 직접 바꿔야 합니다.`,
   }),
   noMaster: ({ node, served, readable, isLast }) => ({

@@ -15,9 +15,12 @@ interface Props {
   readonly stepState: StepState;
   /** No event answers it. */
   readonly isKnowledge: boolean;
+  /** Enter was pressed on the chosen answer. */
+  readonly onSubmit: () => void;
 }
 
-export function Question({ question, place, isKnowledge, stepState: { chosen, phase, isOther } }: Props) {
+export function Question({ question, place, isKnowledge, onSubmit, stepState }: Props) {
+  const { chosen, phase, isOther } = stepState;
   const texts = useWords().learn;
   const isAnswered = phase === 'answered' && !isOther;
   const right = question.answers.findIndex(({ isRight }) => isRight);
@@ -36,6 +39,11 @@ export function Question({ question, place, isKnowledge, stepState: { chosen, ph
             name="prediction"
             checked={chosen === i}
             onChange={() => updateStepState(place, { chosen: i })}
+            onKeyDown={({ key, repeat }) => {
+              if (key !== 'Enter' || repeat) return;
+              if (chosen === i) onSubmit();
+              else updateStepState(place, { chosen: i });
+            }}
           />
           <span>
             {labels[i]}

@@ -1,5 +1,6 @@
 // One step of a lesson: what there is to see, a prediction, the button that has the scene answer, and then why.
 import { useEffect, useRef } from 'react';
+import { useStore as useValue } from 'zustand';
 import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
@@ -8,7 +9,7 @@ import { inSight } from './inSight';
 import { hidesStory, usesTerminal } from './lessons';
 import type { LocatedStep } from './lessons';
 import { check, run, toEnd } from './moves';
-import { Next } from './Next';
+import { Next, goOn } from './Next';
 import type { After } from './Next';
 import { Prose } from './Prose';
 import { Question } from './Question';
@@ -16,6 +17,7 @@ import { useStepState } from './stepState';
 import type { StepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { useFirstAct, useRange } from './useLesson';
+import { firstAnswer, work } from './work';
 
 interface Props {
   readonly located: LocatedStep;
@@ -23,25 +25,35 @@ interface Props {
   readonly after: After;
 }
 
+const submit = ({ step }: LocatedStep, place: LessonPlace): void =>
+  step.does ? void run(place) : check(place);
+
 /** It appears with a prediction, and stays while the scene answers. */
-function Do({
-  located: { step },
-  place,
-  stepState: { phase, chosen },
-}: Omit<Props, 'after'> & { stepState: StepState }) {
+function Do({ located, place, after, stepState: { phase, chosen } }: Props & { stepState: StepState }) {
   const texts = useWords().learn;
+  const { step } = located;
+  const wasAnswered = useValue(work, (all) => firstAnswer(all, place) !== undefined);
   const isPlaying = phase === 'playing';
-  if (step.question ? chosen === null : !step.does) return null;
+  const canSubmit = step.question ? chosen !== null : step.does !== null;
+  const canSkip = step.question && wasAnswered && !isPlaying && after?.type === 'step';
+  if (!canSubmit && !canSkip) return null;
   return (
-    <div className="lesson-acts" ref={step.question ? inSight : undefined}>
-      <button
-        type="button"
-        className="primary"
-        aria-disabled={isPlaying}
-        onClick={() => isPlaying || (step.does ? void run(place) : check(place))}
-      >
-        {step.does ? plainText(step.does.label ?? texts.run) : texts.knowledge.check}
-      </button>
+    <div className="lesson-acts" ref={step.question && canSubmit ? inSight : undefined}>
+      {canSubmit && (
+        <button
+          type="button"
+          className="primary"
+          aria-disabled={isPlaying}
+          onClick={() => isPlaying || submit(located, place)}
+        >
+          {step.does ? plainText(step.does.label ?? texts.run) : texts.knowledge.check}
+        </button>
+      )}
+      {canSkip && (
+        <button type="button" className="soft" onClick={() => goOn(place, after)}>
+          {texts.next}
+        </button>
+      )}
       {isPlaying && (
         <button type="button" className="quiet" onClick={() => void toEnd(place)}>
           {texts.toEnd}
@@ -100,10 +112,20 @@ export function Step({ located, place, after }: Props) {
     <>
       <Prose text={challenge ? [...text, ...because] : text} />
       {!challenge && !does && hidesStory(located) && <Search />}
-      {question && <Question question={question} place={place} stepState={stepState} isKnowledge={!does} />}
+      {question && (
+        <Question
+          question={question}
+          place={place}
+          stepState={stepState}
+          isKnowledge={!does}
+          onSubmit={() => submit(located, place)}
+        />
+      )}
       {isTyped && <StepTerminal isReadOnly />}
       {challenge && <Challenge located={located} challenge={challenge} place={place} stepState={stepState} />}
-      {!challenge && !isAnswered && <Do located={located} place={place} stepState={stepState} />}
+      {!challenge && !isAnswered && (
+        <Do located={located} place={place} after={after} stepState={stepState} />
+      )}
       {!challenge && isAnswered && <Answer located={located} place={place} stepState={stepState} />}
       {isOver && (
         <Next place={place} after={after} stepState={stepState} hasEvent={does !== null && !challenge} />

@@ -1,6 +1,6 @@
 // Who does the lesson: the student's number, and a new student at a shared browser. A number changes nothing that was done.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { FormEvent, ReactNode } from 'react';
+import type { FormEvent, MouseEvent, ReactNode } from 'react';
 import { useStore as useValue } from 'zustand';
 import { MAX_SEED } from '../../../engine/config';
 import { NUMBERED } from '../../../lessons/handedIn';
@@ -126,6 +126,10 @@ export function WhoseWork({
     onBegun?.();
     void goTo({ ...place, seed });
   };
+  const claim = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    currentTarget.closest('.hand-in')?.querySelector('input')?.focus(); // this button goes
+    claimWork(place.seed);
+  };
   return (
     <div className="student-whose">
       <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, onPage)}</p>
@@ -135,7 +139,7 @@ export function WhoseWork({
           {texts.goOnAs(number)}
         </button>
       )}
-      <button type="button" className="soft" onClick={() => claimWork(place.seed)}>
+      <button type="button" className="soft" onClick={claim}>
         {texts.mine(onPage)}
       </button>
       <NewStudent place={place} {...(onBegun && { onBegun })} />

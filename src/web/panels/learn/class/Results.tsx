@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react';
 import {
   cellsOf,
-  columns,
+  columnsOf,
   isUnclear,
   missingCells,
   printTable,
@@ -10,14 +10,14 @@ import {
   tableOf,
   titleOf,
 } from '../../../../export/classTable';
-import type { Cells, Table } from '../../../../export/classTable';
+import type { Cells, Column, Table } from '../../../../export/classTable';
 import { builtInLessons, versionsOf } from '../../../../lessons/known';
 import type { Lesson } from '../../../../lessons/lesson';
 import type { PastedList } from '../../../../lessons/pasted';
 import type { Roster } from '../../../../lessons/roster';
-import { tally } from '../../../../lessons/tally';
+import { lessonTitle, tally } from '../../../../lessons/tally';
 import { checkNumber } from '../../../../lessons/verdict';
-import type { Row } from '../../../../lessons/verdict';
+import type { Judged, Row } from '../../../../lessons/verdict';
 import { copy } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
 
@@ -33,8 +33,14 @@ const Head = ({ names }: { readonly names: readonly string[] }) => (
   </thead>
 );
 
+interface LineProps {
+  readonly cells: Cells;
+  readonly columns: readonly Column[];
+  readonly row: Row | undefined;
+}
+
 /** The number of a row opens its run in a tab of its own. A missing student has no `row`. */
-function Line({ cells, row }: { readonly cells: Cells; readonly row: Row | undefined }) {
+function Line({ cells, columns, row }: LineProps) {
   const { open } = useWords().classTexts.handed;
   const isReached = row?.verdict.kind === 'judged' && row.verdict.reached === true;
   return (
@@ -54,7 +60,9 @@ function Line({ cells, row }: { readonly cells: Cells; readonly row: Row | undef
         )}
       </td>
       {columns.slice(1).map((column) => (
-        <td key={column}>{cells[column]}</td>
+        <td key={column} data-column={column}>
+          {cells[column]}
+        </td>
       ))}
     </tr>
   );
@@ -113,10 +121,12 @@ interface Props {
 export function Results({ rows, list, roster, own }: Props) {
   const { classTexts: texts, language } = useWords();
   const isDone = rows.length === list.links.length;
+  const titled = (verdict: Judged) => lessonTitle(verdict, own, builtInLessons(language));
   const lines = [
-    ...rows.map((row) => cellsOf(checkNumber(row, roster), texts, roster.students)),
+    ...rows.map((row) => cellsOf(checkNumber(row, roster), texts, roster.students, titled)),
     ...(isDone ? missingCells(rows, list.unlinked, roster, texts) : []),
   ];
+  const columns = columnsOf(lines);
   const tallies = useMemo(
     () => (isDone ? tally(rows, { versionsOf, own }, builtInLessons(language)) : []),
     [isDone, rows, own, language],
@@ -133,7 +143,7 @@ export function Results({ rows, list, roster, own }: Props) {
           <Head names={columns.map((column) => texts.columns[column])} />
           <tbody>
             {lines.map((cells, i) => (
-              <Line key={i} cells={cells} row={rows[i]} />
+              <Line key={i} cells={cells} columns={columns} row={rows[i]} />
             ))}
           </tbody>
         </table>

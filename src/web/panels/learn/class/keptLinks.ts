@@ -35,9 +35,11 @@ function save(entries: readonly KeptLink[]): boolean {
   }
 }
 
-/** It replaces the earlier link with its key. */
-export const keepLink = (link: KeptLink): boolean =>
-  save([...keptLinks().filter(({ key }) => key !== link.key), link]);
+/** It replaces the earlier link with its key, and the one from before the student had a number. */
+export function keepLink(link: KeptLink): boolean {
+  const replaced = [link.key, link.key.replace(/ \d+ /, ' null ')];
+  return save([...keptLinks().filter(({ key }) => !replaced.includes(key)), link]);
+}
 
 export const hasHandedIn = (number: number): boolean =>
   keptLinks().some(({ key }) => key.split(' ')[1] === String(number));

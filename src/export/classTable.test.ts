@@ -1,0 +1,43 @@
+// The columns of a class's table, and the name in a row.
+import { expect, test } from 'vitest';
+import { classTexts as texts } from '../i18n/en/class';
+import type { Row } from '../lessons/verdict';
+import { cellsOf, fixedColumns, tableOf } from './classTable';
+
+const rowOf = (lesson: string, number: number): Row => ({
+  row: number,
+  beside: '',
+  link: '',
+  line: number,
+  number,
+  verdict: {
+    kind: 'judged',
+    lesson,
+    version: 1,
+    part: 1,
+    seed: number,
+    reached: true,
+    goal: 'reached',
+    predictions: [],
+    answers: [],
+    solutionSeen: false,
+    actions: 1,
+    remarks: [],
+  },
+});
+
+const linesOf = (...lessons: string[]) => lessons.map((lesson, i) => cellsOf(rowOf(lesson, i + 1), texts));
+
+test('the lesson has a column only where the links have several, and never among the fixed ones', () => {
+  const mixed = linesOf('lost', 'slots');
+  expect(tableOf(mixed, texts).map((cells) => cells[2])).toEqual(['Lesson', 'lost', 'slots']);
+  expect(tableOf(linesOf('lost', 'lost'), texts)[0]).not.toContain('Lesson');
+  expect(tableOf(mixed, texts, fixedColumns)[0]).not.toContain('Lesson');
+});
+
+test('a link without a name gets the one that the list has for its number, and says so', () => {
+  expect(cellsOf(rowOf('lost', 12), texts, [{ name: 'Ada Lovelace', number: 12 }])).toMatchObject({
+    beside: 'Ada Lovelace',
+    remarks: 'name from your list, by the number',
+  });
+});
