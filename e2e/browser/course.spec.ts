@@ -9,6 +9,9 @@ const isWhole = process.env['COURSE'] === 'whole';
 const phone = { viewport: { width: 390, height: 720 }, hasTouch: true };
 const laptop = { viewport: { width: 1366, height: 768 } };
 
+/** The task of `gossip` must be typed within a simulated minute. */
+const speedOf = (name: string): number => (name === 'gossip' ? 10 : 100);
+
 for (const [way, device, press, query, praise] of [
   ['by touch', phone, byTouch, 'lang=en', 'You did it.'],
   ['by keyboard', laptop, byKeyboard, 'lang=ko&seed=12', '목표를 달성했습니다.'],
@@ -17,7 +20,7 @@ for (const [way, device, press, query, praise] of [
     test.use(device);
     for (const name of lessonNames.filter((_, i) => isWhole || i % 2 === Number(press === byKeyboard)))
       test(`${name} @long`, async ({ page }) => {
-        await openPage(page, `?lesson=${name}&speed=100&${query}`);
+        await openPage(page, `?lesson=${name}&speed=${speedOf(name)}&${query}`);
         await takeLesson(page, press, () => expect(page.locator('.sentence .quiet')).toHaveText(''));
         await expect(page.getByText(praise)).toBeInViewport();
       });

@@ -112,7 +112,8 @@ test('Enter has the chosen answer played, and a question that was answered befor
   await page.keyboard.press('Enter');
   await expect(page.locator('.answer')).toBeFocused();
   await button(page, 'Next').click();
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();
+  await button(page, 'Back').click();
   await expect(button(page, 'Kill n1 and see')).toBeVisible();
   await button(page, 'Next').click();
   await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();

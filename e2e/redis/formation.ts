@@ -14,6 +14,7 @@ import { firstShardId } from '../../src/engine/cluster/shardIds';
 const SLOTS = 16384;
 const FIRST_OFFSET = 14; // one ping
 const PATIENCE_MS = 20_000;
+const PATIENCE_PER_NODE_MS = 5000;
 
 /** Until everybody is there, nobody is copied to and no keep-alive is sent. */
 const quiet = [
@@ -133,8 +134,12 @@ export async function replyOf(
 const ask = async (server: Server, ...argv: string[]): Promise<string> =>
   formatReply(await replyOf(server, ...argv), ['INFO']);
 
-export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const deadline = Date.now() + PATIENCE_MS;
+export async function until(
+  what: string,
+  holds: () => Promise<boolean>,
+  patienceMs = PATIENCE_MS,
+): Promise<void> {
+  const deadline = Date.now() + patienceMs;
   while (!(await holds())) {
     if (Date.now() > deadline) throw new Error(`the servers did not settle: ${what}`);
     await sleep(20);
@@ -159,7 +164,11 @@ async function settle(setting: Setting, servers: readonly Server[]): Promise<voi
   await Promise.all(replicas.map((server) => until('a copy', () => isUp(server))));
   await Promise.all(masters.map((server) => until('the stream', () => isStreaming(server))));
   if (setting.deployment !== 'cluster') return;
-  await Promise.all(servers.map((server) => until('the cluster', () => isFormed(server, servers.length))));
+  // Gossip puts off a node's own pings, so in a large cluster some pairs take long to hear each other's offsets.
+  const patienceMs = Math.max(PATIENCE_MS, servers.length * PATIENCE_PER_NODE_MS);
+  await Promise.all(
+    servers.map((server) => until('the cluster', () => isFormed(server, servers.length), patienceMs)),
+  );
 }
 
 const configure = (server: Server, { keepAlive, delay }: { keepAlive: string; delay: string }) =>
