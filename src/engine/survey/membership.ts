@@ -27,6 +27,7 @@ import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
+import { endangeredByFix } from './fixRisk';
 import type { NodeView, Relations, Range, ServerView } from './view';
 
 const MOST_NAMED = 16;
@@ -162,6 +163,7 @@ export function membershipIn(
   const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
   const answering = new Set(nodes.flatMap(({ status, cluster }) => (status === 'up' ? cluster.address : [])));
   const lost = new Map<Members, number[]>();
+  const endangered = endangeredByFix(members);
   return ({ index }, movedFrom) => {
     const seen = nodeAt(run, index) as SeenNode;
     const { node, cluster } = seen;
@@ -195,6 +197,7 @@ export function membershipIn(
       migrating: [...openAt(cluster).migrating.keys()],
       importing: [...openAt(cluster).importing.keys()],
       hasLeftKeys: hasLeftKeys(seen, nodes),
+      mayLoseKeysToFix: endangered.has(index),
       standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),
       mustWait:

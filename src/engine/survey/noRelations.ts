@@ -41,6 +41,7 @@ export const noRelations: Relations = {
   migrating: [],
   importing: [],
   hasLeftKeys: false,
+  mayLoseKeysToFix: false,
   standsOnceCopied: false,
   heldFailed: [],
   heldSuspect: [],

@@ -80,6 +80,8 @@ export interface Relations {
   readonly importing: readonly number[];
   /** It has lost each slot that it migrates before the keys had moved. Only its replicas still have these keys. */
   readonly hasLeftKeys: boolean;
+  /** Of a master: it has keys of an open or unowned slot, which `--cluster fix` may delete or leave behind. */
+  readonly mayLoseKeysToFix: boolean;
   /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
   readonly standsOnceCopied: boolean;
   /** Of a dead or frozen node of a cluster: the first few that its table or its unread packets call failed, and suspect. */

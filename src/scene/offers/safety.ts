@@ -273,6 +273,10 @@ const addsEmptyServer: Proof = ({ kind, who, whom }, { servers }) =>
   kind === 'meet' &&
   servers.some((node) => [who, whom].includes(node.name) && isOutside(node) && !node.relations.stillListed);
 
+/** `--cluster fix` does not look for keys on replicas either. */
+const fixKeepsKeys: Proof = (_, { servers }) =>
+  !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
+
 const always: Proof = () => true;
 
 /** An offer of any other kind is never known to be safe. */
@@ -281,7 +285,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   // The writes that only it has are out of reach afterwards.
   freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
-  repair: always,
+  repair: fixKeepsKeys,
   meet: (offer, context) => addsEmptyServer(offer, context) || reunites(offer, context),
   add: always,
   addReplica: always, // it only starts an empty server
