@@ -28,3 +28,19 @@ test('it is not said to notice later at a node timeout where it does not', () =>
   expect(story).toContain('suspect');
   expect(story).not.toContain('notice later');
 });
+
+test.each([
+  ['n1', 'n4 becomes master', 'It inherits the unfinished move of slot 5 to n2.'],
+  ['n2', 'n5 becomes master', 'It inherits the unfinished move of slot 5 from n1.'],
+])('[M9] the heir of %s inherits its open slot, which no heir on Redis does', (master, title, line) => {
+  const lines = [
+    'node n2 CLUSTER SETSLOT 5 IMPORTING <n1>',
+    'node n1 CLUSTER SETSLOT 5 MIGRATING <n2>',
+    `kill ${master}`,
+    'run for=4s',
+  ];
+  expect(judged(world('seed=7'), ...lines).story).toContain(line);
+  const { story } = judged(world('seed=7').replace('valkey-9.1', 'redis-8.8'), ...lines);
+  expect(story).toContain(title);
+  expect(story).not.toContain('inherits');
+});

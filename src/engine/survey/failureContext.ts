@@ -1,9 +1,11 @@
-// What the story needs to know of a node when it suspects a peer, or marks it FAIL. Source: SPEC G2, F4. Boundary: reads only.
-import type { NodeState } from '../cluster/cluster';
+// What the story needs to know of a node when it suspects a peer, marks it FAIL or replaces it. Source: SPEC G2, F4, M9.
+// Boundary: reads only.
+import type { ClusterState, NodeState } from '../cluster/cluster';
 import { clock } from '../cluster/cluster';
 import { reconnectLimit } from '../cluster/links';
 import { isReporter } from '../cluster/failure';
 import { NO_CONNECTION, isVoter } from '../cluster/table';
+import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import type { NoteContext } from '../record';
 
@@ -30,4 +32,16 @@ export function slowRetryAt(node: NodeState, now: Instant): NoteContext {
   return isRetried && isAlone && table.inbound[peer] === NO_CONNECTION
     ? { retryPause: limit.pause * 1000 }
     : {};
+}
+
+/** M9. The marks that a promoted replica has from its master. */
+export function inheritance({ processes, claims }: RunState, cluster: ClusterState): NoteContext {
+  const marks = (['migrating', 'importing'] as const).flatMap((how) =>
+    [...cluster[how]].map(([slot, { peer }]) => ({
+      slot,
+      how,
+      other: processes[claims.get(peer) ?? -1]?.name ?? '',
+    })),
+  );
+  return marks[0] ? { inherited: { ...marks[0], count: marks.length } } : {};
 }

@@ -23,7 +23,7 @@ import { holdsKey } from '../server/keyspace/lookup';
 import { keySlot } from '../server/keyspace/slot';
 import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
-import { agreementAt, slowRetryAt } from './failureContext';
+import { agreementAt, inheritance, slowRetryAt } from './failureContext';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
 import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
@@ -279,7 +279,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
   },
   writeLost: (run, note) => ({ lostBefore: ledgerOf(run).lost - 1, ...copiedMaster(run, note.process) }),
-  promoted: promotion,
+  promoted: (run, note) => ({ ...promotion(run, note), ...inheritance(run, clusterOf(run, note)) }),
   becameMaster: promotion,
   demoted: demotion,
   becameReplica: (run, { process }) => ({

@@ -91,6 +91,14 @@ function cutTitle({ from, to, oneWay }: SummaryOf<'cut'>): string {
   return `${sideText(from, true)} ${isOne(from) ? 'is' : 'are'} cut off from ${sideText(to, false)}`;
 }
 
+function inherits({ inherited }: SummaryOf<'promoted'>): string {
+  if (!inherited) return '';
+  const { count: slots, slot, how, other } = inherited;
+  if (slots > 1) return `It inherits the unfinished moves of ${slots} slots.`;
+  const move = other === '' ? '' : ` ${how === 'migrating' ? 'to' : 'from'} ${other}`;
+  return `It inherits the unfinished move of slot ${slot}${move}.`;
+}
+
 const keyIsBack = ({
   node,
   undeleted,
@@ -167,7 +175,10 @@ export const summaries: ChapterTexts['summaries'] = {
         forbidden: 'cluster-replica-no-failover forbade it.',
       })[why],
   },
-  promoted: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
+  promoted: {
+    title: ({ node }) => `${node} becomes master`,
+    line: (said) => sentences(keyIsBack(said), inherits(said)),
+  },
   stranded: {
     title: ({ node, count: slots }) => `${count(slots, 'slot', 'slots')} stayed with the failed ${node}`,
     line: ({ node, heir, count: slots, down }) =>

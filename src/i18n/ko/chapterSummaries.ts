@@ -65,6 +65,14 @@ function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
   );
 }
 
+function inherits({ inherited }: SummaryOf<'promoted'>): string {
+  if (!inherited) return '';
+  const { count, slot, how, other } = inherited;
+  if (count > 1) return `슬롯 ${number(count)}개의 이동 중 상태도 이어받았습니다.`;
+  const move = other === '' ? '' : how === 'migrating' ? `${other} 쪽으로 보내던 ` : `${other}에서 받던 `;
+  return `${move}${slot}번 슬롯의 이동 중 상태도 이어받았습니다.`;
+}
+
 const keyIsBack = ({
   node,
   undeleted,
@@ -158,7 +166,10 @@ export const summaries: ChapterTexts['summaries'] = {
         forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있었습니다.',
       })[why],
   },
-  promoted: { title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`, line: keyIsBack },
+  promoted: {
+    title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    line: (said) => sentences(keyIsBack(said), inherits(said)),
+  },
   stranded: {
     title: ({ node, count }) => `슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다`,
     line: ({ node, heir, down }) =>

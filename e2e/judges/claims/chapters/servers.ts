@@ -9,7 +9,8 @@ import type { Screen } from '../../screens';
 import { endingOf } from '../headlines/ending';
 import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
-import { added, clusterOf, justNow, nameAt, nameOfId, notesOf, rowsAbout, since, stateOf } from './evidence';
+import { countOpen } from '../../openMarks';
+import { nameOfId, added, clusterOf, justNow, nameAt, notesOf, rowsAbout, since, stateOf } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
 import { reasonClauses } from './reasons';
 import { hasAnswered, isBack, watchedBy } from './sentinel';
@@ -83,6 +84,15 @@ const promoted = ({ node, undeleted }: SummaryOf<'promoted' | 'master'>, at: Evi
   'the key is back': isBack(at, node, undeleted),
 });
 
+function inheritance({ node, inherited }: SummaryOf<'promoted'>, at: Evidence) {
+  const cluster = clusterOf(at, node);
+  const mark = inherited && cluster[inherited.how].get(inherited.slot);
+  return {
+    'so many slots are open there': countOpen(cluster) === (inherited?.count ?? 0),
+    'that slot moves that way': !inherited || (mark && (nameOfId(at, mark.peer) ?? '')) === inherited.other,
+  };
+}
+
 function usesOldAddress(at: Evidence, name: string): boolean {
   const moved = notesOf(at, 'restarted').filter(({ address }) => address !== undefined);
   if (!isCluster(at))
@@ -120,7 +130,7 @@ function wasElectedAsPlanned(at: Evidence, heir: string): boolean {
 
 export const serverClaims = {
   copied,
-  promoted,
+  promoted: (said, at, before) => ({ ...promoted(said, at), ...(!before && inheritance(said, at)) }),
   master: promoted,
   oldAddress: ({ by }, at, before) => ({
     'they use an old address': added(by, before?.by).every((name) => usesOldAddress(at, name)),

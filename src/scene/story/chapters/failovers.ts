@@ -75,7 +75,10 @@ export const failovers = {
     nodes: processesOf(notes),
     why: about === 'uncovered' ? about : 'minority',
   }),
-  promoted: promotion,
+  promoted(chapter) {
+    const inherited = chapter.notes[0].context?.inherited;
+    return { ...promotion(chapter), ...(inherited && { inherited }) };
+  },
   master: promotion,
   suspected(chapter) {
     const notes = all(chapter, 'pfail');
