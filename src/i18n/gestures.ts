@@ -50,7 +50,9 @@ export interface GestureTexts {
   /** The names of the target's version and of the source's. */
   readonly cannotRead: (target: string, own: string, other: string) => string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
+  /** Time stands still before the command has done anything, or in the middle of its work. */
   readonly paused: string;
+  readonly pausedMidway: string;
   readonly stop: string;
   readonly commands: string;
   readonly byHand: (slot: number) => string;

@@ -50,6 +50,7 @@ export const gestures: GestureTexts = {
   cannotRead: (target, own, other) => `${target} runs ${own} and cannot read keys that come from ${other}.`,
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
+  pausedMidway: 'It goes on when you press Play.',
   stop: 'Stop',
   commands: 'Commands',
   byHand: (slot) =>

@@ -16,6 +16,10 @@ export function reshardText({ state, slots, total, keys, argv }: Reshard, texts:
   return total === null ? texts.reading : texts.running(slots, total, keys);
 }
 
+/** Below the line of a reshard that is running, while time stands still. */
+export const pausedText = ({ total, slots }: Reshard, texts: GestureTexts): string =>
+  total === null && slots === 0 ? texts.paused : texts.pausedMidway;
+
 /** Below the line of a reshard that has ended. */
 export function reshardNotes(
   { state, argv, error }: Reshard,

@@ -1,6 +1,5 @@
 // The judge of drags on the stage: their previews, refusals and progress. Some screens have one drag of each kind tried.
-import { answer } from '../../../../src/engine/insight';
-import type { Instant, Note } from '../../../../src/engine';
+import type { Instant } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
@@ -13,7 +12,6 @@ import {
   isMovable,
   leftBare,
   newMastersOf,
-  openSlotAt,
   reshardOf,
   takesAll,
   undoingOf,
@@ -24,7 +22,7 @@ import {
 import { placeOf } from '../../../../src/scene/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
 import { offerText } from '../../../../src/scene/offers/offerText';
-import { replicaText, reshardText } from '../../../../src/scene/offers/progress';
+import { replicaText } from '../../../../src/scene/offers/progress';
 import type { NodeView, ServerView } from '../../../../src/scene/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';
@@ -35,21 +33,12 @@ import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
 import { countOpen } from '../../openMarks';
+import { progress, progressKinds } from './progress';
+import { FEW_SLOTS, SLOTS, isAtWork, isEnd, ownersIn } from './truth';
 
 const SECOND = 1_000_000;
-const SLOTS = 16_384;
 /** A drag is tried at one of so many screens. */
 const TRY_EVERY = 16;
-/** A move is followed to its end when only so many slots are left. */
-const FEW_SLOTS = 40;
-
-/** A terminal's own jobs are the shell's; redis-cli --cluster is one of its programs. */
-const isAtWork = (state: unknown): boolean =>
-  typeof state === 'object' &&
-  state !== null &&
-  ('programs' in state
-    ? (state.programs as readonly unknown[]).some(isAtWork)
-    : 'jobs' in state && (state.jobs as readonly unknown[]).length > 0);
 
 const refusals: Readonly<
   Record<GestureRefusal['why'], (node: string, other: string, truth: Truth) => boolean>
@@ -78,16 +67,6 @@ const refused = ({ why, node, other }: GestureRefusal, { run }: Screen): Stateme
   text: (words) => words.gestures.refusals[why](node, other),
   check: () => (refusals[why](node, other, truthOf(run.simulation)) ? null : 'that is not so'),
 });
-
-/** The running node that has each slot in its own table. */
-function ownersIn({ named, isUp, slots }: Truth): string[] {
-  const owners = Array.from({ length: SLOTS }, () => '');
-  for (const name of named('node').filter(isUp))
-    for (const [first, last] of slots(name)) owners.fill(name, first, last + 1);
-  return owners;
-}
-
-const isEnd = ({ type }: Note): boolean => type === 'operatorDone';
 
 /** What the hand has shown, by the nodes' own tables. */
 type Meant = (owners: readonly string[]) => { readonly slots: readonly number[]; readonly to: string };
@@ -229,42 +208,6 @@ function replicaStatus({ run }: Screen, node: ServerView, wanted: string): State
   return { kind: 'replicaStatus', text: (words) => replicaText(node, wanted, true, words.gestures), check };
 }
 
-function progress(screen: Screen, context: OfferContext): readonly Statement[] {
-  const { simulation, notes } = screen.run;
-  const seen = simulation.read((state) => answer({ kind: 'reshard' }, { ...state, notes }));
-  if (seen?.kind !== 'reshard') return [];
-  const { state, slots, total } = seen;
-  const truth = truthOf(simulation);
-  const open = state === 'running' ? null : openSlotAt(context);
-  function check(): string | null {
-    if (isAtWork(truth.process('op').state) !== (state === 'running')) return `it is not ${state}`;
-    if (total !== null && slots > total) return 'more slots have moved than were to';
-    const isOpen = open?.nodes
-      .map((name) => truth.cluster(name))
-      .every((node) => node.migrating.has(open.slot) || node.importing.has(open.slot));
-    return isOpen === false ? 'the slot is closed' : null;
-  }
-  function checkInFork(): string | null {
-    const copy = fork(screen);
-    const end = copy.waitFor(isEnd, 30 * SECOND);
-    if (end?.type !== 'operatorDone' || !end.ok || copy.notes.some(({ type }) => type === 'promoted'))
-      return null;
-    const [before, after] = [ownersIn(truth), ownersIn(truthOf(copy.simulation))];
-    const moved = after.filter((owner, slot) => owner !== before[slot]).length;
-    // For a moment, both ends of the move have the same slot.
-    return Math.abs(slots + moved - (total ?? 0)) <= 1 ? null : `${moved} more slots move`;
-  }
-  const isNearEnd = total !== null && total - slots <= FEW_SLOTS;
-  return [
-    {
-      kind: 'progress',
-      text: (words) => reshardText(seen, words.gestures),
-      check,
-      ...(isNearEnd && { checkInFork }),
-    },
-  ];
-}
-
 function drags(screen: Screen, context: OfferContext): readonly Statement[] {
   const { seed, now } = screen.run.simulation;
   const chance = chanceFrom(seed + Math.imul(now + 1, 2_246_822_519));
@@ -294,7 +237,7 @@ export const gestures: ClaimJudge = {
   kinds: [
     'preview',
     'drop',
-    'progress',
+    ...progressKinds,
     'undoing',
     'leavesBare',
     'replicaStatus',

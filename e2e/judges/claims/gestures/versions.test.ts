@@ -5,15 +5,17 @@ import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { operate } from '../../../../src/scene/offers/offer';
-import { reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
+import { pausedText, reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
 import { typedMove } from '../../../../src/scene/offers/typed';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';
+import { progress } from './progress';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);
 
 function boxAfter(lines: string, more?: (run: Simulation) => void) {
-  const { simulation, notes } = screenAfter(lines).run;
+  const screen = screenAfter(lines);
+  const { simulation, notes } = screen.run;
   more?.(simulation);
   const seen = simulation.read((state) => answer({ kind: 'reshard' }, { ...state, notes }));
   if (seen?.kind !== 'reshard') throw new Error('no reshard');
@@ -21,6 +23,8 @@ function boxAfter(lines: string, more?: (run: Simulation) => void) {
   return {
     simulation,
     context,
+    seen,
+    judged: progress(screen, context).map(({ kind, check }) => check() ?? kind),
     typed: typedMove(seen, context, en.gestures),
     said: () => [reshardText(seen, en.gestures), ...reshardNotes(seen, context, en.gestures)].join(' / '),
   };
@@ -46,13 +50,20 @@ test('an atomic move shows the command that was sent', () => {
   });
 });
 
+test('the box does not say of a migration under way that it has yet to run', () => {
+  const { seen, judged } = boxAfter(valkey, moveAtomically);
+  expect(pausedText(seen, en.gestures)).toBe('It goes on when you press Play.');
+  expect(judged).toEqual(['progress', 'paused']);
+});
+
 test('Stop ends the client, and not the atomic move', () => {
-  const { said } = boxAfter(valkey, (run) => {
+  const { said, judged } = boxAfter(valkey, (run) => {
     moveAtomically(run);
     run.act({ type: 'kill', id: 'op' });
     wait(run, 6);
   });
   expect(said()).toMatch(/^valkey-cli stopped; 1,000 slots and \d+ keys moved \/ .* does not cancel/);
+  expect(judged).toEqual(['progress', 'goesOn']);
 });
 
 test('the keys that a target still hides are not in its label', () => {
@@ -65,9 +76,12 @@ test('the keys that a target still hides are not in its label', () => {
 
 test('a move to a server of 7.0 names the versions and both ends, and the suggestions close the slot', () => {
   const mixed = `${world} repl-diskless-sync-delay=0; kill n4; restart n4 version=valkey-9.1; run for=3s; node n4 CLUSTER FAILOVER; run for=2s`;
-  const { simulation, context, said } = boxAfter(`${mixed}; ${move.replaceAll('n1', 'n4')}; run for=3s`);
+  const { simulation, context, said, judged } = boxAfter(
+    `${mixed}; ${move.replaceAll('n1', 'n4')}; run for=3s`,
+  );
   expect(nextOffers(context, null).map(({ kind }) => kind)).not.toContain('repair');
   expect(said()).toMatch(/n2 runs Redis 7.0 and cannot read .* Valkey 9.1.* is still open on n2 and n4\./);
+  expect(judged).toEqual(['progress', 'error', 'cannotRead', 'leftOpen']);
   const pressed = [1, 2].map(() => {
     const offer = nextOffers(contextOf(simulation), null).find(({ kind }) => kind !== 'upgrade');
     for (const action of offer?.actions ?? []) simulation.act(action);

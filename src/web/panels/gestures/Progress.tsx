@@ -8,7 +8,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
 import { isBareNow } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
-import { replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
+import { pausedText, replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
 import { typedMove } from '../../../scene/offers/typed';
 import { controls, useLive, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
@@ -122,7 +122,7 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
       layout={layout}
       text={reshardText(seen, texts)}
       spoken={isRunning ? reshardText({ ...seen, slots: 0, keys: 0 }, texts) : reshardText(seen, texts)}
-      notes={[isRunning && !playing && texts.paused, ...reshardNotes(seen, context, texts)]}
+      notes={[isRunning && !playing && pausedText(seen, texts), ...reshardNotes(seen, context, texts)]}
       commands={commands}
       onStop={isRunning ? () => controls.kill(OPERATOR) : null}
       onClose={() => close(true)}

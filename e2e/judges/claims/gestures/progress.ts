@@ -1,0 +1,153 @@
+// The judge of the box that tells how far a reshard has come, and of the lines below it.
+import type { AnswerTo, Note } from '../../../../src/engine';
+import { answer } from '../../../../src/engine/insight';
+import { versionName } from '../../../../src/engine/versions';
+import { gestures as english } from '../../../../src/i18n/en/gestures';
+import { openSlotAt } from '../../../../src/scene/offers/gestures';
+import type { OfferContext } from '../../../../src/scene/offers/offer';
+import { pausedText, reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
+import { countOpen } from '../../openMarks';
+import { fork } from '../../screens';
+import type { Screen } from '../../screens';
+import type { Statement } from '../claim';
+import { firstFalse } from '../headlines/truth';
+import { truthOf } from '../labels/truth';
+import { FEW_SLOTS, isAtWork, isEnd, ownersIn } from './truth';
+
+const SECOND = 1_000_000;
+
+type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+
+export const progressKinds = ['progress', 'paused', 'error', 'goesOn', 'cannotRead', 'leftOpen'];
+
+/** The notes that follow from the command, however indirectly. */
+function effectsOf({ run }: Screen, { n }: Reshard): readonly Note[] {
+  const causes = new Set([n]);
+  return run.notes.filter(
+    (note) => note.n > n && note.causes.some((one) => causes.has(one)) && causes.add(note.n),
+  );
+}
+
+const hasPrinted = (screen: Screen, seen: Reshard, text: string): boolean =>
+  effectsOf(screen, seen).some((note) => note.type === 'operatorSaid' && note.text.includes(text));
+
+const isStep = ({ type }: Note): boolean =>
+  ['slotOpened', 'keyMigrated', 'slotsAssigned', 'slotMigrationStarted'].includes(type);
+
+const paused = (screen: Screen, seen: Reshard): Statement => ({
+  kind: 'paused',
+  text: (words) => pausedText(seen, words.gestures),
+  check: () =>
+    pausedText(seen, english) === english.paused && effectsOf(screen, seen).some(isStep)
+      ? 'it has begun'
+      : null,
+});
+
+function whyNotGoingOn(screen: Screen, seen: Reshard): string | null {
+  const { notes } = screen.run;
+  const command = notes.find(({ n }) => n === seen.n);
+  const isCancelled = effectsOf(screen, seen).some(
+    (note) => note.type === 'slotMigrationFailed' && note.why === 'cancelled',
+  );
+  const isAsked = notes.some(
+    (note) =>
+      note.n > seen.n &&
+      (note.type === 'typed' || note.type === 'command') &&
+      /CANCEL/i.test(note.type === 'typed' ? note.line : note.argv.join(' ')),
+  );
+  return firstFalse({
+    'the move is atomic': command?.type === 'command' && command.argv.some((word) => word.includes('atomic')),
+    'the client has ended': !isAtWork(truthOf(screen.run.simulation).process('op').state),
+    'its end has cancelled nothing': !isCancelled || isAsked,
+  });
+}
+
+function claimOf(
+  screen: Screen,
+  seen: Reshard,
+  said: string,
+): readonly [kind: string, whyFalse: string | null] {
+  const { server, cluster, named, isUp } = truthOf(screen.run.simulation);
+  if (said === english.goesOn) return ['goesOn', whyNotGoingOn(screen, seen)];
+  const [, target = '', own, other] =
+    /^(\S+) runs (.+) and cannot read keys that come from (.+)\.$/.exec(said) ?? [];
+  if (own !== undefined) {
+    const sources = named('node').filter((name) =>
+      [...cluster(name).migrating.values()].some(({ peer }) => peer === cluster(target).id),
+    );
+    const source = sources.find((name) => versionName(server(name).version) === other);
+    return [
+      'cannotRead',
+      firstFalse({
+        'it runs that': versionName(server(target).version) === own,
+        'such a server sends it keys': source !== undefined,
+        'it cannot read them': hasPrinted(screen, seen, 'DUMP payload version'),
+      }),
+    ];
+  }
+  const [, slot, nodes = ''] = /^Slot (\d+) is still open on (.+)\.$/.exec(said) ?? [];
+  if (slot !== undefined) {
+    const hasMark = (name: string): boolean =>
+      countOpen(cluster(name)) > 0 &&
+      (cluster(name).migrating.has(+slot) || cluster(name).importing.has(+slot));
+    const listed = nodes.split(/, | and /);
+    return [
+      'leftOpen',
+      firstFalse({
+        'it is open there': listed.every(hasMark),
+        'and on no other running master': named('node').every(
+          (name) => !isUp(name) || !hasMark(name) || listed.includes(name),
+        ),
+      }),
+    ];
+  }
+  return ['error', hasPrinted(screen, seen, said) ? null : 'the client has not printed it'];
+}
+
+/** A line without a claim of its own has to be one that the client has printed. */
+const endNotes = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
+  reshardNotes(seen, context, english).map((said, at) => {
+    const [kind, whyFalse] = claimOf(screen, seen, said);
+    return {
+      kind,
+      text: (words) => reshardNotes(seen, context, words.gestures)[at] ?? '',
+      check: () => whyFalse,
+    };
+  });
+
+export function progress(screen: Screen, context: OfferContext): readonly Statement[] {
+  const { simulation, notes } = screen.run;
+  const seen = simulation.read((state) => answer({ kind: 'reshard' }, { ...state, notes }));
+  if (seen?.kind !== 'reshard') return [];
+  const { state, slots, total } = seen;
+  const truth = truthOf(simulation);
+  const open = state === 'running' ? null : openSlotAt(context);
+  function check(): string | null {
+    if (isAtWork(truth.process('op').state) !== (state === 'running')) return `it is not ${state}`;
+    if (total !== null && slots > total) return 'more slots have moved than were to';
+    const isOpen = open?.nodes
+      .map((name) => truth.cluster(name))
+      .every((node) => node.migrating.has(open.slot) || node.importing.has(open.slot));
+    return isOpen === false ? 'the slot is closed' : null;
+  }
+  function checkInFork(): string | null {
+    const copy = fork(screen);
+    const end = copy.waitFor(isEnd, 30 * SECOND);
+    if (end?.type !== 'operatorDone' || !end.ok || copy.notes.some(({ type }) => type === 'promoted'))
+      return null;
+    const [before, after] = [ownersIn(truth), ownersIn(truthOf(copy.simulation))];
+    const moved = after.filter((owner, slot) => owner !== before[slot]).length;
+    // For a moment, both ends of the move have the same slot.
+    return Math.abs(slots + moved - (total ?? 0)) <= 1 ? null : `${moved} more slots move`;
+  }
+  const isNearEnd = total !== null && total - slots <= FEW_SLOTS;
+  return [
+    {
+      kind: 'progress',
+      text: (words) => reshardText(seen, words.gestures),
+      check,
+      ...(isNearEnd && { checkInFork }),
+    },
+    ...(state === 'running' ? [paused(screen, seen)] : endNotes(screen, seen, context)),
+  ];
+}
