@@ -17,6 +17,7 @@ test.each<Unsimulated>([
   { what: 'abstention', names: ['s2'] },
   { what: 'unsynced', names: ['n4'] },
   { what: 'barred', names: ['n4', 'n5'] },
+  { what: 'unfailed', names: ['n2'] },
   { what: 'unreached' },
   { what: 'addresses' },
   { what: 'partition' },

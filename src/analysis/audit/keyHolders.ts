@@ -1,5 +1,8 @@
 // A node that starts without its nodes.conf has a new id and epoch 0, and claims the slots of the keys that it has loaded.
 // Source: verifyClusterConfigWithData of 7.0.15, tried on real servers. Boundary: the findings say what to do.
+import { versionOf } from '../../engine/config';
+import { traitsOf } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import type { Server, Topology } from '../topology';
 import type { Layout } from './layout';
 import type { Model } from './model';
@@ -9,6 +12,12 @@ export const isIdGone = ({ topology, noAddress }: Model, layout: Layout, master:
   noAddress.includes(master) ||
   (topology.servers.some(({ name, hasNoAddress }) => name === master && hasNoAddress) &&
     (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)));
+
+/** G3. By the rules of some running server, a node is FAIL as soon as it loses its address. Returns that server's version. */
+export const failsOldIds = ({ config, dead }: Model): Version | undefined =>
+  config.servers
+    .flatMap(({ name }) => (dead.includes(name) ? [] : versionOf(config, name)))
+    .find((version) => traitsOf({ version }).strangerFails);
 
 /** The replicas whose master no node knows, as after CLUSTER FORGET. */
 export const masterlessIn = ({ deployment, servers }: Topology): readonly string[] =>

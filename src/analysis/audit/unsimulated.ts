@@ -2,6 +2,7 @@
 import type { ManagedService, Refusal } from '../topology';
 import type { Audit } from './audit';
 import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
+import { failsOldIds } from './keyHolders';
 import { sentinelName } from './members';
 
 type Names = readonly string[];
@@ -13,6 +14,8 @@ export type Unsimulated =
   | { readonly what: 'abstention'; readonly names: Names }
   /** Why these replicas do not sync, or have not taken over. The run has a cut, or a link that broke long ago. */
   | { readonly what: 'unsynced' | 'barred'; readonly names: Names }
+  /** The texts show these masters without an address and not as failed. In the run they are FAIL at once. */
+  | { readonly what: 'unfailed'; readonly names: Names }
   | { readonly what: 'managed'; readonly service: ManagedService }
   /** symptom: trouble that the texts report and do not explain. `sign` may be ''. */
   | { readonly what: 'symptom'; readonly sign: string }
@@ -29,6 +32,7 @@ export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsim
   const abstaining = [...isolatedIn(model), ...misled];
   const aged = agedIn(model);
   const barred = barredIn(model).filter((name) => aged.includes(name));
+  const unfailed = failsOldIds(model) ? model.noAddress.filter((name) => layout.serving.has(name)) : [];
   const isSplit = partition !== undefined && cutOffIn(model).length === 0;
   const symptom = 'symptom' in verdict ? verdict.symptom : undefined;
   const facts: readonly (Unsimulated | false | null | undefined)[] = [
@@ -43,6 +47,7 @@ export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsim
     abstaining.length > 0 && { what: 'abstention', names: abstaining },
     unsynced.length > 0 && { what: 'unsynced', names: unsynced },
     barred.length > 0 && { what: 'barred', names: barred },
+    unfailed.length > 0 && { what: 'unfailed', names: unfailed },
     model.isUnreached && { what: 'unreached' },
     verdict.type === 'twoMasters' && model.config.deployment === 'cluster' && { what: 'secondMaster' },
     symptom && { what: 'symptom', sign: symptom.sign },

@@ -1,6 +1,8 @@
 // English: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
+import { failsOldIds } from '../../analysis/audit/keyHolders';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
+import { versionName } from '../../engine/versions';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { list, number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
@@ -74,6 +76,13 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
 const abstaining = ({ layout }: Audit): string | false =>
   layout.abstaining.length > 0 && `${they(layout.abstaining, 'runs, but does', 'run, but do')} not vote.`;
 
+function withoutAddress({ model }: Audit): string {
+  const version = failsOldIds(model);
+  return version
+    ? `no replica has taken over. ${versionName(version)} marks such a master as failed at once, so a fit replica should win within seconds. Paste the cluster again to see, and check the version: earlier releases may never do so.`
+    : 'such a master is never marked as failed or replaced.';
+}
+
 export function because(audit: Audit, ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
@@ -101,7 +110,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return `${they(ruling.masters, 'reaches no majority of the masters and refuses', 'reach no majority of the masters and refuse')} requests. ${audit.layout.partition?.addresses.length ? 'The nodes run, but seem to look for each other at old addresses.' : 'Nodes that run do not reach each other.'}`;
     case 'noAddress':
-      return `${they(ruling.masters, 'has', 'have')} no address, and such a master is never marked as failed or replaced.`;
+      return `${they(ruling.masters, 'has', 'have')} no address, and ${withoutAddress(audit)}`;
     case 'unowned':
       return `${counted(ruling.slots, 'slot has', 'slots have')} no owner${ruling.all ? ', and full coverage is required' : ''}.`;
     case 'openSlot':

@@ -14,6 +14,8 @@ function named(fact: Unsimulated): string {
       return `the real reason why ${few(fact.names)} cannot sync (a cut stands in for it)`;
     case 'barred':
       return `the real reason why ${few(fact.names)} did not take over (old data stands in for it)`;
+    case 'unfailed':
+      return `whatever has kept a replica from replacing ${few(fact.names)}`;
     case 'unreached':
       return 'the real reason why the sentinels miss the master (a cut stands in for it)';
     case 'addresses':

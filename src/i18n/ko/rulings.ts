@@ -1,6 +1,8 @@
 // Korean: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
+import { failsOldIds } from '../../analysis/audit/keyHolders';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
+import { versionName } from '../../engine/versions';
 import { josa } from '../josa';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
 import { number } from './format';
@@ -76,6 +78,13 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
 const abstaining = ({ layout }: Audit): string | false =>
   layout.abstaining.length > 0 && `${josa(few(layout.abstaining), '은/는')} 실행 중이지만 투표하지 않습니다.`;
 
+function withoutAddress({ model }: Audit): string {
+  const version = failsOldIds(model);
+  return version
+    ? `주소가 없고, 아직 승격한 레플리카도 없습니다. ${versionName(version)}에서는 이런 마스터가 즉시 FAIL로 확정되므로 정상 레플리카가 있으면 몇 초 안에 승격합니다. 다시 붙여 넣어 확인하고 버전도 확인하세요. 이전 릴리스에서는 FAIL로 확정되지 않을 수 있습니다.`
+    : '주소가 없어 FAIL로 확정되지 않고 페일오버도 일어나지 않습니다.';
+}
+
 export function because(audit: Audit, ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
@@ -106,7 +115,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'cutOff':
       return `${josa(few(ruling.masters), '이/가')} 마스터 과반수와 통신할 수 없어 요청을 거부합니다. ${audit.layout.partition?.addresses.length ? '노드는 실행 중이지만 서로 이전 주소로 연결을 시도하는 것으로 보입니다.' : '실행 중인 노드끼리 통신하지 못하고 있습니다.'}`;
     case 'noAddress':
-      return `${josa(few(ruling.masters), '은/는')} 주소가 없어 FAIL로 확정되지 않고 페일오버도 일어나지 않습니다.`;
+      return `${josa(few(ruling.masters), '은/는')} ${withoutAddress(audit)}`;
     case 'unowned':
       return `슬롯 ${number(ruling.slots)}개에 담당 마스터가 없습니다.${ruling.all ? ' 모든 슬롯이 있어야 동작하는 설정입니다.' : ''}`;
     case 'openSlot':

@@ -14,6 +14,8 @@ function named(fact: Unsimulated): string {
       return `네트워크 차단으로 대신한 ${few(fact.names)} 동기화 실패의 실제 원인`;
     case 'barred':
       return `오래된 데이터로 대신한 ${few(fact.names)} 승격 실패의 실제 원인`;
+    case 'unfailed':
+      return `${few(fact.names)}의 페일오버가 일어나지 않은 원인`;
     case 'unreached':
       return '네트워크 차단으로 대신한 센티널과 마스터 간 연결 실패의 실제 원인';
     case 'addresses':

@@ -1,7 +1,7 @@
 // The rule about a master whose id no process has any more, and how its slots get back to a server with their keys.
 // Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
 import { rangesOf } from '../../audit/inferredSlots';
-import { isIdGone, keyHoldersOf, unelectableOf } from '../../audit/keyHolders';
+import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../../audit/keyHolders';
 import type { Finding, Step } from '../findingsData';
 import type { Range, Server } from '../topology';
 import { deadMasters } from './masters';
@@ -14,7 +14,9 @@ export const lostAddresses: Rule = (facts) =>
     .filter(({ name }) => facts.isCluster && isIdGone(facts.model, facts.layout, name))
     .map(({ name, slots }) => {
       const replicas = namesOf(heirsOf(facts, name));
-      if (replicas.length === 0) return withoutReplica(facts, name, slots);
+      const isFailed = !facts.model.noAddress.includes(name) || failsOldIds(facts.model) !== undefined;
+      const failed = isFailed && { isFailed };
+      if (replicas.length === 0) return { ...withoutReplica(facts, name, slots), ...failed };
       if (unelectableOf(facts.model, facts.layout, name).length > 0)
         return {
           type: 'lostAddress',
@@ -24,13 +26,14 @@ export const lostAddresses: Rule = (facts) =>
           replicas,
           isForgotten: true,
           mend: [],
+          ...failed,
         };
       // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
       const mayBeEmpty = facts.model.mayBeEmpty.includes(replicas[0] ?? '');
       const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
       const mend = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
       const found = { master: name, slots, replicas, mend, ...(mayBeEmpty && { mayBeEmpty }) };
-      return { type: 'lostAddress', severity: 'down', ...found };
+      return { type: 'lostAddress', severity: 'down', ...found, ...failed };
     });
 
 function withoutReplica(facts: Facts, master: string, slots: readonly Range[]): Finding<'lostAddress'> {
@@ -44,8 +47,7 @@ function withoutReplica(facts: Facts, master: string, slots: readonly Range[]): 
     down,
     mend: giveBack(facts, master, holders),
   };
-  const isFailed = !facts.model.noAddress.includes(master);
-  return { type: 'lostAddress', severity: 'down', ...found, ...(isFailed && { isFailed }) };
+  return { type: 'lostAddress', severity: 'down', ...found };
 }
 
 const slotsIn = (ranges: readonly Range[]): readonly number[] =>
