@@ -4,6 +4,7 @@ import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { checkOpenSlot } from './audit/openSlot';
 import { checkPasting } from './audit/pasting';
 import {
   checkDeadShard,
@@ -14,6 +15,7 @@ import {
 } from './audit/recovery';
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
+import { checkVersions } from './audit/versions';
 import { checkClaims } from './checkClaims';
 import type { Finding } from './checkClaims';
 import { claimJudges } from './claims';
@@ -103,6 +105,8 @@ function verdicts(): void {
     { name: 'reloaded-replicas', check: checkReloadedReplicas },
     { name: 'dead-shard', check: checkDeadShard },
     { name: 'mixed-shard', check: checkMixedShard },
+    { name: 'open-slot', check: checkOpenSlot },
+    { name: 'versions', check: checkVersions },
     { name: 'pasting', check: checkPasting },
   ]);
   const findings = judges.flatMap(({ name, check }) => {

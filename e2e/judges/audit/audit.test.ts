@@ -1,5 +1,6 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
+import { checkOpenSlot } from './openSlot';
 import { checkPasting } from './pasting';
 import {
   checkDeadShard,
@@ -10,6 +11,7 @@ import {
 } from './recovery';
 import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
+import { checkVersions } from './versions';
 
 test.each([1, 2, 3, 62, 198, 207])('losses end as in the world that printed the text, seed %i', (seed) => {
   const counts = new Map<string, number>();
@@ -60,4 +62,16 @@ test.each([1, 4, 60])('texts that are pasted one by one say what they say togeth
   const counts = new Map<string, number>();
   expect(checkPasting(seed, counts)).toEqual([]);
   expect(counts.get('two instants')).toBeGreaterThan(0);
+});
+
+test.each([2, 3, 4, 5])('the advice ends a move with all its keys, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkOpenSlot(seed, counts)).toEqual([]);
+  expect(counts.get('in order')).toBeGreaterThan(0);
+});
+
+test.each([207, 210])('what is said of the versions is true, seed %i', (seed) => {
+  const counts = new Map<string, number>();
+  expect(checkVersions(seed, counts)).toEqual([]);
+  expect(counts.size).toBeGreaterThan(0);
 });

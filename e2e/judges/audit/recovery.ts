@@ -39,7 +39,7 @@ function configOf(seed: number, chance: Chance): Config {
   };
 }
 
-const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
+export const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
   ...scene,
   chance,
   stale: new Map(),

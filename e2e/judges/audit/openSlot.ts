@@ -1,0 +1,136 @@
+// The judge of the advice on a half-moved slot. In the order given it keeps every key, and in the order that it warns of it does not.
+// Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
+import { modelOf } from '../../../src/analysis/audit';
+import { findingsOf } from '../../../src/analysis/topology/findings';
+import { create, keySlot, parseConfig } from '../../../src/engine';
+import type { Config, Note } from '../../../src/engine';
+import { versions } from '../../../src/engine/versions';
+import { findings as words } from '../../../src/i18n/en/findings';
+import { findingText } from '../../../src/i18n/findings';
+import { chanceFrom } from '../../../src/node/cli/swarm/faults';
+import { printWorld } from '../../../src/runs/transcript/world';
+import type { Finding } from '../checkClaims';
+import { oneOf } from '../randomWorld';
+import type { TrueWorld } from './damage';
+import { act, send, wait } from './operator';
+import type { Scene } from './operator';
+import { ask, askAll } from './print';
+import { frozen } from './recovery';
+import { topologyOf } from './roundTrip';
+import { twinsOf } from './truth';
+
+type Reply = (Note & { readonly type: 'reply' })['reply'];
+
+function replyTo(scene: Scene, name: string, command: string): Reply | null {
+  const replies: Reply[] = [];
+  scene.simulation.listen({ note: (note) => void (note.type === 'reply' && replies.push(note.reply)) });
+  send(scene, name, command);
+  scene.simulation.listen(null);
+  return replies[0] ?? null;
+}
+
+function keysAt(scene: Scene, name: string, command: string): readonly string[] {
+  const reply = replyTo(scene, name, command);
+  const items = reply?.type === 'array' ? (reply.items ?? []) : [];
+  return items.flatMap((item) => (item.type === 'bulk' ? (item.value ?? []) : []));
+}
+
+const SLOT = keySlot('foo');
+
+/** Some keys of a slot have moved from n3. Then one end may be replaced, and return as a replica. */
+function halfMoved(seed: number): { world: TrueWorld; keys: number; moved: number } {
+  const chance = chanceFrom(seed);
+  const version = versions[seed % versions.length];
+  const servers = [[0, 5460], [5461, 10_922], [10_923, 16_383], 'n1', 'n2', 'n3'].map((has, at) => ({
+    name: `n${at + 1}`,
+    ip: `10.0.0.${at + 1}`,
+    port: 7000 + at,
+    ...(typeof has === 'string' ? { master: has } : { slots: [has] }),
+  }));
+  const config = parseConfig({ version, servers, 'cluster-node-timeout': 1000 }) as Config;
+  const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
+  wait(scene, 1);
+  const keys = oneOf(chance, [2, 5, 5, 130]);
+  const moved = chance(Math.min(keys, 5));
+  const target = oneOf(chance, scene.simulation.survey().nodes.slice(0, 2));
+  send(scene, 'n3', `MSET ${Array.from({ length: keys }, (_, at) => `{foo}${at} 1`).join(' ')}`);
+  send(scene, target.name, `CLUSTER SETSLOT ${SLOT} IMPORTING ${scene.simulation.survey().nodes[2]?.id}`);
+  send(scene, 'n3', `CLUSTER SETSLOT ${SLOT} MIGRATING ${target.id}`);
+  for (let at = 0; at < moved; at++)
+    send(scene, 'n3', `MIGRATE ${target.address.replace(':', ' ')} {foo}${at} 0 1000`);
+  const replaced = oneOf(chance, [null, target.name, 'n3']);
+  for (const line of replaced ? [`kill ${replaced}`, `restart ${replaced}`] : []) {
+    act(scene, line);
+    wait(scene, 8);
+  }
+  return { world: frozen(scene, chance), keys, moved };
+}
+
+interface Order {
+  readonly text: string;
+  /** By the true names of the servers. */
+  readonly commands: readonly (readonly [on: string, line: string])[];
+  /** The command that ends the move, and who gets it. */
+  readonly last: string;
+  readonly ends: readonly string[];
+}
+
+/** Null unless the advice has that order. */
+function orderIn(world: TrueWorld, pasted: string): Order | null {
+  const topology = topologyOf(pasted);
+  const model = topology && modelOf(topology);
+  if (!model || !('config' in model)) return null;
+  const nameOf = (word = ''): string => twinsOf(world, model).get(word)?.name ?? word;
+  for (const found of findingsOf(model)) {
+    const text = findingText(words, found).todo;
+    const [, last, ...ends] =
+      /Only then send (CLUSTER SETSLOT .*?) to (\S+), and then to (\S+)\. /.exec(text) ?? [];
+    const commands = found.mend.map(({ on, argv }) => [nameOf(on ?? ''), argv.join(' ')] as const);
+    if (last) return { text, commands, last, ends: ends.map(nameOf) };
+  }
+  return null;
+}
+
+function follow(scene: Scene, { commands, last, ends }: Order, isEarly: boolean): void {
+  for (const [on, line] of commands.slice(0, -2)) send(scene, on, line);
+  const [[source = '', list = ''] = [], [, migrate = ''] = []] = commands.slice(-2);
+  for (let round = 0; round < 5 && !isEarly; round++) {
+    const keys = keysAt(scene, source, list);
+    if (keys.length > 0) send(scene, source, migrate.replace('<keys>', keys.join(' ')));
+  }
+  for (const name of ends) send(scene, name, last);
+  wait(scene, 3);
+}
+
+/** `counts` gets how often each order was followed. */
+export function checkOpenSlot(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const { world, keys, moved } = halfMoved(seed);
+  const { simulation, present, survey } = world;
+  const texts = [
+    askAll(world, 'CLUSTER NODES'),
+    ...survey.nodes.map((node) => ask(world, node, 'CLUSTER NODES')),
+  ];
+  const orders = new Map(
+    texts.flatMap((text) => orderIn(world, text) ?? []).map((one) => [JSON.stringify(one), one]),
+  );
+  return [...orders.values()].flatMap((order) =>
+    [false, true].flatMap((isEarly) => {
+      simulation.restore(present);
+      const scene = { simulation, lines: [...world.lines] };
+      follow(scene, order, isEarly);
+      const way = isEarly ? 'too early' : 'in order';
+      counts.set(way, (counts.get(way) ?? 0) + 1);
+      const [owner = '', source = ''] = order.ends;
+      const [has, left] = [owner, source].map(
+        (name) => keysAt(scene, name, `CLUSTER GETKEYSINSLOT ${SLOT} 999`).length,
+      );
+      const isOpen = simulation
+        .survey()
+        .nodes.some(({ relations }) => relations.importing.length + relations.migrating.length > 0);
+      const isOwner = replyTo(scene, owner, 'EXISTS foo')?.type === 'integer';
+      if (has === (isEarly ? moved : keys) && left === 0 && isOwner && (isEarly || !isOpen)) return [];
+      const head = `# seed ${seed}: ${owner} has ${has} of ${keys} keys, ${source} has ${left}. ${order.text}`;
+      return { kind: `open slot/${way}`, transcript: [head, ...scene.lines, ''].join('\n') };
+    }),
+  );
+}

@@ -1,0 +1,65 @@
+// The judge of what an audit says about versions: its reasons for a guess, the rules of each server, and the client that it names.
+// Boundary: reads English, and the versions of the world that printed the text.
+import { modelOf } from '../../../src/analysis/audit';
+import type { Model } from '../../../src/analysis/audit';
+import { findingsOf } from '../../../src/analysis/topology/findings';
+import { yours } from '../../../src/i18n/en/yours';
+import type { Finding } from '../checkClaims';
+import { firstFalse } from '../claims/headlines/truth';
+import { trueWorld } from './damage';
+import type { TrueWorld } from './damage';
+import { askAll, textsOf } from './print';
+import { topologyOf } from './roundTrip';
+import { twinsOf } from './truth';
+
+const spelled = (name: string): string => name.toLowerCase().replace(' ', '-');
+
+/** `isTold`: the text has INFO server of every running server. */
+function whyFalse(world: TrueWorld, model: Model, isTold: boolean): string | null {
+  const { nodes, sentinels } = world.survey;
+  const present: readonly string[] = [...nodes, ...sentinels].map(({ version }) => version);
+  const hasValkey = present.some((version) => version.startsWith('valkey'));
+  const said = model.assumptions.map(yours.assumption).join(' ');
+  const [, guess = ''] = /the rules of (\w+ \d\.\d)/.exec(said) ?? [];
+  const steps = [
+    ...findingsOf(model).flatMap(({ mend }) => mend),
+    ...model.assumptions.flatMap(({ ask }) => ask ?? []),
+  ];
+  const programs = new Set(steps.map(({ argv }) => argv[0]));
+  const twins = twinsOf(world, model);
+  const hasOwnRules = model.config.servers.every(({ name, version }) => {
+    const twin = nodes.find((one) => one.name === twins.get(name)?.name);
+    return twin?.process !== 'up' || twin.knows === 1 || twin.version === (version ?? model.config.version);
+  });
+  return firstFalse({
+    'only Valkey has Valkey’s words': !said.includes('Valkey’s words') || hasValkey,
+    'a newer server has printed it':
+      !/Redis 7\.0 (?:lacks|does not print)/.test(said) || present.some((one) => one !== 'redis-7.0'),
+    'others have that version':
+      !/like others|going by the version/.test(said) || present.includes(spelled(guess)),
+    'the release is not simulated': !said.includes('is not simulated, and gets the nearest'),
+    'valkey-cli is there': !programs.has('valkey-cli') || hasValkey,
+    'redis-cli is there':
+      !isTold || !programs.has('redis-cli') || present.some((one) => one.startsWith('redis')),
+    'each server has its own rules': !isTold || hasOwnRules,
+  });
+}
+
+/** `counts` gets the number of texts by the reason of their guess. */
+export function checkVersions(seed: number, counts = new Map<string, number>()): readonly Finding[] {
+  const world = trueWorld(seed);
+  const told = askAll(world, 'INFO server');
+  return [...textsOf(world)].flatMap(([format, text]) =>
+    [false, true].flatMap((isTold) => {
+      const topology = topologyOf(isTold ? `${text}\n${told}` : text);
+      const model = topology && modelOf(topology);
+      if (!model || !('config' in model)) return [];
+      const guess = model.assumptions.find(({ key }) => key === 'version');
+      const reason = guess ? (guess.by ?? 'no sign') : 'told';
+      counts.set(reason, (counts.get(reason) ?? 0) + 1);
+      const why = whyFalse(world, model, isTold);
+      const head = `# seed ${seed}, ${format}${isTold ? ' + INFO server' : ''}: ${guess ? yours.assumption(guess) : ''}`;
+      return why ? { kind: `versions/${why}`, transcript: [head, ...world.lines, ''].join('\n') } : [];
+    }),
+  );
+}
