@@ -113,7 +113,10 @@ test('a figure can be for watching only', async ({ page, site }) => {
   await firstFrame(page);
   await node(page, 'n1').click();
   await expect(page.getByRole('button', { name: /Kill/ })).toHaveCount(0);
-  await expect(page.locator('.transport')).toHaveCount(0);
+  await expect(page.locator('.transport, .run-version')).toHaveCount(0);
+  await page.goto(`${site}embed.html?autoplay=no&controls=none&version=valkey`);
+  await expect(page.locator('.run-version')).toHaveText('Valkey 9.1');
+  await expect(page.locator('.run-version')).toBeInViewport({ ratio: 1 });
 });
 
 test('a mistake in the allowed actions is shown on the stage @long', async ({ page, site }) => {

@@ -83,6 +83,12 @@ describe('hashslot run', () => {
     expect(out).toBe(STORY.replace('seed=7', 'seed=9'));
   });
 
+  test('names the versions at the end of its JSON, unless all servers are Redis 7.0', async () => {
+    const input = `${KILLED}restart n1 version=valkey-9.1\n`;
+    const { out } = await hashslot(['run', '-', '--json'], { input });
+    expect(out).toMatch(/"hash":"\w+","versions":\["redis-7.0","valkey-9.1"\]\}\n$/);
+  });
+
   test('prints every note as JSON, whatever is shown, and the end of each run', async () => {
     const { code, out } = await hashslot(['run', '-', '--json', '--seeds', '1..3'], { input: STORY });
     const lines = out

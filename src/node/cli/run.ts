@@ -3,6 +3,7 @@
 import { documented } from '../../runs/commandDocs';
 import { create } from '../../engine';
 import type { Instant, Simulation } from '../../engine';
+import { versionsAmong } from '../../engine/versions';
 import {
   copyRun,
   describeHint,
@@ -21,6 +22,7 @@ import { parseCount, parseRange, UsageError } from './options';
 import type { Arguments } from './options';
 import { mustBeWritable, save } from './output';
 import { checkSavedHash, savedRunIn, warnIfOther } from './savedRun';
+import { isDefault, versionsOfScript } from './versions';
 
 export function run({ files, flags, values }: Arguments): number {
   const [file = '-'] = files;
@@ -86,7 +88,11 @@ function runOnce(
   });
   if (isMistake(finished)) return finished;
   const { triple, hash, text } = finished;
-  process.stdout.write(json ? `${endToJson({ seed, end: triple.end, hash })}\n` : text);
+  // In the lab, the name of a program may choose a version, too.
+  const started = held.simulation?.survey().nodes ?? [];
+  const versions = versionsAmong([...versionsOfScript(script).map((version) => ({ version })), ...started]);
+  const end = { seed, end: triple.end, hash, ...(!isDefault(versions) && { versions }) };
+  process.stdout.write(json ? `${endToJson(end)}\n` : text);
   if (ledger !== null && held.simulation) writeLedger(ledger, held.simulation);
   return finished;
 }

@@ -296,5 +296,9 @@ function bytesInJson(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, bytesInJson(inner)]));
 }
 
-export const endToJson = (end: { seed: number; end: number; hash: string }): string =>
-  JSON.stringify({ seed: end.seed, end: end.end, hash: end.hash });
+export const endToJson = (end: {
+  seed: number;
+  end: number;
+  hash: string;
+  versions?: readonly string[];
+}): string => JSON.stringify({ seed: end.seed, end: end.end, hash: end.hash, versions: end.versions });

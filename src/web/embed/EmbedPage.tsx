@@ -1,6 +1,7 @@
 // The embedded page: only scene, sentence and time, from 320 px on, and of those what its author wants. Keys work only while the frame
 // has the focus.
 import { useEffect } from 'react';
+import { DEFAULT_VERSION } from '../../engine/versions';
 import type { Query } from '../../runs/share/query';
 import { checkedFields, selectedIn } from '../../scene/figureMistakes';
 import { Announcer } from '../app/Announcer';
@@ -12,6 +13,7 @@ import { useEnding } from '../store/ending';
 import { MissingNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
+import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { LanguageProvider, useWords } from '../ui/words';
 import { Bar } from './Bar';
@@ -44,6 +46,7 @@ function Layout({ fallen, query, search }: Props) {
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const isDefault = useRunState(({ nodes }) => nodes.every(({ version }) => version === DEFAULT_VERSION));
   const isWatched = useRunState(isScripted) || view === 'key';
   return (
     <main className="embed" data-controls={shown} data-end={isEnd} aria-label={labels.stage.name}>
@@ -63,6 +66,7 @@ function Layout({ fallen, query, search }: Props) {
       />
       {view === 'key' && hasSlots && <KeyRow />}
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
+      {shown === 'none' && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}
     </main>
   );

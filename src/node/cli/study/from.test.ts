@@ -103,6 +103,14 @@ test('a partition has a block for the clients of each side', () => {
   expect(blocks.map(({ setting }) => setting)).toEqual(['hz=20 clients=outside', 'hz=20 clients=inside']);
 });
 
+test('CSV names the rules in a row, unless all servers are Redis 7.0', () => {
+  const done = [{ block: 0, seed: 1, outage: 1, writesLost: 0, agreement: 1, elected: [] }];
+  const csv = (line: string) =>
+    printCsv({ by: maker, blocks: study(NODES, line).blocks, firstSeed: 1, runs: 1 }, done);
+  expect(csv('--lose cache-0 --assume version=valkey-9.1')).toContain(',rules of Valkey 9.1,runs,,,,,,1');
+  expect(csv('--lose cache-0')).not.toContain('rules of');
+});
+
 test('lost writes are in the table only if the trial can lose any, and always in CSV', () => {
   const done = [{ block: 0, seed: 1, outage: 1, writesLost: 0, agreement: 1, elected: [] }];
   const of = (line: string) => ({ by: maker, blocks: study(NODES, line).blocks, firstSeed: 1, runs: 1 });

@@ -2,12 +2,11 @@
 // Boundary: texts only. analysis/study/summary.ts computes the numbers, file.ts the line of each run.
 import type { Metric, Summary } from '../../../analysis/study/summary';
 import { summarise } from '../../../analysis/study/summary';
-import { versionedIn } from '../../../engine/config';
-import { versionName, versionsAmong } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
 import { toCsv } from '../../../runs/share/csv';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
+import { isDefault, namesOf, versionsOfScript } from '../versions';
 import type { Failure } from './limit';
 import { maker } from './plan';
 import type { Block, Done, Study } from './plan';
@@ -18,15 +17,9 @@ interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly versions: readonly Version[];
 }
 
-/** Those with which servers begin, and those which they get later. */
 function versionsIn(transcript: string): readonly Version[] {
   const script = parseTranscript(transcript);
-  if (isMistake(script)) return [];
-  const later = script.lines.flatMap(({ statement }) => {
-    const action = statement && 'action' in statement ? statement.action : null;
-    return action && 'version' in action && action.version ? { version: action.version } : [];
-  });
-  return versionsAmong([...versionedIn(script.world.config), ...later]);
+  return isMistake(script) ? [] : versionsOfScript(script);
 }
 
 export const rowsOf = ({ blocks, by }: Study, done: readonly Done[]): readonly Row[] =>
@@ -123,7 +116,7 @@ export const endingsOf = ({
   ['elected', electedText(summary)],
   ...(summary.stuck === 0 ? [] : [['without service at the end', runs(summary.stuck)] as const]),
   ...(load ? [['lost writes assume', load] as const] : []),
-  ...(versions.length > 0 ? [['rules of', versions.map(versionName).join(' + ')] as const] : []),
+  ...(versions.length > 0 ? [['rules of', namesOf(versions)] as const] : []),
 ];
 
 const lineOf = (name: string, cells: readonly string[], seed: string): string =>
@@ -137,7 +130,9 @@ function electedText({ elected, nobody }: Summary): string {
 const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
 
 export function printCsv(study: Study, done: readonly Done[]): string {
-  const lines = rowsOf(study, done).flatMap(({ setting, summary }) => {
+  const rows = rowsOf(study, done);
+  const namesVersions = rows.some(({ versions }) => !isDefault(versions));
+  const lines = rows.flatMap(({ setting, summary, versions }) => {
     const { outage, readOutage, lost, agreement, elected, nobody, stuck } = summary;
     const line = (name: string, unit: string, { median, low, high, worst, seed }: Metric) => {
       const values = [median, low, high, worst].map((value) =>
@@ -154,6 +149,7 @@ export function printCsv(study: Study, done: readonly Done[]): string {
       ...Object.entries(elected).map(([name, times]) => runsWith(`elected ${name}`, times)),
       runsWith('elected nobody', nobody),
       runsWith('without service at the end', stuck),
+      ...(namesVersions ? [runsWith(`rules of ${namesOf(versions)}`, summary.runs)] : []),
     ];
   });
   return toCsv([COLUMNS.split(','), ...lines]);
