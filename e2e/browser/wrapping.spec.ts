@@ -62,6 +62,15 @@ for (const lang of ['en', 'ko'])
       }
     });
 
+for (const lang of ['en', 'ko'])
+  test(`the trap of the upgrade is told whole on a phone: ${lang}`, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 720 });
+    await openPage(page, `?scenario=upgrade&t=9s&autoplay=no&lang=${lang}`);
+    const line = page.locator('.sentence > .quiet');
+    await expect(line).toContainText('Valkey 9.1');
+    expect(await line.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(4);
+  });
+
 test('two worlds on a phone show their whole sentences', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();

@@ -87,7 +87,7 @@ export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): S
 
 export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
   headline: `${josa(node, '이/가')} ${master}의 전체 복사 데이터를 읽지 못합니다`,
-  line: `${version} 서버는 ${masterVersion} 서버의 RDB 형식을 지원하지 않습니다. ${isEmpty ? '데이터가 빈' : '이전 데이터만 가진'} 채로 복사를 계속 다시 요청합니다.`,
+  line: `${version}에서는 ${masterVersion}의 RDB를 읽을 수 없어, ${isEmpty ? '데이터가 빈' : '이전 데이터만 가진'} 채로 계속 재시도합니다.`,
 });
 
 export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
