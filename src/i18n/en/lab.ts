@@ -19,7 +19,7 @@ export const lab: LabTexts = {
     }),
     few: ({ nodes }) => ({
       headline: `${list(nodes)} ${nodes.length === 1 ? 'runs' : 'run'} in cluster mode, without slots`,
-      line: 'redis-cli --cluster create needs at least three such servers.',
+      line: 'Once three such servers run, join them with redis-cli --cluster create.',
     }),
     forming: () => ({
       headline: 'The cluster is being set up',

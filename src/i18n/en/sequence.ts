@@ -86,6 +86,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: 'client',
     workload: 'clients',
+    consoles: 'redis-cli',
     otherWorkload: 'workload',
     group: {
       masters: (n) => count(n, 'master', 'masters'),

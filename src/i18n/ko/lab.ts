@@ -22,7 +22,7 @@ export const lab: LabTexts = {
     }),
     few: ({ nodes }) => ({
       headline: `${josa(nodes.join(', '), '이/가')} 슬롯 없이 클러스터 모드로 실행 중입니다`,
-      line: 'redis-cli --cluster create에는 이런 서버가 3대 이상 필요합니다.',
+      line: '이런 서버가 3대 이상이 되면 redis-cli --cluster create로 묶으세요.',
     }),
     forming: () => ({
       headline: '클러스터를 구성하는 중입니다',

@@ -87,6 +87,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: '클라이언트',
     workload: '워크로드',
+    consoles: 'redis-cli',
     otherWorkload: '워크로드',
     group: {
       masters: (n) => `마스터 ${number(n)}대`,

@@ -12,6 +12,7 @@ import {
 } from '../../export/figure';
 import type { Figure, FigureOptions, TooMuch, ViewName } from '../../export/figure';
 import { loadCatalogue } from '../../i18n';
+import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
 import { MAX_START_US, parseKey } from '../../runs/share/query';
@@ -55,7 +56,7 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US)) ?? run.at;
   const from = timeIn(values, 'from', at) ?? (moves ? startOf(run, at) : undefined);
   const options = {
-    words,
+    words: withProgramsOf(run.config.version, words),
     theme,
     view,
     at,

@@ -1,6 +1,6 @@
 // The commands of a gesture as lines for a shell, with real addresses and node IDs. Pure.
 import type { Action } from '../../engine/record';
-import { traitsOf } from '../../engine/versions';
+import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots } from '../diagram/servers';
@@ -13,6 +13,10 @@ export const MOVE_SLOTS = 'move-slots';
 
 export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');
+
+/** The operator's program. */
+export const cliIn = (config: OfferContext['config']): string =>
+  `${traitsOf(config ?? { version: DEFAULT_VERSION }).programPrefix}-cli`;
 
 function lineAt(node: ServerView, command: string): string {
   const [host, port] = placeOf(node);
@@ -27,7 +31,7 @@ export function typedLine(action: Action, context: OfferContext): string {
     const named = serverNamed(context, word);
     return (action.argv[at - 1] === '--cluster-master-id' ? named?.id : named?.address) ?? word;
   });
-  return `redis-cli --cluster ${words.join(' ')}`;
+  return `${cliIn(context.config)} --cluster ${words.join(' ')}`;
 }
 
 export interface TypedMove {

@@ -103,7 +103,15 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
         changes: [],
       })),
     ...(consoles.length > 0
-      ? [{ id: CONSOLES, label: CONSOLES, kind: 'client', members: consoles, changes: [] } as const]
+      ? [
+          {
+            id: CONSOLES,
+            label: words.sequence.lanes.consoles,
+            kind: 'client',
+            members: consoles,
+            changes: [],
+          } as const,
+        ]
       : []),
     ...servers
       .filter(({ name }) => !crowd.has(name))

@@ -1,8 +1,10 @@
 // The language of the page.
-import { createContext, useContext, useEffect, useState } from 'react';
+import { createContext, useContext, useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
+import { DEFAULT_VERSION } from '../../engine/versions';
 import { languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
+import { withProgramsOf } from '../../i18n/programs';
 import { later, sayMissing, useStore } from '../store';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
@@ -37,5 +39,7 @@ export function LanguageProvider({
     document.documentElement.lang = words.language;
     document.title = words.labels.page.title;
   }, [words]);
-  return <CatalogueContext value={words}>{children}</CatalogueContext>;
+  const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
+  const named = useMemo(() => withProgramsOf(version, words), [version, words]);
+  return <CatalogueContext value={named}>{children}</CatalogueContext>;
 }

@@ -1,11 +1,14 @@
 // The commands that an offer sends, each as a quiet line of code. Of many, only some are shown.
 import { lineOf } from './carryOut';
 import type { Offer } from '../../../scene/offers/offer';
+import { cliIn } from '../../../scene/offers/typed';
+import { useRunState } from '../../ui/runStores';
 
 const mostLines = 3;
 
 export function Lines({ of: { actions } }: { readonly of: Pick<Offer, 'actions'> }) {
-  const lines = actions.flatMap((action) => lineOf(action) ?? []);
+  const cli = useRunState(({ run }) => cliIn(run?.config ?? null));
+  const lines = actions.flatMap((action) => lineOf(action, cli) ?? []);
   const shown = lines.length > mostLines ? [...lines.slice(0, mostLines - 1), `… (${lines.length})`] : lines;
   if (lines.length === 0) return null;
   return (

@@ -23,8 +23,8 @@ export function takeStep(actions: readonly Action[], leadOn?: () => void): void 
 }
 
 /** The command that a server or redis-cli gets. An action on a process itself is no command. */
-export function lineOf(action: Action): string | null {
+export function lineOf(action: Action, cli: string): string | null {
   if (action.type === 'command') return `${action.id}> ${action.argv.map(quoteArgument).join(' ')}`;
-  if (action.type === 'operate') return `redis-cli --cluster ${action.argv.map(quoteArgument).join(' ')}`;
+  if (action.type === 'operate') return `${cli} --cluster ${action.argv.map(quoteArgument).join(' ')}`;
   return null;
 }

@@ -16,6 +16,7 @@ import { Reshard } from './Reshard';
 import { SlotCanvas } from './SlotCanvas';
 import type { Order } from '../../../engine/versions/migrationOrder';
 import { atomicMoveOf } from '../../../scene/offers/gestures';
+import { cliIn } from '../../../scene/offers/typed';
 import type { ServerView } from '../../../scene/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { Atomic } from './Atomic';
@@ -143,6 +144,7 @@ function Hint({ map: { owners, cells }, chosen, pointed, texts }: HintProps) {
 /** The commands that are sent: redis-cli's line, or those for each slot. */
 function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts }) {
   const { from, to, range } = drag;
+  const cli = useRunState(({ run }) => cliIn(run?.config ?? null));
   const lines = range
     ? [
         `${to}> CLUSTER SETSLOT <slot> IMPORTING <id of ${from}>`,
@@ -151,7 +153,7 @@ function Sent({ drag, texts }: { readonly drag: Drag; readonly texts: SlotTexts 
         `${from}> MIGRATE <address of ${to}> "" 0 60000 KEYS <key>`,
         `${to}, ${from}, …> CLUSTER SETSLOT <slot> NODE <id of ${to}>`,
       ]
-    : [`redis-cli --cluster ${moveArgv(drag).join(' ')}`];
+    : [`${cli} --cluster ${moveArgv(drag).join(' ')}`];
   return (
     <div className="slots-sent" role="status">
       {range ? texts.sentEach(slotsText(rangeText(range)), from) : texts.sent}

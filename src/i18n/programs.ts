@@ -1,0 +1,44 @@
+// The texts about a simulated world, with the names of that world's programs: valkey-cli where the servers are Valkey. Pure.
+// Boundary: texts are written for Redis's programs. Those about a pasted deployment are renamed in ownCli.ts and findings.ts.
+import { traitsOf } from '../engine/versions';
+import type { Version } from '../engine/versions';
+import type { Catalogue } from './catalogue';
+
+/** The same texts, however deep they are, and whatever their functions return. */
+function mapped<T>(texts: T, change: (text: string) => string): T {
+  const each = (part: unknown): unknown => mapped(part, change);
+  if (typeof texts === 'string') return change(texts) as T;
+  if (typeof texts === 'function') return ((...values: unknown[]) => each(texts(...values))) as T;
+  if (Array.isArray(texts)) return texts.map(each) as T;
+  if (typeof texts !== 'object' || texts === null) return texts;
+  return Object.fromEntries(Object.entries(texts).map(([name, part]) => [name, each(part)])) as T;
+}
+
+export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
+  const prefix = traitsOf({ version }).programPrefix;
+  if (prefix === 'redis') return words;
+  const rename = (text: string): string => text.replaceAll(/\bredis(?=-(?:cli|server)\b)/g, prefix);
+  const renamed = <Texts>(texts: Texts, ...names: readonly (keyof Texts)[]): Texts => ({
+    ...texts,
+    ...Object.fromEntries(names.map((name) => [name, mapped(texts[name], rename)])),
+  });
+  const { summaries } = words.chapters;
+  // The rest of this line is a reply, which stays as it came.
+  const line: typeof summaries.asked.line = (asked) => {
+    const text = summaries.asked.line?.(asked) ?? '';
+    return asked.isLocal ? text.replace('redis-cli', rename) : text;
+  };
+  return {
+    ...words,
+    chapters: { ...words.chapters, summaries: { ...summaries, asked: { ...summaries.asked, line } } },
+    charts: renamed(words.charts, 'uncounted'),
+    gestures: renamed(words.gestures, 'refusals'),
+    key: renamed(words.key, 'offerRead'),
+    lab: renamed(words.lab, 'situations'),
+    notes: renamed(words.notes, 'killed'),
+    sequence: renamed(words.sequence, 'lanes'),
+    situations: renamed(words.situations, 'unformed', 'redirected'),
+    slotless: { ...words.slotless, labels: renamed(words.slotless.labels, 'tools') },
+    slots: renamed(words.slots, 'lowest', 'named'),
+  };
+}
