@@ -51,15 +51,18 @@ export interface SlotShare {
   readonly slots: number;
 }
 
-export interface InheritedSlots {
-  readonly count: number;
-  readonly slot: number;
-  readonly how: 'migrating' | 'importing';
-  readonly other: string;
+export interface Inheritance {
+  /** The open slots of a replica that is promoted: how many, and the first with the other end of its move. */
+  readonly inherited?: {
+    readonly count: number;
+    readonly slot: number;
+    readonly how: 'migrating' | 'importing';
+    readonly other: string;
+  };
 }
 
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
-export interface NoteContext {
+export interface NoteContext extends Inheritance {
   /** The numbers of processes in the world. `nodes` counts servers and sentinels. */
   readonly nodes?: number;
   readonly sentinels?: number;
@@ -118,8 +121,6 @@ export interface NoteContext {
   readonly uneven?: readonly [most: SlotShare, fewest: SlotShare];
   /** A key that the old master has deleted with a long command, and that the new one still has. */
   readonly undeleted?: string;
-  /** The open slots of a replica that is promoted: how many, and the first with the other end of its move. */
-  readonly inherited?: InheritedSlots;
   /** The number of a full copy among those that have begun in a row. */
   readonly attempt?: number;
   /** The number of acknowledged writes that were lost before this one. */

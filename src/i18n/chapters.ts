@@ -1,6 +1,6 @@
 // What a chapter of the story can tell, and the shape of its words.
 // Boundary: scene/story/chapters finds the notes that make a chapter.
-import type { InheritedSlots } from '../engine/record';
+import type { Inheritance } from '../engine/record';
 import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
@@ -143,12 +143,7 @@ export type ChapterSummary =
       readonly why: 'dataTooOld' | 'neverSynced' | 'noSlots' | 'forbidden';
     }
   /** `undeleted`: a key whose DEL has not reached the new master. */
-  | {
-      readonly type: 'promoted';
-      readonly node: string;
-      readonly undeleted: string | null;
-      readonly inherited?: InheritedSlots;
-    }
+  | ({ readonly type: 'promoted'; readonly node: string; readonly undeleted: string | null } & Inheritance)
   /** The failed `node` keeps `count` slots of which `heir` had not heard. For that, the masters `down` refuse requests. */
   | {
       readonly type: 'stranded';

@@ -78,6 +78,7 @@ const anything = (
         if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));
         if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN', overtakenBy: name };
         if (key === 'unreadable') return { format: figure, dropped: true };
+        if (key === 'inherited') return { count: figure, slot: figure, how: 'importing', other: name };
         if (key === 'newOwner') return { name, id: name };
         if (key === 'ballot') return { have: figure, need: figure };
         if (key === 'range') return [0, figure];
