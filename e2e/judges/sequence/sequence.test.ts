@@ -71,6 +71,14 @@ test('a message behind a cut ends short, and reaches down to its arrival after t
   expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
 });
 
+test.each([
+  ['redis-8.8', 'node n2 CLUSTER MIGRATION IMPORT 0 999'],
+  ['valkey-9.1', 'node n1 CLUSTER MIGRATESLOTS SLOTSRANGE 0 999 NODE <n2>'],
+])('an atomic migration on %s has an arrow for its snapshot', (version, order) => {
+  const { text } = drawn(`${cluster} preload=1000 version=${version}; ${order}; run for=2s`);
+  expect(text.match(/n1 to n2: snapshot of the slots/g)).toHaveLength(1);
+});
+
 test('an old master that returns asks for the stream with its own replication id', () => {
   const { text } = drawn(`${stories['split-brain']}; heal; run for=20s`);
   expect(text).toMatch(/n1 to n3: PSYNC [\da-f]{8}… \d+\n/);

@@ -57,6 +57,7 @@ const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
   follows: ['replicates'],
   copied: ['fullResync', 'replicaLinkUp'],
   moved: ['migrationFailed'],
+  migration: ['slotSnapshotBegun', 'slotsTakenOver', 'slotMigrationFailed'],
   joined: ['met'],
   forgotten: ['forgotten'],
   stale: ['staleRead'],

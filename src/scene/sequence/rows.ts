@@ -102,6 +102,7 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
   '-failover-abort-slave-timeout': ['aborts', 'failed'],
   manualFailoverTimedOut: ['aborts', 'failed'],
   writesPaused: ['pauses', 'frozen'],
+  slotMigrationPaused: ['pauses', 'frozen'],
   promoted: ['master', 'agreed'],
   becameMaster: ['master', 'agreed'],
   demoted: ['replica', 'ink'],

@@ -1,6 +1,6 @@
 // The notes and messages that led to some notes of a run, found by their causes, as plain data.
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
-import type { Note, NoteType, ProcessState, Seen } from '../../engine';
+import type { Note, NoteType, ProcessState, Seen, SlotSync } from '../../engine';
 import type { Noted, Recording } from './recording';
 import { asksForVote, saysOf } from './says';
 import type { Reading } from './says';
@@ -29,6 +29,9 @@ const background: ReadonlySet<NoteType> = new Set([
 const LAST_TRIES = 2;
 
 const isOrder = ({ message }: Sent): boolean => message.kind === 'request' && message.argv[0] === 'SLAVEOF';
+
+const beginsSnapshot = ({ message }: { readonly message: { readonly kind: string } }): boolean =>
+  message.kind === 'slotSync' && (message as SlotSync).step === 'begin';
 
 function add(search: Search, sent: Sent | null | undefined, about: string | null = null): void {
   if (sent && sent.at <= search.until) search.messages.set(sent, search.messages.get(sent) ?? about);
@@ -75,6 +78,7 @@ function addNote(search: Search, first: Noted): void {
     if (request) addWrite(search, request);
     else if (via) addVia(search, via, note);
     if (note.type === 'electionStarted' || note.type === '+try-failover') addBallot(search, noted);
+    if (note.type === 'slotSnapshotBegun') add(search, noted.batch.find(beginsSnapshot));
     const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
     if (next) addExchange(search, next);
     for (const step of noted.move?.requests ?? []) addExchange(search, step);
