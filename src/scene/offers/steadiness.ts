@@ -1,5 +1,6 @@
 // Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
 // Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
+import { traitsOf } from '../../engine/versions';
 import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isMaster, isPrompt, isUp, replicasOf, serverNamed } from './offer';
@@ -35,7 +36,10 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
   const master = kind === 'thaw' && context.deployment === 'cluster' && serverNamed(context, who);
   if (!master || !master.failed || !hasSlots(master)) return false;
   const voters = context.servers.filter(hasSlots);
-  return 2 * voters.filter(isUp).length > voters.length && replicasOf(master, context).some(isUp);
+  const heirs = replicasOf(master, context).filter(isUp);
+  // E3. A replica that did not wait has forced the vote, so its own master gives it one as it thaws.
+  const isForced = heirs.some((one) => one.election !== null && traitsOf(one).electionDelay === 'scaled');
+  return 2 * (voters.filter(isUp).length + Number(isForced)) > voters.length && heirs.length > 0;
 }
 
 /** A forced failover does not pause the master, which takes writes until it hears of the result. */
