@@ -161,6 +161,8 @@ function wayOf(before: Seen, server: ServerState): Way {
   if (server.runId === '') return before.runId === '' ? 'disk' : 'ended';
   if (before.runId === '') return 'disk';
   if (server.persistence.loading?.source === 'master' || server.master?.hasLostOffset) return 'copied';
+  // A small copy may be read in one turn. It brings its master's history, and that master's erasures.
+  if (server.master !== null && before.replid !== server.replid) return 'copied';
   // Its append-only file has the old data until the first base after the copy is written.
   if (before.erased === server.erased) return server.master === null ? 'disk' : 'copied';
   if (server.erased.at(-1)?.deleted) return 'deleted';
