@@ -137,7 +137,8 @@ function purposeOf(run: RunState, client: number, id: ConnectionId): SeenConnect
     return (process.state as SentinelProcess).sentinel.wires.get(id)?.use ?? 'unused';
   const seen = serverAt(run, client);
   if (!seen) return 'client';
-  if (seen.server.master?.connection === id) return 'replication';
+  const { master } = seen.server;
+  if (master?.connection === id || master?.channel?.connection === id) return 'replication';
   return hasLetGo(run.connections, id, CLIENT) ? 'unused' : 'migrate';
 }
 
