@@ -43,11 +43,14 @@ test.each([1, 2, 3, 4])('a replica that was restarted with its data is not wiped
   expect(counts.get('findings')).toBeGreaterThan(0);
 });
 
-test.each([2, 4, 6])('the files of a dead replica are not wiped by its empty master, seed %i', (seed) => {
-  const counts = new Map<string, number>();
-  expect(checkDeadShard(seed, counts).map(({ kind }) => kind)).toEqual([]);
-  expect(counts.get('findings')).toBeGreaterThan(0);
-});
+test.each([2, 4, 6, 205])(
+  'the files of a dead replica are not wiped by its empty master, seed %i',
+  (seed) => {
+    const counts = new Map<string, number>();
+    expect(checkDeadShard(seed, counts).map(({ kind }) => kind)).toEqual([]);
+    expect(counts.get('findings')).toBeGreaterThan(0);
+  },
+);
 
 test.each([9, 24, 43, 51, 64, 67])(
   'a shard whose servers save in different ways keeps its keys, seed %i',

@@ -137,6 +137,11 @@ function promoteUnlessLogged(scene: Scene, advice: Advice): void {
     for (const { name } of heirs) send(scene, name, 'CLUSTER FAILOVER FORCE');
   else if (heirs.length > 0) promoteByHand(scene, '', advice);
   if (heirs.length > 0) wait(scene, PATIENCE_S);
+  // Without a majority there are no votes.
+  if (scene.simulation.config.deployment !== 'cluster') return;
+  const left = heirsOf(scene).filter(({ master }) => !isLogged(master));
+  for (const { name } of left) send(scene, name, 'CLUSTER FAILOVER TAKEOVER');
+  if (left.length > 0) wait(scene, 2);
 }
 
 function promoteBest(scene: Scene, sentence: string, advice: Advice): void {

@@ -3,6 +3,7 @@ import type { Simulation } from '../../../../src/engine';
 import type { NodeState } from '../../../../src/engine/cluster/cluster';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { findEntry } from '../../../../src/engine/server/keyspace/dataset';
+import { itemsOf } from '../../../../src/engine/server/keyspace/sequence';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Value } from '../../../../src/engine/server/keyspace/value';
 import { isHidden } from '../../../../src/engine/server/keyspace/imports';
@@ -24,8 +25,13 @@ export interface Found {
 
 function printed(value: Value): string {
   if (typeof value === 'string') return `"${value}"`;
+  // A client that tries again may push the same twice. Three items are shown, and the rest are counted.
+  if (value.type === 'list') {
+    const items = itemsOf(value.items);
+    return `[${items.slice(0, 3).join(', ')}${items.length > 3 ? ` +${items.length - 3}` : ''}]`;
+  }
   const word = /v\d+/.exec(JSON.stringify(value))?.[0];
-  const texts = { list: `[1, ${word}]`, set: `{1, ${word}}`, hash: `{1: ${word}}`, zset: `{${word} (1)}` };
+  const texts = { set: `{1, ${word}}`, hash: `{1: ${word}}`, zset: `{${word} (1)}` };
   return value.bytes > 5 ? texts[value.type].replace(/.$/, '…') : texts[value.type];
 }
 
