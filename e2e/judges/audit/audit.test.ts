@@ -13,11 +13,14 @@ import { checkRoundTrip } from './roundTrip';
 import { checkScenarios } from './scenarios';
 import { checkVersions } from './versions';
 
-test.each([1, 2, 3, 62, 198, 207])('losses end as in the world that printed the text, seed %i', (seed) => {
-  const counts = new Map<string, number>();
-  expect(checkRoundTrip(seed, counts)).toEqual([]);
-  expect(counts.get('same')).toBeGreaterThan(0);
-});
+test.each([1, 2, 3, 62, 198, 207, 219])(
+  'losses end as in the world that printed the text, seed %i',
+  (seed) => {
+    const counts = new Map<string, number>();
+    expect(checkRoundTrip(seed, counts)).toEqual([]);
+    expect(counts.get('same')).toBeGreaterThan(0);
+  },
+);
 
 test.each([6, 52])('rules and trials agree with whole runs, seed %i', (seed) => {
   const counts = new Map<string, number>();

@@ -17,12 +17,13 @@ function heirsWithMarks({ config, replicas }: Layout, lost: Names, master: strin
 
 /** `other` goes on waiting for `gone`. */
 export function stuckMoveIn(layout: Layout, lost: Names, canElect: boolean) {
-  const { config, moves } = layout;
+  const { config, moves, serving } = layout;
   const follows = (name: string): boolean => traitsIn(config, name).replicatesOpenSlots;
   const isCarriedOn = (name: string): boolean => canElect && heirsWithMarks(layout, lost, name).length > 0;
   return moves.flatMap(({ slot, from, to, isMigrating }) => {
+    // A target that misses the failover refuses requests, but none come to one without slots.
     if (!lost.has(to))
-      return lost.has(from) && config['cluster-require-full-coverage'] && !follows(to)
+      return lost.has(from) && serving.has(to) && config['cluster-require-full-coverage'] && !follows(to)
         ? { slot, gone: from, other: to }
         : [];
     const isSentOn = isMigrating && (!lost.has(from) || isCarriedOn(from));
