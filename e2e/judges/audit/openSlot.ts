@@ -93,8 +93,9 @@ function orderIn(world: TrueWorld, pasted: string): Order | null {
 
 function follow(scene: Scene, { commands, last, ends }: Order, isEarly: boolean): void {
   for (const [on, line] of commands.slice(0, -2)) send(scene, on, line);
-  const [[source = '', list = ''] = [], [, migrate = ''] = []] = commands.slice(-2);
-  for (let round = 0; round < 5 && !isEarly; round++) {
+  const [source, list] = commands.at(-2) ?? ['', ''];
+  const migrate = commands.at(-1)?.[1] ?? '';
+  for (let rounds = isEarly ? 0 : 5; rounds > 0; rounds--) {
     const keys = keysAt(scene, source, list);
     if (keys.length > 0) send(scene, source, migrate.replace('<keys>', keys.join(' ')));
   }

@@ -27,8 +27,9 @@ function whyFalse(world: TrueWorld, model: Model, isTold: boolean): string | nul
   ];
   const programs = new Set(steps.map(({ argv }) => argv[0]));
   const twins = twinsOf(world, model);
-  const hasOwnRules = model.config.servers.every(({ name, version }) => {
-    const twin = nodes.find((one) => one.name === twins.get(name)?.name);
+  // A replica that the sentinels only count has no address, so no INFO can be its own.
+  const hasOwnRules = model.config.servers.every(({ name, version, ip }) => {
+    const twin = nodes.find((one) => one.name === twins.get(name)?.name && one.address.startsWith(`${ip}:`));
     return twin?.process !== 'up' || twin.knows === 1 || twin.version === (version ?? model.config.version);
   });
   return firstFalse({

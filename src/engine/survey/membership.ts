@@ -123,6 +123,12 @@ function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
   return migrating.size > 0 && [...migrating.keys()].every(isLeft);
 }
 
+const openSlotsOf = (seen: SeenNode, nodes: readonly SeenNode[]): Partial<Relations> => ({
+  migrating: [...openAt(seen.cluster).migrating.keys()],
+  importing: [...openAt(seen.cluster).importing.keys()],
+  hasLeftKeys: hasLeftKeys(seen, nodes),
+});
+
 /** What a dead or frozen node holds against others: in its table, and in the packets that it has yet to read. */
 function verdictsOf(
   run: RunState,
@@ -194,9 +200,7 @@ export function membershipIn(
       listsStaleId: lostIds.some(
         (one) => !hasFlag(table, one, NOADDR | HANDSHAKE) && answering.has(addressOf(table, one)),
       ),
-      migrating: [...openAt(cluster).migrating.keys()],
-      importing: [...openAt(cluster).importing.keys()],
-      hasLeftKeys: hasLeftKeys(seen, nodes),
+      ...openSlotsOf(seen, nodes),
       mayLoseKeysToFix: endangered.has(index),
       standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),
