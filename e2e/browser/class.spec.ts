@@ -127,6 +127,10 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await press(page, 'Erase and begin');
   await enterNumber(page, '4');
   await expect(page.getByText('Your number is 4')).toBeVisible();
+  await press(page, 'Hand in');
+  await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem('hashslot.handedIn'))).not.toContain('no=4');
+  await page.keyboard.press('Escape');
   await answer(page, 'nobody');
 
   await openPage(page, `?seed=3#${lesson}`); // as the browser's history has it

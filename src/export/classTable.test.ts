@@ -1,10 +1,10 @@
 // The columns of a class's table, and the name in a row.
 import { expect, test } from 'vitest';
 import { classTexts as texts } from '../i18n/en/class';
-import type { Row } from '../lessons/verdict';
-import { cellsOf, fixedColumns, tableOf } from './classTable';
+import type { Remark, Row } from '../lessons/verdict';
+import { cellsOf, fixedColumns, linesOf, tableOf } from './classTable';
 
-const rowOf = (lesson: string, number: number): Row => ({
+const rowOf = (lesson: string, number: number, remarks: readonly Remark[] = []): Row => ({
   row: number,
   beside: '',
   link: '',
@@ -22,17 +22,30 @@ const rowOf = (lesson: string, number: number): Row => ({
     answers: [],
     solutionSeen: false,
     actions: 1,
-    remarks: [],
+    remarks,
   },
 });
 
-const linesOf = (...lessons: string[]) => lessons.map((lesson, i) => cellsOf(rowOf(lesson, i + 1), texts));
+const linesFor = (...lessons: string[]) =>
+  linesOf(
+    lessons.map((lesson, i) =>
+      rowOf(lesson, i + 1, i > 0 ? [{ kind: 'otherTask' }, { kind: 'again', row: 1 }] : []),
+    ),
+    texts,
+    [],
+    ({ lesson }) => lesson,
+  );
 
 test('the lesson has a column only where the links have several, and never among the fixed ones', () => {
-  const mixed = linesOf('lost', 'slots');
+  const mixed = linesFor('lost', 'slots');
   expect(tableOf(mixed, texts).map((cells) => cells[2])).toEqual(['Lesson', 'lost', 'slots']);
-  expect(tableOf(linesOf('lost', 'lost'), texts)[0]).not.toContain('Lesson');
+  expect(tableOf(linesFor('lost', 'lost'), texts)[0]).not.toContain('Lesson');
   expect(tableOf(mixed, texts, fixedColumns)[0]).not.toContain('Lesson');
+});
+
+test('a link of a second lesson is not remarked on', () => {
+  expect(linesFor('lost', 'slots')[1]?.remarks).toBe('');
+  expect(linesFor('lost', 'lost')[1]?.remarks).toMatch(/another lesson or part.*another link of the student/);
 });
 
 test('a link without a name gets the one that the list has for its number, and says so', () => {

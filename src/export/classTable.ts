@@ -31,12 +31,7 @@ const empty: Cells = {
 export const columnsOf = (lines: readonly Cells[]): readonly Column[] =>
   new Set(lines.map(({ lesson }) => lesson).filter(Boolean)).size > 1 ? allColumns : fixedColumns;
 
-export function cellsOf(
-  row: Row,
-  texts: ClassTexts,
-  students: readonly Student[] = [],
-  lessonTitle: (verdict: Judged) => string = ({ lesson }) => lesson,
-): Cells {
+export function cellsOf(row: Row, texts: ClassTexts, students: readonly Student[] = []): Cells {
   const { verdict, number } = row;
   const match = matchOf(row, students);
   const beside = row.beside || (match.kind === 'found' ? match.student.name : '');
@@ -47,13 +42,32 @@ export function cellsOf(
   const right = predictions.filter((one) => one === 'right').length;
   return {
     ...known,
-    lesson: lessonTitle(verdict),
     goal: texts.goal[goal],
     predictions: predictions.length > 0 ? texts.predictions(right, predictions.length) : '',
     actions: String(actions),
     seed: row.by === undefined ? String(seed) : known.seed,
     remarks: [...owner, ...remarks.map((remark) => texts.remark(remark, verdict.lesson))].join('; '),
   };
+}
+
+/** Beside a column of lessons, it needs no remark that a link is of another lesson than the others, or than the student's earlier one. */
+export function linesOf(
+  rows: readonly Row[],
+  texts: ClassTexts,
+  students: readonly Student[] | undefined,
+  lessonTitle: (verdict: Judged) => string,
+): readonly Cells[] {
+  const titles = rows.map(({ verdict }) => (verdict.kind === 'judged' ? lessonTitle(verdict) : ''));
+  const isMixed = new Set(titles.filter(Boolean)).size > 1;
+  return rows.map((row, i) => {
+    const { verdict } = row;
+    const lesson = titles[i] ?? '';
+    if (verdict.kind !== 'judged') return cellsOf(row, texts, students);
+    const remarks = verdict.remarks.filter((remark) =>
+      remark.kind === 'again' ? titles[remark.row - 1] === lesson : !isMixed || remark.kind !== 'otherTask',
+    );
+    return { ...cellsOf({ ...row, verdict: { ...verdict, remarks } }, texts, students), lesson };
+  });
 }
 
 function ownerRemarks(row: Row, { owner }: ClassTexts, students: readonly Student[]): readonly string[] {

@@ -69,6 +69,9 @@ test.each([
   ['failover', 'node n1 CLUSTER RESET; 3'],
   ['partition', `${ISOLATE}; 10; heal; 8`],
   ['partition', 'node n4 CLUSTER FAILOVER; 3'],
+  ['partition', `${ISOLATE}; heal; 1; node n4 CLUSTER FAILOVER; 8`],
+  ['partition', `${ISOLATE}; ${takeover('n4')}; heal; 8`],
+  ['partition', `${ISOLATE}; heal; kill n1; 10; restart n1; 15`],
   ['majority', 'kill n1; kill n2; 12'],
   [
     'majority',

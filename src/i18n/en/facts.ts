@@ -19,27 +19,33 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 };
 
 /** One, and several. */
-const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged' | 'cut', readonly [string, string]>> =
-  {
-    lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
-    'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
-    deleted: ['command has removed data', 'commands have removed data'],
-    acknowledged: ['write is acknowledged', 'writes are acknowledged'],
-    requests: ['request was sent', 'requests were sent'],
-    errors: ['error was seen by clients', 'errors were seen by clients'],
-    redirects: ['request was redirected', 'requests were redirected'],
-    moved: ['MOVED was followed', 'MOVED replies were followed'],
-    stale: ['stale value was read', 'stale values were read'],
-    masters: ['master runs', 'masters run'],
-    replicas: ['replica runs', 'replicas run'],
-    unserved: ['slot is not served', 'slots are not served'],
-    unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
-    'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
-    protected: ['server asks new clients for a password', 'servers ask new clients for a password'],
-    cut: ['cut was made', 'cuts were made'],
-    synced: ['master has a replica that keeps up', 'masters have a replica that keeps up'],
-    unplugged: ['server has lost its power', 'servers have lost their power'],
-  };
+const things: Readonly<
+  Record<
+    Exclude<Quantity, 'outage'> | 'unplugged' | 'cut' | 'restarted' | 'manualFailoverStarted',
+    readonly [string, string]
+  >
+> = {
+  lost: ['acknowledged write is lost', 'acknowledged writes are lost'],
+  'at-risk': ['acknowledged write is at risk', 'acknowledged writes are at risk'],
+  deleted: ['command has removed data', 'commands have removed data'],
+  acknowledged: ['write is acknowledged', 'writes are acknowledged'],
+  requests: ['request was sent', 'requests were sent'],
+  errors: ['error was seen by clients', 'errors were seen by clients'],
+  redirects: ['request was redirected', 'requests were redirected'],
+  moved: ['MOVED was followed', 'MOVED replies were followed'],
+  stale: ['stale value was read', 'stale values were read'],
+  masters: ['master runs', 'masters run'],
+  replicas: ['replica runs', 'replicas run'],
+  unserved: ['slot is not served', 'slots are not served'],
+  unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
+  'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
+  protected: ['server asks new clients for a password', 'servers ask new clients for a password'],
+  cut: ['cut was made', 'cuts were made'],
+  synced: ['master has a replica that keeps up', 'masters have a replica that keeps up'],
+  unplugged: ['server has lost its power', 'servers have lost their power'],
+  manualFailoverStarted: ['manual failover was started', 'manual failovers were started'],
+  restarted: ['server was restarted', 'servers were restarted'],
+};
 
 const bounds: Readonly<Record<Comparison, string>> = {
   '=': 'exactly',

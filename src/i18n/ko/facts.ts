@@ -23,27 +23,33 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 };
 
 /** What is counted, and in which unit. */
-const things: Readonly<Record<Exclude<Quantity, 'outage'> | 'unplugged' | 'cut', readonly [string, string]>> =
-  {
-    lost: ['유실된 쓰기', '개'],
-    'at-risk': ['유실될 수 있는 쓰기', '개'],
-    deleted: ['데이터를 없앤 명령', '개'],
-    acknowledged: ['OK 받은 쓰기', '개'],
-    requests: ['요청', '개'],
-    errors: ['클라이언트가 받은 오류', '개'],
-    redirects: ['리다이렉트', '회'],
-    moved: ['클라이언트가 따라간 MOVED', '회'],
-    stale: ['오래된 값 읽기', '회'],
-    masters: ['실행 중인 마스터', '대'],
-    replicas: ['실행 중인 레플리카', '대'],
-    unserved: ['서비스가 중단된 슬롯', '개'],
-    unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
-    'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
-    protected: ['새 클라이언트에 비밀번호를 요구하는 서버', '대'],
-    cut: ['네트워크 차단', '회'],
-    synced: ['정상 복제 중인 레플리카가 있는 마스터', '대'],
-    unplugged: ['전원 차단', '회'],
-  };
+const things: Readonly<
+  Record<
+    Exclude<Quantity, 'outage'> | 'unplugged' | 'cut' | 'restarted' | 'manualFailoverStarted',
+    readonly [string, string]
+  >
+> = {
+  lost: ['유실된 쓰기', '개'],
+  'at-risk': ['유실될 수 있는 쓰기', '개'],
+  deleted: ['데이터를 없앤 명령', '개'],
+  acknowledged: ['OK 받은 쓰기', '개'],
+  requests: ['요청', '개'],
+  errors: ['클라이언트가 받은 오류', '개'],
+  redirects: ['리다이렉트', '회'],
+  moved: ['클라이언트가 따라간 MOVED', '회'],
+  stale: ['오래된 값 읽기', '회'],
+  masters: ['실행 중인 마스터', '대'],
+  replicas: ['실행 중인 레플리카', '대'],
+  unserved: ['서비스가 중단된 슬롯', '개'],
+  unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
+  'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
+  protected: ['새 클라이언트에 비밀번호를 요구하는 서버', '대'],
+  cut: ['네트워크 차단', '회'],
+  synced: ['정상 복제 중인 레플리카가 있는 마스터', '대'],
+  unplugged: ['전원 차단', '회'],
+  manualFailoverStarted: ['수동 페일오버', '회'],
+  restarted: ['서버 재시작', '회'],
+};
 
 const bounds: Readonly<Record<Comparison, (amount: string) => string>> = {
   '=': (amount) => amount,

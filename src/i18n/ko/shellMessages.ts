@@ -73,8 +73,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     '서버를 너무 많이 시작했습니다. lab 시나리오를 새로 여세요.',
   ],
   [
-    'the lab runs one deployment at a time, and a cluster is running. To stop it: %1',
-    '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 실행 중입니다. 종료하려면: %1',
+    'the lab runs one deployment at a time, and a cluster is running. A node of it needs --cluster-enabled yes. To stop the cluster: %1',
+    '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 실행 중입니다. 클러스터 노드로 띄우려면 --cluster-enabled yes를 붙이세요. 클러스터를 종료하려면: %1',
   ],
   [
     'the lab runs one deployment at a time, and servers without a cluster are running. To stop them: %1',

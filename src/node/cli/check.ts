@@ -5,6 +5,7 @@ import {
   cellsOf,
   fixedColumns,
   isUnclear,
+  linesOf,
   missingCells,
   printTable,
   questionTable,
@@ -51,9 +52,7 @@ export async function check({ files: [file = '-'], flags, values, lists }: Argum
     rows.push(row);
     if (isJson && !isSummary) process.stdout.write(`${JSON.stringify(row)}\n`);
   }
-  const handed = rows.map((row) =>
-    cellsOf(row, texts, students, (verdict) => lessonTitle(verdict, course.own, builtIn)),
-  );
+  const handed = linesOf(rows, texts, students, (verdict) => lessonTitle(verdict, course.own, builtIn));
   const missing = missingCells(rows, unlinked, course, texts);
   const tallies = tally(rows, course, builtIn);
   if (isJson && isSummary)
@@ -62,7 +61,17 @@ export async function check({ files: [file = '-'], flags, values, lists }: Argum
     );
   else if (isJson || (isCsv && !isSummary)) {
     // Programs count on one row for each link.
-    if (isCsv) process.stdout.write(printTable(tableOf(handed, texts, fixedColumns), ','));
+    if (isCsv)
+      process.stdout.write(
+        printTable(
+          tableOf(
+            rows.map((row) => cellsOf(row, texts, students)),
+            texts,
+            fixedColumns,
+          ),
+          ',',
+        ),
+      );
     for (const { beside, remarks } of missing) warn(name, `${beside}: ${remarks}`);
   } else {
     const print = isCsv ? (table: Table) => printTable(table, ',') : aligned;

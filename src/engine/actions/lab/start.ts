@@ -116,7 +116,8 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
     const pkill = isFrozen ? 'pkill -9' : 'pkill';
     const programs = [...new Set(others.map(({ launch }) => `${pkill} ${launch.program}`))].join('; ');
     const what = isNode ? 'servers without a cluster are running' : 'a cluster is running';
-    return `the lab runs one deployment at a time, and ${what}. To stop ${isNode ? 'them' : 'it'}: ${programs}`;
+    const stop = isNode ? 'To stop them' : 'A node of it needs --cluster-enabled yes. To stop the cluster';
+    return `the lab runs one deployment at a time, and ${what}. ${stop}: ${programs}`;
   }
   const members = [
     settings,

@@ -32,7 +32,7 @@ const counts = (fact: Fact, ...names: readonly string[]): boolean =>
 const isGuard = (fact: Fact): boolean =>
   fact.kind === 'count' &&
   fact.than?.number === 0 &&
-  counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected');
+  counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
 function Failure({
   challenge: { goal, deadEnds = [] },

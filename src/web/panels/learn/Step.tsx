@@ -63,6 +63,8 @@ function Do({ located, place, after, stepState: { phase, chosen } }: Props & { s
   );
 }
 
+const quoted = (text: string): string => (/^“[^”]*”$/.test(text) ? text : `“${text}”`);
+
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
 function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
   const { length, learn: texts } = useWords();
@@ -80,7 +82,7 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
       {stepState.isOther && <p className="refused">{texts.other}</p>}
       {chosen && !stepState.isOther && (
         <p className="muted">
-          {texts.chosen} “{plainText(chosen.text)}”{' '}
+          {texts.chosen} {quoted(plainText(chosen.text))}{' '}
           <b>{(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}</b>
         </p>
       )}

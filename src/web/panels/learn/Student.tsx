@@ -35,11 +35,14 @@ interface NumberProps extends Props {
   readonly label: string;
   /** The student is handing in, so work without a number is hers. */
   readonly isOwnWork?: boolean;
+  readonly hasFocus?: boolean;
   /** Told what is in the field. */
   readonly onTyped?: (text: string) => void;
 }
 
-export function NumberForm({ place, label, isOwnWork = false, onTyped }: NumberProps) {
+const focus = (field: HTMLElement | null): void => field?.focus();
+
+export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, onTyped }: NumberProps) {
   const texts = useWords().classTexts.student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
@@ -53,7 +56,9 @@ export function NumberForm({ place, label, isOwnWork = false, onTyped }: NumberP
     if (!isSeed) return;
     setTyped(String(number));
     onTyped?.(String(number));
-    if (isOwnWork && numberOf(work.getState()) === null) claimWork(number);
+    const all = work.getState();
+    // At once, since an answer may come before the run with this seed.
+    if (isOwnWork ? numberOf(all) === null : Object.keys(all.steps).length === 0) claimWork(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
@@ -61,6 +66,7 @@ export function NumberForm({ place, label, isOwnWork = false, onTyped }: NumberP
       <label>
         {label}
         <input
+          ref={hasFocus ? focus : undefined}
           inputMode="numeric"
           autoComplete="off"
           value={typed}
@@ -185,7 +191,7 @@ export function Student({ place, children }: Props & { readonly children: ReactN
     return (
       <>
         <p>{texts.required}</p>
-        <NumberForm place={place} label={texts.number} />
+        <NumberForm place={place} label={texts.number} hasFocus />
       </>
     );
   if (other !== null) return <WhoseWork place={place} number={other} />;

@@ -45,13 +45,18 @@ interface LinkProps {
   readonly place: LessonPlace;
   /** The field has another number than the link. */
   readonly isStale: boolean;
+  /** Nothing was answered or solved, as when the next student opens the dialog to begin. */
+  readonly isBlank: boolean;
 }
 
-function Link({ address, place: { id, seed }, isStale }: LinkProps) {
+function Link({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
   const key = useValue(work, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
-  const keep = useCallback(async () => keepLink({ key, address, lesson: id }), [key, address, id]);
+  const keep = useCallback(
+    async () => !isBlank && keepLink({ key, address, lesson: id }),
+    [isBlank, key, address, id],
+  );
   const isKept = useLater(keep).value === true;
   const copyLink = async () => setLast({ address, isCopied: await copy(address) });
   return (
@@ -65,6 +70,9 @@ function Link({ address, place: { id, seed }, isStale }: LinkProps) {
     </>
   );
 }
+
+const hasNoWork = ({ task, goal }: Submission): boolean =>
+  task.said.every((answer) => answer === null) && goal !== 'reached' && goal !== 'kept';
 
 function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
   const { handIn: texts, student } = useWords().classTexts;
@@ -95,6 +103,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
             <Link
               address={handedInAddress(location.href, submission.task, link)}
               place={place}
+              isBlank={hasNoWork(submission)}
               isStale={typed.trim() !== '' && typed !== String(place.seed)}
             />
           ) : (

@@ -1,9 +1,9 @@
 // The tables of a class: a row for each link and each missing student, and how each question went.
 import { useMemo, useState } from 'react';
 import {
-  cellsOf,
   columnsOf,
   isUnclear,
+  linesOf,
   missingCells,
   printTable,
   questionTable,
@@ -123,7 +123,12 @@ export function Results({ rows, list, roster, own }: Props) {
   const isDone = rows.length === list.links.length;
   const titled = (verdict: Judged) => lessonTitle(verdict, own, builtInLessons(language));
   const lines = [
-    ...rows.map((row) => cellsOf(checkNumber(row, roster), texts, roster.students, titled)),
+    ...linesOf(
+      rows.map((row) => checkNumber(row, roster)),
+      texts,
+      roster.students,
+      titled,
+    ),
     ...(isDone ? missingCells(rows, list.unlinked, roster, texts) : []),
   ];
   const columns = columnsOf(lines);
