@@ -82,7 +82,9 @@ const WHOLE = /^(?:CLUSTER NODES|INFO of all|SENTINEL masters, replicas, sentine
 function modelIn(world: TrueWorld, whole = WHOLE, more = ''): Model | null {
   const [, text = ''] = [...textsOf(world)].findLast(([format]) => whole.test(format)) ?? [];
   const topology = topologyOf(`${text}\n${more}`);
-  const model = topology && modelOf(topology);
+  const { deployment, version } = world.simulation.config;
+  // Advice to force a failover asks whether the sentinels are Valkey, and the operator answers.
+  const model = topology && modelOf(topology, deployment === 'sentinel' && version ? { version } : {});
   return model && 'config' in model ? model : null;
 }
 

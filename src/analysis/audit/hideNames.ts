@@ -102,8 +102,8 @@ function hidingOf(servers: readonly PlacedServer[]): Hiding {
 
 function hideServer(server: Server, hiding: Hiding): Server {
   const { name, id, ip, port, hostname, master, version } = server;
-  const hideSlot = ({ slot, other }: OpenSlot): OpenSlot => ({
-    slot,
+  const hideSlot = ({ other, ...open }: OpenSlot): OpenSlot => ({
+    ...open,
     other: /^[\da-f]{40}$/.test(other) ? hiding.id(other) : other === '?' ? other : hiding.name(other),
   });
   return {

@@ -18,6 +18,10 @@ export const slotsOf = ({ slots }: PlacedServer): number =>
 export const traitsIn = (config: Config, name: string): Traits =>
   traitsOf({ version: versionOf(config, name) });
 
+/** Q7. SENTINEL FAILOVER works however long the master has been down. */
+export const canForceLate = ({ config, voters }: Layout): boolean =>
+  [...voters].every((name) => !traitsIn(config, name).failoverMarksDown);
+
 /** By its name since Redis 5, or by the older one. */
 export function directiveOf(
   { parameters }: Pick<PlacedServer, 'parameters'>,

@@ -2,7 +2,7 @@
 // Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: the words are in src/i18n.
 import type { PlacedServer } from '../../engine/servers';
 import { votesNeeded } from './judge';
-import { canTakeOver, directiveOf } from './layout';
+import { canForceLate, canTakeOver, directiveOf } from './layout';
 import type { Layout } from './layout';
 import { persistences } from './recoveryData';
 import type { Persistence, Promotion, Recovery, ReplicaFiles } from './recoveryData';
@@ -28,7 +28,7 @@ function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly
   const areTooOld = shards.every(({ heirs }) =>
     heirs.every(({ name, unlinked }) => stuck.includes(name) || (unlinked !== undefined && !overdue)),
   );
-  if (votes === 0 || areTooOld) return 'monitor';
+  if (votes === 0 || areTooOld || !canForceLate(layout)) return 'monitor';
   return haveHeirs || overdue ? 'sentinel' : 'priority';
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { yours } from '../../i18n/en/yours';
 import { readTopology } from '../topology';
+import { findingsOf } from '../topology/findings';
 import { auditOf, hideNames, judge, modelOf, rollingRestartOf, rulesOf } from '.';
 import type { Answers } from '.';
 
@@ -120,4 +121,24 @@ test('[E15] a master without persistence that hands over on SIGTERM is not empti
   const [valkeys, redises] = ['valkey', 'redis-8.8'].map((version) => audited(conf, { version }));
   expect([valkeys?.emptied.length, redises?.emptied.length]).toEqual([0, 3]);
   expect(valkeys && rollingRestartOf(valkeys.model, false)?.lines.join()).toContain('SHUTDOWN FAILOVER');
+});
+
+test('[M8] a mark that only a replica shows is set at the master before any key moves', () => {
+  const mark = `[7->-${'2'.repeat(40)}]`;
+  const atReplica = six()
+    .replace('myself,', '')
+    .replace(/(?<=10\.0\.0\.4\S+ )(slave.*)/, `myself,$1 ${mark}`);
+  const stepsFor = (text: string): string[] =>
+    findingsOf(audited(text, { version: 'valkey-9.1' }).model)
+      .filter(({ type }) => type === 'openSlots')
+      .flatMap(({ mend }) => mend.flatMap(({ argv }) => (argv[1] === 'SETSLOT' ? (argv[3] ?? []) : [])));
+  expect(stepsFor(`${six()}\n\n${atReplica}`)).toEqual(['IMPORTING', 'MIGRATING']);
+  expect(stepsFor(`${atReplica}\n\n${six(mark)}`)).toEqual(['IMPORTING']);
+});
+
+test('a master without slots to which a slot is moving is not called empty', () => {
+  const typesFor = (marks: string): string[] =>
+    findingsOf(audited(`${six(marks)}\n${line(7, null)}`, {}).model).map(({ type }) => type);
+  expect(typesFor('')).toContain('emptyMaster');
+  expect(typesFor(`[7->-${'7'.repeat(40)}]`)).not.toContain('emptyMaster');
 });

@@ -119,6 +119,8 @@ export interface FindingData {
     readonly neverSynced: Names;
     readonly files?: ReplicaFiles;
     readonly recovery?: Recovery | null;
+    /** A sentinel runs, but its version may refuse a late SENTINEL FAILOVER. */
+    readonly cannotForce?: true;
   };
   /** They run, and reach no majority of the masters. */
   readonly cutOff: { readonly servers: Names };

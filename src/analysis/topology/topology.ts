@@ -283,6 +283,8 @@ export type Range = readonly [first: number, last: number];
 export interface OpenSlot {
   readonly slot: number;
   readonly other: string;
+  /** Only a replica shows the mark. A SETSLOT that failed with NOREPLICAS leaves none at the master. */
+  readonly isAtReplica?: true;
 }
 
 export interface Sentinel extends Placement {

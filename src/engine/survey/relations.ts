@@ -17,6 +17,7 @@ import { selectReplica } from '../sentinel/select';
 import { countClients } from '../server/clients/client';
 import { pausedNow } from '../server/clients/pause';
 import type { Request } from '../server/messages';
+import { traitsOf } from '../versions';
 import { awaitedWritesIn, lackedWritesIn } from './holdings';
 import { membershipIn } from './membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
@@ -171,7 +172,9 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
     const watcher = watchers.find(({ index }) => index === view.index);
     if (watcher) {
       const { sentinel, group, startTimeMs } = watcher;
-      const replica = selectReplica(sentinel, group, startTimeMs + Math.floor(run.now / 1000));
+      const now = startTimeMs + Math.floor(run.now / 1000);
+      const { failoverMarksDown } = traitsOf(serverOf(processAtIndex(run, view.index)));
+      const replica = selectReplica(sentinel, failoverMarksDown ? { ...group, sdownSince: now } : group, now);
       const heir = replica && run.processes[listenerAt(run, replica.address)];
       const wouldPromote = heir && serverOf(heir).parameters['replica-priority'] > 0 ? heir.name : null;
       return { wouldPromote, manualFailover: group.forced };

@@ -37,7 +37,7 @@ export const replicationTraits = {
 
   /** Q19. SENTINEL FAILOVER has the option COORDINATED, and a sentinel ends a FAILOVER that is stuck. */
   coordinatedFailover: row(false, false, true),
-  /** Q7. SENTINEL FAILOVER marks the master SDOWN until the next tick. */
+  /** Q7. SENTINEL FAILOVER marks the master SDOWN until the next tick, and starts its down time anew (Q8). */
   failoverMarksDown: row(false, false, true),
   /** Q20. SENTINEL CONFIG takes several options at once, and has loglevel. */
   severalSentinelOptions: row(false, true, true),

@@ -148,7 +148,7 @@ export const findings: FindingTexts = {
           ? firstBringBack(unreachable)
           : mend.length === 0
             ? 'This text may not show their owner. Add CLUSTER INFO, and CLUSTER NODES from other running nodes, before you assign any slot.'
-            : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET. Otherwise, this gives each slot to the master that has keys of it, or to any master if there are none: keys on a server outside the cluster are given up. It also closes open slots.`,
+            : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET, which works only a minute after a CLUSTER FORGET. If it is in the cluster and has given them up, send it CLUSTER ADDSLOTS with them. Otherwise, this gives each slot to a master, not always to the one that has its keys: keys on any other server are given up. It also closes open slots.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${list(masters)} both claim ${slotsOf(slots)}`,

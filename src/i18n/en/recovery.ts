@@ -50,7 +50,9 @@ const first = `Check from another host that it is dead, and ${checkReplicas} fir
 export const stillNamed =
   'check that SENTINEL get-master-addr-by-name on that sentinel still names the dead master';
 export const inProgress = 'If it answers INPROG, wait, and check again before you repeat it.';
-const forced = `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${inProgress}`;
+/** The version may be only assumed. */
+export const notOnValkey = 'If the sentinels are Valkey, do not send it: add their INFO server to the text.';
+const forced = `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${notOnValkey} ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
 const byHand = 'REPLICAOF NO ONE on it. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
@@ -105,8 +107,11 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
 }
 
+const doNotForce =
+  'Do not have a Valkey sentinel force the failover: after ten times down-after-milliseconds that fails, and it keeps the sentinel from a failover of its own. Promote by hand if the sentinels do not replace the master.';
+
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery, files } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files, cannotForce } = finding;
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&
@@ -114,15 +119,17 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const isManual = mend.length === 0;
   const pause =
     mend.length > 1 && `After CONFIG SET, wait 10 s for the sentinels to see the new priority. ${tooEarly}`;
-  const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
+  const tell = isManual && (cannotForce || recovery?.promotion === 'monitor') && tellSentinels;
   if (recovery && promotesFirst(recovery))
     return {
       todo: sentences(
         doubt,
         keepStopped(recovery, master),
+        cannotForce && doNotForce,
         isManual
           ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
           : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}.`,
+        !isManual && notOnValkey,
         pause,
       ),
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
@@ -130,11 +137,14 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const todo = sentences(
     files && filesFirst(files),
     doubt || sentences(recovery && checkFiles(master), `Start ${master} again. ${neverRestart}`),
+    cannotForce && doNotForce,
     replicas.length > 0 &&
       (mend.length > 0
         ? `If the sentinels do not replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
+    !isManual && notOnValkey,
     pause,
+    cannotForce && tell,
   );
   return { todo };
 }

@@ -1,6 +1,7 @@
 // English: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { failsOldIds } from '../../analysis/audit/keyHolders';
+import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { versionName } from '../../engine/versions';
 import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
@@ -13,6 +14,7 @@ import {
   countFirst,
   filesFirst,
   keepStopped,
+  notOnValkey,
   promotions,
   stillNamed,
 } from './recovery';
@@ -144,8 +146,8 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
       return `Start the lost servers again. If a master does not come back, ${checkReplicas}: ${
         ruling.voters === 'masters'
           ? 'CLUSTER FAILOVER TAKEOVER on that replica of each lost master.'
-          : ruling.voters === 'sentinels' && ruling.have > 0
-            ? `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`
+          : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
+            ? `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${notOnValkey}`
             : 'REPLICAOF NO ONE on it. Then point the other replicas and the clients at it.'
       }`;
     case 'noReplica':
@@ -161,7 +163,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ? 'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.'
         : 'Bring the replicas back, add one, or lower min-replicas-to-write.';
     case 'overdue':
-      return 'Start the master again, or force a failover. The sentinels’ logs and SENTINEL CKQUORUM tell why none has come.';
+      return `Start the master again, or ${canForceLate(audit.layout) ? 'force a failover' : 'promote a replica by hand'}. The sentinels’ logs and SENTINEL CKQUORUM tell why no failover has come.`;
     case 'unreached':
       return 'Do not restart it. Check auth-pass on every sentinel, what the master answers to PING, and the network between them.';
     case 'cutOff':

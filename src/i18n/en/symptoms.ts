@@ -58,7 +58,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     state: ['has paused writes', 'have paused writes'],
     error: null,
     rule: 'During CLIENT PAUSE, and for a moment in a failover or a shutdown, a server holds back writes. No failover follows in a cluster.',
-    todo: 'paused_reason and paused_timeout_milliseconds in INFO clients say why and for how long. If nobody needs the pause, CLIENT UNPAUSE ends it.',
+    todo: 'paused_reason and paused_timeout_milliseconds in INFO clients say why and for how long. If nobody needs the pause, CLIENT UNPAUSE ends it; SHUTDOWN ABORT ends that of a shutdown, and FAILOVER ABORT that of a FAILOVER.',
   },
   handover: {
     state: ['waits for a replica in a FAILOVER command', 'wait for replicas in FAILOVER commands'],

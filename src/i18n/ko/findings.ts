@@ -136,7 +136,7 @@ export const findings: FindingTexts = {
           ? firstBringBack(unreachable)
           : mend.length === 0
             ? '이 출력에 담당 마스터가 빠졌을 수 있습니다. 슬롯을 할당하기 전에 CLUSTER INFO 출력과 실행 중인 다른 노드의 CLUSTER NODES 출력을 추가하세요.'
-            : `다른 노드의 CLUSTER NODES 출력도 같은지 확인하세요. ${beforeFix} 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. 아니라면 아래 명령이 슬롯마다 키가 남아 있는 마스터에 할당하고, 키가 없으면 임의의 마스터에 할당합니다. 클러스터 밖의 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리합니다.`,
+            : `다른 노드의 CLUSTER NODES 출력도 같은지 확인하세요. ${beforeFix} 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. CLUSTER FORGET 뒤에는 1분이 지나야 연결됩니다. 그 노드가 클러스터에 남아 있고 슬롯만 내놓았다면 그 노드에서 CLUSTER ADDSLOTS 명령으로 되찾으세요. 둘 다 아니라면 아래 명령이 슬롯마다 마스터를 정합니다. 키가 남아 있는 마스터가 선택되지 않을 수도 있으며, 다른 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리합니다.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${slotsOf(slots)} 담당 마스터 중복: ${list(masters)}`,

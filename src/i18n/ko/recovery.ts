@@ -48,7 +48,8 @@ export const checkReplicas =
 const first = `다른 호스트에서도 장애인지 확인한 뒤 ${checkReplicas}`;
 export const stillNamed = 'SENTINEL get-master-addr-by-name 결과가 아직 종료된 마스터인지 먼저 확인하세요.';
 export const inProgress = 'INPROG 오류가 나오면 잠시 기다렸다가 주소부터 다시 확인하세요.';
-const forced = `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${inProgress}`;
+export const notOnValkey = '센티널이 Valkey라면 실행하지 말고, 센티널의 INFO server 출력을 추가하세요.';
+const forced = `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${notOnValkey} ${inProgress}`;
 const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 수 있습니다.';
 const byHand = '그 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
@@ -102,8 +103,11 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
 }
 
+const doNotForce =
+  'Valkey 센티널에는 페일오버를 강제하지 마세요. down-after-milliseconds의 10배가 지난 뒤에는 실패하고, 그 센티널은 자동 페일오버도 하지 못하게 됩니다. 센티널이 마스터를 교체하지 않으면 직접 승격하세요.';
+
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery, files } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files, cannotForce } = finding;
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&
@@ -112,15 +116,17 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   const pause =
     mend.length > 1 &&
     `CONFIG SET 명령 뒤에는 새 우선순위가 센티널에 반영되도록 10초 기다리세요. ${tooEarly}`;
-  const tell = isManual && recovery?.promotion === 'monitor' && tellSentinels;
+  const tell = isManual && (cannotForce || recovery?.promotion === 'monitor') && tellSentinels;
   if (recovery && promotesFirst(recovery))
     return {
       todo: sentences(
         doubt,
         keepStopped(recovery, master),
+        cannotForce && doNotForce,
         isManual
           ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
           : `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. 명령을 실행할 센티널에서 ${stillNamed}`,
+        !isManual && notOnValkey,
         pause,
       ),
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
@@ -129,11 +135,14 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
     files && filesFirst(files),
     doubt ||
       sentences(recovery && checkFiles(master), `${josa(master, '을/를')} 다시 시작하세요. ${neverRestart}`),
+    cannotForce && doNotForce,
     replicas.length > 0 &&
       (mend.length > 0
         ? `센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 명령을 실행할 센티널에서 ${stillNamed} 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.`
         : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
+    !isManual && notOnValkey,
     pause,
+    cannotForce && tell,
   );
   return { todo };
 }

@@ -1,6 +1,7 @@
 // Korean: the reason for each ruling about a pasted deployment, and what a person can do then.
 import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { failsOldIds } from '../../analysis/audit/keyHolders';
+import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { versionName } from '../../engine/versions';
 import { josa } from '../josa';
@@ -14,6 +15,7 @@ import {
   countFirst,
   filesFirst,
   keepStopped,
+  notOnValkey,
   promotions,
   stillNamed,
 } from './recovery';
@@ -149,8 +151,8 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
       return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} ${
         ruling.voters === 'masters'
           ? '종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
-          : ruling.voters === 'sentinels' && ruling.have > 0
-            ? `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`
+          : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
+            ? `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${notOnValkey}`
             : '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
       }`;
     case 'noReplica':
@@ -166,7 +168,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ? '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.'
         : '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
     case 'overdue':
-      return '마스터를 다시 시작하거나 강제로 페일오버하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.';
+      return `마스터를 다시 시작하거나 ${canForceLate(audit.layout) ? '강제로 페일오버' : '레플리카를 직접 승격'}하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.`;
     case 'unreached':
       return '마스터를 재시작하지 마세요. 모든 센티널의 auth-pass 설정, 마스터의 PING 응답, 그 사이의 네트워크를 확인하세요.';
     case 'cutOff':

@@ -64,7 +64,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
     title: '쓰기 일시 중지',
     error: null,
     rule: 'CLIENT PAUSE 중이거나 페일오버, 종료를 진행하는 동안에는 서버가 쓰기를 대기시킵니다. 클러스터에서는 페일오버도 일어나지 않습니다.',
-    todo: '이유와 남은 시간은 INFO clients의 paused_reason, paused_timeout_milliseconds에 나옵니다. 필요 없는 중지라면 CLIENT UNPAUSE 명령으로 해제하세요.',
+    todo: '이유와 남은 시간은 INFO clients의 paused_reason, paused_timeout_milliseconds에 나옵니다. 필요 없는 중지라면 CLIENT UNPAUSE 명령으로 해제하세요. 종료 때문이라면 SHUTDOWN ABORT, FAILOVER 명령 때문이라면 FAILOVER ABORT를 쓰세요.',
   },
   handover: {
     state: 'FAILOVER 명령을 실행하며 레플리카를 기다리고 있습니다',

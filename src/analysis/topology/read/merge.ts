@@ -111,8 +111,13 @@ function outweighs(seen: Sighting, known: Sighting): boolean {
   return seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
 }
 
-const union = (known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] =>
-  seen.length === 0 ? known : [...new Map([...seen, ...known].map((open) => [open.slot, open])).values()];
+/** A master's own mark counts before its replica's. */
+function union(known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] {
+  if (seen.length === 0) return known;
+  const all = [...seen, ...known];
+  const own = all.filter(({ isAtReplica }) => !isAtReplica);
+  return [...new Map([...all, ...own].map((open) => [open.slot, open])).values()];
+}
 
 function isContrary(known: Sighting, seen: Sighting): boolean {
   const isOtherRole = known.role !== null && seen.role !== null && known.role !== seen.role;

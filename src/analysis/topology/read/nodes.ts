@@ -5,7 +5,7 @@ import { EMPTY_CELL } from './lines';
 import type { Line } from './lines';
 import { fitsAt, mayBeginAt, readNodeLine } from './nodeLine';
 import { allOf } from './sighting';
-import type { Finding, Taken } from './sighting';
+import type { Finding, SeenOpenSlot, Taken } from './sighting';
 
 /** Logs put a time and a name in front, and some clients `txt:`. */
 const PREFIX = 300;
@@ -45,7 +45,9 @@ function withMarksAtMaster(found: readonly Finding[]): readonly Finding[] {
     ({ seen }) => seen.role === 'replica' && seen.migrating.length + seen.importing.length > 0,
   )?.seen;
   if (!replica) return found;
-  const { master, migrating, importing } = replica;
+  const { master } = replica;
+  const atReplica = (open: SeenOpenSlot): SeenOpenSlot => ({ ...open, isAtReplica: true });
+  const [migrating, importing] = [replica.migrating.map(atReplica), replica.importing.map(atReplica)];
   const masterId = master && 'id' in master ? master.id : undefined;
   return found.map((one) => {
     if (one.type !== 'server') return one;

@@ -59,6 +59,7 @@ export interface Sighting {
 export interface SeenOpenSlot {
   readonly slot: number;
   readonly id: string;
+  readonly isAtReplica?: true;
 }
 
 /** One INFO. Whose it is can depend on all other texts. */

@@ -228,7 +228,7 @@ function serversOf(
   const names = nameServers(shown, pods);
   const nameOf = (id: string): string => names[find({ id }) ?? -1] ?? id;
   const named = (slots: readonly SeenOpenSlot[]) =>
-    slots.map(({ slot, id }) => ({ slot, other: nameOf(id) }));
+    slots.map(({ id, ...open }) => ({ ...open, other: nameOf(id) }));
   const masterOf = ({ role, master }: Sighting): string | null =>
     role === 'replica' && master ? (names[find(master) ?? -1] ?? null) : null;
   return shown.map((seen, i) => ({

@@ -5,7 +5,7 @@ import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
 import { isIdGone } from '../../audit/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../../audit/inferredSlots';
-import { canTakeOver } from '../../audit/layout';
+import { canForceLate, canTakeOver } from '../../audit/layout';
 import { recoveryOf, replicaFilesOf } from '../../audit/recovery';
 import type { Finding, Step, Stuck } from '../findingsData';
 import type { Symptom } from '../topology';
@@ -75,9 +75,11 @@ export const masterDown: Rule = (facts) =>
       neverSynced,
       recovery: recoveryOf(facts.layout),
       ...filesOf(facts, name),
-      mend: forceFailover(facts, replicas),
     };
-    return { type: 'masterDown', severity: 'down', ...found };
+    const mend = forceFailover(facts, replicas);
+    if (mend.length > 0 && !canForceLate(facts.layout))
+      return { type: 'masterDown', severity: 'down', ...found, cannotForce: true, mend: [] };
+    return { type: 'masterDown', severity: 'down', ...found, mend };
   });
 
 /** One sentinel needs no vote for this. Without any, a person must first be sure that the master is dead. */

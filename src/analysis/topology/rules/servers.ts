@@ -65,11 +65,16 @@ export const leftovers: Rule = (facts) =>
     return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], mend }];
   });
 
+/** Keys may have moved to it already. */
+const isTarget = ({ model }: Facts, { name, importing }: Server): boolean =>
+  importing.length > 0 ||
+  model.topology.servers.some(({ migrating }) => migrating.some(({ other }) => other === name));
+
 export const emptyMasters: Rule = (facts) =>
   namesOf(facts.isCluster ? facts.model.config.servers : []).flatMap((master): readonly Finding[] => {
     const server = facts.reported.get(master);
     if (server?.role !== 'master' || server.slots.length > 0 || facts.layout.serving.has(master)) return [];
-    if (isUnconnected(facts, master)) return [];
+    if (isUnconnected(facts, master) || isTarget(facts, server)) return [];
     const isAlone = facts.model.topology.symptoms.some(
       ({ kind, name }) => kind === 'loneNode' && name === master,
     );

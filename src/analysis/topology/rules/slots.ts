@@ -170,10 +170,10 @@ function canMoveByHand(
 
 const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
 
-/** The marks that no text shows. */
+/** The marks that no text shows at the master itself. */
 function openings(source: Server, target: Server, slots: readonly number[]): readonly Step[] {
   const open = (slot: number, on: Server, how: 'importing' | 'migrating', to: Server): readonly Step[] =>
-    on[how].some((mark) => mark.slot === slot && mark.other === to.name)
+    on[how].some((mark) => mark.slot === slot && mark.other === to.name && !mark.isAtReplica)
       ? []
       : [{ on: on.name, argv: ['CLUSTER', 'SETSLOT', String(slot), how.toUpperCase(), idOf(to)] }];
   return [...new Set(slots)].flatMap((slot) => [

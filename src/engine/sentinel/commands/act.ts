@@ -32,7 +32,10 @@ export const failover = withMaster((turn, master, { argv, cause }) => {
     return error('NOGOODSLAVE No suitable replica to promote');
   master.coordinated = option !== undefined;
   startFailover(turn, master, [cause]);
-  master.markedDown = !master.sdown && traitsOf(turn.process.server).failoverMarksDown;
+  if (traitsOf(turn.process.server).failoverMarksDown) {
+    master.markedDown = !master.sdown;
+    master.sdownSince = turn.now;
+  }
   if (master.coordinated) askOthers(turn, master, true);
   else master.forced = true;
   return OK;

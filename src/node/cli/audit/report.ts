@@ -130,7 +130,7 @@ const commandOf = ({ on, address, mayBeDead, argv }: Step) => ({
   on,
   ...(address && { address }),
   ...(mayBeDead && { mayBeDead }),
-  argv,
+  argv: argv.map((word) => (word === '""' ? '' : word)), // the quotes are for a person's prompt
 });
 
 function findingOf(finding: Finding) {
