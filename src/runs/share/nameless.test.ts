@@ -59,6 +59,15 @@ test('the same servers fall', () => {
   expect(killed(run)).toEqual([1, 2]);
 });
 
+test('each server keeps its version', () => {
+  const servers = config.servers.map((server, i) =>
+    i === 1 ? { ...server, version: 'valkey-9.1' as const } : server,
+  );
+  const hidden = nameless({ ...run, config: { ...config, servers } });
+  const { nodes } = create(hidden.config, hidden.seed).survey();
+  expect(nodes.map(({ version }) => version)).toEqual(['redis-7.0', 'valkey-9.1', 'redis-7.0', 'redis-7.0']);
+});
+
 test('only settings without free text stay, even if a password is a number', () => {
   expect(nameless(run).config.parameters).toEqual({ hz: '20', save: '' });
 });

@@ -60,8 +60,10 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: ReadonlySet<string>):
 
 function hideConfig(config: Config, aliases: Aliases): Config {
   const hideServer = (server: PlacedServer): PlacedServer => {
-    const { name, ip, master, slots, epoch, zone, host, unlinked, full, parameters } = server;
-    const port = aliases.port(server.port, isSentinelName(name));
+    const { name, ip, port: own, bus: _, master, slots, epoch, zone, host, parameters, ...rest } = server;
+    const { unlinked, full, version, ...unhandled } = rest;
+    unhandled satisfies Record<string, never>; // the compiler asks about each new field
+    const port = aliases.port(own, isSentinelName(name));
     return {
       name: aliases.name(name),
       ip: aliases.ip(ip),
@@ -75,6 +77,7 @@ function hideConfig(config: Config, aliases: Aliases): Config {
       parameters: plainSettings(parameters),
       ...(unlinked !== undefined && { unlinked }),
       ...(full !== undefined && { full }),
+      ...(version !== undefined && { version }),
     };
   };
   const { ip, parameters, servers } = config;
