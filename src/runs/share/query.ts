@@ -182,6 +182,12 @@ function readVersion(
   return nearest;
 }
 
+/** A version is spelled as for `version`. */
+function parseCompared(value: string, others: readonly Comparable[]): Comparable | null {
+  const release = parseRelease(value);
+  return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
+}
+
 export function parseQuery(search: string): Query {
   const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
@@ -205,7 +211,7 @@ export function parseQuery(search: string): Query {
     scenario,
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
     version: readVersion(input.get('version'), scenario, problems),
-    compare: read('compare', oneOf(others), others.join(', ')),
+    compare: read('compare', (value) => parseCompared(value, others), others.join(', ')),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
     speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),

@@ -16,6 +16,7 @@ test.each([
   ['7.0', 'redis-7.0'],
 ])('version=%s is %s', (value, version) => {
   expect(parseQuery(`version=${value}`)).toMatchObject({ version, problems: [] });
+  expect(parseQuery(`compare=${value}`)).toMatchObject({ compare: version, problems: [] });
 });
 
 test('a release in between gets the nearest rules, anything else the default, and both are reported', () => {
