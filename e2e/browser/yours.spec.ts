@@ -138,6 +138,7 @@ test('a partition has clients on both sides, and another timeout can be watched 
   await page.getByRole('textbox', { name: 'cluster-node-timeout (ms)' }).fill('2000');
   await page.keyboard.press('Enter');
   await expect(loss(page, 'Lose cache-1')).toContainText(/With that timeout: Back after [234]\b/);
+  await expect(loss(page, 'Rolling restart').first()).toContainText('With that timeout:');
   await press(page, 'Watch both side by side');
   await expect(page.locator('[data-node="cache-1"][data-process="dead"]')).toHaveCount(2);
   for (const time of ['15,000', '2,000'])

@@ -33,6 +33,15 @@ test('with another timeout, a seed has its loss at the same instant', () => {
   expect(other?.lines.filter(isWaitForLoss)).toEqual([outside?.scenario.lines.find(isWaitForLoss)]);
 });
 
+test('a rolling restart is also measured with another timeout and version', () => {
+  const rows = rowsOf(healthy, { ...usualQuestion, timeoutMs: 2000, version: 'redis-8.8' });
+  expect(rows.restarts).toHaveLength(2);
+  for (const { changed } of rows.restarts) {
+    expect(changed?.scenario.config).toMatchObject({ 'cluster-node-timeout': 2000, version: 'redis-8.8' });
+    expect(wantedRuns(rows).has(changed?.transcript ?? '')).toBe(true);
+  }
+});
+
 test.each([
   ['is down', '07'],
   ['is managed', '21'],

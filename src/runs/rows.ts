@@ -35,6 +35,8 @@ export interface RestartRow {
   readonly key: string;
   readonly failoverFirst: boolean;
   readonly trial: Trial<RollingRestart>;
+  /** With another timeout or version, if one is tried. */
+  readonly changed: Trial<RollingRestart> | null;
 }
 
 export interface Rows {
@@ -113,11 +115,14 @@ function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): S
 /** A run takes longer with each shard and with each server, so large clusters restart only some. */
 const shardsToRestart = (servers: number): number => (servers <= 12 ? Infinity : servers <= 30 ? 3 : 1);
 
-function restartsOf({ model, now }: Audit): readonly RestartRow[] {
+function restartsOf({ model, now }: Audit, other: Model | null): readonly RestartRow[] {
   if (now.rule !== 'served' || model.topology.managed) return [];
   return [false, true].flatMap((failoverFirst) => {
-    const restart = rollingRestartOf(model, failoverFirst, shardsToRestart(model.config.servers.length));
-    return restart ? { key: `restart ${failoverFirst}`, failoverFirst, trial: trialOf(restart) } : [];
+    const [trial, changed = null] = [model, other].map((one) => {
+      const restart = one && rollingRestartOf(one, failoverFirst, shardsToRestart(one.config.servers.length));
+      return restart && trialOf(restart);
+    });
+    return trial ? { key: `restart ${failoverFirst}`, failoverFirst, trial, changed } : [];
   });
 }
 
@@ -137,7 +142,7 @@ export function rowsOf(audit: Audit, question: Question = usualQuestion): Rows {
   const crashes = audit.losses.map((loss) => rowOf(loss, 'crash'));
   const own = chosen.length > 0 && !stops(now) ? [rowOf(chosenLoss(layout, chosen), fault)] : [];
   const usual = fault === 'crash' ? crashes : audit.losses.map((loss) => rowOf(loss, fault));
-  return { losses: [...own, ...usual], restarts: restartsOf(audit), crashes };
+  return { losses: [...own, ...usual], restarts: restartsOf(audit, other), crashes };
 }
 
 const RUNS = 200;
@@ -151,7 +156,9 @@ export function wantedRuns({ losses, restarts, crashes }: Rows): ReadonlyMap<str
     ...sides.flatMap(({ outside, inside }) =>
       [outside, inside].flatMap((one) => (one ? [[one.transcript, RUNS] as const] : [])),
     ),
-    ...restarts.map(({ trial }) => [trial.transcript, RESTART_RUNS] as const),
+    ...[...restarts.map(({ trial }) => trial), ...restarts.flatMap(({ changed }) => changed ?? [])].map(
+      ({ transcript }) => [transcript, RESTART_RUNS] as const,
+    ),
   ]);
 }
 

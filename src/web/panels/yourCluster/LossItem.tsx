@@ -1,5 +1,5 @@
 // The row of a loss: its result, the rule behind it, its runs, and in the first red row the fix.
-import { applies, rulesOf, stops } from '../../../analysis/audit';
+import { applies, stops } from '../../../analysis/audit';
 import type { Audit } from '../../../analysis/audit';
 import { endOf } from '../../../analysis/study/result';
 import type { LossResult } from '../../../analysis/study/result';
@@ -9,6 +9,7 @@ import { scenarioOf, watch } from '../../store/yoursStage';
 import { useYours } from '../../store/yoursState';
 import { useWords } from '../../ui/words';
 import { FixPlan } from './FixPlan';
+import { OtherResult } from './OtherResult';
 import { RowItem } from './RowItem';
 import { Runs } from './Runs';
 
@@ -61,7 +62,6 @@ export function LossItem({ audit, row, hasFix }: Props & { readonly hasFix: bool
   const texts = useWords().yours;
   const summaries = useYours((state) => state.summaries);
   const result = resultOf(row, summaries);
-  const other = row.changed?.outside && rulesOf(row.changed.outside.scenario);
   const { summary } = result;
   return (
     <RowItem
@@ -74,10 +74,9 @@ export function LossItem({ audit, row, hasFix }: Props & { readonly hasFix: bool
             {texts.result(audit, result)} {summary && <small>{texts.runs(summary.runs)}</small>}
           </span>
           {row.changed && (
-            <span>
-              <em>{other && other !== rulesOf(audit.model) ? other : texts.then}:</em>{' '}
+            <OtherResult audit={audit} trial={row.changed.outside}>
               {texts.result(audit, resultOf(row, summaries, row.changed))}
-            </span>
+            </OtherResult>
           )}
         </>
       }

@@ -5,15 +5,14 @@ import { restartResultOf } from '../../../runs/rows';
 import type { RestartRow } from '../../../runs/rows';
 import { useYours } from '../../store/yoursState';
 import { useWords } from '../../ui/words';
+import { OtherResult } from './OtherResult';
 import { RowItem } from './RowItem';
 import { Runs } from './Runs';
 
 export function RestartItem({ audit, row }: { readonly audit: Audit; readonly row: RestartRow }) {
   const texts = useWords().yours;
-  const result = restartResultOf(
-    row,
-    useYours((state) => state.summaries),
-  );
+  const summaries = useYours((state) => state.summaries);
+  const result = restartResultOf(row, summaries);
   const { summary } = result;
   return (
     <RowItem
@@ -21,9 +20,16 @@ export function RestartItem({ audit, row }: { readonly audit: Audit; readonly ro
       end={summary || losesData(result) ? endOfRestart(result) : null}
       name={texts.restartName(row)}
       result={
-        <span>
-          {texts.restartResult(result)} {summary && <small>{texts.runs(summary.runs)}</small>}
-        </span>
+        <>
+          <span>
+            {texts.restartResult(result)} {summary && <small>{texts.runs(summary.runs)}</small>}
+          </span>
+          {row.changed && (
+            <OtherResult audit={audit} trial={row.changed}>
+              {texts.restartResult(restartResultOf({ ...row, trial: row.changed }, summaries))}
+            </OtherResult>
+          )}
+        </>
       }
       details={
         <>
