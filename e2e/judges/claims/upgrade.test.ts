@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { checkClaims } from '../checkClaims';
 import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
+import { screenAfter } from './labels/screenAfter';
 
 const upgraded = (version: string): string =>
   `${cluster}\nkill n4\nrestart n4 version=${version}\nrun for=8s\nnode n4 CLUSTER FAILOVER\nrun for=2s`;
@@ -30,4 +31,11 @@ test('[Q19] all that is said of a coordinated failover holds', () => {
   const world = 'sentinel replicas=1 version=valkey-9.1 rate=10 reads=50% seed=7';
   const run = runOf(`${world}\nrun until=1s\nnode s1 SENTINEL FAILOVER mymaster COORDINATED\nrun for=4s`);
   expect(checkClaims(run, claimJudges)).toEqual([]);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])('[Q19] a coordinated failover ends its pause, seed %i', (seed) => {
+  const { look } = screenAfter(
+    `sentinel version=valkey-9.1 seed=${seed}; at 3s node s1 SENTINEL FAILOVER mymaster COORDINATED; run until=7s`,
+  );
+  expect(look.nodes[0]).toMatchObject({ role: 'replica', condition: null });
 });

@@ -19,8 +19,12 @@ export function sendPeriodic(turn: Turn, instance: AnyInstance): void {
       sendTo(turn, instance, ['INFO'], { what: 'info' });
   }
   if (now - link.pongAt > pingPeriod && now - link.pingAt > pingPeriod / 2) sendPing(turn, instance);
-  if (now - instance.helloAt > periods.publish) sendHello(turn, instance);
+  if (now - instance.helloAt > periods.publish && !isHandingOver(instance)) sendHello(turn, instance);
 }
+
+/** Q19. Its pause would hold back a PUBLISH, and behind that the CLIENT UNPAUSE. */
+const isHandingOver = (instance: AnyInstance): boolean =>
+  instance.role === 'master' && instance.coordinated && instance.failover === 'wait_promotion';
 
 /** Q2. A replica whose master is ODOWN, being replaced, or out of its reach. */
 function isWatchedClosely({ sentinel }: Turn, instance: AnyInstance): boolean {
