@@ -15,6 +15,7 @@ test('what was done is done in the other world, too: only one of them comes back
   await openTool(page, 'Compare');
   await page.getByRole('button', { name: 'No replicas' }).click();
   await expect(other(page).locator('[data-node]')).toHaveCount(3);
+  await expect(page.locator('[data-figure="failover"] td')).toHaveText(['none yet', 'none yet']);
   await jumpTo(page, 'n4 becomes master');
   await expect(other(page).locator('[data-node="n1"]')).toHaveAttribute('data-state', 'failed');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');

@@ -45,3 +45,12 @@ test('a lesson follows its key, and shows the write that is about to be lost', a
   await expect(page.locator('[data-chip="n4"]')).toHaveText('owner "Ada" ≠ n1');
   await expect(page).not.toHaveURL(/follow=/);
 });
+
+test("a node's menu lies above the field", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=upgrade&t=5s&autoplay=no');
+  await node(page, 'n5').click();
+  const more = page.locator('.node-menu').getByRole('button', { name: 'More' });
+  await more.click({ timeout: 2000 });
+  await expect(more).toBeHidden();
+});

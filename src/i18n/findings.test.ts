@@ -242,3 +242,17 @@ test.each([
   expect([english.where(step), korean.where(step)]).toEqual(places);
   expect(english.where({ ...step, on: 'cache-0' })).toBe('cache-0');
 });
+
+test.each([
+  [['n1'], 'Give n4 the version of its master.'],
+  [[], 'Give n4 the version of its replicas.'],
+])('a server that cannot read a copy is told whose version it needs', (masters, advice) => {
+  const finding = {
+    type: 'cannotCopy',
+    severity: 'risk',
+    servers: ['n4'],
+    why: 'version',
+    mend: [],
+  } as const;
+  expect(findingText(english, { ...finding, masters }).todo).toContain(advice);
+});

@@ -45,7 +45,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
       tls: 'A replica connects with TLS only if its own tls-replication is yes.',
     }[why],
     todo: {
-      version: `Give ${names(servers)} the version of the others. In an upgrade, replicas come first, and an old master right after its failover.`,
+      version: `Give ${names(servers)} the version of ${servers.length > 1 ? 'their' : 'its'} ${masters.length === 0 ? 'replicas' : masters.length > 1 ? 'masters' : 'master'}. In an upgrade, replicas come first, and an old master right after its failover.`,
       masterauth: `Set it to the value of requirepass. ${restart}`,
       tls: 'Give all servers the same tls-replication.',
     }[why],

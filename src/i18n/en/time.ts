@@ -69,7 +69,7 @@ export const time: TimeTexts = {
   name: 'Name of the branch',
   save: 'Save',
   failover: 'time to failover',
-  noFailover: 'none',
+  noFailover: 'none yet',
   firstDifference: (at) => `First difference at ${at}`,
   kept: (run, actions, at) => `${run}, ${count(actions, 'action', 'actions')}, at ${at}`,
   goBack: 'Back to your run',

@@ -43,7 +43,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
       tls: '레플리카는 자신의 tls-replication 값이 yes일 때만 TLS로 연결합니다.',
     }[why],
     todo: {
-      version: `${names(servers)}의 버전을 다른 서버와 맞추세요. 업그레이드는 레플리카부터 하고, 이전 마스터는 페일오버 직후에 하세요.`,
+      version: `${names(servers)}의 버전을 ${masters.length > 0 ? '마스터' : '레플리카'}와 맞추세요. 업그레이드는 레플리카부터 하고, 이전 마스터는 페일오버 직후에 하세요.`,
       masterauth: `requirepass와 같은 값으로 설정하세요. ${restart}`,
       tls: '모든 서버의 tls-replication 값을 같게 맞추세요.',
     }[why],

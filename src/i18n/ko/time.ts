@@ -69,7 +69,7 @@ export const time: TimeTexts = {
   name: '분기 이름',
   save: '저장',
   failover: '페일오버 시간',
-  noFailover: '없음',
+  noFailover: '아직 없음',
   firstDifference: (at) => `${at}부터 달라짐`,
   kept: (run, actions, at) => `${run} · 조작 ${actions}회 · ${at}`,
   goBack: '이전 실행으로 돌아가기',
