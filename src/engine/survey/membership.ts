@@ -109,6 +109,12 @@ function standsOnceCopied(
   );
 }
 
+/** E3. Its next cron sets a delay. A forced failover that arrives after that waits it out, and another replica may win meanwhile. */
+const isAboutToStand = ({ node, cluster, server }: SeenNode, now: Instant): boolean =>
+  cluster.table.failedAt.has(myMaster(cluster)) &&
+  !server.parameters['cluster-replica-no-failover'] &&
+  dataAge(node, { now }) <= oldestData(node);
+
 const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
   (slotEntries(databaseAt(server.dataset, 0), slot)?.length ?? 0) > 0;
 
@@ -207,6 +213,7 @@ export function membershipIn(
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||
+        isAboutToStand(seen, run.now as Instant) ||
         now - election.startsAt <= deadlines(node).retry,
       ...once(covered, ownership, () => coverageOf(ownership, (owner) => slots.get(owner) ?? [], owned)),
     };

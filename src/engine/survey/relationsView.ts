@@ -89,7 +89,10 @@ export interface Relations {
   readonly heldSuspect: readonly string[];
   /** Its table gives every slot to the owner that the ring shows. */
   readonly agrees: boolean;
-  /** E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election. */
+  /**
+   * E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election.
+   * Or it is about to wait for one by itself.
+   */
   readonly mustWait: boolean;
 }
 
