@@ -12,6 +12,7 @@ test.each([
   ['an empty copy that Valkey reads in one turn', 1_000_106],
   ['a thawed master of Valkey that votes for its own replica', 1_000_119],
   ['a replica that has just heard of the FAIL, beside another', 1_000_141],
+  ['a reset master of Valkey that the others have met again', 1_000_159],
   ['a FAIL message that is lost in a cut', 10_243],
   ['an election that outlasts its manual failover', 10_393],
   ['two replicas that copy each other', 30_228],

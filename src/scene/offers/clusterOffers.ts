@@ -111,6 +111,7 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
   const voters = mastersOf(context).filter(
     (voter) =>
       hears(node, voter, context) &&
+      voter.claims?.length !== 0 && // after a reset it has no slots in its own table, and so no vote
       !voter.relations.lacks.includes(master.name) &&
       voter.currentEpoch <= node.currentEpoch,
   );
