@@ -26,6 +26,8 @@ export const membershipTraits = {
   meetsAgain: row(false, false, true),
   /** S32. A node that follows another master tells all nodes at once. */
   announcesNewMaster: row(false, true, true),
+  /** S20. A node that BUMPEPOCH has given an epoch tells all nodes at once. */
+  announcesBump: row(false, true, true),
   /** S33. Only a master's packet tells a config epoch and claims slots. */
   hearsOnlyMasters: row(false, false, true),
   /** S6. A node follows the new owner of its slots by shard id, and does not try to continue another shard's history. */

@@ -105,6 +105,18 @@ test('redis-cli --cluster fix is not suggested for a key that only a replica of 
   expect(kindsAfter(takenEarly.replace('SET foo', 'SET other'))).toContain('repair');
 });
 
+test.each([
+  ['redis-7.0', 0],
+  ['redis-8.8', 1],
+  ['valkey-9.1', 1],
+])('[S20] --cluster fix of a half-moved slot on %s loses %d writes, and warns of that', (version, lost) => {
+  const halfMoved = `cluster rate=0 version=${version}; run until=1s; client c1 SET {b}1 1; client c1 SET {b}2 2; client c1 SET {b}3 3; node n2 CLUSTER SETSLOT 3300 IMPORTING <n1>; node n1 CLUSTER SETSLOT 3300 MIGRATING <n2>; node n1 MIGRATE 127.0.0.1 7001 "" 0 1000 KEYS {b}1 {b}2; run for=1s`;
+  const fixed = screenAfter(`${halfMoved}; operator fix n1; run for=5s`).run.simulation.survey();
+  expect(fixed.nodes.find(({ name }) => name === 'n2')?.keys).toBe(3 - lost);
+  expect(fixed.totals.writesLost).toBe(lost);
+  expect(isSafe(made('repair', {}), contextOf(screenAfter(halfMoved).run.simulation))).toBe(false);
+});
+
 test('a failed master that returns is replaced while it takes writes, once its restarted replica has a copy', () => {
   const stale =
     'cluster cluster-node-timeout=3000 rate=300 reads=0% appendonly=yes repl-diskless-sync-delay=0 cluster-require-full-coverage=no latency=10ms seed=7; run until=2s; kill n4; run for=1s; kill n1; restart n4; run for=5s';

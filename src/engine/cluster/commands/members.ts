@@ -140,8 +140,9 @@ function failover({ argv, process, out, cause, client }: NodeCall): Reply {
 
 // ── Epochs ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function bump({ process: { cluster }, out, cause }: NodeCall): Reply {
+function bump({ process: { cluster, server }, out, cause }: NodeCall): Reply {
   const bumped = bumpEpoch(cluster, 'BUMPEPOCH', cause, out);
+  if (bumped && traitsOf(server).announcesBump) cluster.todo.broadcast = true;
   return simple(`${bumped ? 'BUMPED' : 'STILL'} ${cluster.table.configEpoch[cluster.id]}`);
 }
 
