@@ -24,6 +24,8 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   'repl-diskless-sync': 'sends a full copy without writing it to disk first',
   'repl-diskless-sync-delay': 'seconds to wait for more replicas before such a copy',
   'repl-diskless-sync-max-replicas': 'ends that wait when this many replicas are waiting; 0: never',
+  'repl-diskless-load':
+    'whether a replica reads a full copy straight from the socket, and keeps its data meanwhile',
   'repl-backlog-size': 'how much of the replication stream is kept for partial resyncs',
   'repl-backlog-ttl': 'seconds that a master without replicas keeps its backlog; 0: forever',
   'min-replicas-to-write': 'a master with fewer good replicas refuses writes',
@@ -48,6 +50,12 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   'cluster-blacklist-ttl': 'seconds for which a forgotten node is kept out',
   'cluster-slot-migration-write-pause-timeout':
     'milliseconds after which a migration with paused writes fails',
+  'cluster-slot-migration-handoff-max-lag-bytes':
+    'how far the target of a migration may lag when the source pauses writes',
+  'cluster-slot-migration-sync-buffer-drain-timeout':
+    'milliseconds after which a migration fails if its target lags by more',
+  'slot-migration-max-failover-repl-bytes':
+    'how much may still be unsent when the source of a migration pauses writes; -1: any',
   'cluster-slot-migration-max-archived-tasks': 'finished migrations that a node remembers',
   'cluster-slot-migration-log-max-len': 'finished migrations that a node remembers',
   'repl-rdb-channel': 'sends a full copy and the writes since on two connections',

@@ -121,7 +121,7 @@ export const masks: readonly Mask[] = [
   },
   {
     of: /^client (?:list|info)/i,
-    find: /(?<=\baddr=127\.0\.0\.1:)\d+/g,
+    find: /(?<=\baddr=127\.0\.0\.1:)\d+|(?<=\bladdr=127\.0\.0\.1:)[3-6]\d{4}/g,
     show: '<port>',
     why: 'the system gives a client its port',
   },

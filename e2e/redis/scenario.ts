@@ -70,13 +70,15 @@ export function scenarioOf(name: string, file: string, text: string): Scenario {
   };
 }
 
-/** `<n1>` in a command is n1's id, as it is in a reply; `<s1>` that of a sentinel. */
+/** `<n1>` in a command is n1's id, as it is in a reply; `<s1>` that of a sentinel. `<x*900>` is a word of 900 bytes. */
 const withIds = (text: string, { ids, watch }: Setting): string =>
-  text.replaceAll(
-    /<([ns])(\d+)>/g,
-    (name, kind: string, number: string) =>
-      (kind === 'n' ? ids : (watch?.ids ?? []))[Number(number) - 1] ?? name,
-  );
+  text
+    .replaceAll(/<x\*(\d+)>/g, (_, bytes: string) => 'x'.repeat(Number(bytes)))
+    .replaceAll(
+      /<([ns])(\d+)>/g,
+      (name, kind: string, number: string) =>
+        (kind === 'n' ? ids : (watch?.ids ?? []))[Number(number) - 1] ?? name,
+    );
 
 const RULE = '----';
 

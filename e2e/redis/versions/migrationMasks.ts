@@ -27,6 +27,18 @@ export const migrationMasks: readonly Mask[] = [
   },
   {
     of: REPORTS,
+    find: new RegExp(`${after('remaining_repl_size')}\\(integer\\) )[1-9]\\d*`, 'g'),
+    show: '<some>',
+    why: 'memory is approximate in the simulation, and says so',
+  },
+  {
+    of: /^client list/i,
+    find: /(?<= flags=E .* cmd=)(?:NULL|cluster\|syncslots)/g,
+    show: '<none or cluster|syncslots>',
+    why: 'the target of a migration shows once a second that it lives, in a phase of its own',
+  },
+  {
+    of: REPORTS,
     find: new RegExp(`${after('retries')}\\(integer\\) )[1-9]\\d*`, 'g'),
     show: '<some>',
     why: 'a target tries again once a second, in a phase of its own',

@@ -55,7 +55,8 @@ export function underWay(world: Observed): UnderWay {
 function beginningOf(server: ServerState): Extent | null {
   const { master, persistence } = server;
   if (master?.state !== 'transfer') return extentOf(server);
-  return persistence.loading?.source === 'master' ? persistence.loading.file.aside : null;
+  const { loading } = persistence;
+  return loading?.source === 'master' && !loading.socket?.isArriving ? loading.file.aside : null;
 }
 
 function readTo(extent: Extent | null, message: ServerMessage): Extent | null {

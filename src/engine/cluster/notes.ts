@@ -38,7 +38,9 @@ export type MigrationFailure =
   | 'flushed'
   | 'ownerChanged'
   | 'roleChanged'
-  | 'outOfMemory';
+  | 'outOfMemory'
+  | 'outputLimit'
+  | 'lagging';
 
 /** The slots of an atomic migration, its source and its target. */
 interface Moving {

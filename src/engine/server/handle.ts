@@ -21,6 +21,7 @@ import { onNewline } from './replication/master';
 import { finishCopy, onSnapshot } from './replication/receive';
 import { handleMasterLink, isMasterLink, showLife } from './replication/replica';
 import type { Receiver } from './replication/replica';
+import { handleWhileArriving } from './replication/socketLoad';
 import { askForAcknowledgements, flushStream } from './replication/stream';
 import { FILE_TIMER, SOCKETS_TIMER, onFileTimer, onSocketsTimer } from './replication/transfer';
 import { error } from './reply';
@@ -86,6 +87,10 @@ function handleWhileLoading<P extends ServerProcess>(
   const { server } = process;
   const { loading } = server.persistence;
   if (loading === null) return;
+  if (loading.socket?.isArriving)
+    return handleWhileArriving(server, loading, input, out, (due) =>
+      handleInput(process, due, out, deployment),
+    );
   if (input.type === 'timer' && input.timer === LOADING_TIMER) {
     showLife(server, out);
     return readOn(server, out);

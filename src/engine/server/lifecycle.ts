@@ -17,7 +17,7 @@ import { readAs } from './config/file';
 import type { Parameters } from './config/parameters';
 import { createMigrations } from './migrate/shapes';
 import { EMPTY_DISK, createPersistence } from './persistence/shapes';
-import type { Disk, RdbFile } from './persistence/shapes';
+import type { Disk } from './persistence/shapes';
 import { diskAfterKill, diskAfterOutage, replaceRdb } from './persistence/disk';
 import { takeRdb } from './persistence/rdbFile';
 import { createStream } from './resp';
@@ -152,7 +152,7 @@ export function attachMaster(replica: ServerState, connection: ConnectionId): vo
   if (replica.master === null) throw new Error('a master has no master link');
   replica.master.connection = connection;
   replica.master.continues = true;
-  replaceRdb(replica, joinedWith(replica), ZERO);
+  keepFirstCopy(replica);
 }
 
 /** N18. A replica that has lost its link `since` seconds before time 0. Its cron connects again. */
@@ -162,12 +162,15 @@ export function leaveUnlinked(replica: ServerState, since: number | 'never'): vo
   if (since === 'never') return;
   replica.master.downSince = (ZERO - since * 1_000_000) as Instant;
   replica.master.continues = true;
-  replaceRdb(replica, joinedWith(replica), ZERO);
+  keepFirstCopy(replica);
 }
 
-/** D1. The copy that a replica got when it joined is on its disk. */
-const joinedWith = (replica: ServerState): RdbFile =>
-  takeRdb(replica, { replid: replica.replid, offset: replica.offset, db: 0 });
+/** D1. The copy that a replica got when it joined is on its disk. R39. One that was read from the socket counts as a change. */
+function keepFirstCopy(replica: ServerState): void {
+  const { replid, offset, parameters } = replica;
+  if (parameters['repl-diskless-load'] !== 'disabled') replica.dirty += 1;
+  else replaceRdb(replica, takeRdb(replica, { replid, offset, db: 0 }), ZERO);
+}
 
 /** The master's end of a settled link. `from` is the replica's own address on the client port. */
 export function attachReplica(

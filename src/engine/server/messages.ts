@@ -81,6 +81,8 @@ export interface SnapshotMessage extends Message {
   readonly part: number;
   /** The size of the whole file, as announced before its first byte. Null if an end mark follows instead. */
   readonly size: number | null;
+  /** R27. The RDB version, which the first bytes show. */
+  readonly format: number;
   /** The file itself, with the last part only. */
   readonly file: RdbFile | null;
 }

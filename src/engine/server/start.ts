@@ -11,12 +11,12 @@ import { unixTime } from './persistence/clock';
 import { diskAt, fileToLoad } from './persistence/disk';
 import { startLoading } from './persistence/loading';
 import { countKeys } from './persistence/rdbFile';
-import type { Loading, RdbFile } from './persistence/shapes';
+import type { AppendOnlyFile, Loading, RdbFile } from './persistence/shapes';
 import { createBacklog } from './replication/backlog';
 import { countAsClient } from './replication/replica';
 import { commitEach } from './replication/stream';
 import type { ServerState } from './state';
-import { readsFormat } from '../versions';
+import { readsFormat, traitsOf } from '../versions';
 
 /** R30. A server ends at once if it cannot read the file that it would load. Returns whether it has. */
 export function refusesFile(server: ServerState, cause: NoteNumber, out: Outbox): boolean {
@@ -55,6 +55,7 @@ function countCopyAsRewrite(server: ServerState): void {
   if (aof.state !== 'on' || (disk.rdb !== null && adoptAsBase(server, disk.rdb))) return;
   aof.currentBytes = aof.baseBytes;
   aof.rewriteBase = aof.baseBytes;
+  if (traitsOf(server).keepsOffsetInAof) aof.countedOffset = server.offset;
   persistence.lastRewriteTook = 0;
 }
 
@@ -74,11 +75,17 @@ export function finishStart(
     server.local = file.aside.local;
     persistence.keysLoaded = 'keys' in file ? file.keys : file.baseKeys;
     if ('keys' in file) restoreHistory(server, file, asReplica, out);
-    else server.dirty = file.changes;
+    else restoreCounts(server, file);
     note(out, { type: 'loaded', from: source === 'aof' ? 'aof' : 'rdb', keys: countKeys(server.dataset) });
   }
   if (server.parameters.appendonly) openAppendOnlyFile(server, out);
   getReady(server, out);
+}
+
+/** D6, R38. The history is a new one in any case, so no replica can continue. */
+function restoreCounts(server: ServerState, { changes, countedOffset, endOffset }: AppendOnlyFile): void {
+  server.dirty = changes;
+  if (traitsOf(server).keepsOffsetInAof) server.offset = endOffset ?? countedOffset;
 }
 
 function getReady(server: ServerState, out: Outbox): void {

@@ -93,6 +93,19 @@ export interface Connected {
   subscriptions: Subscriptions | null;
   /** What we know of it as our replica. Null if it is none. */
   replica: AttachedReplica | null;
+  migration?: MigrationClient;
+}
+
+/** A12. A connection of an atomic slot migration, as the reports show it. */
+export interface MigrationClient {
+  readonly type: 'master' | 'replica' | 'migration';
+  readonly flags: string;
+  readonly isSuperuser: boolean;
+  /** This server has opened it. */
+  readonly isOwn: boolean;
+  /** The client id of the connection for the snapshot, if there is such a second one. */
+  secondId: number | null;
+  output: { readonly obl: number; readonly oll: number; readonly omem: number };
 }
 
 /** One of our replicas, as its master keeps it. Source: the slave fields of struct client. */
@@ -278,6 +291,8 @@ export interface ServerState {
   unsent: (readonly string[])[];
   /** A2. The changes since the source of an atomic slot migration last looked. Null if this server is no source. */
   exported: (readonly string[])[] | null;
+  /** A2. The target of such a migration carries out commands that its replicas get as they came. */
+  isRelaying?: boolean;
   /** Changes made to the data set, as in `server.dirty`. */
   dirty: number;
   dataset: Dataset;

@@ -10,6 +10,10 @@ export const migrationTraits = {
   slotSnapshotChild: row('rdb', 'rdb', 'slots'),
   /** A2. That child sends its bytes in pieces of this size. */
   slotSnapshotPiece: row(1, 1, 16_384),
+  /** A2. It writes a collection of up to this many elements as RESTORE, and a larger one as commands. */
+  restoresSlotKeysUpTo: row(0, 512, 0),
+  /** A10, A11. The target reads the writes during the snapshot, and afterwards tells at every cron how many it has carried out. */
+  acknowledgesSlotStream: row(false, true, false),
   /** A3. The target confirms the pause, and takes the slots only when the source has granted that. */
   grantsTakeover: row(false, false, true),
   /** A1. A target that still has a key of one of the slots crashes. */

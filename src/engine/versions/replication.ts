@@ -22,6 +22,8 @@ export const replicationTraits = {
   copyChannel: row(null, 'rdb-channel-repl', 'dual-channel'),
   /** R36. Changes that only the append-only file gets count in the offset, and replicas tell what they have synced. */
   countsSyncedOffset: row(false, true, true),
+  /** R38. The offset goes on after a start from an append-only file. */
+  keepsOffsetInAof: row(false, true, false),
   /** R20. WAIT waits for the client's last write, and not for the offset at its last command. */
   waitsForOwnWrite: row(false, true, true),
   /** R20. The error of WAIT on a replica names Redis 4.0. */

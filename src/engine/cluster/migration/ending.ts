@@ -11,7 +11,8 @@ import { note } from '../notes';
 import type { MigrationFailure } from '../notes';
 import { NOBODY, slotsText } from '../slots';
 import { knows } from '../table';
-import { closeImport, retire } from './imports';
+import { announceEnd, retire } from './imports';
+import { createFlow } from './limits';
 import { hangUp } from './link';
 import { stopSnapshot } from './snapshot';
 import { enter, tasksOf } from './task';
@@ -32,6 +33,7 @@ export function complete(node: NodeState, task: Task, out: Outbox): void {
   enter(task, 'completed', out.now);
   retire(node, task);
   release(node, task, out);
+  if (iAmMaster(node.cluster)) announceEnd(node, task, 'completed', out);
 }
 
 /** A7. The failures after which a target may try again. All others cancel the task. */
@@ -41,6 +43,8 @@ const passing: ReadonlySet<MigrationFailure> = new Set([
   'connectionLost',
   'timeout',
   'pauseOver',
+  'outputLimit',
+  'lagging',
 ]);
 
 /** A7, A8. The source keeps its slots and takes writes again. The target drops what it has got. */
@@ -62,7 +66,7 @@ export function fail(node: NodeState, task: Task, trouble: Trouble, out: Outbox)
   enter(task, stays ? 'stalled' : isCancelled ? 'cancelled' : 'failed', out.now);
   if (!stays) retire(node, task);
   release(node, task, out);
-  if (task.end === 'target' && iAmMaster(cluster)) closeImport(node, task, 'failed', out);
+  if (iAmMaster(cluster)) announceEnd(node, task, 'failed', out);
 }
 
 /** A target that tries in vain every second says so once. A source that has failed has said all. */
@@ -77,6 +81,8 @@ function release(node: NodeState, task: Task, out: Outbox): void {
   hangUp(node, task, out);
   stopSnapshot(server, task, out);
   task.held = [];
+  task.flow = createFlow();
+  task.isListed = false;
   if (task.phase !== 'completed') {
     task.pause = null;
     task.arrivals = [];

@@ -1,6 +1,5 @@
 // The commands of a cluster in which the source begins a migration: CLUSTER MIGRATESLOTS and its relatives.
 // Source: SPEC A1, A8, A9; clusterCommandMigrateSlots. Boundary: the other family is importCommands.ts.
-import { respBytes } from '../../server';
 import { parseLong } from '../../server/commands/integers';
 import type { Range } from '../../server/keyspace/dataset';
 import { unixTime } from '../../server/persistence/clock';
@@ -12,13 +11,13 @@ import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { INVALID_SLOT, SYNTAX_ERROR, nodeNamed, parseSlot, subcommand } from '../commands/subcommand';
 import { NOBODY, eachPiece, intersection, slotRange } from '../slots';
 import { fail } from './ending';
+import { waitingBytes } from './limits';
 import { objectionToExport, startTask } from './opening';
 import { ownersOf, rangesText, slotsIn, tasksOf } from './task';
 import type { Task } from './shapes';
 import { stateText } from './words';
 
 const ID_LENGTH = 40;
-const REPLY_BUFFER = 16_384; // what fits in here does not count as waiting
 
 /** The ranges at the beginning of `words`, which all belong to one node; or an error. */
 function readRanges(cluster: ClusterState, words: readonly string[]): Range[] | Reply {
@@ -100,9 +99,8 @@ function list(call: NodeCall): Reply {
 
 /** A9. A replica does not know the two ends. */
 function reportOf({ process: { cluster, server }, out }: NodeCall, task: Task): Reply {
-  const { end, peer, held } = task;
+  const { end, peer } = task;
   const [source, target] = end === 'source' ? [cluster.id, peer] : [peer, cluster.id];
-  const waiting = held.reduce((sum, argv) => sum + respBytes(argv), 0);
   const fields = {
     name: bulk(task.id),
     operation: bulk(end === 'source' ? 'EXPORT' : 'IMPORT'),
@@ -114,7 +112,7 @@ function reportOf({ process: { cluster, server }, out }: NodeCall, task: Task): 
     state: bulk(stateText(server, task)),
     message: bulk(task.error),
     cow_size: integer(0),
-    remaining_repl_size: integer(Math.max(0, waiting - REPLY_BUFFER)),
+    remaining_repl_size: integer(end === 'source' ? waitingBytes(task) : 0),
   };
   return map(Object.entries(fields).map(([name, value]) => [bulk(name), value]));
 }

@@ -129,7 +129,7 @@ function trimAsReplica(call: NodeCall, ranges: readonly Range[]): Reply {
   const { server } = call.process;
   const keys = filledAmong(server, slotsIn(ranges)).flatMap((slot) => keysInSlot(server, slot));
   for (const key of keys) deleteKey(call, key);
-  if (keys.length > 0) propagateChange(call, keys.length);
+  if (keys.length > 0) propagateChange(call, 0);
   return OK;
 }
 

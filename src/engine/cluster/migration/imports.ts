@@ -1,38 +1,61 @@
 // What a shard's stream says about atomic slot migrations: an import begins, an import ends, the keys of slots are dropped.
-// Source: SPEC A4 to A6; propagateSyncSlotsFinish. Boundary: the keys themselves travel as commands.
+// Source: SPEC A4 to A6; asmNotifyReplicasStateChange, propagateSyncSlotsFinish. Boundary: the keys themselves travel as commands.
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { countKeysInSlot, deleteKeysInSlots } from '../../server';
 import type { ServerState } from '../../server';
 import type { Range } from '../../server/keyspace/dataset';
-import { commitCall, propagate } from '../../server/replication/stream';
+import { relay } from '../../server/replication/stream';
 import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
 import { note } from '../notes';
 import { NOBODY, eachRange, slotsOf, slotsText, without } from '../slots';
 import type { SlotSet } from '../slots';
-import { addTask, enter, tasksOf } from './task';
+import { syncSlots } from './rewrite';
+import { addTask, enter, rangesText, tasksOf } from './task';
 import type { Task } from './shapes';
 
-function say(server: ServerState, argv: readonly string[]): void {
-  propagate(server, argv);
-  commitCall(server);
+const isPulled = (server: ServerState): boolean => traitsOf(server).migrationStarter === 'target';
+
+/** A6. Redis tells the replicas of both ends when a task begins and ends. */
+function tellState({ cluster, server }: NodeState, task: Task, state: string, out: Outbox): void {
+  const ends = task.end === 'source' ? [cluster.id, task.peer] : [task.peer, cluster.id];
+  const names = ends.map((id) => (id === NOBODY ? UNKNOWN_NODE : out.textOf(id)));
+  const words = [
+    task.id,
+    ...names,
+    task.end === 'source' ? 'migrate' : 'import',
+    state,
+    rangesText(task.ranges),
+  ];
+  relay(server, [syncSlots('CONF', 'ASM-TASK', words.join(':'))]);
 }
 
-/** A5. From here on the keys of these slots are hidden, also on the replicas. */
-export function announceImport({ server }: NodeState, task: Task): void {
-  hide(server, task);
-  const words = ['NAME', task.id, 'SLOTSRANGE', ...task.ranges.flat().map(String)];
-  say(server, ['CLUSTER', 'SYNCSLOTS', 'ESTABLISH', ...words]);
+const UNKNOWN_NODE = '0'.repeat(40);
+
+/** A5, A6. From here on the keys of these slots are hidden at the target, and on its replicas. */
+export function announce(node: NodeState, task: Task, out: Outbox): void {
+  const { server } = node;
+  if (task.end === 'target') hide(server, task);
+  if (isPulled(server))
+    return tellState(node, task, task.end === 'source' ? 'wait-rdbchannel' : 'connecting', out);
+  const slots = task.ranges.flat().map(String);
+  relay(server, [
+    syncSlots('ESTABLISH', 'SOURCE', out.textOf(task.peer), 'NAME', task.id, 'SLOTSRANGE', ...slots),
+  ]);
 }
 
-/** A5, A7. An import that has failed leaves no keys in slots that this master does not own. */
-export function closeImport(node: NodeState, task: Task, how: 'success' | 'failed', out: Outbox): void {
+/** A5 to A7. An import that has failed leaves no keys in slots that this master does not own. */
+export function announceEnd(node: NodeState, task: Task, how: 'completed' | 'failed', out: Outbox): void {
   const { cluster, server } = node;
+  if (isPulled(server)) tellState(node, task, how, out);
+  if (task.end === 'source') return;
   if (how === 'failed')
     trim(node, without(task.slots, slotsOf(cluster.ownership, cluster.id)), task.why, out);
   if (!isHiding(server, task)) return;
   reveal(server, task.id);
-  say(server, ['CLUSTER', 'SYNCSLOTS', 'FINISH', 'STATE', how, 'NAME', task.id, 'MESSAGE', task.error]);
+  const state = how === 'failed' ? 'FAILED' : 'SUCCESS';
+  if (!isPulled(server))
+    relay(server, [syncSlots('FINISH', 'STATE', state, 'NAME', task.id, 'MESSAGE', task.error)]);
 }
 
 export const isHiding = ({ dataset }: ServerState, { id }: Task): boolean =>
@@ -72,21 +95,40 @@ export function trim({ server }: NodeState, slots: SlotSet, cause: NoteNumber, o
   note(out, { type: 'slotsTrimmed', slots: slotsText(slots), keys, causes: [cause] });
 }
 
+/** A4. The source of a migration says TRIMSLOTS even if it has no keys to drop. */
+export function trimExported(node: NodeState, slots: SlotSet, cause: NoteNumber, out: Outbox): void {
+  const { server } = node;
+  if (filledAmong(server, slots).length > 0) trim(node, slots, cause, out);
+  else if (traitsOf(server).trimsByCommand) relay(server, [trimCommand(slots)]);
+}
+
 const pairsIn = (words: readonly string[]): Range[] =>
   words.flatMap((word, i): Range[] => (i % 2 === 0 ? [[Number(word), Number(words[i + 1])]] : []));
 
-/** A6. A replica carries out CLUSTER SYNCSLOTS. */
+/** A6. A replica carries out CLUSTER SYNCSLOTS. Most of its forms only pass through. */
 export function obey(node: NodeState, argv: readonly string[], out: Outbox): void {
-  const { server } = node;
-  const what = argv[2];
-  if (what === 'ESTABLISH') hide(server, { id: argv[4] ?? '', ranges: pairsIn(argv.slice(6)) });
-  else if (what === 'FINISH') {
-    const [, , , , how, , id = '', , error = ''] = argv;
-    followImports(node, out);
-    reveal(server, id);
-    const task = tasksOf(node.cluster).find((each) => each.id === id);
-    if (task) stopFollowing(node, task, { phase: how === 'success' ? 'completed' : 'failed', error }, out);
-  }
+  const [, , what, option, value = '', , id = '', , error = ''] = argv;
+  if (what === 'ESTABLISH') hide(node.server, { id, ranges: pairsIn(argv.slice(8)) });
+  else if (what === 'FINISH')
+    endImport(node, id, { phase: value === 'SUCCESS' ? 'completed' : 'failed', error }, out);
+  else if (option === 'ASM-TASK') obeyState(node, value.split(':'), out);
+}
+
+function obeyState(
+  node: NodeState,
+  [id = '', , , operation, state, ranges = '']: string[],
+  out: Outbox,
+): void {
+  if (operation !== 'import') return;
+  if (state === 'completed' || state === 'failed') endImport(node, id, { phase: state, error: '' }, out);
+  else hide(node.server, { id, ranges: pairsIn(ranges.split(/[ -]/)) });
+}
+
+function endImport(node: NodeState, id: string, ending: Pick<Task, 'phase' | 'error'>, out: Outbox): void {
+  followImports(node, out);
+  reveal(node.server, id);
+  const task = tasksOf(node.cluster).find((each) => each.id === id);
+  if (task) stopFollowing(node, task, ending, out);
 }
 
 /** A6. Each import that the data set knows of gets a task, whether it came by the stream, in a copy or from the disk. */

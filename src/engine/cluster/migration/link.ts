@@ -1,13 +1,16 @@
 // What travels between the two ends of an atomic slot migration, on a connection to the client port.
-// Source: SPEC A1 to A3; the subcommands of CLUSTER SYNCSLOTS. Boundary: Redis's two connections are one here.
+// Source: SPEC A1 to A3; the subcommands of CLUSTER SYNCSLOTS. Boundary: Redis's two connections are one in the network.
 import type { ConnectionId, Message, NoteNumber, Outbox } from '../../kernel/process';
 import { createRequest, respBytes } from '../../server';
 import { closeClient } from '../../server/clients/forget';
 import type { Range } from '../../server/keyspace/dataset';
 import type { Request } from '../../server/messages';
 import type { Extent } from '../../server/persistence/shapes';
+import { roomForStream } from '../../server/replication/rdbChannel';
 import type { NodeState } from '../cluster';
 import { peerAddress } from '../links';
+import { listOwn } from './clients';
+import { reach } from './limits';
 import { enter } from './task';
 import type { Task } from './shapes';
 
@@ -20,6 +23,8 @@ export interface Opening extends Request {
     readonly end: Task['end'];
     readonly ranges: readonly Range[];
     readonly password: string;
+    /** A10. The bytes of writes that a target keeps during the snapshot. */
+    readonly room: number;
   };
 }
 
@@ -34,6 +39,8 @@ export interface SlotSync extends Message {
   readonly kind: 'slotSync';
   readonly step: SyncStep;
   readonly commands: readonly (readonly string[])[];
+  /** A11. The bytes of writes that the source has sent, or that the target has carried out. */
+  readonly offset: number;
   readonly aside: {
     readonly cause: NoteNumber;
     /** For the ledger: the part of the source's history that the commands come from. */
@@ -44,10 +51,10 @@ export interface SlotSync extends Message {
 const CONTROL_BYTES = 42; // CLUSTER SYNCSLOTS and one more word
 
 export function tell(
-  { connection, why }: Task,
+  { connection, flow, why }: Task,
   step: SyncStep,
   out: Outbox,
-  data?: Pick<SlotSync, 'commands'> & { readonly from: Extent },
+  data?: Pick<SlotSync, 'commands'> & { readonly from: Extent | null },
 ): void {
   if (connection === null) return;
   const commands = data?.commands ?? [];
@@ -57,6 +64,7 @@ export function tell(
     bytes: commands.reduce((sum, argv) => sum + respBytes(argv), 0) || CONTROL_BYTES,
     step,
     commands,
+    offset: reach(flow),
     aside: { cause: why, from: data?.from ?? null },
   };
   out.send(connection, message);
@@ -71,16 +79,25 @@ export function connect({ cluster }: NodeState, task: Task, out: Outbox): void {
 }
 
 /** A1. A target authenticates by the secret of the cluster, a source by masterauth. */
-export function open({ cluster, server }: NodeState, task: Task, to: ConnectionId, out: Outbox): void {
+export function open(node: NodeState, task: Task, to: ConnectionId, out: Outbox): void {
+  const { cluster, server } = node;
   const { id, end, ranges, why } = task;
   const words = ['SOURCE', out.textOf(cluster.id), 'NAME', id, 'SLOTSRANGE', ...ranges.flat().map(String)];
   const argv =
     end === 'target' ? ['AUTH', 'internal connection', id] : ['CLUSTER', 'SYNCSLOTS', 'ESTABLISH', ...words];
   const opening: Opening = {
     ...createRequest(argv, { exchange: 0, cause: why }),
-    opens: { id, node: cluster.id, end, ranges, password: server.parameters.masterauth },
+    opens: {
+      id,
+      node: cluster.id,
+      end,
+      ranges,
+      password: server.parameters.masterauth,
+      room: roomForStream(server),
+    },
   };
   out.send(to, opening);
+  if (end === 'source') listOwn(node, task, out);
   enter(task, 'opening', out.now);
 }
 

@@ -5,14 +5,14 @@ import { violationsOf } from '../../checkers';
 import { atRest } from '../../checkers/rest';
 import { watched } from '../../checkers/testdata/watched';
 import type { Watched } from '../../checkers/testdata/watched';
-import { keyCount } from '../../server';
+import { keyCount, keysInSlot } from '../../server';
 import { countHidden } from '../../server/keyspace/imports';
 import { migrationOrder, traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 
 /** With `upgraded`, only that node has the version. */
-function begun(version: Version, upgraded?: string): Watched {
-  const parameters = { 'rdb-key-save-delay': '5000', 'repl-diskless-sync-delay': '0' };
+function begun(version: Version, upgraded?: string, more = {}): Watched {
+  const parameters = { 'rdb-key-save-delay': '5000', 'repl-diskless-sync-delay': '0', ...more };
   const world = { ...(!upgraded && { version }), rate: 200, keys: 3000, preload: 3000, reads: 0, parameters };
   const run = watched(create, world, 7);
   const end = (name: string) => ({ name, version, id: run.run.texts[run.node(name).cluster.id] ?? '' });
@@ -70,6 +70,34 @@ describe.each(['redis-8.8', 'valkey-9.1'] as const)('%s', (version) => {
     run.act({ type: 'command', id: 'n2', argv: ['FLUSHALL'] });
     run.forAnother(0.1);
     expect(run.said('slotMigrationFailed').map(({ why }) => why)).toEqual(['flushed', 'connectionLost']);
+  });
+
+  test('[A10] [A11] writes that do not fit into the sockets arrive before the target takes the slots', () => {
+    const run = begun(version, undefined, { 'cluster-node-timeout': '15000' });
+    run.until(1);
+    run.act({ type: 'freeze', id: 'n2' });
+    run.until(4);
+    run.act({ type: 'command', id: 'n1', argv: ['SET', '{3}big', 'x'.repeat(9_000_000)] });
+    run.forAnother(0.2);
+    run.act({ type: 'thaw', id: 'n2' });
+    run.untilNote('slotsTakenOver', 5);
+    expect(keysInSlot(run.node('n2').server, 1584)).toContain('{3}big');
+    run.forAnother(2);
+    expect(run.said('writeLost')).toEqual([]);
+    expectSound(run);
+  });
+
+  test.each(['n1', 'n2'])('[A12] CLIENT KILL at %s ends it at both ends', (id) => {
+    const run = begun(version);
+    run.until(1);
+    const { clients } = run.node(id).server;
+    const client = [...clients.values()].find(({ migration }) => migration);
+    run.act({ type: 'command', id, argv: ['CLIENT', 'KILL', 'ID', String(client?.id)] });
+    run.forAnother(0.01);
+    expect(run.said('slotMigrationFailed').map(({ why }) => why)).toEqual([
+      'connectionLost',
+      'connectionLost',
+    ]);
   });
 
   test('[A1] a server of 7.0 refuses', () => {

@@ -2,11 +2,12 @@
 // Source: SPEC A1, A7; validateImportSlotRanges, clusterSyncSlotsCommand, clusterCommandSyncSlotsEstablish.
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { randomId } from '../../server';
-import type { Connected } from '../../server';
+import type { Connected, ServerState } from '../../server';
 import { answerPlainly } from '../../server/clients/answer';
 import { pausedNow } from '../../server/clients/pause';
 import type { Range } from '../../server/keyspace/dataset';
 import { note as serverNote } from '../../server/notes';
+import { startHistory } from '../../server/replication/history';
 import { error } from '../../server/reply';
 import { traitsOf } from '../../versions';
 import type { ClusterState, NodeState } from '../cluster';
@@ -14,8 +15,10 @@ import { iAmMaster } from '../cluster';
 import { note } from '../notes';
 import { NOBODY, eachPiece, intersection, sameSlots, slotRange } from '../slots';
 import { isMaster, knows } from '../table';
+import { listAccepted } from './clients';
 import { about, fail } from './ending';
-import { announceImport, filledAmong, trim } from './imports';
+import { announce, filledAmong, trim } from './imports';
+import { createFlow } from './limits';
 import { connect, tell } from './link';
 import type { Opening } from './link';
 import { addTask, enter, ownersOf, slotsIn, tasksOf } from './task';
@@ -80,12 +83,14 @@ export function attempt(node: NodeState, task: Task, out: Outbox): void {
   }
   task.peer = source;
   trim(node, task.slots, task.why, out);
+  announce(node, task, out);
   connect(node, task, out);
 }
 
-export function onAccepted(node: NodeState, task: Task, out: Outbox): void {
+/** A1. A source that has begun answers with its first sign of life. */
+export function onAccepted(task: Task, out: Outbox): void {
   enter(task, 'waiting', out.now);
-  if (task.end === 'target') announceImport(node, task);
+  if (task.end === 'source') tell(task, 'alive', out);
 }
 
 /** A1. The other end asks this one to take part. */
@@ -97,12 +102,22 @@ export function onOpening(node: NodeState, client: Connected, opening: Opening, 
   if (typeof task === 'string') return answerPlainly(client, error(task), 0, out);
   if (traitsOf(node.server).crashesOnLeftovers && filledAmong(node.server, task.slots).length > 0)
     return out.exit(serverNote(out, { type: 'exited', how: 'crash', causes: [aside.cause] }));
-  client.lastCommand = 'cluster|syncslots';
+  listAccepted(node.server, task, client);
+  if (task.end === 'source') beginExport(node.server, task, opens.room, out);
   task.connection = client.connection;
   task.why = aside.cause;
   task.heardAt = out.now;
   tell(task, 'accepted', out);
-  onAccepted(node, task, out);
+  enter(task, 'waiting', out.now);
+  announce(node, task, out);
+}
+
+/** A12. A target that counts as a replica makes the source keep a backlog. */
+function beginExport(server: ServerState, task: Task, room: number, out: Outbox): void {
+  task.flow = createFlow(room);
+  if (server.backlog !== null) return;
+  startHistory(server, out);
+  server.noReplicasSince = out.now;
 }
 
 function joinAsSource(node: NodeState, { opens, aside }: Opening, out: Outbox): Task | string {

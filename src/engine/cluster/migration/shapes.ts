@@ -1,4 +1,4 @@
-// An atomic slot migration as each of its ends keeps it. Source: SPEC A1 to A9; asmTask, slotMigrationJob. Boundary: types only.
+// An atomic slot migration as each of its ends keeps it. Source: SPEC A1 to A12; asmTask, slotMigrationJob. Boundary: types only.
 import type { ConnectionId, NoteNumber } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
 import type { Entry, Range } from '../../server/keyspace/dataset';
@@ -28,8 +28,10 @@ export type Phase = LivePhase | 'completed' | 'failed' | 'cancelled';
 export interface Snapshot {
   readonly immutable: true;
   readonly entries: readonly Entry[];
-  /** For each entry: the bytes up to its end. */
+  readonly commands: readonly (readonly string[])[];
+  /** For each command: the bytes up to its end. For each entry: the same for its last command. */
   readonly ends: readonly number[];
+  readonly entryEnds: readonly number[];
   readonly startedAt: Instant;
   readonly endsAt: Instant;
   readonly aside: Extent;
@@ -48,6 +50,24 @@ export interface Handover {
   readonly immutable: true;
   readonly slots: SlotSet;
   readonly arrivals: readonly Arrival[];
+}
+
+/** A10, A11. The writes since the snapshot began, in bytes. At the target they count what has come. */
+export interface Flow {
+  offset: number;
+  /** What has been sent, and the same up to the last whole command. */
+  sent: number;
+  whole: number;
+  /** What the target has said that it has carried out, and what has left its socket. */
+  acknowledged: number;
+  read: number;
+  /** How much the target keeps during the snapshot. */
+  readonly room: number;
+  /** When the snapshot began, and when the target first said that it has it. */
+  begunAt: Instant;
+  caughtUpAt: Instant | null;
+  /** Since when more waits than the soft limit allows. */
+  fullSince: Instant | null;
 }
 
 export interface Task {
@@ -75,9 +95,12 @@ export interface Task {
   /** At the source: since and until when it takes no writes. */
   pause: { readonly from: Instant; until: Instant } | null;
   snapshot: Snapshot | null;
-  /** How many entries of the snapshot have been sent. */
+  /** How many commands of the snapshot have been sent. */
   sent: number;
-  /** At the source: the writes that wait for the end of the snapshot. */
+  flow: Flow;
+  /** A12. Its connection has become one of the server's clients. */
+  isListed: boolean;
+  /** At the source: the writes that wait for the end of the snapshot, or for room in the sockets. */
   held: (readonly string[])[];
   arrivals: Arrival[];
   /** The latest note about it. */

@@ -7,42 +7,56 @@ import { respBytes } from '../../server';
 import type { ServerState } from '../../server';
 import { databaseAt, slotEntries } from '../../server/keyspace/dataset';
 import type { Entry } from '../../server/keyspace/dataset';
-import { writePayload } from '../../server/payload/write';
 import { fork } from '../../server/persistence/child';
 import { takeRdb } from '../../server/persistence/rdbFile';
 import { BYTES_PER_US } from '../../server/replication/transfer';
 import { traitsOf } from '../../versions';
 import { eachRange } from '../slots';
 import { tell } from './link';
+import { commandsFor, preamble, slotHeader } from './rewrite';
 import type { Snapshot, Task } from './shapes';
 
 export const SNAPSHOT_TIMER = 'slotSnapshot';
 const PART = microseconds(100_000); // this much time of the transfer is one message
 const FORK = 500; // µs until a child has begun to write (ours)
 
-function commandFor(server: ServerState, entry: Entry): readonly string[] {
-  const { key, value, expiresAt } = entry;
-  if (typeof value !== 'string')
-    return ['RESTORE', key, String(expiresAt ?? 0), writePayload(entry, server), 'ABSTTL', 'REPLACE'];
-  return expiresAt === null ? ['SET', key, value] : ['SET', key, value, 'PXAT', String(expiresAt)];
-}
-
 /** A2. Returns the number of keys. */
 export function beginSnapshot(server: ServerState, task: Task, out: Outbox): number {
   const file = takeRdb(server, null);
   const entries: Entry[] = [];
+  const commands = preamble(server, file.keys > 0);
+  const lastCommands: number[] = [];
   eachRange(task.slots, (first, last) => {
-    for (let slot = first; slot <= last; slot++)
-      for (const entry of slotEntries(databaseAt(file.dataset, 0), slot) ?? []) entries.push(entry);
+    for (let slot = first; slot <= last; slot++) {
+      const inSlot = slotEntries(databaseAt(file.dataset, 0), slot) ?? [];
+      if (inSlot.length > 0) commands.push(slotHeader(server, inSlot));
+      for (const entry of inSlot) {
+        entries.push(entry);
+        for (const argv of commandsFor(server, entry)) commands.push(argv);
+        lastCommands.push(commands.length - 1);
+      }
+    }
   });
   let bytes = 0;
-  const ends = entries.map((entry) => (bytes += respBytes(commandFor(server, entry))));
+  const ends = commands.map((argv) => (bytes += respBytes(argv)));
+  const entryEnds = lastCommands.map((index) => ends[index] ?? 0);
   const delay = Math.max(0, server.parameters['rdb-key-save-delay']);
   const takes = microseconds(FORK + bytes / BYTES_PER_US + entries.length * delay);
   const endsAt = after(out.now, takes);
   fork(server, { type: traitsOf(server).slotSnapshotChild, target: 'slots', file, takes }, out);
-  task.snapshot = { immutable: true, entries, ends, startedAt: out.now, endsAt, aside: file.aside };
+  task.snapshot = {
+    immutable: true,
+    entries,
+    commands,
+    ends,
+    entryEnds,
+    startedAt: out.now,
+    endsAt,
+    aside: file.aside,
+  };
   task.sent = 0;
+  task.flow.begunAt = out.now;
+  if (traitsOf(server).slotSnapshotChild === 'rdb') server.selected = null; // as for any copy to replicas
   setTimer(endsAt, out);
   return entries.length;
 }
@@ -56,12 +70,12 @@ export const keysWritten = ({ entries, startedAt, endsAt }: Snapshot, now: numbe
 
 /** A2. Sends what the child has written since the last part. Returns whether that was the end. */
 export function sendKeys(server: ServerState, task: Task, snapshot: Snapshot, out: Outbox): boolean {
-  const { entries, ends, endsAt, aside: from } = snapshot;
+  const { ends, entryEnds, endsAt, aside: from } = snapshot;
   const isLast = out.now >= endsAt;
   const piece = traitsOf(server).slotSnapshotPiece;
-  const flushed = Math.floor((ends[keysWritten(snapshot, out.now) - 1] ?? 0) / piece) * piece;
-  const upTo = isLast ? entries.length : ends.findLastIndex((end) => end <= flushed) + 1;
-  const commands = entries.slice(task.sent, upTo).map((entry) => commandFor(server, entry));
+  const flushed = Math.floor((entryEnds[keysWritten(snapshot, out.now) - 1] ?? 0) / piece) * piece;
+  const upTo = isLast ? ends.length : ends.findLastIndex((end) => end <= flushed) + 1;
+  const commands = snapshot.commands.slice(task.sent, upTo);
   task.sent = upTo;
   if (isLast || commands.length > 0) tell(task, isLast ? 'lastKeys' : 'keys', out, { commands, from });
   if (isLast) task.snapshot = null;

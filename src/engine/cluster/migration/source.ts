@@ -1,9 +1,9 @@
 // The source of an atomic slot migration: snapshot, the writes since, a pause, and the word that the target may take over.
-// Source: SPEC A2 to A4. Boundary: how it begins is opening.ts, and what ends it early is watch.ts.
+// Source: SPEC A2 to A4, A10, A11. Boundary: how it begins is opening.ts, and what ends it early is watch.ts.
 import type { Outbox } from '../../kernel/process';
 import { after, milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
-import { keySlot, keysOf, pauseClients } from '../../server';
+import { keySlot, keysOf, pauseClients, respBytes } from '../../server';
 import { everyCommand } from '../../server/commands/every';
 import { hasChild } from '../../server/persistence/child';
 import { extentOf } from '../../server/persistence/rdbFile';
@@ -11,7 +11,9 @@ import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
 import { note } from '../notes';
 import { contains } from '../slots';
-import { about } from './ending';
+import { updateClient } from './clients';
+import { about, fail } from './ending';
+import { feed, isCloseBehind, reach } from './limits';
 import { tell } from './link';
 import type { SlotSync } from './link';
 import { beginSnapshot, sendKeys } from './snapshot';
@@ -40,17 +42,40 @@ export function onSnapshotTimer(node: NodeState, out: Outbox): void {
 }
 
 /** A2. Every write to one of the slots since the snapshot began follows the snapshot. */
-export function forwardWrites({ cluster, server }: NodeState, out: Outbox): void {
+export function forwardWrites(node: NodeState, out: Outbox): void {
+  const { cluster, server } = node;
   const { exported } = server;
   if (exported === null) return;
   if (exported.length > 0) server.exported = [];
   for (const task of tasksOf(cluster)) {
-    if (task.end !== 'source' || (task.phase !== 'snapshot' && task.phase !== 'stream')) continue;
-    for (const argv of exported) if (contains(task.slots, slotOf(argv))) task.held.push(argv);
-    if (task.phase === 'snapshot' || task.held.length === 0) continue;
-    tell(task, 'writes', out, { commands: task.held, from: extentOf(server) });
-    task.held = [];
+    if (task.end !== 'source' || !isFed(task)) continue;
+    const writes = exported.filter((argv) => contains(task.slots, slotOf(argv)));
+    for (const argv of writes) task.held.push(argv);
+    const bytes = writes.reduce((sum, argv) => sum + respBytes(argv), 0);
+    if (feed(server, task, bytes, out.now)) fail(node, task, { why: 'outputLimit' }, out);
+    updateClient(server, task);
+    if (task.phase !== 'snapshot' && task.flow.sent < reach(task.flow)) sendWrites(node, task, out);
   }
+}
+
+/** In a pause only what has not been sent yet is left. */
+const isFed = ({ phase, flow }: Task): boolean =>
+  phase === 'snapshot' || phase === 'stream' || (phase === 'paused' && flow.sent < flow.offset);
+
+/** A10. Sends as much as the sockets take. A command arrives with its last byte. */
+function sendWrites(node: NodeState, task: Task, out: Outbox): void {
+  const { flow, held } = task;
+  flow.sent = reach(flow);
+  let count = 0;
+  for (const argv of held) {
+    const end = flow.whole + respBytes(argv);
+    if (end > flow.sent) break;
+    flow.whole = end;
+    count += 1;
+  }
+  const commands = held.splice(0, count);
+  tell(task, 'writes', out, { commands, from: held.length === 0 ? extentOf(node.server) : null });
+  if (task.phase === 'paused') confirmPause(node, task, out);
 }
 
 /** Beyond the last slot if the command has no key. So FLUSHSLOT does not reach the target. */
@@ -60,8 +85,12 @@ function slotOf(argv: readonly string[]): number {
   return key === undefined ? Infinity : keySlot(key);
 }
 
-export function onTargetsWord(node: NodeState, task: Task, { step }: SlotSync, out: Outbox): void {
-  if (step === 'caughtUp' && task.phase === 'stream') pause(node, task, out);
+export function onTargetsWord(node: NodeState, task: Task, { step, offset }: SlotSync, out: Outbox): void {
+  const { flow } = task;
+  flow.acknowledged = offset;
+  flow.read = Math.max(flow.read, offset);
+  if (step === 'caughtUp' && task.phase === 'stream') flow.caughtUpAt ??= out.now;
+  if (task.phase === 'stream' && flow.caughtUpAt !== null) pauseIfClose(node, task, out);
   else if (step === 'ready' && task.phase === 'paused' && task.pause !== null) {
     task.pause.until = Math.max(task.pause.until, after(out.now, LEAST_GRANTED)) as Instant;
     pauseClients(node.server, 'slotMigration', { until: task.pause.until, what: 'write' });
@@ -69,8 +98,8 @@ export function onTargetsWord(node: NodeState, task: Task, { step }: SlotSync, o
   }
 }
 
-/** A3. All writes wait, also those to other slots. */
-function pause(node: NodeState, task: Task, out: Outbox): void {
+/** A3, A11. All writes wait, also those to other slots. */
+export function pauseIfClose(node: NodeState, task: Task, out: Outbox): void {
   const { server } = node;
   const { parameters } = server;
   const { grantsTakeover } = traitsOf(server);
@@ -78,12 +107,19 @@ function pause(node: NodeState, task: Task, out: Outbox): void {
     ? 2 * parameters['cluster-manual-failover-timeout']
     : parameters['cluster-slot-migration-write-pause-timeout'];
   forwardWrites(node, out);
+  if (task.phase !== 'stream' || !isCloseBehind(server, task)) return;
   task.pause = { from: out.now, until: after(out.now, milliseconds(limitMs)) };
   pauseClients(server, 'slotMigration', { until: task.pause.until, what: 'write' });
   task.why = note(out, { type: 'slotMigrationPaused', ...about(task, out), causes: [task.why] });
-  if (!grantsTakeover) return handOver(node, task, out);
   enter(task, 'paused', out.now);
-  tell(task, 'paused', out);
+  confirmPause(node, task, out);
+}
+
+/** A3. The word follows the last write. */
+function confirmPause(node: NodeState, task: Task, out: Outbox): void {
+  if (task.held.length > 0) return;
+  if (traitsOf(node.server).grantsTakeover) tell(task, 'paused', out);
+  else handOver(node, task, out);
 }
 
 function handOver({ server }: NodeState, task: Task, out: Outbox): void {

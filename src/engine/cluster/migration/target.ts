@@ -4,6 +4,7 @@ import type { Outbox } from '../../kernel/process';
 import { everyCommand } from '../../server/commands/every';
 import { markOf } from '../../server/persistence/rdbFile';
 import { applyStream } from '../../server/replication/apply';
+import { lastNameIn, relay } from '../../server/replication/stream';
 import { isOutOfMemory } from '../../server/reports/memory';
 import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
@@ -12,15 +13,26 @@ import { broadcastPong } from '../gossip';
 import { note } from '../notes';
 import { setOwner } from '../ownership';
 import { updateState } from '../state';
+import { clientOf, listOwn } from './clients';
 import { about, complete, fail } from './ending';
-import { closeImport } from './imports';
 import { tell } from './link';
-import type { SlotSync } from './link';
+import type { SlotSync, SyncStep } from './link';
+import { syncSlots } from './rewrite';
 import { enter } from './task';
 import type { Task } from './shapes';
 import type { Commands } from '../../server/commands/lookup';
 
 const known: Readonly<Commands<NodeState>> = { library: everyCommand, commands: {} };
+
+const WINDOW = 1_000_000; // after this many bytes the source learns that they are read, as it would from TCP (ours)
+
+/** A2. What Valkey's source says among the commands. */
+const controlWords: Readonly<Partial<Record<SyncStep, string>>> = {
+  alive: 'ACK',
+  lastKeys: 'SNAPSHOT-EOF',
+  paused: 'PAUSED',
+  go: 'FAILOVER-GRANTED',
+};
 
 export function onSourcesWord(node: NodeState, task: Task, message: SlotSync, out: Outbox): void {
   const { server } = node;
@@ -29,24 +41,48 @@ export function onSourcesWord(node: NodeState, task: Task, message: SlotSync, ou
     return fail(node, task, { why: 'outOfMemory' }, out);
   if (step !== 'alive') task.why = aside.cause;
   carryOut(node, task, message, out);
-  if (step === 'begin') enter(task, 'snapshot', out.now);
-  else if (step === 'lastKeys') {
+  const { acknowledgesSlotStream: hasBuffer } = traitsOf(server);
+  if (step === 'writes' || (step === 'lastKeys' && hasBuffer))
+    task.flow.offset = task.flow.read = message.offset;
+  if (step === 'begin') {
+    enter(task, 'snapshot', out.now);
+    if (!task.isListed) listOwn(node, task, out);
+  } else if (step === 'lastKeys') {
     enter(task, 'stream', out.now);
     tell(task, 'caughtUp', out);
+  } else if (step === 'writes' && task.flow.offset - task.flow.acknowledged >= WINDOW) {
+    task.flow.acknowledged = task.flow.offset;
+    tell(task, 'alive', out);
   } else if (step === 'paused') {
     enter(task, 'paused', out.now);
     tell(task, 'ready', out);
   } else if (step === 'go') takeSlots(node, task, out);
 }
 
-/** A2. The commands are obeyed like those of a master, and go to our own replicas. */
+/** A2. The commands are obeyed like those of a master, and go to our own replicas as they came. */
 function carryOut(node: NodeState, task: Task, { step, commands, aside }: SlotSync, out: Outbox): void {
   const { server } = node;
+  const word = traitsOf(server).grantsTakeover ? controlWords[step] : undefined;
+  const all = word === undefined ? commands : [...commands, syncSlots(word)];
+  const hasStream = server.backlog !== null;
+  server.isRelaying = hasStream;
+  applyStream(
+    node,
+    commands.filter(([name]) => name !== 'CLUSTER'),
+    known,
+    out,
+  );
+  server.isRelaying = false;
+  if (hasStream) relay(server, all);
+  const client = clientOf(server, task);
+  if (client) client.lastCommand = lastNameIn(all) ?? client.lastCommand;
   if (aside.from === null) return;
-  applyStream(node, commands, known, out);
-  const keys = step === 'keys' ? new Set(commands.map(([, key = '']) => key)) : null;
+  const keys = step === 'keys' ? new Set(commands.flatMap(keyIn)) : null;
   task.arrivals.push({ immutable: true, from: aside.from, at: markOf(server), keys });
 }
+
+const keyIn = ([name, key = '']: readonly string[]): string[] =>
+  name === 'CLUSTER' || name === 'FUNCTION' || name === 'SELECT' ? [] : [key];
 
 /** A4. The target 1) takes a config epoch that all believe, 2) gives itself the slots, and 3) tells all nodes at once. */
 function takeSlots(node: NodeState, task: Task, out: Outbox): void {
@@ -63,5 +99,4 @@ function takeSlots(node: NodeState, task: Task, out: Outbox): void {
   updateState(node, out);
   broadcastPong(node, out, () => true);
   complete(node, task, out);
-  closeImport(node, task, 'success', out);
 }

@@ -5,6 +5,7 @@ import type { Range } from '../../server/keyspace/dataset';
 import type { ClusterState } from '../cluster';
 import { NO_SLOTS, eachPiece, eachRange, slotRange, union } from '../slots';
 import type { SlotSet } from '../slots';
+import { createFlow } from './limits';
 import type { Phase, Task } from './shapes';
 
 const NONE: readonly Task[] = [];
@@ -33,6 +34,8 @@ export function addTask(
     pause: null,
     snapshot: null,
     sent: 0,
+    flow: createFlow(),
+    isListed: false,
     held: [],
     arrivals: [],
   };

@@ -9,12 +9,14 @@ import type { NodeState } from '../cluster';
 import { iAmMaster } from '../cluster';
 import { NOBODY } from '../slots';
 import { knows } from '../table';
+import { clientOf } from './clients';
 import { complete, fail } from './ending';
-import { followImports, isHiding, stopFollowing, trim } from './imports';
+import { followImports, isHiding, stopFollowing, trimExported } from './imports';
+import { lagsForTooLong } from './limits';
 import { hangUp, open, tell } from './link';
 import type { Opening, SlotSync } from './link';
 import { attempt, onAccepted, onOpening } from './opening';
-import { forwardWrites, onTargetsWord, snapshotIfPossible } from './source';
+import { forwardWrites, onTargetsWord, pauseIfClose, snapshotIfPossible } from './source';
 import { onSourcesWord } from './target';
 import { enter, ownersOf, tasksOf } from './task';
 import type { Task } from './shapes';
@@ -47,11 +49,12 @@ export function takeInput(node: NodeState, input: Input, out: Outbox): boolean {
 function onMessage(node: NodeState, task: Task, message: SlotSync | ReplyMessage, out: Outbox): void {
   if (hasTimedOut(node, task, out)) return fail(node, task, { why: 'timeout' }, out); // a thawed server's cron comes first
   task.heardAt = out.now;
-  const client = task.connection === null ? undefined : node.server.clients.get(task.connection);
+  const client = clientOf(node.server, task);
   if (client) client.lastInteraction = out.now;
+  if (client && task.end === 'source' && task.phase !== 'opening') client.lastCommand = 'cluster|syncslots';
   if (message.kind === 'reply')
     fail(node, task, { why: 'refused', detail: 'text' in message.reply ? message.reply.text : '' }, out);
-  else if (message.step === 'accepted') onAccepted(node, task, out);
+  else if (message.step === 'accepted') onAccepted(task, out);
   else (task.end === 'source' ? onTargetsWord : onSourcesWord)(node, task, message, out);
 }
 
@@ -75,9 +78,9 @@ export function stepMigrations(node: NodeState, out: Outbox): void {
   }
 }
 
-/** CLIENT KILL or `timeout` has closed the connection that the other end had opened. */
-const isKilled = ({ server }: NodeState, { connection, end }: Task): boolean =>
-  connection !== null && traitsOf(server).migrationStarter !== end && !server.clients.has(connection);
+/** A12. CLIENT KILL has closed the connection. */
+const isKilled = ({ server }: NodeState, { connection, isListed }: Task): boolean =>
+  connection !== null && isListed && !server.clients.has(connection);
 
 function step(node: NodeState, task: Task, out: Outbox): void {
   const { cluster, server } = node;
@@ -121,14 +124,20 @@ function follow(node: NodeState, task: Task, out: Outbox): void {
 
 /** A7. Timeouts count whole seconds of repl-timeout. Once a second both ends show that they live, and a target tries again. */
 export function cronForMigrations(node: NodeState, out: Outbox): void {
-  const { cluster } = node;
+  const { cluster, server } = node;
+  const { acknowledgesSlotStream } = traitsOf(server);
   const isSecond = cluster.cronTicks % EVERY_SECOND === 0;
   for (const task of tasksOf(cluster)) {
     if (hasTimedOut(node, task, out)) fail(node, task, { why: 'timeout' }, out);
+    else if (lagsForTooLong(server, task, out.now)) fail(node, task, { why: 'lagging' }, out);
+    else if (task.phase === 'stream' && task.end === 'target' && acknowledgesSlotStream)
+      tell(task, 'caughtUp', out);
     else if (isSecond && task.phase === 'stalled' && task.end === 'target') {
       task.retries += 1;
       enter(task, 'new', out.now);
     } else if (isSecond && showsLife(task)) tell(task, 'alive', out);
+    if (task.flow.caughtUpAt !== null && task.phase === 'stream' && !acknowledgesSlotStream)
+      pauseIfClose(node, task, out);
   }
 }
 
@@ -155,7 +164,7 @@ export function onSlotsLost(node: NodeState, claimed: NoteNumber, out: Outbox): 
     if (task.phase !== 'handedOver' || ownersOf(cluster, task.slots).some((id) => id !== task.peer)) continue;
     task.why = claimed;
     complete(node, task, out);
-    if (stays) trim(node, task.slots, claimed, out);
+    if (stays) trimExported(node, task.slots, claimed, out);
   }
 }
 

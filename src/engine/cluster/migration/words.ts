@@ -46,8 +46,11 @@ const exportStates: Readonly<Record<Phase, ByEnd>> = {
 
 const isPulled = (server: ServerState): boolean => traitsOf(server).migrationStarter === 'target';
 
-export const stateText = (server: ServerState, task: Task): string =>
-  at(task, (isPulled(server) ? importStates : exportStates)[task.phase]);
+export function stateText(server: ServerState, task: Task): string {
+  if (isPulled(server)) return at(task, importStates[task.phase]);
+  const isAsked = task.phase === 'stream' && task.flow.caughtUpAt !== null;
+  return isAsked ? 'waiting-to-pause' : at(task, exportStates[task.phase]);
+}
 
 /** `detail` is the other end's error, or the reason for cancelling. */
 export interface Trouble {
@@ -71,6 +74,9 @@ function importError({ parameters }: ServerState, task: Task, { why, detail = ''
       return `${SYNC} Connection refused`;
     case 'refused':
       return `${SYNC} Error reply to ${isAboutAuth(detail) ? 'AUTH' : 'CLUSTER SYNCSLOTS SYNC'} from the source: -${detail}`;
+    case 'lagging':
+      return 'Sync buffer drain timeout';
+    case 'outputLimit':
     case 'connectionLost':
       if (task.end === 'source') return 'Main and RDB channel clients are disconnected.';
       return task.phase === 'snapshot' || task.phase === 'stream'
@@ -114,8 +120,10 @@ function exportError(task: Task, { why, detail = '' }: Trouble): string {
       return 'Unable to connect to target node: Connection refused';
     case 'refused':
       return `Received error during handshake to target: -${detail}\r\n`;
+    case 'outputLimit':
     case 'connectionLost':
       return `Connection lost to ${other}. Check CLUSTER GETSLOTMIGRATIONS on the ${other} node for more information.`;
+    case 'lagging':
     case 'timeout':
       return 'Timed out after too long with no interaction';
     case 'pauseOver':

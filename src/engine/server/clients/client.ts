@@ -54,10 +54,32 @@ export function createClient(
 export const countClients = ({ clients, master }: ServerState): number =>
   clients.size + (master?.state === 'connected' ? 1 : 0);
 
-export type ClientType = 'normal' | 'master' | 'replica' | 'pubsub';
+/** A12. All clients but the master, with the second connection of a migration. */
+export const listedClients = ({ clients }: ServerState): Connected[] =>
+  [...clients.values()].flatMap((client) => {
+    const { migration, from } = client;
+    if (migration?.secondId == null) return client;
+    const second = { ...migration, flags: 'gCI', output: { obl: 0, oll: 0, omem: 0 } };
+    return [
+      client,
+      { ...client, id: migration.secondId, from: { ...from, port: from.port + 1 }, migration: second },
+    ];
+  });
+
+/** A12. The connections of a migration that count as replicas. */
+export const countExports = (clients: Iterable<Connected>): number =>
+  [...clients].filter(({ migration }) => migration?.type === 'replica').length;
+
+/** The server has opened this connection itself. */
+export const isOwn = ({ isMaster, migration }: Connected): boolean => migration?.isOwn ?? isMaster;
+export const isSuperuser = ({ isMaster, migration }: Connected): boolean =>
+  migration?.isSuperuser ?? isMaster;
+
+export type ClientType = 'normal' | 'master' | 'replica' | 'pubsub' | 'migration';
 
 /** Source: getClientType. */
-export function typeOfClient({ isMaster, replica, subscriptions }: Connected): ClientType {
+export function typeOfClient({ isMaster, replica, subscriptions, migration }: Connected): ClientType {
+  if (migration) return migration.type;
   if (isMaster) return 'master';
   if (replica !== null && replica.state !== 'handshake') return 'replica';
   return subscriptions === null ? 'normal' : 'pubsub';

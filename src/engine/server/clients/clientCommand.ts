@@ -15,7 +15,7 @@ import { OK, bulk, error, integer, verbatim } from '../reply';
 import type { Reply } from '../reply';
 import type { Connected, ServerProcess } from '../state';
 import { endWaiting, endWaitingWith } from './blocking';
-import { typeOfClient } from './client';
+import { listedClients, typeOfClient } from './client';
 import { kill } from './close';
 import { readFilter } from './filter';
 import { describeClient, describeMaster, masterAsClient, typeNamed } from './list';
@@ -33,7 +33,7 @@ const wrongForm = (argv: readonly string[]): Reply =>
 /** C39. Lists all clients, those of one type, or those with some ids. */
 function list(call: ServerCall): Reply {
   const { argv, process } = call;
-  const all = [...process.server.clients.values()];
+  const all = listedClients(process.server);
   const [, , option = '', ...rest] = argv;
   if (argv.length === 2) return lines(call, all, true);
   if (traitsOf(process.server).clientFilters === 'many') return listByFilter(call);
@@ -53,7 +53,7 @@ function listByFilter(call: ServerCall): Reply {
   const fits = readFilter(call, { skipsMe: false });
   if (typeof fits !== 'function') return fits;
   const master = masterAsClient(server);
-  return lines(call, [...server.clients.values()].filter(fits), master !== null && fits(master));
+  return lines(call, listedClients(server).filter(fits), master !== null && fits(master));
 }
 
 function listByIds(call: ServerCall, words: readonly string[]): Reply {
@@ -63,7 +63,7 @@ function listByIds(call: ServerCall, words: readonly string[]): Reply {
   for (const word of words) {
     const id = readRange(word, -(2n ** 63n), 2n ** 63n - 1n, 'ERR Invalid client ID');
     if (typeof id !== 'number') return id;
-    for (const client of server.clients.values()) if (client.id === id) chosen.push(client);
+    for (const client of listedClients(server)) if (client.id === id) chosen.push(client);
     master ||= server.master?.clientId === id;
   }
   return lines(call, chosen, master);

@@ -8,7 +8,7 @@ import { loseMaster } from '../replication/replica';
 import { OK, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import { typeOfClient } from './client';
+import { listedClients, typeOfClient } from './client';
 import { readFilter } from './filter';
 import type { Filter } from './filter';
 import { closeClient } from './forget';
@@ -52,11 +52,11 @@ export function kill(call: ServerCall): Reply {
 /** C57. Returns how many were closed. The caller's own connection is closed after the answer. */
 function killAll({ argv, client: caller, process: { server }, out }: ServerCall, fits: Filter): number {
   let killed = 0;
-  for (const client of server.clients.values()) {
+  for (const client of listedClients(server)) {
     if (!fits(client)) continue;
     killed += 1;
     if (client === caller) client.closing = true;
-    else closeClient(server, client, out);
+    else if (server.clients.has(client.connection)) closeClient(server, client, out);
   }
   const master = masterAsClient(server);
   if (master === null) return killed;

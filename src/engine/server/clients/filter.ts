@@ -9,7 +9,7 @@ import { error } from '../reply';
 import type { Reply } from '../reply';
 import { secondsAgo } from '../reports/figures';
 import type { Connected, ServerProcess } from '../state';
-import { typeOfClient } from './client';
+import { isOwn, isSuperuser, typeOfClient } from './client';
 import { flagsOf, typeNamed } from './list';
 
 type ServerCall = Call<ServerProcess>;
@@ -57,9 +57,10 @@ const six: Readonly<Record<string, Reader>> = {
   addr: (value) => (client) => endpoint(client.from) === value,
   laddr:
     (value, { process }) =>
-    ({ isMaster }) =>
-      !isMaster && endpoint(process.server.address) === value,
-  user: (value) => (value === 'default' ? ({ isMaster }) => !isMaster : refusal`ERR No such user '${value}'`),
+    (client) =>
+      !isOwn(client) && endpoint(process.server.address) === value,
+  user: (value) =>
+    value === 'default' ? (client) => !isSuperuser(client) : refusal`ERR No such user '${value}'`,
   skipme(value, { client: caller }) {
     const word = value.toLowerCase();
     return word === 'yes' || word === 'no' ? (client) => word === 'no' || client !== caller : SYNTAX_ERROR;

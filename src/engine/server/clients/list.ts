@@ -7,7 +7,7 @@ import type { ConnectionId } from '../../kernel/process';
 import { outputBufferOf } from '../replication/outputLimits';
 import { secondsAgo } from '../reports/figures';
 import { respBytes } from '../resp';
-import { createClient, typeOfClient } from './client';
+import { createClient, isOwn, isSuperuser, typeOfClient } from './client';
 import type { ClientType } from './client';
 import type { Connected, ServerState } from '../state';
 import type { Instant } from '../../kernel/time';
@@ -36,20 +36,15 @@ export function masterAsClient({ master }: ServerState): Connected | null {
 }
 
 export function describeMaster(server: ServerState, now: Instant): string | null {
-  const { master, address } = server;
   const client = masterAsClient(server);
-  if (master === null || client === null) return null;
-  const line = describeClient(server, client, { now });
-  const ownPort = OWN_PORTS + (master.connection ?? 0);
-  return line
-    .replace(`laddr=${endpoint(address)}`, `laddr=${endpoint({ ip: address.ip, port: ownPort })}`)
-    .replace('user=default', 'user=(superuser)');
+  return client && describeClient(server, client, { now });
 }
 
 const OWN_PORTS = 32_768; // ephemeral ports begin there
 
 /** C39. One letter for each flag that is set. */
 export function flagsOf(client: Connected): string {
+  if (client.migration) return client.migration.flags;
   const isReplica = typeOfClient(client) === 'replica';
   const letters = [
     [client.monitor, 'O'],
@@ -108,6 +103,7 @@ function buffersOf(
     obl: 0,
     oll: buffer.blocks,
     omem: buffer.bytes,
+    ...client.migration?.output,
     'tot-mem':
       STRUCT +
       replies +
@@ -132,10 +128,11 @@ export function describeClient(
 ): string {
   const { address } = server;
   const { from, subscriptions, tracking } = client;
+  const ownPort = OWN_PORTS + (client.isMaster ? (server.master?.connection ?? 0) : client.connection);
   const fields: readonly Field[] = [
     ['id', client.id],
     ['addr', endpoint(from)],
-    ['laddr', endpoint(address)],
+    ['laddr', endpoint(isOwn(client) ? { ip: address.ip, port: ownPort } : address)],
     ['fd', client.id + 7],
     ['name', client.name],
     ['age', secondsAgo(client.since, now)],
@@ -149,7 +146,7 @@ export function describeClient(
     ...Object.entries(buffersOf(server, client, argv, now)),
     ['events', 'r'],
     ['cmd', client.lastCommand],
-    ['user', 'default'],
+    ['user', isSuperuser(client) ? '(superuser)' : 'default'],
     ['redir', tracking === null ? -1 : tracking.redirect],
     ['resp', client.protocol],
   ];

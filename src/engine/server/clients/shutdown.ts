@@ -7,7 +7,7 @@ import { traitsOf } from '../../versions';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { note } from '../notes';
-import { flushAppendOnlyFile } from '../persistence/aof';
+import { closeAppendOnlyFile } from '../persistence/aof';
 import { killRewrite, killSave, saveNow } from '../persistence/child';
 import { isLoading } from '../persistence/loading';
 import { askForAcknowledgements } from '../replication/stream';
@@ -137,8 +137,7 @@ function finishShutdown<P extends ServerProcess>(
   killSave(server);
   if (child?.type === 'aof' && aof.state === 'waitRewrite' && !force) return cancel(server, out, asker);
   killRewrite(server);
-  flushAppendOnlyFile(server, out);
-  server.persistence.aof.synced = null;
+  closeAppendOnlyFile(server, out);
   if (save ?? server.parameters.save !== '') saveNow(server, out);
   if (failover) reports.handOver?.(process, cause, out);
   out.exit(note(out, { type: 'exited', how: 'shutdown', causes: [cause] }));

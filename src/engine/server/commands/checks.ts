@@ -8,7 +8,7 @@ import { typeOfClient } from '../clients/client';
 import { pausedNow } from '../clients/pause';
 import type { Deployment, Query, Verdict } from '../deployment';
 import { note } from '../notes';
-import { isLoading } from '../persistence/loading';
+import { isLoading, isLoadingAside } from '../persistence/loading';
 import { lacksReplicas } from '../replication/attached';
 import { READONLY_REPLICA, renderVerdict } from '../render';
 import { isOutOfMemory } from '../reports/memory';
@@ -208,10 +208,12 @@ const masterDown: Check = (asked) => {
 };
 
 /** D9. While the server loads its data it refuses most commands. */
-const notLoaded: Check = (asked) =>
-  isLoading(asked.call.process.server) && lacks(asked, 'loading')
-    ? loadingError(asked.call.process.server)
-    : null;
+const notLoaded: Check = (asked) => {
+  const { server } = asked.call.process;
+  if (!isLoading(server)) return null;
+  const isRefused = isLoadingAside(server) ? does(asked, 'no_async_loading') : lacks(asked, 'loading');
+  return isRefused ? loadingError(server) : null;
+};
 
 /** C38. A replica's connection carries the stream, and may not touch keys. */
 const replicasOwn: Check = (asked) => {

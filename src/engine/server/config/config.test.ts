@@ -101,7 +101,7 @@ describe('changing', () => {
   test.each([
     ['maxmemory-clients', '10%', '10%'],
     ['client-query-buffer-limit', '2mb', '2097152'],
-    ['repl-diskless-load', 'SWAPDB', 'swapdb'],
+    ['loglevel', 'WARNING', 'warning'],
     ['bind', '127.0.0.1 ::1', '127.0.0.1 ::1'],
     ['replica-ignore-maxmemory', 'no', 'no'],
   ])('[X3] %s is accepted and shown, although its effect is missing here', (name, text, shown) => {

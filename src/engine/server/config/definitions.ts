@@ -67,6 +67,9 @@ const duties = (...more: readonly string[]) =>
     words: ['default', 'save', 'nosave', 'now', 'force', ...more],
   }) as const;
 
+const disklessLoad = (...more: readonly string[]) =>
+  choice('disabled', ['disabled', 'on-empty-db', 'swapdb', ...more]);
+
 const both = { since: 'both' } as const;
 const redis = { since: 'redis' } as const;
 const valkey = { since: 'valkey' } as const;
@@ -96,6 +99,9 @@ export const definitions = {
   'cluster-blacklist-ttl': integer(60, -LONG_MAX - 1n, LONG_MAX, valkey), // s; the server reads a negative number as a huge one
   // Atomic slot migration
   'cluster-slot-migration-write-pause-timeout': integer(10_000, 0n, LONG_MAX, redis), // ms
+  'cluster-slot-migration-handoff-max-lag-bytes': memory(1_048_576, 0n, LONG_MAX, redis),
+  'cluster-slot-migration-sync-buffer-drain-timeout': integer(60_000, 0n, LONG_MAX, { ...redis, hidden }), // ms
+  'slot-migration-max-failover-repl-bytes': memory(0, -1n, LONG_MAX, valkey),
   'cluster-slot-migration-max-archived-tasks': integer(32, 1n, INT_MAX, { ...redis, hidden }),
   'cluster-slot-migration-log-max-len': integer(1000, 0n, LONG_MAX, valkey),
   // Replication
@@ -104,6 +110,7 @@ export const definitions = {
   'repl-diskless-sync': flag(true),
   'repl-diskless-sync-delay': integer(5, 0n, INT_MAX), // s
   'repl-diskless-sync-max-replicas': integer(0, 0n, INT_MAX),
+  'repl-diskless-load': disklessLoad(),
   'repl-backlog-size': memory(1_048_576, 1n, LONG_MAX),
   'repl-backlog-ttl': integer(3600, 0n, LONG_MAX), // s
   'min-replicas-to-write': integer(0, 0n, INT_MAX, { alias: 'min-slaves-to-write' }),
@@ -193,6 +200,7 @@ const policies = definitions['maxmemory-policy'];
 export const changedDefinitions: Readonly<Record<ChangeList, Partial<Record<ParameterName, Definition>>>> = {
   both: {},
   redis: {
+    'repl-diskless-load': disklessLoad('flushdb'),
     'cluster-announce-ip': { kind: 'endpoint', preset: '' },
     'loading-process-events-interval-bytes': integer(524_288, 1024n, INT_MAX, { hidden }),
     'notify-keyspace-events': { kind: 'events', preset: '', letters: 'Ag$lshzxeKEtmdnocaSTIV' },
@@ -209,6 +217,7 @@ export const changedDefinitions: Readonly<Record<ChangeList, Partial<Record<Para
     ),
   },
   valkey: {
+    'repl-diskless-load': disklessLoad('flush-before-load'),
     'repl-backlog-size': memory(10_485_760, 1n, LONG_MAX),
     masterauth: text('', { alias: 'primaryauth', writesAlias: true }),
     masteruser: text('', { alias: 'primaryuser', writesAlias: true }),

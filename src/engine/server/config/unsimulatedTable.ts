@@ -12,8 +12,6 @@ export const unsimulatedTable = `
 acl-pubsub-default resetchannels
 @choice debug verbose notice warning
 loglevel notice
-@choice disabled on-empty-db swapdb
-repl-diskless-load disabled
 @choice ignore panic panic-on-replicas
 propagation-error-behavior ignore
 @choice no yes clients
@@ -184,8 +182,6 @@ locale-collate
 server-cpulist/server_cpulist# 
 `,
   redis: `
-@choice disabled on-empty-db swapdb flushdb
-repl-diskless-load disabled
 @choice CN off
 tls-auth-clients-user off
 @statistics
@@ -205,7 +201,6 @@ array-sparse-kmax 10
 array-sparse-kmin 5
 @integer 0 9223372036854775807
 aof-load-corrupt-tail-max-size 0
-cluster-slot-migration-sync-buffer-drain-timeout~ 60000
 @integer 1 10000
 stream-idmp-maxsize 100
 @integer 1 86400
@@ -218,12 +213,8 @@ slowlog-entry-max-string-len! 128
 slowlog-entry-max-argc! 32
 @integer 256 65536
 array-slice-size 4096
-@memory 0 9223372036854775807
-cluster-slot-migration-handoff-max-lag-bytes 1048576
 `,
   valkey: `
-@choice disabled on-empty-db swapdb flush-before-load
-repl-diskless-load disabled
 @choice CN URI off
 tls-auth-clients-user off
 @choice sync best-effort
@@ -276,8 +267,6 @@ io-threads 1
 cluster-databases#! 1
 @integer 65536 16777216
 rdma-rx-size# 1048576
-@memory -1 9223372036854775807
-slot-migration-max-failover-repl-bytes 0
 @ipv6
 cluster-announce-client-ipv6 
 @text

@@ -3,6 +3,7 @@
 import type { ServerState } from '../state';
 import { dropKeys } from './changes';
 import { databaseAt, keysIn, removeEntry, slotEntries } from './dataset';
+import { ANY_DB } from '../persistence/aof';
 import { markOf } from '../persistence/rdbFile';
 import { traitsOf } from '../../versions';
 import { touchKey } from '../clients/touch';
@@ -37,10 +38,11 @@ export function deleteKeysInSlots(
     removeEntry(database, key);
     if (lostKeysDeletion === null) continue;
     touchKey(server, 0, key);
-    if (order === null) propagate(server, [lostKeysDeletion, key]);
+    if (order !== null) continue;
+    propagate(server, [lostKeysDeletion, key]);
     server.dirty += 1;
   }
-  if (order !== null) propagate(server, order);
+  if (order !== null) propagate(server, order, ANY_DB);
   if (lostKeysDeletion !== null) commitEach(server);
   const told = lostKeysDeletion === null ? {} : { told: markOf(server), ...(order && { isTrim: true }) };
   server.erased = [...server.erased, { immutable: true, upTo, slots, ...told }];

@@ -19,6 +19,9 @@ import { traitsOf } from '../../versions';
 export const isAppending = ({ persistence: { aof, child } }: ServerState): boolean =>
   aof.state === 'on' || (aof.state === 'waitRewrite' && child?.type === 'aof');
 
+/** A change with this number needs no SELECT. */
+export const ANY_DB = -1;
+
 const TRANSACTION = respBytes(['MULTI']) + respBytes(['EXEC']);
 
 /** D6. Appends the changes of one command in the form that replicas get. Several changes become a transaction. */
@@ -29,9 +32,10 @@ export function appendToFile(
 ): void {
   if (together && changes.length > 1) aof.buffered += TRANSACTION;
   for (const { db, argv } of changes) {
-    if (aof.selected !== db) aof.buffered += respBytes(['SELECT', String(db)]);
-    aof.selected = db;
     aof.buffered += respBytes(argv);
+    if (db === ANY_DB || aof.selected === db) continue;
+    aof.buffered += respBytes(['SELECT', String(db)]);
+    aof.selected = db;
   }
 }
 
@@ -47,6 +51,7 @@ export function flushAppendOnlyFile(server: ServerState, out: Outbox): void {
     aof.currentBytes += aof.buffered;
     aof.appendedBytes += aof.buffered;
     aof.appendedSinceFork += aof.buffered;
+    aof.countedOffset += aof.buffered;
     aof.buffered = 0;
   }
   sync(server, out);
@@ -107,10 +112,18 @@ export function adoptAsBase(server: ServerState, file: RdbFile): boolean {
   return true;
 }
 
+/** R38. Writes and syncs the rest. */
+export function closeAppendOnlyFile(server: ServerState, out: Outbox): void {
+  const { aof } = server.persistence;
+  flushAppendOnlyFile(server, out);
+  aof.synced = null;
+  if (traitsOf(server).keepsOffsetInAof) aof.endOffset = server.offset;
+}
+
 /** D6. Turns the file off. It stays on the disk as it is. */
 export function stopAppendOnly(server: ServerState, out: Outbox): void {
   const { persistence } = server;
-  flushAppendOnlyFile(server, out);
+  closeAppendOnlyFile(server, out);
   if (persistence.aof.state === 'on') persistence.disk = { ...persistence.disk, aof: appendOnlyFile(server) };
   persistence.aof = {
     ...persistence.aof,
@@ -119,6 +132,7 @@ export function stopAppendOnly(server: ServerState, out: Outbox): void {
     appendedSinceFork: 0,
     synced: null,
     unwritten: null,
+    endOffset: null,
   };
   persistence.rewriteScheduled = false;
   killRewrite(server);
@@ -133,6 +147,7 @@ export function rewriteInBackground(server: ServerState, out: Outbox): boolean {
   flushAppendOnlyFile(server, out);
   aof.appendedSinceFork = 0;
   aof.changesSinceFork = 0;
+  aof.countedOffset = traitsOf(server).keepsOffsetInAof ? server.offset : 0;
   persistence.rewrites += 1;
   persistence.rewriteScheduled = false;
   fork(server, { type: 'aof', target: 'disk', file: takeBase(server) }, out);
@@ -178,6 +193,8 @@ export const fileOf = ({ format, dataset, keys, bytes, aside }: RdbFile) =>
     baseBytes: bytes,
     appendedBytes: 0,
     changes: 0,
+    countedOffset: 0,
+    endOffset: null,
     aside,
   }) as const;
 
@@ -193,6 +210,7 @@ export function openAppendOnlyFile(server: ServerState, out: Outbox): void {
   setBase(server, { format, keys: baseKeys, bytes: baseBytes }, { appended: appendedBytes, changes });
   aof.currentBytes = baseBytes + appendedBytes;
   aof.rewriteBase = baseBytes;
+  aof.countedOffset = disk.aof.countedOffset;
 }
 
 const GROWTH = 100; // percent of what it was

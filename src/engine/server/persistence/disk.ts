@@ -47,7 +47,8 @@ export function fileToLoad(
 
 /** The data set that the append-only file gives if it is read now. */
 export function appendOnlyFile(server: ServerState): AppendOnlyFile {
-  const { baseFormat, baseKeys, baseBytes, appendedBytes, changes } = server.persistence.aof;
+  const { baseFormat, baseKeys, baseBytes, appendedBytes, changes, countedOffset, endOffset } =
+    server.persistence.aof;
   const dataset = freezeDataset(server.dataset);
   return {
     immutable: true,
@@ -57,6 +58,8 @@ export function appendOnlyFile(server: ServerState): AppendOnlyFile {
     baseBytes,
     appendedBytes,
     changes,
+    countedOffset,
+    endOffset,
     aside: extentOf(server),
   };
 }

@@ -1,6 +1,6 @@
 // Reading a data set into memory: from the disk at a start, or from a master later. Source: SPEC D9, D10; loadDataFromDisk,
 // rdbLoadProgressCallback, processEventsWhileBlocked, clusterAcceptHandler. Boundary: the caller decides what follows.
-import type { Input, Outbox } from '../../kernel/process';
+import type { ConnectionId, Input, Outbox } from '../../kernel/process';
 import { after } from '../../kernel/time';
 import type { Duration } from '../../kernel/time';
 import type { ServerState } from '../state';
@@ -10,6 +10,10 @@ import type { AppendOnlyFile, Loading, RdbFile } from './shapes';
 export const LOADING_TIMER = 'loading';
 
 export const isLoading = ({ persistence }: ServerState): boolean => persistence.loading !== null;
+
+/** R39. It reads a copy, and serves its old data meanwhile. */
+export const isLoadingAside = ({ persistence }: ServerState): boolean =>
+  persistence.loading?.socket?.isAsync === true;
 
 /** An appended command takes as long as a key of the base. */
 const sizeOf = (file: RdbFile | AppendOnlyFile): { readonly bytes: number; readonly keys: number } =>
@@ -50,8 +54,8 @@ export function readOn(server: ServerState, out: Outbox): void {
 }
 
 /** D9. Whether everything has been read. */
-export const isRead = ({ loaded, bytes, readUntil }: Loading, out: Outbox): boolean =>
-  loaded === bytes && out.now >= readUntil;
+export const isRead = ({ loaded, bytes, readUntil, socket }: Loading, out: Outbox): boolean =>
+  !socket?.isArriving && loaded === bytes && out.now >= readUntil;
 
 /**
  * D10. Keeps input that has to wait: all timers, the bus while the node
@@ -64,13 +68,15 @@ export function holdBack(loading: Loading, input: Input, isMasterLink: boolean):
       loading.overdue.push({ timer, key });
     return true;
   }
+  if (loading.socket && input.type === 'closed' && !isMasterLink) dropHeld(loading, input.connection);
   if (!('connection' in input) || !(isMasterLink || (input.port === 'bus' && loading.source !== 'master')))
     return input.type === 'action';
-  // Input of a closed connection is dropped, because its number may soon belong to another connection.
-  if (input.type === 'closed')
-    loading.held = loading.held.filter(
-      (other) => !('connection' in other) || other.connection !== input.connection,
-    );
+  if (input.type === 'closed') dropHeld(loading, input.connection);
   else loading.held.push(input);
   return true;
+}
+
+/** Input of a closed connection is dropped, because its number may soon belong to another connection. */
+function dropHeld(loading: Loading, closed: ConnectionId): void {
+  loading.held = loading.held.filter((other) => !('connection' in other) || other.connection !== closed);
 }

@@ -83,6 +83,9 @@ export interface AppendOnlyFile {
   readonly appendedBytes: number;
   /** The number of changes that were appended. */
   readonly changes: number;
+  /** R38. The offset at which its last part began, plus the bytes of that part; and the offset at which it was closed. */
+  readonly countedOffset: number;
+  readonly endOffset: number | null;
   readonly aside: Extent;
 }
 
@@ -136,6 +139,9 @@ interface Aof {
   syncedAt: number;
   /** R36. The replication offset up to which the server knows that it has synced. */
   syncedOffset: number;
+  /** R38. As in the file. */
+  countedOffset: number;
+  endOffset: number | null;
   /** D14. The file as last written, while a background fsync hangs and later writes have to wait; and since when they wait. */
   unwritten: {
     readonly immutable: true;
@@ -159,6 +165,8 @@ export interface Loading {
   /** Input that has to wait until everything is read: from the bus of a starting node, or from the stream of a master. */
   held: Input[];
   overdue: { readonly timer: string; readonly key: number }[];
+  /** R39. A copy that is read from the socket. With `isAsync` the old data are served meanwhile. */
+  socket?: { readonly how: 'swap' | 'flush'; readonly isAsync: boolean; readonly isArriving: boolean };
 }
 
 /** The save points that the parameter `save` names. */
@@ -216,6 +224,8 @@ const createAof = (state: Aof['state']): Aof => ({
   synced: null,
   syncedAt: 0,
   syncedOffset: 0,
+  countedOffset: 0,
+  endOffset: null,
   unwritten: null,
   delayedSyncs: 0,
 });

@@ -35,10 +35,11 @@ const noReports: Reports<ServerProcess> = {
   publish: () => undefined,
 };
 
-const ofCluster: ReadonlySet<string> = new Set(['cluster', 'trimslots']);
+/** Those of a cluster, and those with subcommands. */
+const lookedUp: ReadonlySet<string> = new Set(['cluster', 'trimslots', 'function']);
 
 /** M8, A4. One that this version lacks fails, as any other command of the stream may. */
-function clusterCommandIn<P extends ServerProcess>(
+function commandIn<P extends ServerProcess>(
   known: Commands<P>,
   server: ServerState,
   argv: readonly string[],
@@ -84,7 +85,7 @@ export function applyStream<P extends ServerProcess>(
       continue;
     }
     if (name === 'select') continue;
-    const command = ofCluster.has(name) ? clusterCommandIn(known, server, argv) : known.library.get(name);
+    const command = lookedUp.has(name) ? commandIn(known, server, argv) : known.library.get(name);
     if (command === undefined) throw new Error(`the stream carries an unknown command: ${name}`);
     client.db = server.selectedByMaster;
     if (name === 'flushall') server.offset = begins + bytesOf(commands.slice(0, unit));

@@ -24,6 +24,7 @@ describe('replication', () => {
       'repl-timeout': fc.constant(10),
       'repl-diskless-sync': fc.boolean(),
       'repl-diskless-sync-delay': fc.constantFrom(0, 2),
+      'repl-diskless-load': fc.constantFrom('disabled', 'disabled', 'on-empty-db', 'swapdb'),
       'repl-backlog-ttl': fc.constantFrom(0, 3),
       appendonly: fc.boolean(),
       save: fc.constantFrom('', '1 1'),

@@ -13,8 +13,8 @@ import { addressOf, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { BLOCK_BYTES } from './backlog';
 
-const IN_SOCKETS = 3_900_000; // what the kernels of both sides keep of a stream that is not read (measured on Linux)
-const SILENT = seconds(2); // a replica that reads has acknowledged something by then
+export const IN_SOCKETS = 3_900_000; // what the kernels of both sides keep of a stream that is not read (measured on Linux)
+export const SILENT = seconds(2); // a replica that reads has acknowledged something by then
 const LITTLE = 1_000_000;
 const BLOCK_FRAME = 64; // what the server keeps beside each block
 
@@ -22,8 +22,8 @@ const BLOCK_FRAME = 64; // what the server keeps beside each block
 export function closeOverfull(server: ServerState, out: Outbox): void {
   server.hasNewBlock = false;
   if (server.replicas === 0) return;
-  const { hard, soft, seconds: most } = outputLimitOf(server.parameters, 'slave');
-  const limit = hard === 0 ? Infinity : Math.max(hard, server.parameters['repl-backlog-size']);
+  const { soft, seconds: most } = outputLimitOf(server.parameters, 'slave');
+  const limit = hardLimitOf(server);
   const least = soft === 0 ? limit : Math.min(soft, limit);
   if (server.offset < LITTLE && least > 64 * LITTLE) return; // nothing that was ever sent comes near
   for (const client of replicasOf(server)) {
@@ -31,14 +31,20 @@ export function closeOverfull(server: ServerState, out: Outbox): void {
     const { blocks, bytes: waiting } = outputBufferOf(server, client, out.now);
     replica.fullSince = soft === 0 || waiting < soft ? null : (replica.fullSince ?? out.now);
     if (waiting >= limit) drop(server, client, { waiting, limit, seconds: 0 }, out);
-    else if (isOver(server, replica.fullSince, most, out))
+    else if (isOver(server, replica.fullSince, most, out.now))
       drop(server, client, { waiting, limit: soft, seconds: most }, out);
     else if (blocks > 1 && 2 * waiting >= least) holdBack(replica);
   }
 }
 
-const isOver = (server: ServerState, since: Instant | null, most: number, out: Outbox): boolean =>
-  since !== null && unixTime(server, out.now) - unixTime(server, since) > most;
+/** R23. It is never below the size of the backlog. */
+export function hardLimitOf({ parameters }: ServerState): number {
+  const { hard } = outputLimitOf(parameters, 'slave');
+  return hard === 0 ? Infinity : Math.max(hard, parameters['repl-backlog-size']);
+}
+
+export const isOver = (server: ServerState, since: Instant | null, most: number, now: Instant): boolean =>
+  since !== null && unixTime(server, now) - unixTime(server, since) > most;
 
 interface Reached {
   readonly waiting: number;

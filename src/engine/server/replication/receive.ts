@@ -1,5 +1,5 @@
 // A full copy as it arrives at the replica: first on its disk, then in its memory in place of the old data.
-// Source: SPEC R10, R15, D1; readSyncBulkPayload, replicationAttachToNewMaster, restartAOFAfterSYNC.
+// Source: SPEC R10, R15, R39, D1; readSyncBulkPayload, replicationAttachToNewMaster, restartAOFAfterSYNC.
 import type { Outbox } from '../../kernel/process';
 import { closeReplicas } from '../clients/forget';
 import { thawDataset } from '../keyspace/dataset';
@@ -12,13 +12,15 @@ import { unixTime } from '../persistence/clock';
 import { replaceRdb } from '../persistence/disk';
 import { startLoading } from '../persistence/loading';
 import { countKeys } from '../persistence/rdbFile';
-import type { RdbFile } from '../persistence/shapes';
+import type { Loading, RdbFile } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { forgetSecondHistory } from './history';
 import { acknowledge, countAsClient, known, linkOf, loseMaster, masterName, onLinkUp } from './replica';
 import { note } from '../notes';
 import { readsFormat, traitsOf } from '../../versions';
 import { closeChannel } from './rdbChannel';
+import { awaitMore, socketLoadOf, startSocketLoad } from './socketLoad';
+import { PIECE } from './transfer';
 
 /** R10, R16. The next part of the copy has come. After the last one the file is on the disk, and the old data are dropped. */
 export function onSnapshot(server: ServerState, message: SnapshotMessage, out: Outbox): void {
@@ -27,11 +29,53 @@ export function onSnapshot(server: ServerState, message: SnapshotMessage, out: O
   if (!transfer) return;
   transfer.size = message.size ?? 0;
   transfer.read += message.part;
-  const { file } = message;
-  if (file === null) return;
+  const { file, part, size } = message;
+  const before = transfer.read - part;
+  const isPiece = file !== null || Math.floor(transfer.read / PIECE) > Math.floor(before / PIECE);
+  const how = before < PIECE && (isPiece || size !== null) ? socketLoadOf(server) : null;
+  const loading = server.persistence.loading ?? (how && beginFromSocket(server, how, message, out));
+  if (link.transfer !== transfer) return; // it was refused
+  if (file === null) return loading && isPiece ? awaitMore(server, out) : undefined;
   closeChannel(link, out);
-  if (traitsOf(server).loadsCopyAtCron) transfer.file = file;
+  if (loading?.socket) endFromSocket(server, { ...loading, socket: loading.socket }, file, out);
+  else if (traitsOf(server).loadsCopyAtCron) transfer.file = file;
   else loadCopy(server, file, out);
+}
+
+/** R39. The first bytes have come. Without swapdb the old data go now, whether the rest comes or not. */
+function beginFromSocket(
+  server: ServerState,
+  how: 'swap' | 'flush',
+  { format }: SnapshotMessage,
+  out: Outbox,
+): Loading | null {
+  stopWriting(server, out);
+  if (how === 'flush') leaveHistory(server, out);
+  if (!readsFormat(server, format)) {
+    refuseCopy(server, format, how === 'swap', out);
+    return null;
+  }
+  if (how === 'flush') {
+    emptyDataset(server);
+    linkOf(server).hasLostOffset = true;
+  }
+  return startSocketLoad(server, how, out);
+}
+
+/** R39. The last byte has come. Whatever has waited goes on waiting until the copy is in memory. */
+function endFromSocket(
+  server: ServerState,
+  { held, overdue, socket }: Required<Loading>,
+  file: RdbFile,
+  out: Outbox,
+): void {
+  leaveHistory(server, out);
+  startLoading(server, { source: 'master', file }, out);
+  Object.assign(server.persistence.loading ?? {}, {
+    held: [...linkOf(server).early, ...held],
+    overdue,
+    socket: { ...socket, isArriving: false },
+  });
 }
 
 /** R31. Called by replicationCron. */
@@ -42,23 +86,31 @@ export function loadArrivedCopy(server: ServerState, out: Outbox): void {
 
 function loadCopy(server: ServerState, file: RdbFile, out: Outbox): void {
   replaceRdb(server, file, out.now);
-  if (server.persistence.aof.state !== 'off') stopAppendOnly(server, out);
-  killSave(server);
-  closeReplicas(server, out);
-  server.backlog = null;
-  linkOf(server).continues = false;
-  if (!readsFormat(server, file.format)) return refuseCopy(server, file, out);
+  stopWriting(server, out);
+  leaveHistory(server, out);
+  if (!readsFormat(server, file.format)) return refuseCopy(server, file.format, false, out);
   dropKeys(server, 'all');
   startLoading(server, { source: 'master', file }, out);
   if (server.persistence.loading) server.persistence.loading.held = linkOf(server).early;
 }
 
-/** R29. The copy stays on the disk as dump.rdb, and the replica asks for the next one at once. */
-function refuseCopy(server: ServerState, { format }: RdbFile, out: Outbox): void {
+function stopWriting(server: ServerState, out: Outbox): void {
+  if (server.persistence.aof.state !== 'off') stopAppendOnly(server, out);
+  killSave(server);
+}
+
+function leaveHistory(server: ServerState, out: Outbox): void {
+  closeReplicas(server, out);
+  server.backlog = null;
+  linkOf(server).continues = false;
+}
+
+/** R29, R39. The replica asks for the next copy at once. */
+function refuseCopy(server: ServerState, format: number, isSwap: boolean, out: Outbox): void {
   const link = linkOf(server);
-  const dropped = !traitsOf(server).checksCopyFirst;
+  const dropped = !isSwap && !traitsOf(server).checksCopyFirst;
   if (dropped) emptyDataset(server);
-  link.hasLostOffset = true;
+  if (!isSwap) link.hasLostOffset = true;
   const master = masterName(link, out);
   link.cause = note(out, { type: 'copyUnreadable', causes: known(link.cause), master, format, dropped });
   loseMaster(server, out);
@@ -67,6 +119,9 @@ function refuseCopy(server: ServerState, { format }: RdbFile, out: Outbox): void
 /** R10. The copy has been read into memory. */
 export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): void {
   const { persistence } = server;
+  const socket = persistence.loading?.socket;
+  if (socket?.how === 'swap') dropKeys(server, 'all');
+  if (socket) server.dirty += 1;
   persistence.loading = null;
   persistence.keysLoaded = countKeys(file.dataset);
   persistence.keysExpired = 0;
@@ -85,7 +140,7 @@ export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): voi
   onLinkUp(server, master, out);
   if (master.connection === null) loseMaster(server, out);
   else if (streamed) acknowledge(server, master, out);
-  if (server.parameters.appendonly && !adoptAsBase(server, file)) startAppendOnly(server, out);
+  if (server.parameters.appendonly && (socket || !adoptAsBase(server, file))) startAppendOnly(server, out);
 }
 
 /** How much of a full copy has arrived, from 0 to 1. Null if none is under way. */

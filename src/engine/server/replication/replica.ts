@@ -11,7 +11,7 @@ import { createRequest, respBytes } from '../resp';
 import type { MasterLink, ServerState } from '../state';
 import { createBacklog } from './backlog';
 import { renameHistory } from './history';
-import { feedReplicas } from './stream';
+import { feedReplicas, lastNameIn } from './stream';
 import { traitsOf } from '../../versions';
 import { syncedOffsetOf } from '../persistence/synced';
 import {
@@ -318,7 +318,7 @@ export function readStream(
     throw new Error(`stream ends at ${offset} after ${bytes} bytes, but we stand at ${server.offset}`);
   let at = server.offset;
   carryOut(server, commands, out);
-  link.lastCommand = commands.at(-1)?.[0]?.toLowerCase() ?? link.lastCommand;
+  link.lastCommand = lastNameIn(commands) ?? link.lastCommand;
   for (const argv of commands) {
     // The answer is our offset before this question.
     if (argv[0] === 'REPLCONF' && server.master === link) acknowledge(server, link, out, at);

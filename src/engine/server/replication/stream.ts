@@ -5,7 +5,7 @@ import { bufferEnd, feedBacklog } from './backlog';
 import type { StreamMessage } from '../messages';
 import { createStream, respBytes } from '../resp';
 import type { Scope } from '../keyspace/changes';
-import { appendToFile, isAppending } from '../persistence/aof';
+import { ANY_DB, appendToFile, isAppending } from '../persistence/aof';
 import type { AttachedReplica, ServerState } from '../state';
 import { traitsOf } from '../../versions';
 
@@ -54,6 +54,7 @@ function commit(server: ServerState, together: boolean): void {
   server.propagating = [];
   if (isAppending(server)) appendToFile(server, propagating, together);
   if (server.master !== null) return; // our own replicas get our master's stream unchanged
+  if (server.isRelaying) return;
   if (server.exported !== null) for (const { argv } of propagating) server.exported.push(argv);
   if (server.backlog === null) {
     server.unheard += propagating.length; // no replica could ever ask for it, so the offset does not count it
@@ -79,6 +80,7 @@ function countWithoutStream(server: ServerState, commands: number): void {
 }
 
 function select(server: ServerState, db: number): void {
+  if (db === ANY_DB) return;
   if (server.selected !== db) append(server, ['SELECT', String(db)]);
   server.selected = db;
 }
@@ -87,6 +89,18 @@ function select(server: ServerState, db: number): void {
 export function tellReplicas(server: ServerState, argv: readonly string[]): void {
   select(server, 0);
   append(server, argv);
+}
+
+/** A2, A6. Commands for the replicas alone, if there is a stream, and without a SELECT. */
+export function relay(server: ServerState, commands: readonly (readonly string[])[]): void {
+  if (server.backlog === null) countWithoutStream(server, commands.length);
+  else for (const argv of commands) append(server, argv);
+}
+
+/** C39. The full name of the last command, as CLIENT LIST shows it. */
+export function lastNameIn(commands: readonly (readonly string[])[]): string | undefined {
+  const [name, word] = (commands.at(-1) ?? []).slice(0, 2).map((each) => each.toLowerCase());
+  return name === 'cluster' || name === 'function' ? `${name}|${word}` : name;
 }
 
 /** Adds a command to the stream as it is. */

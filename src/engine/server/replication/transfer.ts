@@ -26,7 +26,8 @@ const PART = microseconds(100_000); // this much time of the transfer is one mes
 export const SOCKETS_TIMER = 'copy';
 export const FILE_TIMER = 'bulk';
 const EOF_MARK_BYTES = 40;
-const PIECE = 16_384;
+/** A child sends what it writes in pieces of this size. */
+export const PIECE = 16_384;
 
 /** R28. A replica that needs the size ahead gets dump.rdb, which is always in the server's own format. */
 const formatFor = (server: ServerState, { eof, release }: AttachedReplica): number =>
@@ -182,7 +183,16 @@ function createPart(
   const part = upTo - sent;
   const frame = (sent === 0 ? 8 : 0) + (isLast && size === null ? EOF_MARK_BYTES : 0);
   const whole = withoutKeys ? { ...file, dataset: { databases: [] } } : file;
-  return { immutable: true, kind: 'snapshot', bytes: part + frame, part, size, file: isLast ? whole : null };
+  const { format } = file;
+  return {
+    immutable: true,
+    kind: 'snapshot',
+    bytes: part + frame,
+    part,
+    size,
+    format,
+    file: isLast ? whole : null,
+  };
 }
 
 export function putOnline(server: ServerState, client: AttachedClient, out: Outbox): void {

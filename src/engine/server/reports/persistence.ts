@@ -4,6 +4,7 @@ import type { Instant } from '../../kernel/time';
 import { secondsInChild } from '../persistence/child';
 import { unixTime } from '../persistence/clock';
 import { KEYS_PER_REPORT } from '../persistence/disk';
+import { isLoadingAside } from '../persistence/loading';
 import type { Child, Loading, Persistence } from '../persistence/shapes';
 import type { ServerState } from '../state';
 
@@ -12,8 +13,8 @@ export function persistenceLines(server: ServerState, now: Instant): string[] {
   const { child, loading } = persistence;
   const flag = (holds: boolean): number => (holds ? 1 : 0);
   return [
-    `loading:${flag(loading !== null)}`,
-    'async_loading:0',
+    `loading:${flag(loading !== null && !isLoadingAside(server))}`,
+    `async_loading:${flag(isLoadingAside(server))}`,
     'current_cow_peak:0',
     'current_cow_size:0',
     'current_cow_size_age:0',
@@ -56,7 +57,8 @@ function childLines({ child }: Persistence, now: Instant): string[] {
   ];
 }
 
-function keysReported({ file, startedAt, endsAt }: Child, now: Instant): number {
+function keysReported({ type, target, file, startedAt, endsAt }: Child, now: Instant): number {
+  if (type === 'rdb' && target === 'slots') return 0; // this child never reports
   const heard = Math.floor((now - startedAt) / 1_000_000) * 1_000_000;
   if (heard === 0) return 0;
   const written = Math.min(file.keys, Math.floor((file.keys * heard) / (endsAt - startedAt)));
@@ -74,13 +76,13 @@ const appendOnlyLines = ({ aof, rewriteScheduled }: Persistence): string[] => [
 
 function loadingLines({ bytes, loaded, startedAt }: Loading, server: ServerState, now: Instant): string[] {
   const elapsed = unixTime(server, now) - unixTime(server, startedAt);
-  const eta = elapsed === 0 ? 1 : Math.floor((elapsed * (bytes - loaded)) / (loaded + 1));
+  const eta = elapsed === 0 ? 1 : Math.floor((elapsed * (bytes === 0 ? 1 : bytes - loaded)) / (loaded + 1));
   return [
     `loading_start_time:${unixTime(server, startedAt)}`,
     `loading_total_bytes:${bytes}`,
     'loading_rdb_used_mem:0',
     `loading_loaded_bytes:${loaded}`,
-    `loading_loaded_perc:${((loaded / bytes) * 100).toFixed(2)}`,
+    `loading_loaded_perc:${(bytes === 0 ? 0 : (loaded / bytes) * 100).toFixed(2)}`,
     `loading_eta_seconds:${eta}`,
   ];
 }

@@ -1,5 +1,6 @@
 // # Replication of INFO, line by line as each version prints it, and ROLE. Source: SPEC C10, R35; genRedisInfoString, roleCommand.
 import type { Instant } from '../../kernel/time';
+import { countExports, listedClients } from '../clients/client';
 import { addressOf, replicasOf } from '../replication/attached';
 import type { AttachedClient } from '../replication/attached';
 import { array, bulk, integer } from '../reply';
@@ -17,7 +18,7 @@ export function replicationLines(server: ServerState, now: Instant): string[] {
   return [
     `role:${server.master === null ? 'master' : 'slave'}`,
     ...(server.master === null ? [] : masterLines(server.master, server, now)),
-    `connected_slaves:${attached.length}`,
+    `connected_slaves:${attached.length + countExports(listedClients(server))}`,
     ...(counted ? [`min_slaves_good_slaves:${server.goodReplicas}`] : []),
     ...attached.map((client, i) => `slave${i}:${replicaFields(server, client, now)}`),
     ...(copyChannel === 'dual-channel' ? [`replicas_waiting_psync:${countUnpaired(server)}`] : []),

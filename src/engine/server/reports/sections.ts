@@ -2,7 +2,7 @@
 // Source: SPEC C10; genRedisInfoString. Fields about the machine say that it is simulated, or 0.
 import { traitsOf } from '../../versions';
 import { toMs } from '../../kernel/time';
-import { countClients } from '../clients/client';
+import { countClients, countExports } from '../clients/client';
 import { keysIn } from '../keyspace/dataset';
 import type { Reported } from '../commands/table';
 import type { ServerState } from '../state';
@@ -54,7 +54,7 @@ export const serverLines: Lines = ({ process: { server }, out }) => {
 export const clientLines: Lines = ({ process, process: { server }, reports }) => {
   const blocked = [...server.clients.values()].filter((client) => client.blocked !== null);
   return [
-    `connected_clients:${countClients(server) - server.replicas}`,
+    `connected_clients:${countClients(server) - server.replicas - countExports(server.clients.values())}`,
     `cluster_connections:${reports.busConnections(process)}`,
     `maxclients:${server.parameters.maxclients}`,
     'client_recent_max_input_buffer:0',

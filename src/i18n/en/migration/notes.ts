@@ -16,6 +16,8 @@ export const migrationFailures: Readonly<Record<MigrationFailure, string>> = {
   ownerChanged: 'the slots or their owner changed',
   roleChanged: 'a failover came in between',
   outOfMemory: 'the target ran out of memory',
+  outputLimit: 'too many writes were waiting for the target',
+  lagging: 'the target did not catch up in time',
 };
 
 export const migrationNotes: Pick<NoteTexts, MigrationNote> = {

@@ -18,6 +18,8 @@ export const migrationFailures: Readonly<Record<MigrationFailure, string>> = {
   ownerChanged: '슬롯 상태나 담당 노드 변경',
   roleChanged: '도중에 페일오버 발생',
   outOfMemory: '대상 노드 메모리 부족',
+  outputLimit: '출력 버퍼 한도 초과',
+  lagging: '대상 노드 동기화 시간 초과',
 };
 
 export const migrationNotes: Pick<NoteTexts, MigrationNote> = {

@@ -1,0 +1,60 @@
+// The connections of an atomic slot migration among a server's clients. Source: SPEC A12; recordings of both servers.
+// Boundary: Redis's two connections are one in the network, and are listed as two.
+import type { Outbox } from '../../kernel/process';
+import type { ServerState } from '../../server';
+import { createClient } from '../../server/clients/client';
+import type { Connected, MigrationClient } from '../../server/state';
+import { traitsOf } from '../../versions';
+import type { NodeState } from '../cluster';
+import { peerAddress } from '../links';
+import { REPLY_BUFFER, unsentBytes, waitingBytes } from './limits';
+import type { Task } from './shapes';
+
+type Kind = Pick<MigrationClient, 'type' | 'flags' | 'isSuperuser'>;
+
+/** By the end that begins, and the end that lists the client. */
+const kinds: Readonly<Record<Task['end'], Readonly<Record<Task['end'], Kind>>>> = {
+  target: {
+    source: { type: 'replica', flags: 'gI', isSuperuser: true },
+    target: { type: 'master', flags: 'oI', isSuperuser: true },
+  },
+  source: {
+    source: { type: 'migration', flags: 'E', isSuperuser: true },
+    target: { type: 'migration', flags: 'i', isSuperuser: false },
+  },
+};
+
+export const clientOf = ({ clients }: ServerState, { connection }: Task): Connected | undefined =>
+  connection === null ? undefined : clients.get(connection);
+
+/** A12. The other end has opened this connection. */
+export function listAccepted(server: ServerState, task: Task, client: Connected): void {
+  const secondId = task.end === 'source' ? server.nextClientId++ : null;
+  mark(server, task, client, secondId);
+  client.lastCommand = 'cluster|syncslots';
+}
+
+/** A12. This end has opened the connection, and reads commands from it from now on. */
+export function listOwn({ cluster, server }: NodeState, task: Task, out: Outbox): void {
+  if (task.connection === null) return;
+  const { ip, port } = peerAddress(cluster.table, task.peer, out);
+  const client = createClient(task.connection, { ip, port }, { id: server.nextClientId++, now: out.now });
+  server.clients.set(task.connection, client);
+  mark(server, task, client, null);
+}
+
+function mark(server: ServerState, task: Task, client: Connected, secondId: number | null): void {
+  const starter = traitsOf(server).migrationStarter ?? task.end;
+  const output = { obl: 0, oll: 0, omem: 0 };
+  client.migration = { ...kinds[starter][task.end], isOwn: starter === task.end, secondId, output };
+  task.isListed = true;
+}
+
+/** A12. At the source. The second connection ends with the snapshot. */
+export function updateClient(server: ServerState, task: Task): void {
+  const migration = clientOf(server, task)?.migration;
+  if (migration === undefined) return;
+  const omem = waitingBytes(task);
+  migration.output = { obl: unsentBytes(task) - omem, oll: Math.ceil(omem / REPLY_BUFFER), omem };
+  if (task.phase !== 'waiting' && task.phase !== 'snapshot') migration.secondId = null;
+}

@@ -1,0 +1,67 @@
+// The keys of migrating slots as the commands that the source's child writes.
+// Source: SPEC A2; slotSnapshotSaveRio, rewriteSlotToAppendOnlyFileRio, rewriteObject. Boundary: snapshot.ts sends them.
+import { keySlot } from '../../server';
+import type { ServerState } from '../../server';
+import type { Entry } from '../../server/keyspace/dataset';
+import { hashPairs } from '../../server/keyspace/hash';
+import { elementsOf } from '../../server/keyspace/list';
+import { cardinality, scoredBetween } from '../../server/keyspace/sortedSet';
+import { membersOf } from '../../server/keyspace/stringSet';
+import { elementCount } from '../../server/keyspace/value';
+import type { Value } from '../../server/keyspace/value';
+import { writeFooter } from '../../server/payload/footer';
+import { writePayload } from '../../server/payload/write';
+import { traitsOf } from '../../versions';
+
+type Argv = readonly string[];
+
+const SELECT: readonly string[] = ['SELECT', '0'];
+const ITEMS_PER_COMMAND = 64;
+
+export const syncSlots = (...words: readonly string[]): Argv => ['CLUSTER', 'SYNCSLOTS', ...words];
+
+/** A2. What comes before the first slot. The libraries of functions go first, although there are none. */
+export function preamble(server: ServerState, hasKeys: boolean): Argv[] {
+  if (traitsOf(server).migrationStarter !== 'target') return [];
+  return [['FUNCTION', 'RESTORE', writeFooter('', server), 'REPLACE'], ...(hasKeys ? [SELECT] : [])];
+}
+
+/** A2. What comes before the keys of a slot. */
+export function slotHeader(server: ServerState, entries: readonly Entry[]): Argv {
+  if (traitsOf(server).migrationStarter !== 'target') return SELECT;
+  const expiring = entries.filter(({ expiresAt }) => expiresAt !== null).length;
+  return syncSlots('CONF', 'SLOT-INFO', `${keySlot(entries[0]?.key ?? '')}:${entries.length}:${expiring}`);
+}
+
+/** A2. */
+export function commandsFor(server: ServerState, entry: Entry): Argv[] {
+  const { key, value, expiresAt } = entry;
+  const expiry = expiresAt === null ? [] : [['PEXPIREAT', key, String(expiresAt)]];
+  if (typeof value === 'string') return [['SET', key, value], ...expiry];
+  if (elementCount(value) <= traitsOf(server).restoresSlotKeysUpTo)
+    return [['RESTORE', key, String(expiresAt ?? 0), writePayload(entry, server), 'ABSTTL']];
+  const [name, items] = itemsOf(value);
+  const commands: Argv[] = [];
+  for (let at = 0; at < items.length; at += ITEMS_PER_COMMAND)
+    commands.push([name, key, ...items.slice(at, at + ITEMS_PER_COMMAND).flat()]);
+  return [...commands, ...expiry];
+}
+
+function itemsOf(value: Exclude<Value, string>): [command: string, items: readonly (string | Argv)[]] {
+  switch (value.type) {
+    case 'list':
+      return ['RPUSH', elementsOf(value)];
+    case 'set':
+      return ['SADD', membersOf(value)];
+    case 'hash':
+      return ['HMSET', hashPairs(value)];
+    case 'zset':
+      return [
+        'ZADD',
+        scoredBetween(value, 0, cardinality(value)).map(([one, score]) => [shortest(score), one]),
+      ];
+  }
+}
+
+const shortest = (score: number): string =>
+  Object.is(score, -0) ? '-0' : String(score).replace('Infinity', 'inf');
