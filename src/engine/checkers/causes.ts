@@ -3,7 +3,7 @@
 import type { NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { isCut, isWhole } from '../kernel/paths';
-import { allFilesOf } from './copies';
+import { allFilesOf, forsakenFile } from './copies';
 import type { Departure } from './copies';
 import { hasDeleted, holds } from './histories';
 import type { Histories } from './histories';
@@ -124,6 +124,11 @@ export function whyLost(
   const wasApart = write.by === at.name && side !== undefined && side.from <= write.at && write.at <= side.to;
   if (wasApart && (gone.way === 'ended' || gone.way === 'copied')) return 'minority';
   if (others.some(({ server }) => hasDeleted(histories, server, write))) return 'deletedOnReplica';
+  const isUnreadable = ({ server }: SeenServer): boolean => {
+    const file = forsakenFile(server);
+    return file !== null && holds(histories, file.aside, write);
+  };
+  if (servers.some(isUnreadable)) return 'unreadableFile';
   // No copy is left, so a file that has the write is one that no start would read.
   const hasFile = ({ server }: SeenServer): boolean =>
     allFilesOf(server).some((file) => holds(histories, file, write));

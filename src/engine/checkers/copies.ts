@@ -4,6 +4,7 @@
 import type { Dataset } from '../server/keyspace/dataset';
 import type { AppendOnlyFile, Disk, Extent, RdbFile } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
+import { readsFormat } from '../versions';
 import { holds, includes, learnHistory, reaches } from './histories';
 import type { Histories, Written } from './histories';
 
@@ -15,6 +16,7 @@ interface Seen extends Extent {
   local: Extent['local'];
   readonly reading: RdbFile | AppendOnlyFile | null;
   readonly disk: Disk;
+  readonly isMaster: boolean;
   readonly aof: ServerState['persistence']['aof']['state'];
   readonly configFile: ServerState['configFile'];
   /** Copies that are on the disk, but not in memory. */
@@ -60,11 +62,20 @@ export function contains(histories: Histories, server: ServerState, write: Writt
 const filesOf = (server: ServerState): readonly Extent[] => nextFiles(server).map(({ aside }) => aside);
 
 /** The files that the next start would read, unless memory has the same, and the file that a dead server's child still writes. */
-function nextFiles({ configFile, persistence }: ServerState): readonly (RdbFile | AppendOnlyFile)[] {
-  const { aof, disk, loading } = persistence;
-  if (!configFile.parameters.appendonly) return [disk.rdb, disk.orphan?.file].flatMap((file) => file ?? []);
+function nextFiles(server: ServerState): readonly (RdbFile | AppendOnlyFile)[] {
+  const { aof, disk, loading } = server.persistence;
+  if (!server.configFile.parameters.appendonly)
+    return [forsakenFile(server) ? null : disk.rdb, disk.orphan?.file].flatMap((file) => file ?? []);
   const isFollowing = aof.state === 'on' && loading?.source !== 'aof';
   return isFollowing || disk.aof === null ? [] : [disk.aof];
+}
+
+/** W3. A full copy that it could not read (R29), once it goes on as a master without it. Until then an upgrade would load it. */
+export function forsakenFile(server: ServerState): RdbFile | null {
+  const { rdb } = server.persistence.disk;
+  return rdb && server.runId !== '' && server.master === null && !readsFormat(server, rdb.format)
+    ? rdb
+    : null;
 }
 
 /** W4. What the files on its disk have, whether the next start would read them or not. An open AOF has what memory has. */
@@ -117,6 +128,7 @@ export function sight(
     runId,
     reading,
     disk,
+    isMaster: server.master === null,
     aof: aof.state,
     configFile,
     files: filesOf(server),
@@ -129,6 +141,7 @@ const isAsBefore = (before: Seen, server: ServerState): boolean => {
   return (
     before.replid === server.replid &&
     before.disk === persistence.disk &&
+    before.isMaster === (server.master === null) &&
     before.reading === (persistence.loading === null ? null : persistence.loading.file) &&
     before.aof === persistence.aof.state &&
     before.runId === server.runId &&

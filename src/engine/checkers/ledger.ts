@@ -76,6 +76,7 @@ export const createLedger = (): Ledger => ({
     slotGone: 0,
     unsynced: 0,
     unreadFile: 0,
+    unreadableFile: 0,
     emptyMaster: 0,
     memoryOnly: 0,
     copiedOver: 0,

@@ -8,6 +8,7 @@ export type Why =
   | 'slotGone'
   | 'unsynced'
   | 'unreadFile'
+  | 'unreadableFile'
   | 'emptyMaster'
   | 'memoryOnly'
   | 'copiedOver'

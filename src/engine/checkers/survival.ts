@@ -4,6 +4,7 @@ import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import type { ServerMessage } from '../server/messages';
 import type { ServerState } from '../server/state';
+import { forsakenFile } from './copies';
 import { versionOf } from './ledger';
 import type { Ledger } from './ledger';
 import { arrivals } from './underWay';
@@ -62,7 +63,7 @@ export function checkSurvival({ written, lost }: Survival, world: Observed, { ro
   for (const [place, write] of nextInLine(written)) {
     if (rows.losses.has(write.number)) {
       written.delete(place);
-      if (!isComing(world, write)) lost.set(place, write); // its client has sent it twice: the first request counts again
+      if (!mayReturn(world, write)) lost.set(place, write);
     } else if (!copies.some((copy) => hasSeen(copy, write)) && !isComing(world, write)) {
       written.delete(place);
       if (write.number <= rows.foldedRows) continue; // W8. The ledger has forgotten whether it was lost
@@ -81,6 +82,14 @@ export function checkSurvival({ written, lost }: Survival, world: Observed, { ro
   }
   return wrong;
 }
+
+/** Its client has sent it twice, so that the first request counts again. Or another version would load a file that has it (W3). */
+const mayReturn = (world: Observed, write: Write): boolean =>
+  isComing(world, write) ||
+  serversOf(world).some(({ server }) => {
+    const file = forsakenFile(server);
+    return file !== null && versionIn(file.dataset, write) === versionAt(write);
+  });
 
 /** A later write without a reply may have overwritten it on the master that carried it out. */
 const hasSeen = (copy: Copy, write: Write): boolean => {
@@ -103,7 +112,7 @@ export function copiesOf({ name, server }: SeenServer): Copy[] {
   const isFollowing = aof.state === 'on' && loading?.source !== 'aof';
   const files = configFile.parameters.appendonly
     ? [isFollowing ? null : disk.aof]
-    : [disk.rdb, disk.orphan?.file];
+    : [forsakenFile(server) ? null : disk.rdb, disk.orphan?.file];
   const memory = { name, dataset: loading?.file.dataset ?? dataset, server: loading ? null : server };
   return [
     ...(runId === '' ? [] : [memory]),

@@ -7,6 +7,7 @@ const losses = {
   minority: 'Their master took them while it was cut off from others.',
   slotGone: 'Their slot went to another master without its keys.',
   unsynced: 'They were not on disk yet.',
+  unreadableFile: 'They were in a full copy that the new master cannot read.',
   unreadFile:
     'They were in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
   emptyMaster: 'The master came back empty, and its replica copied that.',
@@ -24,6 +25,7 @@ const singleLosses: Readonly<Record<LossReason, string>> = {
   minority: 'Its master took it while cut off from others.',
   slotGone: 'Its slot went to another master without its keys.',
   unsynced: 'It was not on disk yet.',
+  unreadableFile: 'It was in a full copy that the new master cannot read.',
   unreadFile:
     'It was in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
   memoryOnly: 'It was only in the memory of a process that ended.',
@@ -39,6 +41,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   minority: 'Some were taken while their master was cut off from others.',
   slotGone: 'Some were in a slot that went to another master without its keys.',
   unsynced: 'Some were not on disk yet.',
+  unreadableFile: 'Some were in a full copy that the new master cannot read.',
   unreadFile: 'Some were in a file that a restart does not load.',
   emptyMaster: 'Some vanished when a replica copied its empty master.',
   memoryOnly: 'Some were only in the memory of a process that ended.',

@@ -32,6 +32,7 @@ const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   minority: 'the master was cut off from others',
   slotGone: 'its slot went to another master without its keys',
   unsynced: 'it was not on disk yet',
+  unreadableFile: 'it was in a full copy that the new master cannot read',
   unreadFile: 'it was in a file that a restart does not load',
   emptyMaster: 'the master came back empty, and its replica copied that',
   memoryOnly: 'it was only in the memory of a process that ended',

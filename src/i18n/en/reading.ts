@@ -11,6 +11,7 @@ export const reading: Reading = {
       minority: 'its master was cut off from others',
       slotGone: 'its slot went to another master without its keys',
       unsynced: 'it was not on disk yet',
+      unreadableFile: 'it was in a full copy that the new master cannot read',
       unreadFile: 'it was in a file that a restart does not load',
       emptyMaster: 'the master came back empty, and its replica copied that',
       memoryOnly: 'it was only in the memory of a process that ended',

@@ -8,6 +8,7 @@ const losses = {
   minority: '마스터가 다른 노드와 단절된 동안 받은 쓰기입니다.',
   slotGone: '키가 옮겨지지 않은 채 슬롯만 다른 마스터로 넘어갔습니다.',
   unsynced: '아직 디스크에 쓰지 않은 상태였습니다.',
+  unreadableFile: '새 마스터가 읽지 못하는 스냅샷에 있던 쓰기입니다.',
   unreadFile:
     '재시작할 때 읽지 않는 파일에 있던 쓰기입니다. AOF와 RDB 중 무엇을 읽을지는 redis.conf의 appendonly가 정합니다.',
   emptyMaster: '마스터가 빈 상태로 재시작했고, 레플리카가 그 상태를 복제했습니다.',
@@ -24,6 +25,7 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
   minority: '일부는 마스터가 다른 노드와 단절된 동안 받은 쓰기입니다.',
   slotGone: '일부는 키 없이 다른 마스터로 넘어간 슬롯에 있었습니다.',
   unsynced: '일부는 아직 디스크에 쓰지 않은 상태였습니다.',
+  unreadableFile: '일부는 새 마스터가 읽지 못하는 스냅샷에 있었습니다.',
   unreadFile: '일부는 재시작할 때 읽지 않는 파일에 있었습니다.',
   emptyMaster: '일부는 레플리카가 빈 마스터를 복제하면서 지워졌습니다.',
   memoryOnly: '일부는 종료된 프로세스의 메모리에만 있었습니다.',

@@ -31,6 +31,7 @@ const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   minority: '다른 노드와 단절된 마스터에 저장됨',
   slotGone: '키 없이 슬롯만 다른 마스터로 이동',
   unsynced: '디스크에 쓰기 전',
+  unreadableFile: '새 마스터가 읽지 못하는 스냅샷에 있었음',
   unreadFile: '재시작할 때 읽지 않는 파일에 있었음',
   emptyMaster: '마스터가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함',
   memoryOnly: '종료된 프로세스의 메모리에만 있었음',

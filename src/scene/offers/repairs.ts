@@ -123,12 +123,14 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   // Once the source has closed the slot, a fix brings back the keys that clients have written at the target.
   ...unreadableMoves(context).flatMap(({ source }) => closings(source)),
   ...context.servers.flatMap(logins),
-  ...context.servers.toSorted((a, b) => Number(a.linkUp) - Number(b.linkUp)).flatMap(upgrades),
+  ...context.servers.filter(({ linkUp }) => !linkUp).flatMap(upgrades),
   ...deadZones(context),
   ...context.nodes
     .filter((node) => context.blockers.length > 0 || node.role === 'sentinel' || !isRetired(node, context))
     .toSorted((a, b) => Number(hasSlots(b)) - Number(hasSlots(a)))
     .flatMap(revivals),
+  // A replica that still follows can wait until clients are served.
+  ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgrades),
 ];
 
 /** The gentlest promotion of the replica that has most of a lost master's keys. */

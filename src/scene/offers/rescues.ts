@@ -9,7 +9,7 @@ import { isMaster, isReplica, isUp, lacksWritesOf, replicasOf, serverNamed } fro
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 import { revivals } from './repairs';
-import { unlockings } from './serverRepairs';
+import { unlockings, upgrades } from './serverRepairs';
 import { detachings, preferrings, promotions, replacings, switchings } from './slotlessOffers';
 
 const few = 8;
@@ -62,6 +62,8 @@ function awakenings({ keeper, master }: Danger, context: OfferContext): readonly
 function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
   if (!isUp(keeper)) return awakenings(danger, context);
+  // Its writes are in a copy that it cannot read, and a promotion would give them up.
+  if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgrades(keeper);
   if (context.deployment === 'cluster') return takeovers(keeper, context);
   if (context.deployment !== 'sentinel')
     return [...promotions(keeper, context), ...detachings(keeper, context)];

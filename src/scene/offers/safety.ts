@@ -339,7 +339,10 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   processor: opens,
   reboot: reboots,
   moveBack: reboots,
-  upgrade: reboots,
+  // R29. Its memory is empty, and the new version loads the copy that it could not read.
+  upgrade: about((node, context, offer) =>
+    (node.relations.refusedCopy && node.keys === 0 ? reunites : reboots)(offer, context),
+  ),
   follow: about((node, context, { whom }) => {
     const master = serverNamed(context, whom);
     if (!master) return false;

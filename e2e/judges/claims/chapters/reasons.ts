@@ -51,6 +51,13 @@ const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
   unsynced: (loss) =>
     !onDisk(loss, processOf(loss.at, loss.last).status === 'dead' ? loss.last : loss.write.by),
   unreadFile: (loss) => loss.servers.some((name) => inFile(loss, name, 'unread')),
+  unreadableFile: (loss) =>
+    loss.servers.some(
+      (name) =>
+        notesOf(loss.at, 'copyUnreadable').some(({ process }) => process === name) &&
+        !inMemory(loss, name) &&
+        onDisk(loss, name),
+    ),
   emptyMaster({ at, write }) {
     const { bootedAt, persistence } = serverOf(at, write.by);
     return bootedAt > write.at && persistence.restored === null;
