@@ -8,6 +8,8 @@ export interface InitialKeysTexts {
   lost(cost: Loss): string;
   /** Nothing is lost yet, but only `holder` has it. */
   lacks(master: string, holder: string): string;
-  /** The same, and `holder` is about to copy that master. */
+  /** `holder` has keys of a slot that is not its own. */
+  stranded(holder: string, of: Readonly<{ slot: number; owner: string; keys: number }>): string;
+  /** Like `lacks`, and `holder` is about to copy that master. */
   willLose(master: string, holder: string): string;
 }

@@ -59,6 +59,7 @@ export type OfferKind =
   | 'meetAll'
   | 'assign'
   | 'closeSlots'
+  | 'finishMove'
   // The whole.
   | 'healAll'
   | 'add'

@@ -41,6 +41,7 @@ export const noRelations: Relations = {
   migrating: [],
   importing: [],
   hasLeftKeys: false,
+  stranded: null,
   mayLoseKeysToFix: false,
   standsOnceCopied: false,
   heldFailed: [],

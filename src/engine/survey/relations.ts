@@ -26,6 +26,7 @@ import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
 import { writersIn } from './writers';
 import { neededVersion } from './neededVersion';
+import { strandedIn } from './strandedKeys';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
 
@@ -203,6 +204,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
   const [scripted, shutOut] = [willScriptIntervene(run), withoutAuthPass(run)];
   const isMixed = new Set(survey.nodes.map(({ version }) => version)).size > 1;
   const keepsLastCopy = lastCopiesIn(run, survey);
+  const stranded = strandedIn(run);
   const awaited = awaitedWritesIn(run);
   const lackedWrites = lackedWritesIn(run, survey, awaited);
   function related<View extends NodeView>(view: View): View {
@@ -230,6 +232,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),
       awaitsWrites: awaited.has(view.index),
+      stranded: stranded(view.index),
       priority: serverOf(process).parameters['replica-priority'],
       startsAsReplicaOf: masterAtStart(run, process),
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',

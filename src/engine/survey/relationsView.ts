@@ -80,6 +80,8 @@ export interface Relations {
   readonly importing: readonly number[];
   /** It has lost each slot that it migrates before the keys had moved. Only its replicas still have these keys. */
   readonly hasLeftKeys: boolean;
+  /** Of a running master: keys that it has of another's slot, and that no client finds. */
+  readonly stranded: Stranded | null;
   /** Of a master: it has keys of an open or unowned slot, which `--cluster fix` may delete or leave behind. */
   readonly mayLoseKeysToFix: boolean;
   /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
@@ -106,4 +108,13 @@ export interface MigrationView {
   readonly step: 'starting' | 'copying' | 'paused' | 'retrying';
   /** At the source: the part of the snapshot that is written, from 0 to 1 in hundredths. */
   readonly share: number;
+}
+
+interface Stranded {
+  readonly slot: number;
+  readonly owner: string;
+  /** Those that the owner lacks. */
+  readonly keys: number;
+  /** Some other key of the slot is on both. */
+  readonly hasTwins: boolean;
 }

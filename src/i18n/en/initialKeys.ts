@@ -8,6 +8,8 @@ export const initialKeys: InitialKeysTexts = {
   incomplete: 'Clients are served, but data is missing',
   lost: lossOf,
   lacks: (master, holder) => `${master} lacks data that ${holder} still has.`,
+  stranded: (holder, { slot, owner, keys }) =>
+    `${holder} has ${count(keys, 'key', 'keys')} of slot ${slot}, but clients look for ${keys === 1 ? 'it' : 'them'} on ${owner}.`,
   willLose: (master, holder) =>
     `${holder} has data that ${master} lacks, and will lose it by copying ${master}.`,
 };

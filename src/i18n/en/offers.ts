@@ -67,6 +67,7 @@ export const offers: OfferTexts = {
     create: () => 'Create the cluster',
     meetAll: () => 'Introduce the nodes to each other',
     assign: ({ who }) => `Give ${who} the slots that no node claims`,
+    finishMove: ({ who, amount }) => `Move the rest of slot ${amount} to ${who}`,
     closeSlots: ({ who }) => `Cancel the slot migration on ${who}`,
     healAll: () => 'Heal the network',
     add: () => 'Start another server',

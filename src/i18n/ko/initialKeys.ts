@@ -8,6 +8,8 @@ export const initialKeys: InitialKeysTexts = {
   incomplete: '서비스는 되지만 일부 데이터가 없습니다',
   lost: lossOf,
   lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
+  stranded: (holder, { slot, owner, keys }) =>
+    `슬롯 ${slot}의 키 ${number(keys)}개가 ${holder}에 있지만, 클라이언트는 ${owner}에서 찾습니다.`,
   willLose: (master, holder) => `${holder}에 남아 있는 데이터는 ${master}의 데이터를 복사하면 유실됩니다.`,
 };
 

@@ -66,6 +66,7 @@ export const offers: OfferTexts = {
     create: () => '클러스터 만들기',
     meetAll: () => '노드끼리 연결(MEET)',
     assign: ({ who }) => `담당 없는 슬롯을 ${who}에 할당`,
+    finishMove: ({ who, amount }) => `슬롯 ${amount}의 나머지 키를 ${josa(who, '으로/로')} 이동`,
     closeSlots: ({ who }) => `${who} 슬롯 이동 취소`,
     healAll: () => '네트워크 차단 모두 해제',
     add: () => '새 서버 시작',

@@ -17,7 +17,7 @@ import {
   say,
   serverNamed,
 } from './offer';
-import { introductions, isOrphan } from './clusterRepairs';
+import { finishings, introductions, isOrphan } from './clusterRepairs';
 import { unreadableMoves } from './versionOffers';
 import type { Offer, OfferContext } from './offer';
 
@@ -219,6 +219,7 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
   return [
     ...(isReplica(node) ? promotions(node, context) : []),
     ...heirs(node, context),
+    ...finishings(node, context),
     ...(isFree ? followings(node, context) : []),
     ...leaving(node, context),
     ...(isFree ? forgetting(node, context) : []),

@@ -1,9 +1,23 @@
 // Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
+import { canStartOn } from '../../engine/versions';
 import { hasSlots } from '../diagram/servers';
 import type { Range, ServerView } from '../run';
-import { canMeet, isMaster, isPrompt, isStranger, obeys, offer, operate, placeOf, say } from './offer';
+import {
+  canMeet,
+  canTalk,
+  isMaster,
+  isPrompt,
+  isStranger,
+  obeys,
+  offer,
+  operate,
+  placeOf,
+  say,
+  serverNamed,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 import { unlockings } from './serverRepairs';
+import { MOVE_SLOTS } from './typed';
 
 /** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
 export function introductions(context: OfferContext): readonly Offer[] {
@@ -85,4 +99,25 @@ export function closings(node: ServerView): readonly Offer[] {
   return actions.length > 0 && isMaster(node) && obeys(node)
     ? [offer('closeSlots', { who: node }, ...actions)]
     : [];
+}
+
+/** It has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
+export function finishings(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { stranded, operated } = node.relations;
+  const owner = stranded && serverNamed(context, stranded.owner);
+  if (!owner || operated || !canTalk(node, owner, context)) return [];
+  if ([node, owner].some((end) => !isPrompt(end) || end.relations.locked || end.cutOff)) return [];
+  if (node.relations.lacks.includes(owner.name) || owner.relations.lacks.includes(node.name)) return [];
+  if (isStranger(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
+  const slot = String(stranded.slot);
+  const ends = ['--cluster-from', owner.name, '--cluster-to', node.name];
+  return [
+    offer(
+      'finishMove',
+      { who: node, whom: owner, amount: stranded.slot },
+      // A node takes no owner from gossip for a slot that it imports.
+      say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id),
+      operate(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
+    ),
+  ];
 }

@@ -83,6 +83,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
     'meetAll',
     'assign',
     'closeSlots',
+    'finishMove',
   ],
   promises: ['wait', 'guard', 'keepNothing', 'keepRdb', 'keepAof', 'memory'],
   machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk', 'moveBack', 'reboot'],

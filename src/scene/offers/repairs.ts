@@ -3,7 +3,15 @@
 import { chainedTo, hasSlots, isRetired } from '../diagram/servers';
 import type { NodeView, OutageCause, ServerView } from '../run';
 import { cluster, promotions as takeovers } from './clusterOffers';
-import { assignings, closings, creations, introductions, isOrphan, isOutside } from './clusterRepairs';
+import {
+  assignings,
+  closings,
+  creations,
+  finishings,
+  introductions,
+  isOrphan,
+  isOutside,
+} from './clusterRepairs';
 import { restorings } from './networkOffers';
 import { healings } from './networkRepairs';
 import {
@@ -118,6 +126,7 @@ export const mendings = (context: OfferContext): readonly Offer[] => [
   ...healings(context),
   ...attachments(context),
   ...forgottenMasters(context),
+  ...context.servers.flatMap((node) => finishings(node, context)),
   ...slotFixes(context),
   ...deadEnds(context),
   // Once the source has closed the slot, a fix brings back the keys that clients have written at the target.
@@ -310,18 +319,18 @@ const unchainings = (node: ServerView, context: OfferContext): readonly Offer[] 
     .flatMap((replica) => followings(replica, context).filter(({ whom }) => whom === node.name));
 
 /** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
-export const staleImports = ({ servers }: OfferContext): readonly Offer[] =>
-  servers
+export const staleImports = (context: OfferContext): readonly Offer[] =>
+  context.servers
     .filter(({ downBecause }) => downBecause === 'openImport')
     .filter(({ relations }) =>
       relations.importing.every((slot) =>
-        servers.some(
+        context.servers.some(
           (one) =>
             isUp(one) && !one.failed && one.slots.some(([first, last]) => first <= slot && slot <= last),
         ),
       ),
     )
-    .flatMap(closings);
+    .flatMap((node) => [...finishings(node, context), ...closings(node)].slice(0, 1));
 
 const endsByItself: Cure = () => [];
 

@@ -1,4 +1,4 @@
-// While initial keys are gone, no sentence may say that all is well with the data. Pure.
+// While initial keys are gone, or keys are stranded by a move, no sentence may say that all is well with the data. Pure.
 // Boundary: a sentence with a cost tells the loss itself; this amends the others.
 import type { Said, Situation, SlotlessSituation } from '../../i18n';
 import type { InitialKeysTexts } from '../../i18n/initialKeys';
@@ -37,13 +37,21 @@ export function withMissingKeys(
   known: Known,
   texts: InitialKeysTexts,
 ): Said | null {
-  if (!reassuring.has(situation.type)) return null;
+  if (!reassuring.has(situation.type) && situation.type !== 'astray') return null;
   const cost = costOf(known);
+  // While redis-cli runs, it may be about to move them.
+  const holder = known.nodes.find(({ relations }) => relations.stranded && !relations.operated);
+  if (holder?.relations.stranded && !cost.ongoing) {
+    const line = texts.stranded(holder.name, holder.relations.stranded);
+    const loss = cost.lost + cost.keysLost > 0 ? ` ${texts.lost({ ...cost, atRisk: 0 })}` : '';
+    return { headline: texts.incomplete, line: line + loss };
+  }
+  if (situation.type === 'astray') return null;
   const gap = lackIn(situation, known, texts);
   if (gap === null && cost.keysLost === 0) return null;
   const isTold = 'keysLost' in situation && hasLoss(cost);
   return {
-    headline: whole.has(situation.type) ? texts.incomplete : said.headline,
+    headline: whole.has(situation.type) || 'overlaps' in situation ? texts.incomplete : said.headline,
     line: isTold ? said.line : hasLoss(cost) || gap === null ? texts.lost(cost) : gap,
   };
 }

@@ -11,7 +11,7 @@ import { chaptersOn } from '../chapters';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
-import { hasData, initialKeysOn } from './truth';
+import { hasData, initialKeysOn, keysOn } from './truth';
 import { vanishedOn } from './vanished';
 
 const REASSURES =
@@ -63,6 +63,13 @@ function statements(screen: Screen): readonly Statement[] {
       'the other server has data': [...text.matchAll(/that (\S+) still has|(\S+) has data/g)].every(
         ([, one, other]) => hasData(screen, one ?? other ?? ''),
       ),
+      'the holder has so many keys that the owner lacks': [
+        ...text.matchAll(/(\S+) has ([\d,]+) keys? of slot (\d+), but clients look for \w+ on (\S+)\./g),
+      ].every(([, holder = '', keys = '', slot, owner = '']) => {
+        const theirs = keysOn(screen, owner, Number(slot));
+        const only = keysOn(screen, holder, Number(slot)).filter((key) => !theirs.includes(key));
+        return only.length === Number(keys.replaceAll(',', ''));
+      }),
       'a loss includes the initial keys': !/(?:was|were) lost/.test(text) || keysIn(text) === keysLost,
     })),
     ...(keysLost === 0

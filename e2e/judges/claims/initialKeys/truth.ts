@@ -51,6 +51,13 @@ export const hasData = ({ run }: Screen, name: string): boolean =>
     .flatMap(copiesOf)
     .some(({ dataset }) => countKeys(dataset) > 0);
 
+export function keysOn({ run }: Screen, name: string, slot: number): readonly string[] {
+  const keys: string[] = [];
+  const seen = serversOf(run.simulation.state).find((one) => one.name === name);
+  if (seen) eachEntry(seen.server.dataset, ({ key }) => keySlot(key) === slot && keys.push(key));
+  return keys;
+}
+
 export const mayHaveDeleted = ({ run: { timeline, simulation } }: Screen): boolean =>
   /flush|maxmemory|swapdb/i.test(JSON.stringify([timeline, simulation.config.parameters]));
 

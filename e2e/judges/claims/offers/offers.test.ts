@@ -190,6 +190,7 @@ const moments = [
   `${cluster}; kill n1; run for=15s`,
   `${cluster}; cut n1 | *; freeze n5; run for=1s`,
   `${cluster}; kill n1; restart n1 version=valkey-9.1; run for=1s`,
+  `${cluster}; node n3 SET cart a; node n2 CLUSTER SETSLOT 15997 IMPORTING <n3>; node n3 MIGRATE 127.0.0.1 7001 cart 0 1000; run for=1s`,
   shared(84, 8000),
   shared(5600, 11_000),
   'standalone rate=10; run for=2s',

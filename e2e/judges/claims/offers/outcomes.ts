@@ -153,6 +153,10 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   assign: ({ who }, after) =>
     hasGainedSlot(who, after, after.before) &&
     after.simulation.survey().ring.every(({ blocker }) => blocker?.cause !== 'noOwner'),
+  finishMove: all(
+    isDone,
+    ({ who, amount }, { cluster }) => ownerOf(cluster(who).ownership, amount) === cluster(who).id,
+  ),
   closeSlots: ({ who }, { cluster }) => cluster(who).migrating.size + cluster(who).importing.size === 0,
   addReplica: (offer, after) => outcomes.add(offer, after),
   fill: ({ who }, after) => slotCount(who, after) > 0,

@@ -1,0 +1,74 @@
+// The source of a move dies half way. Its heir knows nothing of the move, so the moved keys read as missing.
+import { describe, expect, test } from 'vitest';
+import type { Instant } from '../../../../src/engine';
+import { countKeysInSlot } from '../../../../src/engine/server';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { offerText } from '../../../../src/scene/offers/offerText';
+import { headlineOf } from '../../../../src/scene/story/headline';
+import { cluster, screenAfter } from '../labels/screenAfter';
+import { truthOf } from '../labels/truth';
+import { contextOf } from './press';
+
+const SLOT = 15_997;
+
+/** The text of the first suggestion, and the keys of the slot on n2 and n6 after it. */
+function follow(lines: string) {
+  const { simulation } = screenAfter(lines).run;
+  const context = contextOf(simulation);
+  const first = nextOffers(context, null)[0] ?? expect.fail();
+  for (const action of first.actions) simulation.act(action);
+  simulation.runUntil((simulation.now + 3_000_000) as Instant);
+  const { server } = truthOf(simulation);
+  const { blockers, servers } = contextOf(simulation);
+  expect(blockers).toEqual([]);
+  expect(servers.find(({ name }) => name === 'n2')?.slots).toContainEqual([SLOT, SLOT]);
+  const keys = ['n2', 'n6'].map((name) => countKeysInSlot(server(name), SLOT));
+  return { text: offerText(first, context, en.offers), keys };
+}
+
+const halfMoved = (version: string, victim: string): string =>
+  [
+    cluster.replace('rate=10', `rate=0 version=${version}`),
+    'node n3 MSET {cart}:1 a {cart}:2 b {cart}:3 c',
+    `node n2 CLUSTER SETSLOT ${SLOT} IMPORTING <n3>; node n3 CLUSTER SETSLOT ${SLOT} MIGRATING <n2>`,
+    'node n3 MIGRATE 127.0.0.1 7001 "" 0 1000 KEYS {cart}:1 {cart}:2',
+    `run for=1s; kill ${victim}; run for=8s`,
+  ].join('; ');
+
+describe.each(['redis-7.0', 'redis-8.8'])('%s', (version) => {
+  const broken = halfMoved(version, 'n3');
+  const cancelled = `${broken}; node n2 CLUSTER SETSLOT ${SLOT} STABLE; run for=3s`;
+  const text = `Move the rest of slot ${SLOT} to n2`;
+
+  test('the first suggestion finishes the move, also after it was cancelled', () => {
+    expect(follow(broken)).toEqual({ text, keys: [3, 0] });
+    expect(follow(cancelled)).toEqual({ text, keys: [3, 0] });
+  });
+
+  test('it warns if a key is on both', () => {
+    const context = contextOf(screenAfter(`${cancelled}; node n6 SET {cart}:1 new`).run.simulation);
+    expect(nextOffers(context, null).map((offer) => offerText(offer, context, en.offers))).toContain(
+      `${text} (may lose data)`,
+    );
+  });
+
+  test('the headline tells where the keys are', () => {
+    expect(headlineOf(screenAfter(cancelled).look, en)).toMatchObject({
+      headline: 'Clients are served, but data is missing',
+      line: `n2 has 2 keys of slot ${SLOT}, but clients look for them on n6.`,
+    });
+  });
+});
+
+test('the heir of the target has the moved keys', () => {
+  const { simulation } = screenAfter(halfMoved('redis-7.0', 'n2')).run;
+  expect(nextOffers(contextOf(simulation), null)).toContainEqual(
+    expect.objectContaining({ kind: 'finishMove', who: 'n5', whom: 'n3' }),
+  );
+});
+
+test("Valkey's heir goes on with the move, so nothing is stranded", () => {
+  const { look } = screenAfter(halfMoved('valkey-9.1', 'n3'));
+  expect(look.nodes.flatMap(({ relations }) => relations.stranded ?? [])).toEqual([]);
+});
