@@ -77,7 +77,7 @@ export function hideNames(
     })),
     managed,
     ignored: hideIgnored(topology, hiding),
-    ...(topology.areSentinelsHeard && { areSentinelsHeard: true }),
+    ...(topology.areSentinelsHeard !== undefined && { areSentinelsHeard: topology.areSentinelsHeard }),
     ...(topology.earlier && { earlier: topology.earlier }),
     ...(versionSign && { versionSign: { by: versionSign.by, release: plainRelease(versionSign.release) } }),
     read: topology.read,

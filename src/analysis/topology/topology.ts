@@ -37,8 +37,8 @@ export interface Topology {
   /** What CLUSTER INFO says; `fail` if any of them does. */
   readonly clusterState: 'ok' | 'fail' | null;
   readonly partition?: Partition;
-  /** Each sentinel has answered, or CKQUORUM counts them all as usable. */
-  readonly areSentinelsHeard?: true;
+  /** Each sentinel has answered, or CKQUORUM counts them all as usable. False if the only lists of sentinels are empty. */
+  readonly areSentinelsHeard?: boolean;
   readonly earlier?: Earlier;
   /** Speaks for the servers without a `version`. */
   readonly versionSign?: VersionSign;

@@ -14,7 +14,7 @@ import { readNodes } from './nodes';
 import { readPods } from './pods';
 import { readReplies } from './replies';
 import { withPromotedMasters } from './sentinelFailover';
-import { readNoMasters } from './sentinelViews';
+import { readEmptyList } from './sentinelViews';
 import type { Finding, Taken } from './sighting';
 import { withSilentMasters } from './silentMasters';
 
@@ -57,7 +57,7 @@ function readAt(lines: readonly Line[], at: number, { number, text }: Line): Tak
     readCheck(lines, at) ??
     readInfo(lines, at) ??
     readKubeNodes(lines, at) ??
-    readNoMasters(lines, at) ??
+    readEmptyList(lines, at) ??
     readPods(lines, at) ??
     readConfFile(lines, at);
   if (taken) return taken;

@@ -4,7 +4,7 @@ import { usableIn } from './errors';
 import type { Line } from './lines';
 import { allOf, firstLabel, isIp, isLocal, isMask } from './sighting';
 import type { Finding, Place } from './sighting';
-import type { Sentinel, Symptom } from '../topology';
+import type { Sentinel, Symptom, Topology } from '../topology';
 import type { Group } from './watched';
 
 const MOST_UNLISTED = 99;
@@ -92,8 +92,15 @@ export const loneLeaders = (group: Group): readonly Symptom[] =>
     ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
     : [];
 
-/** A sentinel goes on counting dead ones, so its count alone does not show that the others run. */
-export function areAllHeard(lines: readonly Line[], group: Group, count: number): boolean {
+/** A sentinel goes on counting dead ones, so its count alone does not show that the others run. Nor does an empty list. */
+export function whetherHeard(
+  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Finding[] },
+  group: Group,
+  count: number,
+): Pick<Topology, 'areSentinelsHeard'> {
   const replies = Math.max(askedIn(group).length, Number(group.watches.some(({ self }) => !self)));
-  return count > 0 && (replies >= count || usableIn(lines, group.watched) >= count);
+  if (count > 0 && (replies >= count || usableIn(lines, group.watched) >= count))
+    return { areSentinelsHeard: true };
+  const hasList = allOf(found, 'source').some(({ source }) => source === 'SENTINEL sentinels');
+  return hasList && allOf(found, 'sentinel').length === 0 ? { areSentinelsHeard: false } : {};
 }

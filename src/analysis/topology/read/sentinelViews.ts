@@ -15,13 +15,25 @@ type Watch = Group['watches'][number];
 /** Five of the hello messages that a sentinel sends every 2 s for each master that it watches. */
 const SILENT_MS = 10_000;
 
-/** An empty reply to SENTINEL masters says the same as sentinel_masters:0. */
-export function readNoMasters(lines: readonly Line[], at: number): Taken | null {
+/** An empty reply to SENTINEL masters says the same as sentinel_masters:0, and one to SENTINEL sentinels as num-other-sentinels 0. */
+export function readEmptyList(lines: readonly Line[], at: number): Taken | null {
   const line = lines[at];
   if (!line || !/^\(empty (?:array|list or set)\)$/.test(line.text)) return null;
-  if (!/sentinel (?:masters|primaries)$/i.test(lines[at - 1]?.text ?? '')) return null;
+  const asked = lines[at - 1]?.text ?? '';
+  const name = /sentinel sentinels "?([^\s"]+)"?$/i.exec(asked)?.[1];
+  if (name !== undefined) return { next: at + 1, found: knowsNoOther(name) };
+  if (!/sentinel (?:masters|primaries)$/i.test(asked)) return null;
   const info = { line: line.number, owner: null, fields: new Map([['sentinel_masters', '0']]) };
   return { next: at + 1, found: [{ type: 'info', info }] };
+}
+
+function knowsNoOther(name: string): readonly Finding[] {
+  const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null, parallelSyncs: null };
+  const watched = { name, master: null, replicas: null, ...settings };
+  return [
+    { type: 'source', source: 'SENTINEL sentinels' },
+    { type: 'watched', watched, master: null, sentinels: 1, epoch: null, owner: null, self: null },
+  ];
 }
 
 export function withViews(read: Views, found: readonly Finding[], group: Group, merged: Merged): Views {

@@ -27,7 +27,7 @@ import { withRefusals } from './refusals';
 import { withReplicasOnce } from './replicaAliases';
 import { findingsIn } from './scan';
 import { hideSecrets } from './secrets';
-import { areAllHeard, loneLeaders, sentinelsOf } from './sentinelList';
+import { loneLeaders, sentinelsOf, whetherHeard } from './sentinelList';
 import { withViews } from './sentinelViews';
 import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
@@ -123,7 +123,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     settings: facts.shared,
     clusterState: clusterStateIn(infos, servers),
     ...(partition && { partition }),
-    ...(areAllHeard(lines, group, sentinels.length) && { areSentinelsHeard: true as const }),
+    ...whetherHeard({ lines, found }, group, sentinels.length),
     ...versionSignIn(lines, found, named),
     managed: managedBy(found, merged.servers),
     ignored: eachOnce([...group.ignored, ...strangers, ...unusedPods, ...ignoredIn(found), ...facts.ignored]),
