@@ -45,4 +45,4 @@ export { redacted } from './server/clients/redacted';
 export { firstKey, isWrite } from './client/keys';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
-export type { SlotSync, SyncStep } from './cluster/migration/link';
+export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';

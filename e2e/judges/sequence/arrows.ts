@@ -39,6 +39,7 @@ function holds(message: Message, says: Says, { simulation: { state } }: RandomRu
     redirect: () => isError && 'how' in says && words.includes(`"${says.how} `) && hasPort,
     packet: () =>
       'text' in says && says.text === (stepOf(message) ? 'CLUSTER SYNCSLOTS' : message.kind.toUpperCase()),
+    slotRequest: () => words.startsWith('AUTH internal connection'),
     slotSnapshot: () => ['begin', 'keys', 'lastKeys'].includes(stepOf(message)),
     slotWrites: () => stepOf(message) === 'writes',
     slotCaughtUp: () => stepOf(message) === 'caughtUp',

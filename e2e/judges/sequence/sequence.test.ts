@@ -79,6 +79,14 @@ test.each([
   expect(text.match(/n1 to n2: snapshot of the slots/g)).toHaveLength(1);
 });
 
+test('an atomic migration on Redis 8.8 begins with the request of its target', () => {
+  const { text } = drawn(
+    `${cluster} preload=1000 version=redis-8.8; node n2 CLUSTER MIGRATION IMPORT 0 999; run for=2s`,
+  );
+  expect(text).toContain('n2 to n1: SYNCSLOTS: send me the slots');
+  expect(text).not.toContain('AUTH');
+});
+
 test('an old master that returns asks for the stream with its own replication id', () => {
   const { text } = drawn(`${stories['split-brain']}; heal; run for=20s`);
   expect(text).toMatch(/n1 to n3: PSYNC [\da-f]{8}… \d+\n/);

@@ -13,6 +13,7 @@ export const sequence: SequenceTexts = {
   arrows: {
     copy: () => 'copy',
     snapshot: () => 'full copy',
+    slotRequest: () => 'SYNCSLOTS: send me the slots',
     slotSnapshot: () => 'snapshot of the slots',
     slotWrites: () => 'writes since the snapshot',
     slotCaughtUp: () => 'SYNCSLOTS: got snapshot, pause',

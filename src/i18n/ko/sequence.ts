@@ -14,6 +14,7 @@ export const sequence: SequenceTexts = {
   arrows: {
     copy: () => '복제',
     snapshot: () => '전체 복사',
+    slotRequest: () => 'SYNCSLOTS: 슬롯 요청',
     slotSnapshot: () => '슬롯 스냅샷',
     slotWrites: () => '스냅샷 이후의 쓰기',
     slotCaughtUp: () => 'SYNCSLOTS: 스냅샷 수신, 보류 요청',

@@ -1,7 +1,7 @@
 // What a message says, as a value. A heartbeat or a sentinel's routine request gets its meaning from what the receiver noted.
 // Boundary: no language; commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
-import type { Note, ServerMessage, SlotSync, SyncStep } from '../../engine';
+import type { Note, Opening, ServerMessage, SlotSync, SyncStep } from '../../engine';
 import { commandLine, replyLine } from '../wording';
 import { isSearch } from './recording';
 import type { Says, Sent } from './types';
@@ -109,12 +109,16 @@ const slotSync = (message: { readonly kind: string }): Says | null =>
     ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
     : null;
 
+/** A target's one opening message stands for AUTH and the requests that follow it. */
+const asksForSlots = (message: { readonly kind: string }): boolean =>
+  'opens' in message && (message as Opening).opens.end === 'target';
+
 /** `about` is the node whose failure the story asks about, since one heartbeat may report several. */
 export function saysOf(sent: Sent, about: string | null, reading: Reading): Says {
   const { message } = sent;
   switch (message.kind) {
     case 'request':
-      return request(sent, message.argv, reading);
+      return asksForSlots(message) ? { type: 'slotRequest' } : request(sent, message.argv, reading);
     case 'reply':
     case 'push':
       return reply(sent, message, reading);

@@ -40,6 +40,7 @@ export interface Change extends Stamp {
 type Plain =
   | 'copy'
   | 'snapshot'
+  | 'slotRequest'
   | 'slotSnapshot'
   | 'slotWrites'
   | 'slotCaughtUp'
