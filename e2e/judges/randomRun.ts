@@ -14,6 +14,7 @@ import { keyLoss } from './keyLoss';
 import { drawLines } from './randomActions';
 import { drawSetUp, isLabSeed } from './randomLab';
 import { FIRST_UNEVEN_SEED, drawSettings } from './randomSettings';
+import { FIRST_SOCKET_SEED, withSocketLoad } from './randomSocketLoad';
 import { assignsSlots, drawAssignment } from './randomSlots';
 import { FIRST_PRELOADED_SEED, deploymentOf, drawChain, drawWorld, oneOf } from './randomWorld';
 import { messagesUnderWay } from '../../src/engine/kernel/tamper';
@@ -35,6 +36,8 @@ export interface RunOptions {
   readonly allows?: (action: Action) => boolean;
   /** A cluster begins with a reshard whose source or target fails halfway. */
   readonly breaksReshard?: boolean;
+  /** Replicas may read full copies straight from the socket. */
+  readonly loadsFromSocket?: boolean;
 }
 
 export function actionOf(line: string): Action {
@@ -79,19 +82,21 @@ function firstMoves(simulation: Simulation, chance: Chance, breaksReshard: boole
 /** A seed above it is the run of its remainder, with versions: 1000007 is seed 7 on Redis 8.8, on Valkey, or mixed with 7.0. */
 const VERSIONED_SEEDS = 1_000_000;
 
-function worldOf(given: number, chance: Chance, own: RunOptions['config']): Omit<DrawnVersions, 'newer'> {
+function worldOf(given: number, chance: Chance, options: RunOptions): Omit<DrawnVersions, 'newer'> {
   const seed = given % VERSIONED_SEEDS;
   const config: Partial<Config> = {
     ...(isLabSeed(seed) ? { lab: true, keys: 100 } : drawWorld(seed, chance)),
-    ...own,
+    ...options.config,
   };
-  return given === seed ? { config, withUpgrade: (action) => action } : drawVersions(given, config);
+  if (given === seed) return { config, withUpgrade: (action) => action };
+  const world = drawVersions(given, config);
+  return options.loadsFromSocket && !isLabSeed(seed)
+    ? { ...world, config: withSocketLoad(given, world.config) }
+    : world;
 }
 
-export function randomRun(
-  given: number,
-  { config, allows = () => true, breaksReshard = false }: RunOptions = {},
-): RandomRun {
+export function randomRun(given: number, options: RunOptions = {}): RandomRun {
+  const { allows = () => true, breaksReshard = false } = options;
   const seed = given % VERSIONED_SEEDS;
   const chance = chanceFrom(seed);
   const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
@@ -102,7 +107,7 @@ export function randomRun(
     if (left > 0 && electing.has(heard.type) && chance(8) === 0)
       dueAt = Math.min(dueAt, heard.at + 1 + chance(400));
   };
-  const world = worldOf(given, chance, config);
+  const world = worldOf(given, chance, options);
   const simulation = create(world.config, seed, { listener: { note, withContext: true } });
   const message = (): number | null => messagesUnderWay(simulation.state)[0]?.number ?? null;
   function act(lines: readonly string[]): void {
@@ -155,7 +160,10 @@ export function randomRun(
 
 /** The run in which the page's words are judged. About one cluster in four begins with a broken reshard. */
 export const runForClaims = (seed: number): RandomRun =>
-  randomRun(seed, { breaksReshard: deploymentOf(seed) === 'cluster' && (seed % VERSIONED_SEEDS) % 11 < 3 });
+  randomRun(seed, {
+    breaksReshard: deploymentOf(seed) === 'cluster' && (seed % VERSIONED_SEEDS) % 11 < 3,
+    loadsFromSocket: seed >= FIRST_SOCKET_SEED,
+  });
 
 /** The run so far, to drop on the page or to give to `hashslot run`. */
 export const transcriptOf = (
