@@ -78,3 +78,13 @@ test.each([
 ])('a master without an address in CLUSTER %s is never replaced', (_, text) => {
   expect(ruleFor(model(text))).toBe('noAddress');
 });
+
+test('an empty list of sentinels shows that the one that was asked runs, and no other', () => {
+  const empty = '10.0.0.1:26379> SENTINEL sentinels mymaster\n(empty array)\n';
+  const counting = (sentinels: number, ip: string): string =>
+    `${ip}:26379> INFO sentinel\n# Sentinel\nsentinel_masters:1\nmaster0:name=mymaster,status=ok,address=10.0.1.1:6379,slaves=1,sentinels=${sentinels}\n\n`;
+  const isAssumedUp = (text: string): boolean =>
+    model(text).assumptions.some(({ ask }) => ask?.argv.join(' ') === 'SENTINEL sentinels mymaster');
+  expect(isAssumedUp(counting(1, '10.0.0.1') + empty)).toBe(false);
+  expect(isAssumedUp(counting(3, '10.0.0.2') + empty)).toBe(true);
+});
