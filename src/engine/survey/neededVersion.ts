@@ -1,8 +1,10 @@
-// The version with which a server would work, where its own cannot read its file or a full copy of its master. Source: SPEC R29, R30.
+// The version with which a server would work, where its own cannot read its file or a full copy of its master.
+// Also the versions with which it would not start. Source: SPEC R29, R30, U5.
 import type { ProcessRecord, RunState } from '../kernel/state';
+import { whyUnreadable } from '../server';
 import type { ServerProcess } from '../server';
 import { fileToLoad } from '../server/persistence/disk';
-import { canCopy, readsFormat, writerOf } from '../versions';
+import { canCopy, readsFormat, versions, writerOf } from '../versions';
 import type { Version } from '../versions';
 import type { NodeView, Survey } from './view';
 import type { Instant } from '../kernel/time';
@@ -22,4 +24,10 @@ export function neededVersion(
   const file = fileToLoad(server, run.now as Instant);
   if (isDead) return file === null || readsFormat(server, file.format) ? null : writerOf(file.format);
   return master && (file === null || readsFormat(master, file.format)) ? master.version : null;
+}
+
+/** U5. */
+export function barredVersions({ status, state }: ProcessRecord): readonly Version[] {
+  const { server } = state as ServerProcess;
+  return status === 'dead' ? versions.filter((version) => whyUnreadable(server, version) !== null) : [];
 }

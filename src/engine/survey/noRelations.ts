@@ -18,6 +18,7 @@ export const noRelations: Relations = {
   masterPassword: '',
   refusedCopy: false,
   neededVersion: null,
+  barredVersions: [],
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],

@@ -25,7 +25,7 @@ import { noRelations } from './noRelations';
 import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
 import { writersIn } from './writers';
-import { neededVersion } from './neededVersion';
+import { barredVersions, neededVersion } from './neededVersion';
 import { strandedIn } from './strandedKeys';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
@@ -149,6 +149,10 @@ function takesCommands(
   );
 }
 
+const asksForMaster = ({ kind, state }: ProcessRecord): boolean =>
+  (kind === 'client' || kind === 'workload') &&
+  ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause';
+
 const ROLE_CHANGE = /^(FAILOVER|REPLICAOF|SLAVEOF|CLUSTER (FAILOVER|REPLICATE|RESET))\b/i;
 
 /** A request stays in a frozen server's socket after its client has given up. */
@@ -196,11 +200,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
     ),
   );
   const inDeployment = monitorOf(run).isCluster ? membershipIn(run, survey.nodes) : groupIn(run);
-  const isAsking = run.processes.some(
-    ({ kind, state }) =>
-      (kind === 'client' || kind === 'workload') &&
-      ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause',
-  );
+  const isAsking = run.processes.some(asksForMaster);
   const [scripted, shutOut] = [willScriptIntervene(run), withoutAuthPass(run)];
   const isMixed = new Set(survey.nodes.map(({ version }) => version)).size > 1;
   const keepsLastCopy = lastCopiesIn(run, survey);
@@ -228,6 +228,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       masterPassword: password ?? '',
       refusedCopy: serverOf(process).master?.hasLostOffset === true,
       neededVersion: neededVersion(run, process, view, survey, isMixed),
+      barredVersions: barredVersions(process),
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),

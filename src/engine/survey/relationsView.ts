@@ -36,6 +36,8 @@ export interface Relations {
   readonly refusedCopy: boolean;
   /** It could not read its data file or a full copy of its master, and could as this version. */
   readonly neededVersion: Version | null;
+  /** Of a dead server: the versions that would not start with its configuration file. */
+  readonly barredVersions: readonly Version[];
   /** It has acknowledged writes that no other master has. Not set for a cluster's master, or a promoted master's replica. */
   readonly hasLastCopy: boolean;
   /** Of a second master: it should stay instead of the one that clients use, as a rule because it has more writes. */

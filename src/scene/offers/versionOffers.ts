@@ -24,6 +24,7 @@ export function versionOffers(
       (version) =>
         version !== node.version &&
         version !== node.relations.neededVersion &&
+        !node.relations.barredVersions.includes(version) &&
         canShareCluster([...members, version]),
     )
     .map((version) =>

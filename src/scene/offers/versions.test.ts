@@ -22,3 +22,9 @@ test('[U3] a dead server is offered each other version that is not refused', () 
     'Redis 8.8',
   ]);
 });
+
+test('[U5] no version is offered that would not start with the configuration file', () => {
+  const world = { deployment: 'replication', version: 'redis-8.8' };
+  expect(offeredTo('n1', { ...world, parameters: { 'repl-diskless-load': 'flushdb' } })).toEqual([]);
+  expect(offeredTo('n1', { ...world, parameters: { 'repl-diskless-load': 'swapdb' } })).toHaveLength(2);
+});
