@@ -151,6 +151,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
     /^2not reached0 of 104unfinished/,
     /^3not reached0 of 105.*began with number 4/,
   ]);
+  await expect(rowsOf(page).first()).toBeInViewport();
 });
 
 test('a solution stays noted, and a new student inherits nothing @long', async ({ page }) => {

@@ -97,6 +97,12 @@ test('the task of the replica is solved only when the clients are pointed at it 
   await expect(page.getByText('You did it.')).toBeVisible();
 });
 
+test('a key that the lesson has written is not said to be the student’s', async ({ page }) => {
+  await openPage(page, '?lesson=lost&numbered');
+  await expect(page.locator('.headline')).toHaveText('owner is "Ada" on n1');
+  await expect(page.getByLabel('Your number')).toBeFocused();
+});
+
 test('the step about reading from a replica ends on the old value', async ({ page }) => {
   await openPage(page, '?lesson=replica&step=read&speed=100');
   await page.getByRole('radio').first().check();

@@ -10,11 +10,16 @@ interface Besides {
   readonly keyView: KeyView | null;
   /** The headline of a lesson's step. It is shown while there is no news. */
   readonly ofStep: string | null;
+  /** A lesson has written the key, and the reader has done nothing yet. */
+  readonly isScripted?: boolean;
 }
 
-export function sentenceOf(known: Known, words: Catalogue, { keyView, ofStep }: Besides): Said {
+export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Said {
+  const { keyView, ofStep, isScripted } = besides;
   const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
   if (answer) return answerText(answer, words);
   const usual = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
-  return withKey(usual, keyView && keyHeadlineOf(keyView, known), words);
+  const found = keyView && keyHeadlineOf(keyView, known);
+  if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);
+  return withKey(usual, { ...found, news: { ...found.news, type: 'holds' } }, words);
 }

@@ -53,11 +53,15 @@ export function Challenge(props: Props) {
     }),
     [part, challenge],
   );
+  // On a phone, many buttons would push the prompt out of sight.
+  const isTypedFirst = buttons.length > 2 && actionsOf(part, challenge.solution)[0]?.type === 'command';
+  const pressed = buttons.length > 0 && <Buttons actions={buttons} />;
   return (
     <>
       <Goal {...props} />
-      {buttons.length > 0 && <Buttons actions={buttons} />}
+      {!isTypedFirst && pressed}
       <StepTerminal follows={follows} />
+      {isTypedFirst && pressed}
       <div className="hints" aria-live="polite">
         {challenge.hints.slice(0, stepState.hints).map((hint) => (
           <div key={hint} ref={inSight}>

@@ -63,7 +63,11 @@ function Do({ located, place, after, stepState: { phase, chosen } }: Props & { s
   );
 }
 
-const quoted = (text: string): string => (/^“[^”]*”$/.test(text) ? text : `“${text}”`);
+const quoted = (text: string): string =>
+  `“${text
+    .replace(/^“([^”]*)”$/, '$1')
+    .replaceAll('“', '‘')
+    .replaceAll('”', '’')}”`;
 
 /** What the scene has answered. A person who reads with the keyboard reads on here. */
 function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {

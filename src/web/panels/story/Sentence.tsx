@@ -9,9 +9,12 @@ import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
 import { unsaidLoss, withLoss } from '../../../scene/story/unsaidLoss';
 import type { Said } from '../../../i18n';
+import { hasActed } from '../time/acted';
+import { useStore } from '../../store';
 
 /** Null while there is nothing to say. */
 function useHeadline(isEnd: boolean): Said | null {
+  const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const words = useWords();
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
@@ -40,7 +43,7 @@ function useHeadline(isEnd: boolean): Said | null {
     justFrom: now,
     recentFrom: recent,
   };
-  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep });
+  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted });
   if (isAsking) return { ...say(known), line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
 }

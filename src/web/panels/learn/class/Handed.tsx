@@ -63,6 +63,9 @@ const listText = (text: string): string => tableOfExport(text) ?? text;
 const withLinks = (text: string, links: readonly string[]): string =>
   [text, ...links.filter((link) => !text.includes(link))].join('\n').trimStart();
 
+/** The marks of a device's links are below the fields, which the teacher has not used. */
+const toTop = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
+
 function Judged() {
   const { handed } = useWords().classTexts;
   const [text, setText] = useKeptText('links');
@@ -76,13 +79,15 @@ function Judged() {
   );
   const own = useOwnLessons(lessonText);
   const { rows, hasFailed } = useVerdicts(list.links, own.lessons);
+  const [isAdded, setAdded] = useState(false);
   const addKept = (links: readonly string[], lessons: readonly string[]): void => {
+    setAdded(true);
     setText((before) => withLinks(before, links));
     if (lessonText.trim() === '') setLessonText(lessons.join('\n'));
   };
   const count = list.links.length;
   return (
-    <div className="handed">
+    <div className="handed" onInput={() => setAdded(false)}>
       <p>{handed.lead}</p>
       <Field label={handed.links} text={[text, setText]} rows={5} />
       <div className="handed-bar">
@@ -100,7 +105,7 @@ function Judged() {
         />
       </Part>
       <GiveLesson own={own} />
-      <p role="status">
+      <p role="status" ref={isAdded && rows.length > 0 && rows.length === count ? toTop : undefined}>
         {hasFailed
           ? handed.failed
           : count > 0
