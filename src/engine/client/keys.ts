@@ -19,7 +19,8 @@ export function firstKey(argv: readonly string[]): string | null {
   const command = specOf(argv[0] ?? '');
   if (command === null) return null;
   const spec = command.subcommands.length === 0 ? command : subcommandOf(command, argv[1]);
-  const at = spec.keys[0] > 0 ? spec.keys[0] : findKeys(spec, argv)[0]?.position;
+  // MIGRATE with KEYS has an empty word in the place of its key.
+  const at = spec.keys[0] > 0 && argv[spec.keys[0]] !== '' ? spec.keys[0] : findKeys(spec, argv)[0]?.position;
   return at === undefined ? null : (argv[at] ?? null);
 }
 

@@ -101,22 +101,34 @@ export function closings(node: ServerView): readonly Offer[] {
     : [];
 }
 
+/** Of a target: a slot that is open at both ends, and in which `--cluster fix` may delete keys. */
+function riskyImport(node: ServerView, { servers }: OfferContext) {
+  const { importing } = node.relations;
+  const source = servers.find(({ movesSlotsTo }) => movesSlotsTo === node.name);
+  const slot = source?.relations.migrating.find((one) => importing.includes(one));
+  if (!source || slot === undefined || !servers.some(({ relations }) => relations.mayLoseKeysToFix))
+    return null;
+  const isOwner = source.slots.some(([first, last]) => first <= slot && slot <= last);
+  return isOwner && isMaster(node) ? { slot, owner: source.name } : null;
+}
+
 /** It has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
 export function finishings(node: ServerView, context: OfferContext): readonly Offer[] {
   const { stranded, operated } = node.relations;
-  const owner = stranded && serverNamed(context, stranded.owner);
+  const move = stranded ?? riskyImport(node, context);
+  const owner = move && serverNamed(context, move.owner);
   if (!owner || operated || !canTalk(node, owner, context)) return [];
   if ([node, owner].some((end) => !isPrompt(end) || end.relations.locked || end.cutOff)) return [];
   if (node.relations.lacks.includes(owner.name) || owner.relations.lacks.includes(node.name)) return [];
   if (isStranger(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
-  const slot = String(stranded.slot);
+  const slot = String(move.slot);
   const ends = ['--cluster-from', owner.name, '--cluster-to', node.name];
   return [
     offer(
       'finishMove',
-      { who: node, whom: owner, amount: stranded.slot },
+      { who: node, whom: owner, amount: move.slot },
       // A node takes no owner from gossip for a slot that it imports.
-      say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id),
+      ...(stranded ? [say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id)] : []),
       operate(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
     ),
   ];

@@ -286,7 +286,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: fixKeepsKeys,
-  finishMove: about(({ relations }) => relations.stranded?.hasTwins === false),
+  finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
   meet: (offer, context) => addsEmptyServer(offer, context) || reunites(offer, context),
   add: always,
   addReplica: always, // it only starts an empty server

@@ -1,5 +1,6 @@
 // The source of a move dies half way. Its heir knows nothing of the move, so the moved keys read as missing.
 import { describe, expect, test } from 'vitest';
+import { firstKey } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
 import { countKeysInSlot } from '../../../../src/engine/server';
 import { catalogue as en } from '../../../../src/i18n/en';
@@ -61,6 +62,14 @@ describe.each(['redis-7.0', 'redis-8.8'])('%s', (version) => {
   });
 });
 
+test.each(['redis-8.8', 'valkey-9.1'])(
+  'on %s, a move that was left open is finished without the fix',
+  (version) => {
+    const open = halfMoved(version, 'n3').replace('; kill n3', '');
+    expect(follow(open)).toEqual({ text: `Move the rest of slot ${SLOT} to n2`, keys: [3, 0] });
+  },
+);
+
 test('the heir of the target has the moved keys', () => {
   const { simulation } = screenAfter(halfMoved('redis-7.0', 'n2')).run;
   expect(nextOffers(contextOf(simulation), null)).toContainEqual(
@@ -71,4 +80,9 @@ test('the heir of the target has the moved keys', () => {
 test("Valkey's heir goes on with the move, so nothing is stranded", () => {
   const { look } = screenAfter(halfMoved('valkey-9.1', 'n3'));
   expect(look.nodes.flatMap(({ relations }) => relations.stranded ?? [])).toEqual([]);
+});
+
+test('MIGRATE is shown with the first of its KEYS', () => {
+  expect(firstKey(['MIGRATE', '127.0.0.1', '7001', '', '0', '1000', 'KEYS', 'a', 'b'])).toBe('a');
+  expect(firstKey(['GET', ''])).toBe('');
 });
