@@ -101,7 +101,7 @@ test('an earlier instant looks the same after the run was traced further, or on 
   expect(drawn(early, { tracer }).text).toBe(text);
 });
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 1_001_010])(
   'each arrow is a message that was sent, below its causes: seed %i',
   (seed) => {
     expect(checkSequence(runForClaims(seed))).toEqual([]);

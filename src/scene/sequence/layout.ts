@@ -61,6 +61,7 @@ const LEAST_PITCH = 36;
 const MOST_PITCH = 190;
 const SLOPE = 3;
 const GAP = 5;
+const LEAST_GAP = 1;
 /** A message that has not arrived ends at this share of its way. */
 const SHORT = 0.62;
 
@@ -99,23 +100,35 @@ function columnsOf({ lanes }: Sequence, { width, fontSize, measure, corner = 0 }
   return { xs, heads, width: Math.max(width, Math.ceil(left + span + right)) };
 }
 
-/** An arrow ends below everything that its receiver did, and every wait that passed, before it arrived. */
+const laneOf = (row: Row): string | null =>
+  row.type === 'arrow' ? row.from : row.type === 'event' ? row.lane : null;
+
+/** An arrow ends below everything that its receiver did, and every wait that passed, before it arrived, and above what it did next. */
 function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number): Map<Row, number> {
   const ends = new Map<Row, number>();
   const lowest = new Map<string, number>();
   const arrival = (arrow: Arrow): number => arrow.messages[0].arrived?.order ?? 0;
   const arrived = rows.filter((row): row is Arrow => row.type === 'arrow' && row.fate === 'arrived');
-  for (const arrow of arrived.toSorted((a, b) => arrival(a) - arrival(b))) {
+  const inOrder = arrived.toSorted((a, b) => arrival(a) - arrival(b));
+  for (const arrow of inOrder) {
     const own = rows.indexOf(arrow);
     let end = Math.max((ys[own] ?? 0) + SLOPE, (lowest.get(arrow.to) ?? 0) + GAP);
     for (let i = own + 1; (rows[i]?.order ?? Infinity) < arrival(arrow); i++) {
-      const row = rows[i] as Row;
-      const lane = row.type === 'arrow' ? row.from : row.type === 'event' ? row.lane : null;
+      const lane = laneOf(rows[i] as Row);
       if (lane === arrow.to || delayOf(arrow) > 0)
         end = Math.max(end, (ys[i] ?? 0) + (lane === null ? 0.6 : 0.3) * rowHeight);
     }
     ends.set(arrow, end);
     lowest.set(arrow.to, end);
+  }
+  // Many tips in a row move closer together where they would pass the receiver's next row.
+  const highest = new Map<string, number>();
+  for (const arrow of inOrder.toReversed()) {
+    const next = rows.findIndex((row) => row.order > arrival(arrow) && laneOf(row) === arrow.to);
+    const limit = Math.min(ys[next] ?? Infinity, highest.get(arrow.to) ?? Infinity);
+    const end = Math.min(ends.get(arrow) ?? 0, limit - LEAST_GAP);
+    ends.set(arrow, end);
+    highest.set(arrow.to, end);
   }
   return ends;
 }
