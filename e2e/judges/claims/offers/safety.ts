@@ -1,7 +1,7 @@
 // A suggestion without a warning must not cost more acknowledged writes and initial keys than waiting, or than any other act.
 // Boundary: only presses offers in forks of the run, and reads the writes that are lost or at risk.
 import type { Instant, Simulation } from '../../../../src/engine';
-import { totals } from '../../../../src/engine/survey/observers';
+import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { isIn } from '../../../../src/scene/offers/offer';
 import type { Offer } from '../../../../src/scene/offers/offer';
@@ -18,13 +18,13 @@ const FOLLOWED = 3;
 const wait = (simulation: Simulation, us: number): void =>
   simulation.runUntil((simulation.now + us) as Instant);
 
-/** Writes lost and at risk after these acts (null waits), and after the first suggestions that follow, up to a warning. */
-function costOf(
+/** The run after these acts (null waits), and after the first suggestions that follow, up to a warning. */
+function endOf(
   screen: Screen,
   acts: readonly (Offer | null)[],
   followed = FOLLOWED,
   isQuiet = false,
-): number {
+): Simulation {
   const { simulation } = fork(screen);
   if (isQuiet) simulation.act({ type: 'workload', rate: 0 });
   function take(offer: Offer | null | undefined): void {
@@ -38,8 +38,21 @@ function costOf(
     take(first && first.kind !== 'kill' && isSafe(first, context) ? first : null);
   }
   wait(simulation, REST);
-  const { writesLost, keysLost, writesAtRisk } = totals(simulation.state);
+  return simulation;
+}
+
+function costOf(...given: Parameters<typeof endOf>): number {
+  const { writesLost, keysLost, writesAtRisk } = totals(endOf(...given).state);
   return writesLost + keysLost + writesAtRisk;
+}
+
+/** How many of the writes acknowledged so far have reached a running master with slots after this act, overwritten or not. */
+function servedAfter(screen: Screen, act: Offer): number {
+  const end = endOf(screen, [act]);
+  const masters = end.survey().nodes.filter(({ process, slots }) => process === 'up' && slots.length > 0);
+  return ledgerRows(end.state, { from: 1, count: Infinity }).filter(
+    ({ at, on }) => at <= screen.run.simulation.now && masters.some(({ name }) => on.includes(name)),
+  ).length;
 }
 
 const isRepair = (offer: Offer): boolean =>
@@ -58,12 +71,18 @@ export function whyUnsafe(screen: Screen, offer: Offer): string | null {
   const idle = Math.min(costOf(screen, [null]), costOf(screen, [null], 0));
   const says = `it has no warning, and leaves ${cost} writes or initial keys lost or at risk`;
   if (idle < cost) return `${says}; waiting leaves ${idle}`;
+  // A write at risk leaves the count when it is overwritten and its last running copy goes. That saves nothing.
+  function savesNothing(other: Offer): boolean {
+    const served = cost <= standing ? servedAfter(screen, offer) : 0;
+    return served > 0 && served === servedAfter(screen, other);
+  }
   // An offer is not to blame if the better act does as well after it as after a pause.
   const better = allOffers(contextOf(screen.run.simulation)).find(
     (other) =>
       isRepair(other) &&
       costOf(screen, [other]) < cost &&
-      costOf(screen, [null, other]) < costOf(screen, [offer, other]),
+      costOf(screen, [null, other]) < costOf(screen, [offer, other]) &&
+      !savesNothing(other),
   );
   return better ? `${says}; "${textOf(better)}" leaves ${costOf(screen, [better])}` : null;
 }
