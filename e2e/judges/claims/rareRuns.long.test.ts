@@ -79,6 +79,8 @@ test.each([
   ['a planned failover that follows a forced one', 567],
   ['an outage that ends between two checks of service', 441],
   ['a master that takes one slot while it loses another', 200_031],
+  ['writes at risk that are overwritten meanwhile', 1_001_010],
+  ['a master whose last slots have migrated atomically', 1_001_023],
 ])('no claim refuses what is true of %s', (_, seed) => {
   expect(checkClaims(runForClaims(seed), claimJudges)).toEqual([]);
 });

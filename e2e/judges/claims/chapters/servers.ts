@@ -174,13 +174,14 @@ export const serverClaims = {
       pause?.for === master &&
       justNow(at, 'writesResumed').some(({ process }) => process === node) &&
       wasElectedAsPlanned(at, master);
-    const gain = notesOf(at, 'promoted', 'becameMaster', 'slotsAssigned').findLast(
+    const gain = notesOf(at, 'promoted', 'becameMaster', 'slotsAssigned', 'slotsTakenOver').findLast(
       (note) => ('owner' in note ? note.owner : note.process) === master,
     );
     return {
       'it is its replica': copies(at, node) === master,
       'it was planned, or not': (how === 'planned') === isPlanned,
-      'its slots were moved away': how !== 'drained' || gain?.type === 'slotsAssigned',
+      'its slots were moved away':
+        how !== 'drained' || gain?.type === 'slotsAssigned' || gain?.type === 'slotsTakenOver',
       'another has taken over':
         how === 'planned' || how === 'drained' || notesOf(at, 'promoted', '+switch-master').length > 0,
       'a sentinel has ordered it, or not':
