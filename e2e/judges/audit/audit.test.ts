@@ -64,11 +64,14 @@ test.each([9, 24, 43, 51, 64, 67])(
   },
 );
 
-test.each([1, 4, 60, 232])('texts that are pasted one by one say what they say together, seed %i', (seed) => {
-  const counts = new Map<string, number>();
-  expect(checkPasting(seed, counts)).toEqual([]);
-  expect(counts.get('two instants')).toBeGreaterThan(0);
-});
+test.each([1, 4, 60, 232, 238])(
+  'texts that are pasted one by one say what they say together, seed %i',
+  (seed) => {
+    const counts = new Map<string, number>();
+    expect(checkPasting(seed, counts)).toEqual([]);
+    expect(counts.get('two instants')).toBeGreaterThan(0);
+  },
+);
 
 test.each([2, 3, 4, 5])('the advice ends a move with all its keys, seed %i', (seed) => {
   const counts = new Map<string, number>();

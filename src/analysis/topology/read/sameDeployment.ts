@@ -23,7 +23,8 @@ const showsGroup = ({ servers }: Topology): boolean =>
 function mustOverlap(earlier: Topology, later: Topology): boolean {
   if (earlier.deployment === 'cluster' || later.deployment === 'cluster')
     return [earlier, later].every(
-      ({ servers }) => servers.some(hasAddress) && servers.every(({ state }) => state !== 'noaddr'),
+      ({ servers }) =>
+        servers.some(hasAddress) && servers.every(({ state, port }) => state !== 'noaddr' && port !== 0),
     );
   if (earlier.watched && later.watched && earlier.watched.name !== later.watched.name) return true;
   const knowsSentinels = ({ sentinels }: Topology): boolean => sentinels.length > 1 && sentinels.every(hasIp);
