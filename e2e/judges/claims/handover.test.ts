@@ -9,7 +9,7 @@ import { clusterJudge } from './cluster';
 import { judged } from './judged';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';
 import { whyDestructive } from './offers/lastCopy';
-import { contextOf, followNextActs, press } from './offers/press';
+import { allOffers, contextOf, followNextActs, press } from './offers/press';
 import { slotlessJudge } from './slotless';
 
 /** The headline and its line in both languages, once their claims hold. */
@@ -73,4 +73,14 @@ describe('FAILOVER with FORCE to a replica that is away', () => {
 test('a spare sentinel that dies does not hide that writes reach no replica', () => {
   const screen = screenAfter(`${watched}; cut n1 | n2 n3; run for=4s; kill s1; run for=4s`);
   expect(headline(screen)).toContain('New writes on n1 reach no replica');
+});
+
+test('no node is offered to follow a master that is handing over', () => {
+  const mastersAfter = (lines: string): readonly string[] =>
+    allOffers(contextOf(screenAfter(lines).run.simulation)).flatMap(({ kind, who, whom }) =>
+      kind === 'follow' && who === 'n6' ? whom : [],
+    );
+  const slow = `${cluster}; link n1 n4 latency=100ms`;
+  expect(mastersAfter(slow)).toContain('n1');
+  expect(mastersAfter(`${slow}; node n4 CLUSTER FAILOVER; run for=150ms`)).toEqual(['n2']);
 });

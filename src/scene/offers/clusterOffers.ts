@@ -140,8 +140,10 @@ function followings(node: ServerView, context: OfferContext): readonly Offer[] {
     !node.relations.agrees
   )
     return [];
+  // A master that hands over may be a replica by the time the command arrives.
   return mastersOf(context)
     .filter((whom) => whom !== node && whom.name !== node.master && hears(node, whom, context))
+    .filter((whom) => !whom.relations.manualFailover)
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'CLUSTER', 'REPLICATE', whom.id)));
 }
 
