@@ -1,7 +1,14 @@
 // Skips a test or a group where it cannot run, and says why.
 import { describe, test } from 'vitest';
 import type { TestOptions } from 'vitest';
-import { NEEDS_LINUX, NEEDS_REDIS, findRedis, isLinux } from '../../scripts/redis.mjs';
+import {
+  NEEDS_LINUX,
+  NEEDS_REDIS,
+  findRedis,
+  findServer,
+  isLinux,
+  needsServer,
+} from '../../scripts/redis.mjs';
 
 type Body = () => void | Promise<void>;
 
@@ -23,3 +30,4 @@ function needing(isThere: boolean, need: string): Runners {
 
 export const onLinux = needing(isLinux, NEEDS_LINUX);
 export const withRedis = needing(findRedis() !== null, NEEDS_REDIS);
+export const withValkey = needing(findServer('valkey-9.1') !== null, needsServer('valkey-9.1'));

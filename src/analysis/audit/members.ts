@@ -207,13 +207,11 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
     link: listed + i < (master.usage?.replicas ?? Infinity) ? null : 'down',
   }));
   const sentinels = sentinelsOf(topology, gaps);
+  // In a FAILOVER, the master copies its replica for a while.
+  const isLoop = looped.includes(master) && master.refusal !== 'handover';
   return {
     deployment: sentinels.length > 0 ? 'sentinel' : 'replication',
-    servers: [
-      { ...master, master: null, refusal: looped.includes(master) ? 'loop' : master.refusal },
-      ...others,
-      ...more,
-    ],
+    servers: [{ ...master, master: null, refusal: isLoop ? 'loop' : master.refusal }, ...others, ...more],
     sentinels,
     ignored: [],
   };

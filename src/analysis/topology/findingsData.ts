@@ -121,6 +121,8 @@ export interface FindingData {
     readonly recovery?: Recovery | null;
     /** A sentinel runs, but its version may refuse a late SENTINEL FAILOVER. */
     readonly cannotForce?: true;
+    /** The former master, which was handing over to this one with FAILOVER. */
+    readonly handsOver?: string;
   };
   /** They run, and reach no majority of the masters. */
   readonly cutOff: { readonly servers: Names };

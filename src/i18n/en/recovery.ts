@@ -61,7 +61,7 @@ const asReplica =
   'Start the old master only with replicaof and the new master’s address in its configuration.';
 
 export const tellSentinels =
-  'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, and set its password and timeouts again; correct the file of a stopped one before it starts.';
+  'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, and set its password and timeouts again. Before a stopped one starts, put the new address in its sentinel monitor line and delete its known-replica lines, or it makes the new master a replica.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `Start ${master} again only after it has been replaced.`;
@@ -108,10 +108,15 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
 }
 
 const doNotForce =
-  'Do not have a Valkey sentinel force the failover: after ten times down-after-milliseconds that fails, and it keeps the sentinel from a failover of its own. Promote by hand if the sentinels do not replace the master.';
+  'Do not have a Valkey sentinel force the failover: once the master has been down for ten times down-after-milliseconds that fails, and keeps the sentinel from a failover of its own. If the sentinels do not replace the master, promote by hand.';
 
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery, files, cannotForce } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files, cannotForce, handsOver } = finding;
+  if (handsOver !== undefined)
+    return {
+      todo: `${handsOver} was handing over to ${master} with FAILOVER, and refuses REPLICAOF until that ends. Check from another host that ${master} does not take writes. Then this makes ${handsOver} the master again.`,
+      afterwards: `Start ${master} only with replicaof and the address of ${handsOver} in its configuration.`,
+    };
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&

@@ -57,7 +57,7 @@ const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 
 const asReplica = '이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요.';
 
 export const tellSentinels =
-  '센티널마다 SENTINEL REMOVE name, SENTINEL MONITOR name ip port quorum 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일을 고치세요.';
+  '센티널마다 SENTINEL REMOVE name, SENTINEL MONITOR name ip port quorum 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일의 sentinel monitor 줄을 새 주소로 고치고 known-replica 줄을 모두 지우세요. 그대로 두면 새 마스터를 레플리카로 만듭니다.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요.`;
@@ -107,7 +107,12 @@ const doNotForce =
   'Valkey 센티널에는 페일오버를 강제하지 마세요. down-after-milliseconds의 10배가 지난 뒤에는 실패하고, 그 센티널은 자동 페일오버도 하지 못하게 됩니다. 센티널이 마스터를 교체하지 않으면 직접 승격하세요.';
 
 export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
-  const { master, replicas, neverSynced, mend, recovery, files, cannotForce } = finding;
+  const { master, replicas, neverSynced, mend, recovery, files, cannotForce, handsOver } = finding;
+  if (handsOver !== undefined)
+    return {
+      todo: `${josa(handsOver, '은/는')} FAILOVER 명령으로 ${master}에 마스터 역할을 넘기던 중이라 REPLICAOF 명령을 거부합니다. ${josa(master, '이/가')} 쓰기를 받지 않는지 다른 호스트에서 확인한 뒤, 아래 명령으로 ${josa(handsOver, '을/를')} 다시 마스터로 만드세요.`,
+      afterwards: `${josa(master, '은/는')} 설정에 replicaof와 ${handsOver}의 주소를 적은 뒤에만 시작하세요.`,
+    };
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
     neverSynced.length > 0 &&

@@ -22,9 +22,14 @@ export function withReportedRole(group: Group): Group {
   };
 }
 
+/** A master in a FAILOVER is a replica only until that ends. */
 export const withReadOnly = (
   servers: Topology['servers'],
   name: string | null,
   { isReplica }: Group,
 ): Topology['servers'] =>
-  servers.map((one) => (isReplica && one.name === name ? { ...one, refusal: 'watchedReplica' } : one));
+  servers.map((one) =>
+    isReplica && one.name === name && one.refusal !== 'handover'
+      ? { ...one, refusal: 'watchedReplica' }
+      : one,
+  );

@@ -76,6 +76,11 @@ export const masterDown: Rule = (facts) =>
       recovery: recoveryOf(facts.layout),
       ...filesOf(facts, name),
     };
+    const handsOver = namesOf(all).find((one) => facts.reported.get(one)?.refusal === 'handover');
+    if (handsOver !== undefined) {
+      const abort = { on: handsOver, argv: ['FAILOVER', 'ABORT'] };
+      return { type: 'masterDown', severity: 'down', ...found, handsOver, mend: [abort] };
+    }
     const mend = forceFailover(facts, replicas);
     if (mend.length > 0 && !canForceLate(facts.layout))
       return { type: 'masterDown', severity: 'down', ...found, cannotForce: true, mend: [] };

@@ -18,7 +18,7 @@ const isLost = (one: Finding): one is Lost =>
 
 /** Null if the finding advises none. */
 function commandOf(finding: Lost, facts: Facts): string | null {
-  if (finding.replicas.length === 0) return null;
+  if (finding.replicas.length === 0 || (finding.type === 'masterDown' && finding.handsOver)) return null;
   const step = finding.mend.find(({ argv }) => argv[1] === 'FAILOVER');
   if (step) return step.argv.join(' ');
   if (finding.type === 'masterDown') return 'REPLICAOF NO ONE';

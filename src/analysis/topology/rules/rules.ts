@@ -10,7 +10,7 @@ import { failureDomains } from '../../audit/fix/domains';
 import type { FailureDomain } from '../../audit/fix/domains';
 import { judge } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
-import { layoutOf } from '../../audit/layout';
+import { directiveOf, layoutOf } from '../../audit/layout';
 import type { Layout } from '../../audit/layout';
 import type { Model } from '../../audit/model';
 import type { Finding, Step } from '../findingsData';
@@ -86,7 +86,11 @@ export function heirsOf(facts: Facts, master: string): readonly PlacedServer[] {
   const measure = measureOf(facts, namesOf(running));
   const dataOf = ({ name }: PlacedServer): number =>
     layout.mayBeEmpty.includes(name) ? -1 : (measure(name) ?? 0);
-  return running.toSorted((a, b) => dataOf(b) - dataOf(a));
+  const rankOf = (one: PlacedServer): number =>
+    facts.isCluster
+      ? 0
+      : Number(directiveOf(one, layout.config, 'replica-priority') ?? 100) || Number.MAX_VALUE;
+  return running.toSorted((a, b) => dataOf(b) - dataOf(a) || rankOf(a) - rankOf(b));
 }
 
 /** Whether enough masters or sentinels run to agree on a failover. */

@@ -48,7 +48,8 @@ type Order = Pick<Task, 'ranges' | 'peer'>;
 /** One `SLOTSRANGE … NODE id` at the beginning of `words`, or an error. */
 function readOrder(call: NodeCall, words: readonly string[], earlier: readonly Order[]): Order | Reply {
   const { cluster } = call.process;
-  if (words[0]?.toLowerCase() !== 'slotsrange') return SYNTAX_ERROR;
+  // valkey-cli sends the word with a NUL at its end, which the server's comparison does not see.
+  if (words[0]?.split('\0', 1)[0]?.toLowerCase() !== 'slotsrange') return SYNTAX_ERROR;
   const ranges = readRanges(cluster, words.slice(1));
   if (!Array.isArray(ranges)) return ranges;
   const slots = slotsIn(ranges);
