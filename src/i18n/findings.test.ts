@@ -89,6 +89,7 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   ],
   priorityZero: barred,
   unsynced: barred,
+  emptyReplica: [true, false].map((isOlder) => ({ replica: 'n4', master: 'n1', isOlder })),
   cannotCopy: (['version', 'masterauth', 'tls'] as const).map((why) => ({
     servers: ['n4'],
     masters: ['n1'],

@@ -150,6 +150,7 @@ export type SettingFinding =
   | 'noPersistence'
   | 'noFailover'
   | 'priorityZero'
+  | 'emptyReplica'
   | 'cannotCopy'
   | 'outOfMemory'
   | 'refusesWrites'

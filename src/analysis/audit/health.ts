@@ -8,7 +8,7 @@ import { sentinelName } from './members';
 import type { Members } from './members';
 import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth';
 import type { SentinelHealth } from './sentinelHealth';
-import { isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
+import { isEmptied, isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
 import { hasNoGoodReplica, usableSentinels } from './symptoms';
 
 type Names = readonly string[];
@@ -29,6 +29,8 @@ export interface Health extends SentinelHealth {
   readonly neverSynced: Names;
   /** Those of them for which the text shows no data. */
   readonly mayBeEmpty: Names;
+  /** Running replicas of a cluster that have none of their master's keys, and that nothing but age or a setting keeps from an election. */
+  readonly emptyReplicas: Names;
   /** Running servers that refuse writes, or would as masters. */
   readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];
   /** One slot for each two masters that move slots. `isMigrating` is false if only the target has begun. */
@@ -58,9 +60,10 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const isRejected = ({ settings }: Server): boolean =>
     hasNoGoodReplica(topology) && settings['replica-priority'] !== '0';
   const doubtful = replicas.filter((one) => runs(one.master) && (one.link !== 'up' || isRejected(one)));
-  const unlinked = doubtful.filter((one) => one.link === 'down' || isRejected(one));
-  const tooOld = unlinked.filter((replica) => isTooOld(replica, topology));
-  const unsure = doubtful.filter((replica) => !tooOld.includes(replica));
+  const empty = replicas.filter((replica) => isEmptied(replica, topology));
+  const unlinked = doubtful.filter((one) => one.link === 'down' || isRejected(one) || empty.includes(one));
+  const sure = unlinked.filter((one) => isTooOld(one, topology) || (empty.includes(one) && isLinkKnown(one)));
+  const unsure = doubtful.filter((replica) => !sure.includes(replica));
   const guessed = unsure.filter((replica) => unlinked.includes(replica));
   const untold = [...guessed, ...unsure].find((replica) => !isLinkKnown(replica));
   const neverSynced = replicas.filter(
@@ -76,6 +79,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     stuck,
     neverSynced: namesOf(neverSynced),
     mayBeEmpty: namesOf(neverSynced.filter((one) => !showsData(one))),
+    emptyReplicas: namesOf(empty),
     abstaining,
     notCounting: notCountingIn(members, dead, gaps),
     ...sentinelHealthOf(topology, members, dead, stuck),
@@ -84,7 +88,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
       names: namesOf(doubtful),
       value: namesOf(unlinked).join(),
       isGuess: guessed.length > 0,
-      alternatives: [namesOf(guessed.length > 0 ? tooOld : doubtful).join()],
+      alternatives: [namesOf(guessed.length > 0 ? sure : doubtful).join()],
       ask: untold ? command('INFO replication', untold.name) : null,
     }),
     refusing: refusingIn(

@@ -65,3 +65,12 @@ export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Confi
     .filter((one) => one.unlinked === 'never' && rankOf(one) > 0 && rankOf(one) < best)
     .map(({ name }) => name);
 }
+
+/** Of one shard of a cluster: the empty replicas of which one is elected. A replica with data has the better rank. */
+export function emptyWinnersAmong(
+  replicas: readonly PlacedServer[],
+  { config, emptyReplicas }: Layout,
+): readonly string[] {
+  const standing = replicas.filter((one) => canTakeOver(one, config)).map(({ name }) => name);
+  return standing.every((name) => emptyReplicas.includes(name)) ? standing : [];
+}

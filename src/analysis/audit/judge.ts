@@ -1,7 +1,7 @@
 // What the rules of Redis decide about a loss. What they leave open is measured in trials.
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17. Boundary: no runs.
 import type { PlacedServer } from '../../engine/servers';
-import { emptyHeirsAmong, firstChoices, judgeHeirs } from './heirs';
+import { emptyHeirsAmong, emptyWinnersAmong, firstChoices, judgeHeirs } from './heirs';
 import type { Refusing } from './heirs';
 import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
@@ -40,7 +40,7 @@ export type Ruling =
       /** Its replicas that still run, and what bars each. */
       readonly barred: readonly { readonly name: string; readonly why: Barrier }[];
     }
-  /** Sentinels promote one of `heirs`, which have never synced. Service returns, without the data. */
+  /** Sentinels promote one of `heirs`, which have never synced, or a cluster elects one that is empty. Service returns, without the data. */
   | { readonly rule: 'emptyHeir'; readonly masters: Names; readonly heirs: Names }
   /** These shards are left with fewer than `need` replicas, so they refuse writes (min-replicas-to-write). */
   | {
@@ -68,7 +68,8 @@ export type Ruling =
   | Refusing;
 
 /** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. restarted: never synced, but has data. */
-export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'restarted';
+export type Barrier =
+  'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'restarted' | 'empty';
 
 /** Some keys cannot be written until a person acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
@@ -165,6 +166,11 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
     return { rule: 'noMajority', voters: who, masters, have, need };
   if (overdue) return { rule: 'overdue', masters, ms: overdue.ms };
   if (heirs.length > 0) return { rule: 'emptyHeir', masters, heirs };
+  const wiped = gone.filter((master) => emptyWinnersAmong(left(master), layout).length > 0);
+  if (wiped.length > 0) {
+    const winners = wiped.flatMap((master) => emptyWinnersAmong(left(master), layout));
+    return { rule: 'emptyHeir', masters: affected(wiped).masters, heirs: winners };
+  }
   const ending = gone.filter((master) => !left(master).some(isHeir));
   if (ending.length > 0) {
     const all = who !== 'masters' || config['cluster-require-full-coverage'];
@@ -175,7 +181,9 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   return { rule: 'open', masters, slots, kind: [voters.size, have, ...counts].join(' ') };
 }
 
-function barrierOf({ config, stuck, unsynced, neverSynced, mayBeEmpty }: Layout, name: string): Barrier {
+function barrierOf(layout: Layout, name: string): Barrier {
+  const { config, stuck, unsynced, neverSynced, mayBeEmpty, emptyReplicas } = layout;
+  if (emptyReplicas.includes(name)) return 'empty';
   if (neverSynced.includes(name)) return mayBeEmpty.includes(name) ? 'neverSynced' : 'restarted';
   if (stuck.includes(name)) return 'stuck';
   if (unsynced.includes(name)) return 'unsynced';

@@ -4,6 +4,7 @@ import type { PlacedServer } from '../../engine/servers';
 import type { Server, Topology } from '../topology';
 import type { Health } from './health';
 import type { ModelSettings } from './settings';
+import { isTooOld } from './staleReplicas';
 
 /** Where no text gives an age that explains why a replica is passed over. It is too old under every timeout that can be tried. */
 const LONG_AGO_SECONDS = 86_400;
@@ -27,11 +28,15 @@ export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlink
   return { ...(unlinked !== undefined && { unlinked }), ...(isFull && { full }) };
 }
 
-function unlinkedFor({ name, master, linkDownSeconds }: Server, known: Known): PlacedServer['unlinked'] {
+function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
+  const { name, master, linkDownSeconds } = server;
   const { deployment, health } = known;
   const limit = oldestSeconds(name, known);
   const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
-  const isBehind = health.unsynced.includes(name) && !known.brieflyUnlinked.includes(name);
+  const mayStand =
+    known.brieflyUnlinked.includes(name) ||
+    (health.emptyReplicas.includes(name) && !isTooOld(server, known.topology));
+  const isBehind = health.unsynced.includes(name) && !mayStand;
   const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
   if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';
   if (!isBarred && !(isBehind && limit < Infinity)) return undefined;

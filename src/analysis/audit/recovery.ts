@@ -39,7 +39,7 @@ export function recoveryOf(layout: Layout, names: readonly string[] = [], only?:
   const shards = (only === undefined ? [...lost] : [only]).flatMap((name) => {
     const master = serving.get(name);
     const heirs = (replicas.get(name) ?? []).filter(
-      (one) => !lost.has(one.name) && !mayBeEmpty.includes(one.name),
+      (one) => !lost.has(one.name) && ![...mayBeEmpty, ...layout.emptyReplicas].includes(one.name),
     );
     return master && heirs.length > 0 ? { master, heirs } : [];
   });

@@ -32,6 +32,18 @@ export function isTooOld(server: Server, topology: Topology): boolean {
   return linkDownSeconds * 1000 > limitMs + PING_PERIOD_MS;
 }
 
+/**
+ * In a cluster, a replica without a link has no keys, and its master has some. An election does not ask for data. Where the
+ * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy.
+ */
+export function isEmptied(replica: Server, topology: Topology): boolean {
+  const { master, usage, link, linkDownSeconds, offset } = replica;
+  if (topology.deployment !== 'cluster' || usage?.keys !== 0 || link === 'up') return false;
+  if (linkDownSeconds === -1 && settingOf(replica, topology, FACTOR) !== '0') return false;
+  const keys = topology.servers.find(({ name }) => name === master)?.usage?.keys;
+  return keys === undefined ? offset === 1 : keys > 0;
+}
+
 /** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */
 function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boolean {
   if (!watched?.downForMs || watched.downAfterMs === null) return false;

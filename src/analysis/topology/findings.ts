@@ -25,6 +25,7 @@ export type * from './findingsData';
 
 /** In the order in which findings of one severity are listed. */
 const rules: readonly Rule[] = [
+  replicas.emptyReplicas,
   masters.failedMasters,
   lostAddresses,
   slots.unownedSlots,
@@ -166,6 +167,7 @@ const anywhere: ReadonlySet<FindingType> = new Set<FindingType>([
   'refusesWrites',
   'unexplained',
   'unsynced',
+  'emptyReplica',
   'replicaDown',
   'fullCoverage',
   'readsWhenDown',

@@ -142,6 +142,8 @@ export interface FindingData {
   readonly priorityZero: Barred;
   /** `heirs`: those that sentinels would promote now, all the same. */
   readonly unsynced: Barred & { readonly heirs?: Names };
+  /** It has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
+  readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
   /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
   readonly cannotCopy: {
     readonly servers: Names;

@@ -27,6 +27,21 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'Sentinels never promote a replica with priority 0.',
     todo: `If you did not mean this, set the default, 100. ${restart}`,
   }),
+  emptyReplica: ({ replica, master, isOlder, severity }) => ({
+    title: `${replica} is empty, and can be elected in place of ${master}`,
+    cost: `If it is, all data of this shard is lost: ${master} returns as its replica, and deletes its own keys.`,
+    rule: 'A replica drops its data before it loads a full copy. An election asks how long its link has been down, not whether it has keys.',
+    todo: `Bar ${replica} from failovers now.`,
+    afterwards: [
+      severity === 'down'
+        ? `Copy the data files of ${master}. Start it again only if ROLE on ${replica} shows that this is still a replica, or a replica with the keys has taken over.`
+        : `Without another replica, ${master} is then not replaced if it fails.`,
+      isOlder
+        ? `Then upgrade ${replica} to the version of ${master}, whose snapshots it may be unable to read.`
+        : `The log of ${replica} says why it does not sync.`,
+      'Set the value back to no once it shows master_link_status:up and has the keys.',
+    ].join(' '),
+  }),
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)} may be unable to read the snapshots of ${masters.length > 0 ? names(masters) : 'a replica'}: the versions differ`,
@@ -35,7 +50,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     }[why],
     cost:
       masters.length > 0
-        ? 'Once its link breaks, such a replica may never be in sync again, and then cannot take over.'
+        ? `Once its link breaks, such a replica may never be in sync again${why === 'version' ? '. It can drop its data for a copy that it cannot read, and still be promoted.' : ', and then cannot take over.'}`
         : 'After a failover, such a master may never sync as a replica, and its successor then lacks one.',
     rule: {
       version:

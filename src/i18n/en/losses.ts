@@ -69,7 +69,8 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
 }
 
 function stopping(audit: Audit, { ruling, cases }: Loss, until: string): string {
-  if (ruling.rule === 'emptyHeir') return 'An empty replica may take over, and all data is then lost.';
+  if (ruling.rule === 'emptyHeir')
+    return `An empty replica may take over, and all data${audit.model.config.deployment === 'cluster' ? ' of its shard' : ''} is then lost.`;
   const extent = extentOf(audit.layout, ruling);
   if (extent === 'all') return `Down ${until}.`;
   if (extent === 'someKeys') return `Some keys are down ${until}.`;

@@ -37,6 +37,7 @@ const barriers: Readonly<Record<Barrier, readonly [string, string]>> = {
   noFailover: ['is set not to fail over', 'are set not to fail over'],
   priority: ['has replica-priority 0', 'have replica-priority 0'],
   unsynced: ['is not in sync', 'are not in sync'],
+  empty: ['is empty', 'are empty'],
   neverSynced: ['has never synced since it started', 'have never synced since they started'],
   restarted: ['has not synced since it was restarted', 'have not synced since they were restarted'],
   stuck: [
@@ -98,6 +99,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       return noReplica(ruling);
     case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `${they(ruling.heirs, ...barriers.empty)}, and can be elected all the same. The old master then returns as a replica, and deletes its keys.`;
       return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       if (ruling.byMigration)
@@ -153,10 +156,14 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
         return `Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty. ${countFirst('such a replica')}`;
+      if (ruling.barred.some(({ why }) => why === 'empty'))
+        return 'Start the lost servers again, with their data. Do not promote an empty replica: the other servers of its shard would delete their keys.';
       return ruling.barred.length > 0
         ? `Start the lost servers again. If a master does not come back, ${checkReplicas} by hand. It may lack recent writes.`
         : 'Start the lost servers again. Only what they saved to disk is left.';
     case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `Set cluster-replica-no-failover yes on ${few(ruling.heirs)} until a full copy has succeeded, and upgrade a replica that is older than its master. After such a failover, do not start the old master: copy its files, which may have the only copy.`;
       return `Set replica-priority 0 on ${few(ruling.heirs)} until the first sync has ended, and check masterauth and the network. After such a failover, copy the old master’s files before you start it again.`;
     case 'minReplicas':
       return ruling.byMigration

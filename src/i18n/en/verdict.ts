@@ -30,6 +30,9 @@ const capital = (text: string): string => text.charAt(0).toUpperCase() + text.sl
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? 'your cluster' : 'your Redis';
 
+const allData = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
+
 /** What stops, and whether it is a plural. */
 function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
   const extent = extentOf(audit.layout, ruling);
@@ -61,7 +64,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when}, all data can be lost`, line: whyOf(audit, loss) };
+    return { title: `${when}, ${allData(audit)} can be lost`, line: whyOf(audit, loss) };
   const [what, isMany, state] = stopped(audit, ruling);
   const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
@@ -74,7 +77,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
   if (losesData(loss))
     return {
-      title: `If ${two} fail at once, all data can be lost`,
+      title: `If ${two} fail at once, ${allData(audit)} can be lost`,
       line: sentences(
         pairs === 1
           ? `One pair can cause that: ${lost(loss)}.`
@@ -96,7 +99,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
       pairs === 1 ? `One pair does: ${lost(loss)}.` : `${number(pairs)} pairs do, such as ${lost(loss)}.`,
       whyOf(audit, loss),
       others > 0 &&
-        `With ${counted(others, 'other pair')}, an empty replica can take over and all data can be lost.`,
+        `With ${counted(others, 'other pair')}, an empty replica can take over and ${allData(audit)} can be lost.`,
     ),
   };
 }
@@ -104,7 +107,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${they(ruling.masters, 'is', 'are')} down, and the failover can lose all data`,
+      title: `${they(ruling.masters, 'is', 'are')} down, and the failover can lose ${allData(audit)}`,
       line: because(audit, ruling),
     };
   const [what, isMany, state] = stopped(audit, ruling);

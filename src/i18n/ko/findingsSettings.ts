@@ -26,6 +26,21 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: '센티널은 우선순위가 0인 레플리카를 승격하지 않습니다.',
     todo: `의도한 설정이 아니라면 기본값인 100으로 바꾸세요. ${restart}`,
   }),
+  emptyReplica: ({ replica, master, isOlder, severity }) => ({
+    title: `빈 레플리카 ${replica}의 승격 위험(마스터 ${master})`,
+    cost: `승격되면 이 샤드의 데이터가 모두 유실됩니다. ${master}도 그 레플리카로 복귀하면서 자신의 키를 삭제합니다.`,
+    rule: '레플리카는 전체 동기화 데이터를 읽기 전에 기존 데이터를 지웁니다. 선거에서는 연결이 끊긴 시간만 따지고 키가 있는지는 확인하지 않습니다.',
+    todo: `지금 바로 ${replica}의 승격을 막으세요.`,
+    afterwards: [
+      severity === 'down'
+        ? `${master}의 데이터 파일을 복사해 두세요. ${replica}의 ROLE 결과가 여전히 레플리카이거나 키가 있는 레플리카가 승격된 경우에만 다시 시작하세요.`
+        : `다른 레플리카가 없다면 그동안은 ${master}에 장애가 나도 페일오버되지 않습니다.`,
+      isOlder
+        ? `그다음 스냅샷을 읽을 수 있도록 ${replica}의 버전을 ${master}의 버전으로 올리세요.`
+        : `동기화되지 않는 이유는 ${replica}의 로그에서 확인하세요.`,
+      'master_link_status:up 표시가 나오고 키가 채워지면 설정을 no 값으로 되돌리세요.',
+    ].join(' '),
+  }),
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)}에서 버전이 다른 ${masters.length > 0 ? names(masters) : '레플리카'}의 스냅샷을 읽지 못할 수 있음`,
@@ -34,7 +49,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     }[why],
     cost:
       masters.length > 0
-        ? '연결이 한 번 끊기면 다시 동기화하지 못할 수 있고, 그러면 승격될 수 없습니다.'
+        ? `연결이 한 번 끊기면 다시 동기화하지 못할 수 있고, ${why === 'version' ? '기존 데이터를 지운 채 승격될 수도 있습니다.' : '그러면 승격될 수 없습니다.'}`
         : '페일오버 뒤에 레플리카로 동기화하지 못할 수 있고, 그러면 새 마스터에 레플리카가 부족해집니다.',
     rule: {
       version: '스냅샷 형식이 더 새롭거나 Redis와 Valkey 중 한쪽에만 있는 형식이면 전체 동기화가 실패합니다.',

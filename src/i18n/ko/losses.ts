@@ -65,7 +65,7 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
 
 const stopping = (audit: Audit, { ruling, cases }: Loss, until: string): string =>
   ruling.rule === 'emptyHeir'
-    ? '빈 레플리카가 승격되어 데이터가 모두 유실될 수 있습니다.'
+    ? `빈 레플리카가 승격되어 ${audit.model.config.deployment === 'cluster' ? '그 샤드의 ' : ''}데이터가 모두 유실될 수 있습니다.`
     : sentences(
         `${until} ${stopped(audit, ruling, cases.length === 1)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}.`,
         extentOf(audit.layout, ruling) === 'slots' && '나머지는 계속 동작합니다.',

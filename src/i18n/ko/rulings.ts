@@ -42,6 +42,7 @@ export const kinds: Readonly<Record<Loss['of'], string>> = {
 const barriers: Readonly<Record<Barrier, string>> = {
   noFailover: '페일오버하지 않도록 설정돼 있습니다',
   priority: 'replica-priority가 0입니다',
+  empty: '비어 있습니다',
   unsynced: '동기화되지 않았습니다',
   neverSynced: '시작한 뒤 한 번도 동기화되지 않았습니다',
   restarted: '재시작한 뒤 동기화되지 않았습니다',
@@ -100,6 +101,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       return noReplica(ruling);
     case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `${josa(few(ruling.heirs), '은/는')} 비어 있는데도 승격될 수 있습니다. 그러면 이전 마스터는 레플리카로 복귀하면서 자신의 키를 삭제합니다.`;
       return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
       if (ruling.byMigration)
@@ -158,10 +161,14 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'noReplica':
       if (ruling.barred.some(({ why }) => why === 'neverSynced'))
         return `masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요. ${countFirst('그런 레플리카')}`;
+      if (ruling.barred.some(({ why }) => why === 'empty'))
+        return '종료된 서버를 기존 데이터로 다시 시작하세요. 빈 레플리카를 승격하면 같은 샤드의 다른 서버도 키를 삭제하므로 승격하지 마세요.';
       return ruling.barred.length > 0
         ? `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`
         : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
     case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`;
       return `첫 동기화가 끝날 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크를 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
     case 'minReplicas':
       return ruling.byMigration

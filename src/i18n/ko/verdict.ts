@@ -62,7 +62,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when} 데이터가 모두 유실될 수 있습니다`, line: whyOf(audit, loss) };
+    return { title: `${when} ${dataOf(audit)}가 모두 유실될 수 있습니다`, line: whyOf(audit, loss) };
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
   return {
     title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
@@ -76,10 +76,10 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
   const otherwise = losesData(loss)
     ? `${subjectOf(audit)}가 중단`
-    : '빈 레플리카가 승격되어 데이터가 모두 유실';
+    : `빈 레플리카가 승격되어 ${dataOf(audit)}가 모두 유실`;
   return {
     title: losesData(loss)
-      ? `${two} 나면 데이터가 모두 유실될 수 있습니다`
+      ? `${two} 나면 ${dataOf(audit)}가 모두 유실될 수 있습니다`
       : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
     line: sentences(
       `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
@@ -89,10 +89,13 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   };
 }
 
+const dataOf = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? '샤드의 데이터' : '데이터';
+
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${few(ruling.masters)}에 장애가 났고, 페일오버로 데이터가 모두 유실될 수 있습니다`,
+      title: `${few(ruling.masters)}에 장애가 났고, 페일오버로 ${dataOf(audit)}가 모두 유실될 수 있습니다`,
       line: because(audit, ruling),
     };
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;

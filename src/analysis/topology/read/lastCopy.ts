@@ -58,7 +58,8 @@ export function withKeyCounts(
   const data = dataIn(placed, found);
   return servers.map((server, index) => {
     const own = data.get(index);
-    if (!own || server.role !== 'replica' || own.fields.get('loading') === '1') return server;
+    const isWanted = server.role === 'replica' || deployment === 'cluster';
+    if (!own || !isWanted || own.fields.get('loading') === '1') return server;
     const keys = [...own.keys.values()].reduce((sum, count) => sum + count, 0);
     const isCounted = keys > 0 || own.isWhole || (deployment === 'cluster' && own.keys.has(0));
     return isCounted ? { ...server, usage: { ...server.usage, keys } } : server;

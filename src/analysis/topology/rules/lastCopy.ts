@@ -6,6 +6,7 @@ import type { Facts } from './rules';
 
 /** Their remedies only look, or concern sentinels or other shards: the shard of the last copy has a running master and replica. */
 const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
+  'emptyReplica',
   'failedMaster',
   'lostAddress',
   'podDown',

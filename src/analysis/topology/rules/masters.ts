@@ -3,6 +3,7 @@
 import type { PlacedServer } from '../../../engine/servers';
 import { verdictOf } from '../../audit/audit';
 import { allowStep } from '../../audit/fix/commands';
+import { emptyWinnersAmong } from '../../audit/heirs';
 import { isIdGone } from '../../audit/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../../audit/inferredSlots';
 import { canForceLate, canTakeOver } from '../../audit/layout';
@@ -42,6 +43,10 @@ function areUneven(facts: Facts, master: string): boolean {
 export const failedMasters: Rule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
+    // The finding about the empty replica says how to stop that failover.
+    .filter(
+      ({ name }) => !canElect(facts) || emptyWinnersAmong(heirsOf(facts, name), facts.layout).length === 0,
+    )
     .toSorted((a, b) => Number(areUneven(facts, b.name)) - Number(areUneven(facts, a.name)))
     .map(({ name, slots }) => {
       const replicas = heirsOf(facts, name);

@@ -70,8 +70,26 @@ export const noFailover: Rule = (facts) => {
   return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend }];
 };
 
+const isEmptyAndStands = ({ model }: Facts, replica: PlacedServer): boolean =>
+  model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
+
+export const emptyReplicas: Rule = (facts) =>
+  [...facts.layout.serving.keys()].flatMap((master) =>
+    namesOf(heirsOf(facts, master).filter((one) => isEmptyAndStands(facts, one))).map((replica): Finding => ({
+      type: 'emptyReplica',
+      severity: facts.runs(master) ? 'risk' : 'down',
+      replica,
+      master,
+      isOlder: obstaclesIn(facts, replica, master).includes('version'),
+      mend: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
+    })),
+  );
+
 export const unsynced: Rule = (facts) => {
-  const found = barred(facts, ({ name }) => facts.model.unsynced.includes(name));
+  const found = barred(
+    facts,
+    (one) => facts.model.unsynced.includes(one.name) && !isEmptyAndStands(facts, one),
+  );
   const chosen = mastersOf(facts).flatMap(({ name }) => firstChoices(heirsOf(facts, name), facts.layout));
   const isWatched = facts.model.config.deployment === 'sentinel';
   const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));

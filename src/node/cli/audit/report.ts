@@ -58,6 +58,7 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
 }
 
 const LOST: readonly Finding['type'][] = [
+  'emptyReplica',
   'failedMaster',
   'masterDown',
   'lostAddress',
