@@ -40,7 +40,7 @@ test.each([2, 4, 6])('no empty or stale replica is promoted, seed %i', (seed) =>
   expect(counts.get('findings')).toBeGreaterThan(0);
 });
 
-test.each([1, 2, 3, 4])('a replica that was restarted with its data is not wiped, seed %i', (seed) => {
+test.each([1, 2, 3, 4, 241])('a replica that was restarted with its data is not wiped, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkReloadedReplicas(seed, counts).map(({ kind }) => kind)).toEqual([]);
   expect(counts.get('findings')).toBeGreaterThan(0);

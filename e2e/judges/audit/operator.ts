@@ -1,5 +1,6 @@
 // A person who follows advice to the letter: sentence by sentence, and a second choice only while the service is still down.
 // Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
+import { DEFAULT_VERSION } from '../../../src/engine';
 import type { Instant, ServerView, Simulation } from '../../../src/engine';
 import { serversOf as serversIn } from '../../../src/engine/checkers/world';
 import { formatReply } from '../../../src/runs/rediscli';
@@ -71,8 +72,12 @@ function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
   const leader = sentence.includes('replicaof') ? leaderOf(scene) : undefined;
   const named = sentence.split(/,? /).flatMap((word) => nameOf(word) ?? []);
   const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));
-  for (const { name } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
-    act(scene, `restart ${name}`);
+  for (const { name, version } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
+    const isOlder = leader && version === DEFAULT_VERSION && leader.version !== version;
+    act(
+      scene,
+      `restart ${name}${isOlder && sentence.includes('upgrade it first') ? ` version=${leader.version}` : ''}`,
+    );
     if (!leader || !name.startsWith('n')) continue;
     // REPLICAOF stands for a line of its configuration. The first command after a power cut only finds the old connection dead.
     send(scene, name, 'PING');

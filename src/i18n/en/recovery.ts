@@ -58,7 +58,7 @@ const byHand = 'REPLICAOF NO ONE on it. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
 const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
 const asReplica =
-  'Start the old master only with replicaof and the new master’s address in its configuration.';
+  'Start the old master only with replicaof and the new master’s address in its configuration, and upgrade it first if the new master has a newer version.';
 
 export const tellSentinels =
   'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, and set its password and timeouts again. Before a stopped one starts, put the new address in its sentinel monitor line and delete its known-replica lines, or it makes the new master a replica.';
