@@ -8,8 +8,9 @@ export function unsaidLoss(known: Known, writesLost: number, say: (known: Known)
   const said = JSON.stringify(say(known));
   const unsaid = (count: 'lost' | 'keysLost' | 'atRisk', all = known[count]): number =>
     all > 0 && JSON.stringify(say({ ...known, [count]: known[count] + 1 })) === said ? all : 0;
-  // A sentence about writes at risk is silent about those that an earlier incident lost.
-  const lost = known.lost === 0 && known.atRisk > 0 ? writesLost : unsaid('lost', writesLost);
+  // A sentence about writes at risk or initial keys is silent about the writes that an earlier incident lost.
+  const lost =
+    known.lost === 0 && known.atRisk + known.keysLost > 0 ? writesLost : unsaid('lost', writesLost);
   const [keysLost, atRisk] = [unsaid('keysLost'), unsaid('atRisk')];
   if (lost + keysLost + atRisk === 0) return null;
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
