@@ -54,10 +54,20 @@ const condition: Claim<'condition'> = (said, at, before) => {
   };
 };
 
+/** The ledger sees the exit of a server at the next event. The page shows tenths of a second, µs. */
+const SAME_TIME = 100_000;
+
+function lostAt({ run, chapter }: Parameters<Claim<'keysLost'>>[1], node: string): number {
+  const exit = run.notes.findLast(
+    ({ type, process, at }) => type === 'exited' && process === node && at <= chapter.at,
+  );
+  return exit && chapter.at - exit.at < SAME_TIME ? exit.at : chapter.at;
+}
+
 /** The judge of initial keys checks the figures. */
 const keysLost: Claim<'keysLost'> = ({ node }, at, before) => ({
   'that server had keys just before':
-    before !== undefined || hasData(replayed(at, Math.max(0, at.chapter.at - 1)), node),
+    before !== undefined || hasData(replayed(at, Math.max(0, lostAt(at, node) - 1)), node),
 });
 
 const claims: Claims = {

@@ -215,7 +215,7 @@ export const outcomeClaims = {
     now: ({ node, master }, screen) => ({
       ...copies(node, master, screen),
       'a command moved its last slot': ancestryOf(screen, lastNote(screen, node, 'demoted'), 3).some(
-        ({ type }) => type === 'slotsAssigned' || type === 'epochBumped',
+        ({ type }) => type === 'slotsAssigned' || type === 'slotsTakenOver' || type === 'epochBumped',
       ),
     }),
   },
