@@ -164,7 +164,10 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
     reaches(histories, extent, other) &&
     other.local.every((mark) => includes(histories, extent, mark)) &&
     extent.erased.every((erasure) => other.erased.includes(erasure));
-  const isGone = (extent: Extent): boolean => !now.some((other) => covers(other, extent));
+  // Its files are leftovers for slots that it has just given up.
+  const hasGivenUp = before.erased !== server.erased && server.erased.at(-1)?.told !== undefined;
+  const isGone = (extent: Extent): boolean =>
+    !(hasGivenUp && extent === before ? now.slice(0, 1) : now).some((other) => covers(other, extent));
   const had = [...memory, ...files].filter(isGone);
   if (had.length === 0) return null;
   return { index, way: wayOf(before, server), had, disk: memory.some(isGone) ? null : before.disk };

@@ -1,9 +1,10 @@
 // A write is lost when its last copy is gone: no server has it in memory or on its disk, and it is not on its way to one.
 // Source: SPEC W3, W4. Boundary: looks at all servers when one of them has lost something, and changes none.
+import type { Extent } from '../server/persistence/shapes';
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
-import { extentsOf, storesOf } from './copies';
-import { holds } from './histories';
+import { extentsOf, memoryOf, storesOf } from './copies';
+import { holds, includes } from './histories';
 import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { countLostKeys } from './preloaded';
@@ -70,8 +71,17 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
 
 /** Whether any server has a write, in memory or on its disk. */
 function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
-  const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
-  return (write) => extents.some((extent) => isAmong(ledger, extent, write));
+  const copies = serversOf(world).flatMap(({ server }) =>
+    extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
+  );
+  /** W3. The server has given up the key's slot since it wrote this file, and its stream has the deletion. */
+  const isLeftover = (memory: Extent | null, write: Write): boolean =>
+    memory !== null &&
+    memory.erased.some(({ told }) => told !== undefined) &&
+    includes(ledger.histories, memory, write) &&
+    !isAmong(ledger, memory, write);
+  return (write) =>
+    copies.some(({ extent, memory }) => isAmong(ledger, extent, write) && !isLeftover(memory, write));
 }
 
 /** W5. Whether a server still has the write under another key, because only a replica has renamed its value. */

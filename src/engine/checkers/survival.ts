@@ -83,12 +83,15 @@ export function checkSurvival({ written, lost }: Survival, world: Observed, { ro
   return wrong;
 }
 
-/** Its client has sent it twice, so that the first request counts again. Or another version would load a file that has it (W3). */
+/** Its client has sent it twice, so that the first request counts again. Or it is in a file that does not count (W3). */
 const mayReturn = (world: Observed, write: Write): boolean =>
   isComing(world, write) ||
   serversOf(world).some(({ server }) => {
-    const file = forsakenFile(server);
-    return file !== null && versionIn(file.dataset, write) === versionAt(write);
+    const { rdb, aof } = server.persistence.disk;
+    const isGivenUp = server.erased.some(({ told, slots }) => told && slots?.includes(write.slot ?? -1));
+    return (isGivenUp ? [rdb, aof] : [forsakenFile(server)]).some(
+      (file) => file && versionIn(file.dataset, write) === versionAt(write),
+    );
   });
 
 /** A later write without a reply may have overwritten it on the master that carried it out. */

@@ -31,7 +31,8 @@ export function slotMoves(run: RunState, nodes: readonly SeenNode[]): ReadonlyMa
   const moves = new Map<number, SlotMove>();
   const add = (source: number | undefined, target: number | undefined, isResharded: boolean): void =>
     void moves.set(source ?? -1, { movesSlotsTo: run.processes[target ?? -1]?.name ?? null, isResharded });
-  for (const { index, cluster } of nodes) {
+  for (const { index, cluster, status } of nodes) {
+    if (status === 'dead') continue; // its marks outlast a move that the others have finished
     for (const { peer } of openAt(cluster).migrating.values()) add(index, run.claims.get(peer), false);
     for (const { peer } of openAt(cluster).importing.values()) add(run.claims.get(peer), index, false);
   }

@@ -111,7 +111,9 @@ export const summaries: ChapterTexts['summaries'] = {
   loaded: {
     title: ({ node, keys }) => `${josa(node, '이/가')} 키 ${number(keys)}개를 복구했습니다`,
     line: ({ from }) =>
-      from === 'rdb' ? 'RDB 파일에서 읽었습니다. 저장 이후의 쓰기는 없습니다.' : 'AOF에서 읽었습니다.',
+      from === 'rdb'
+        ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
+        : 'AOF에서 읽었습니다.',
   },
   ended: {
     title: ({ node, how, ending }) =>

@@ -70,6 +70,22 @@ test.each(['redis-8.8', 'valkey-9.1'])(
   },
 );
 
+test('the marks of the dead source do not keep the finished move open', () => {
+  const finish = `node n2 CLUSTER SETSLOT ${SLOT} NODE <n6>; operator move-slots n6 ${SLOT} --cluster-from n6 --cluster-to n2`;
+  const { look } = screenAfter(`${halfMoved('redis-8.8', 'n3')}; ${finish}; run for=5s`);
+  expect(look.nodes.find(({ name }) => name === 'n2')).toMatchObject({
+    slots: expect.arrayContaining([[SLOT, SLOT]]) as unknown,
+  });
+  expect(headlineOf(look, en).headline).not.toMatch(/is open/);
+});
+
+test('a key that is deleted with its slot is lost, although an old file of that server has it', () => {
+  const taken = `node n2 CLUSTER SETSLOT ${SLOT} IMPORTING <n3>; node n2 CLUSTER SETSLOT ${SLOT} NODE <n2>`;
+  const world = cluster.replace('rate=10', 'rate=0 version=valkey-9.1');
+  const { run } = screenAfter(`${world}; node n3 SET cart a; run for=1s; node n6 SAVE; ${taken}; run for=5s`);
+  expect(run.simulation.survey().totals).toMatchObject({ writesLost: 1, writesAtRisk: 0 });
+});
+
 test('the heir of the target has the moved keys', () => {
   const { simulation } = screenAfter(halfMoved('redis-7.0', 'n2')).run;
   expect(nextOffers(contextOf(simulation), null)).toContainEqual(
