@@ -64,7 +64,7 @@ test.each([9, 24, 43, 51, 64, 67])(
   },
 );
 
-test.each([1, 4, 60, 232, 238])(
+test.each([1, 4, 60, 232, 238, 265])(
   'texts that are pasted one by one say what they say together, seed %i',
   (seed) => {
     const counts = new Map<string, number>();

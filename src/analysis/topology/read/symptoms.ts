@@ -54,6 +54,10 @@ function inClusterInfo(info: Info, { servers, read }: Known, lone: number): read
     const count = toCount(fields.get(name)) ?? listed;
     return read.includes('CLUSTER NODES') ? count !== listed : count > listed;
   };
+  // Gossip leaves out nodes without an address, so a node that has joined later does not know them.
+  const ghosts = servers.filter(
+    ({ state, hasNoAddress, slots }) => (state === 'noaddr' || hasNoAddress) && slots.length === 0,
+  ).length;
   const isFailing = (name: string): boolean => isUnflagged && Number(fields.get(name)) > 0;
   const checks: readonly (readonly [Symptom['kind'], string, (name: string) => boolean])[] = [
     ['clusterDown', 'cluster_state', (name) => fields.get(name) === 'fail'],
@@ -62,7 +66,10 @@ function inClusterInfo(info: Info, { servers, read }: Known, lone: number): read
     [
       'count',
       'cluster_known_nodes',
-      (name) => differs(name, servers.length) && differs(name, servers.length - lone),
+      (name) =>
+        differs(name, servers.length) &&
+        differs(name, servers.length - lone) &&
+        toCount(fields.get(name)) !== servers.length - ghosts,
     ],
     ['count', 'cluster_size', (name) => differs(name, owners.length)],
   ];
