@@ -1,4 +1,6 @@
 // Advice for a slot that is half moved, and the program that it names.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingsOf } from '../analysis/topology/findings';
 import { id } from '../analysis/topology/testdata/reading';
@@ -8,6 +10,9 @@ import { findingText, placeOf } from './findings';
 import { findings as korean } from './ko/findings';
 import { audited } from './testdata/audited';
 import { wrongIn } from './testdata/wrong';
+
+const folder = join(import.meta.dirname, '../analysis/topology/testdata/incidents');
+const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
 
 const RANGES = ['0-5460', '5461-10922', '10923-16383'];
 const [LEAVING, COMING] = [`[3300->-${id(2)}]`, `[3300-<-${id(1)}]`];
@@ -31,6 +36,7 @@ function advice(...texts: readonly string[]) {
     moves: moves.map(({ from, to, successor }) => [from, to, successor]),
     steps,
     commands: steps.map(({ on, argv }) => `${on}> ${argv.join(' ')}`),
+    shapes: steps.map(({ on, argv }) => `${on}> ${argv.join(' ').replace(/ \w{40}$/, '')}`),
     todo: moves.map((move) => findingText(findings, move).todo).join(' '),
   };
 }
@@ -50,10 +56,66 @@ test('a mark that no text shows is set before any key moves', () => {
   expect(advice(view(2, COMING)).commands[0]).toBe(`7001> CLUSTER SETSLOT 3300 MIGRATING ${id(2)}`);
 });
 
-test('--cluster fix comes with a warning where the source is not the owner', () => {
-  const { commands, todo } = advice(view(2, `[3300-<-${id(3)}]`));
-  expect(commands).toEqual(['null> redis-cli --cluster fix 127.0.0.1:7001']);
+test('--cluster fix comes with a warning where two masters import the slot', () => {
+  const { commands, todo } = advice(view(2, COMING), view(3, COMING));
+  expect([...new Set(commands)]).toEqual(['null> redis-cli --cluster fix 127.0.0.1:7001']);
   expect(todo).toMatch(/--cluster fix can delete.*SAVE/);
+});
+
+test('after a failover of the source, keys can be missing now, and the others move from its heir', () => {
+  const text = file('replaced-source');
+  expect(audited(text).title).toBe('Keys of slot 3300 can be missing now');
+  expect(findingsOf(audited(text).model)[0]).toMatchObject({ type: 'openSlots', severity: 'down' });
+  expect(advice(text).shapes).toEqual([
+    '21301> CLUSTER SETSLOT 3300 IMPORTING',
+    '21303> CLUSTER SETSLOT 3300 MIGRATING',
+    '21303> CLUSTER GETKEYSINSLOT 3300 100',
+    '21303> MIGRATE 127.0.0.1 21301 "" 0 5000 REPLACE KEYS <keys>',
+  ]);
+});
+
+test.each(['import-views', 'import-views-8.8'])('%s: the same while the old source is dead', (name) => {
+  const { shapes, todo } = advice(file(name));
+  expect(shapes.join()).toMatch(/IMPORTING.*MIGRATING.*GETKEYSINSLOT.*MIGRATE /);
+  expect(todo).toMatch(/^First send CLUSTER SETSLOT 3300 STABLE/);
+  expect(audited(file(name)).line).not.toContain('run redis-cli --cluster fix');
+});
+
+test.each([3, 4, 9])('the keys come from the owner, although the mark names node %d', (named) => {
+  const text = view(2, `[3300-<-${id(named)}]`);
+  expect(advice(text).commands.slice(0, 2)).toEqual([
+    `7002> CLUSTER SETSLOT 3300 IMPORTING ${id(1)}`,
+    `7001> CLUSTER SETSLOT 3300 MIGRATING ${id(2)}`,
+  ]);
+  expect(audited(text).verdict.type).toBe('reportedDown');
+  // An owner that migrates the slot sends clients on.
+  expect(audited(text, view(1, LEAVING)).verdict.type).toBe('fatal');
+  expect(advice(text, view(1, LEAVING)).moves).toHaveLength(1);
+});
+
+test('a mark that is left when the target has the slot is only taken away', () => {
+  expect(advice(view(3, `[3300->-${id(1)}]`)).commands).toEqual(['7003> CLUSTER SETSLOT 3300 STABLE']);
+  expect(advice(view(1, `[3300-<-${id(3)}]`)).commands).toEqual(['7001> CLUSTER SETSLOT 3300 STABLE']);
+});
+
+test.each([
+  ['older-target', '21327', '21325'],
+  ['older-target-valkey', '21351', '21349'],
+])('[R27] %s: a move that the target cannot read is undone', (name, source, target) => {
+  const { commands, todo } = advice(file(name));
+  expect(commands).toEqual([
+    `${source}> CLUSTER SETSLOT 3300 STABLE`,
+    `${target}> CLUSTER GETKEYSINSLOT 3300 100`,
+    `${target}> MIGRATE 127.0.0.1 ${source} "" 0 5000 KEYS <keys>`,
+  ]);
+  expect(todo).toMatch(/DUMP payload version.*Only then send CLUSTER SETSLOT 3300 STABLE.*upgrade/);
+});
+
+test('[R27] a newer target reads the keys of 7.0', () => {
+  const swapped = file('older-target').replace(/(?<=redis_version:)\S+/g, (old) =>
+    old.startsWith('7') ? '8.8.0' : '7.0.15',
+  );
+  expect(advice(swapped).todo).toContain('SETSLOT 3300 NODE');
 });
 
 test.each([
@@ -66,8 +128,8 @@ test.each([
 });
 
 test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey-cli after "%s"', (sign) => {
-  const { steps, todo } = advice(sign, view(2, `[3300-<-${id(3)}]`));
-  expect(steps.map((step) => [step.argv[0], placeOf(step)])).toEqual([['valkey-cli', 'shell']]);
+  const { steps, todo } = advice(sign, view(2, COMING), view(3, COMING));
+  expect(steps.map((step) => [step.argv[0], placeOf(step)])).toContainEqual(['valkey-cli', 'shell']);
   expect(todo).not.toContain('redis-cli');
   const audit = audited(sign, view(1).replace('0-5460', '0-5000'));
   expect(yours.remedyNow(audit)).toMatch(/^valkey-cli --cluster fix/);

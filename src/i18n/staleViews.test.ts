@@ -31,7 +31,8 @@ test.each([
 ])('%s: the importing master is down, and its slot is to be closed', (name, on) => {
   const audit = audited(file(name));
   expect(audit.title).toBe(`The keys of ${on} are down now`);
-  expect(audit.steps).toMatchObject([{ on, argv: ['CLUSTER', 'SETSLOT', '3300', 'STABLE'] }]);
+  expect(audit.steps[0]).toMatchObject({ on, argv: ['CLUSTER', 'SETSLOT', '3300', 'STABLE'] });
+  expect(audit.steps.slice(1).map(({ argv }) => argv[3])).toEqual(['IMPORTING', 'MIGRATING', '100', '""']);
   expect(audit.model.topology.unread).toEqual([]);
   expect(audit.line).not.toContain('guess');
   expect(korean.verdict(audit).line).toContain('SETSLOT 3300 STABLE');

@@ -1,6 +1,6 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
-import { checkOpenSlot } from './openSlot';
+import { checkOpenSlot, checkUndoneMove } from './openSlot';
 import { checkPasting } from './pasting';
 import {
   checkDeadShard,
@@ -77,6 +77,10 @@ test.each([2, 3, 4, 5])('the advice ends a move with all its keys, seed %i', (se
   const counts = new Map<string, number>();
   expect(checkOpenSlot(seed, counts)).toEqual([]);
   expect(counts.get('in order')).toBeGreaterThan(0);
+});
+
+test.each([1, 2])('[R27] a move to an older target is undone without loss, seed %i', (seed) => {
+  expect(checkUndoneMove(seed)).toEqual([]);
 });
 
 test.each([207, 210])('what is said of the versions is true, seed %i', (seed) => {

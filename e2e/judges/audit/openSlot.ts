@@ -9,6 +9,7 @@ import { findings as words } from '../../../src/i18n/en/findings';
 import { findingText } from '../../../src/i18n/findings';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';
+import type { Version } from '../../../src/engine/versions';
 import type { Finding } from '../checkClaims';
 import { oneOf } from '../randomWorld';
 import type { TrueWorld } from './damage';
@@ -37,19 +38,24 @@ function keysAt(scene: Scene, name: string, command: string): readonly string[] 
 
 const SLOT = keySlot('foo');
 
-/** Some keys of a slot have moved from n3. Then one end may be replaced, and return as a replica. */
-function halfMoved(seed: number): { world: TrueWorld; keys: number; moved: number } {
-  const chance = chanceFrom(seed);
-  const version = versions[seed % versions.length];
+function clusterOf(seed: number, versionOf: (name: string) => Version | undefined): Scene {
   const servers = [[0, 5460], [5461, 10_922], [10_923, 16_383], 'n1', 'n2', 'n3'].map((has, at) => ({
     name: `n${at + 1}`,
     ip: `10.0.0.${at + 1}`,
     port: 7000 + at,
+    version: versionOf(`n${at + 1}`),
     ...(typeof has === 'string' ? { master: has } : { slots: [has] }),
   }));
-  const config = parseConfig({ version, servers, 'cluster-node-timeout': 1000 }) as Config;
+  const config = parseConfig({ servers, 'cluster-node-timeout': 1000 }) as Config;
   const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
   wait(scene, 1);
+  return scene;
+}
+
+/** Some keys of a slot have moved from n3. Then one end may be replaced: it returns as a replica, or the source stays dead. */
+function halfMoved(seed: number): { world: TrueWorld; keys: number; moved: number } {
+  const chance = chanceFrom(seed);
+  const scene = clusterOf(seed, () => versions[seed % versions.length]);
   const keys = oneOf(chance, [2, 5, 5, 130]);
   const moved = chance(Math.min(keys, 5));
   const target = oneOf(chance, scene.simulation.survey().nodes.slice(0, 2));
@@ -59,7 +65,8 @@ function halfMoved(seed: number): { world: TrueWorld; keys: number; moved: numbe
   for (let at = 0; at < moved; at++)
     send(scene, 'n3', `MIGRATE ${target.address.replace(':', ' ')} {foo}${at} 0 1000`);
   const replaced = oneOf(chance, [null, target.name, 'n3']);
-  for (const line of replaced ? [`kill ${replaced}`, `restart ${replaced}`] : []) {
+  const faults = replaced === 'n3' && chance(2) === 0 ? ['kill'] : ['kill', 'restart'];
+  for (const line of replaced ? faults.map((fault) => `${fault} ${replaced}`) : []) {
     act(scene, line);
     wait(scene, 8);
   }
@@ -68,6 +75,8 @@ function halfMoved(seed: number): { world: TrueWorld; keys: number; moved: numbe
 
 interface Order {
   readonly text: string;
+  /** What must come some time before the commands. */
+  readonly first?: readonly [on: string, line: string];
   /** By the true names of the servers. */
   readonly commands: readonly (readonly [on: string, line: string])[];
   /** The command that ends the move, and who gets it. */
@@ -84,14 +93,26 @@ function orderIn(world: TrueWorld, pasted: string): Order | null {
   for (const found of findingsOf(model)) {
     const text = findingText(words, found).todo;
     const [, last, ...ends] =
-      /Only then send (CLUSTER SETSLOT .*?) to (\S+), and then to (\S+)\. /.exec(text) ?? [];
+      /Only then send (CLUSTER SETSLOT .*?) to (\S+?)(?:, and then to (\S+))?\. /.exec(text) ?? [];
     const commands = found.mend.map(({ on, argv }) => [nameOf(on ?? ''), argv.join(' ')] as const);
-    if (last) return { text, commands, last, ends: ends.map(nameOf) };
+    const [, line, on] = /^First send (CLUSTER SETSLOT \d+ STABLE) to (\S+), /.exec(text) ?? [];
+    if (last)
+      return {
+        text,
+        commands,
+        last,
+        ends: ends.filter(Boolean).map(nameOf),
+        ...(line && { first: [nameOf(on), line] }),
+      };
   }
   return null;
 }
 
-function follow(scene: Scene, { commands, last, ends }: Order, isEarly: boolean): void {
+function follow(scene: Scene, { first, commands, last, ends }: Order, isEarly: boolean): void {
+  if (first) {
+    send(scene, ...first);
+    wait(scene, 3);
+  }
   for (const [on, line] of commands.slice(0, -2)) send(scene, on, line);
   const [source, list] = commands.at(-2) ?? ['', ''];
   const migrate = commands.at(-1)?.[1] ?? '';
@@ -101,6 +122,33 @@ function follow(scene: Scene, { commands, last, ends }: Order, isEarly: boolean)
   }
   for (const name of ends) send(scene, name, last);
   wait(scene, 3);
+}
+
+const isOpen = ({ simulation }: Scene): boolean =>
+  simulation
+    .survey()
+    .nodes.some(
+      ({ process, relations }) =>
+        process === 'up' && relations.importing.length + relations.migrating.length > 0,
+    );
+
+/** A newer n3 has begun a move to n1, on 7.0, and a client has made a key there. In the end n3 must have all keys. */
+export function checkUndoneMove(seed: number): readonly Finding[] {
+  const newer = versions[1 + (seed % (versions.length - 1))];
+  const scene = clusterOf(seed, (name) => (name === 'n3' || name === 'n6' ? newer : versions[0]));
+  const [target, , source] = scene.simulation.survey().nodes;
+  send(scene, 'n3', 'MSET {foo}0 1 {foo}1 1');
+  send(scene, 'n1', `CLUSTER SETSLOT ${SLOT} IMPORTING ${source?.id}`);
+  send(scene, 'n3', `CLUSTER SETSLOT ${SLOT} MIGRATING ${target?.id}`);
+  for (const line of ['ASKING', 'SET {foo}new 1']) send(scene, 'n1', line);
+  const world = frozen(scene, chanceFrom(seed));
+  const order = orderIn(world, askAll(world, 'CLUSTER NODES') + askAll(world, 'INFO'));
+  world.simulation.restore(world.present);
+  if (order) follow(scene, order, false);
+  const has = keysAt(scene, 'n3', `CLUSTER GETKEYSINSLOT ${SLOT} 999`).length;
+  if (has === 3 && !isOpen(scene)) return [];
+  const head = `# seed ${seed}: n3 has ${has} of 3 keys. ${order?.text}`;
+  return [{ kind: 'open slot/undone', transcript: [head, ...scene.lines, ''].join('\n') }];
 }
 
 /** `counts` gets how often each order was followed. */
@@ -114,6 +162,8 @@ export function checkOpenSlot(seed: number, counts = new Map<string, number>()):
   const orders = new Map(
     texts.flatMap((text) => orderIn(world, text) ?? []).map((one) => [JSON.stringify(one), one]),
   );
+  if (!orderIn(world, texts[0] ?? ''))
+    return [{ kind: 'open slot/no order', transcript: [`# seed ${seed}`, ...world.lines, ''].join('\n') }];
   return [...orders.values()].flatMap((order) =>
     [false, true].flatMap((isEarly) => {
       simulation.restore(present);
@@ -125,11 +175,8 @@ export function checkOpenSlot(seed: number, counts = new Map<string, number>()):
       const [has, left] = [owner, source].map(
         (name) => keysAt(scene, name, `CLUSTER GETKEYSINSLOT ${SLOT} 999`).length,
       );
-      const isOpen = simulation
-        .survey()
-        .nodes.some(({ relations }) => relations.importing.length + relations.migrating.length > 0);
       const isOwner = replyTo(scene, owner, 'EXISTS foo')?.type === 'integer';
-      if (has === (isEarly ? moved : keys) && left === 0 && isOwner && (isEarly || !isOpen)) return [];
+      if (has === (isEarly ? moved : keys) && left === 0 && isOwner && (isEarly || !isOpen(scene))) return [];
       const head = `# seed ${seed}: ${owner} has ${has} of ${keys} keys, ${source} has ${left}. ${order.text}`;
       return { kind: `open slot/${way}`, transcript: [head, ...scene.lines, ''].join('\n') };
     }),

@@ -1,6 +1,7 @@
 // What keeps one server from making a full copy of another, as far as the texts show.
 // Source: rdb.c and replication.c of 7.0.15, and copies between real versions. Boundary: the script of a fix asks the servers too.
-import { FORK, canCopy, isSimulated, nearestVersion, traitsOf } from '../../engine/versions';
+import { FORK, canCopy, canStartOn, isSimulated, nearestVersion, traitsOf } from '../../engine/versions';
+import type { Release } from '../../engine/versions';
 import type { Server, Topology } from '../topology';
 import { releaseIn } from './releases';
 
@@ -19,6 +20,19 @@ function canRead(replica: Server, master: Server): boolean {
     return canCopy({ replica: nearestVersion(reader), master: version });
   // R28. The format for older replicas is that of the fork.
   if (isSimulated(writer) && traitsOf({ version }).fallbackRdbFormat !== null) return reader.number >= FORK;
+  return readsOwnFormat(reader, writer);
+}
+
+/** R27. Whether it accepts the keys that MIGRATE sends, which has no format for older servers. */
+export function canRestore(target: Server, source: Server): boolean {
+  const [reader, writer] = [releaseIn(target.version), releaseIn(source.version)];
+  if (!reader || !writer) return true;
+  return isSimulated(writer) && isSimulated(reader)
+    ? canStartOn({ reader: nearestVersion(reader), writer: nearestVersion(writer) })
+    : readsOwnFormat(reader, writer);
+}
+
+function readsOwnFormat(reader: Release, writer: Release): boolean {
   if (reader.product === writer.product) return reader.number >= writer.number;
   return writer.product === 'Redis'
     ? writer.number <= FORK

@@ -1,6 +1,7 @@
 // `redis-cli --cluster check` leaves out a dead master and its slots, while its replicas still name it.
 // Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
-import type { Range, Server, SourceName, Topology } from '../topology';
+import type { Server, SourceName, Topology } from '../topology';
+import { rangesOf } from '../topology/ranges';
 
 const SLOTS = 16_384;
 
@@ -62,15 +63,4 @@ export function possibleAddressesOf({ servers, read, ignored }: Topology, name: 
   return ignored.flatMap((one) =>
     one.what === 'server' && one.name.includes(':') && !taken.has(one.name) ? one.name : [],
   );
-}
-
-/** Slots in order, as ranges. */
-export function rangesOf(slots: readonly number[]): readonly Range[] {
-  const ranges: [number, number][] = [];
-  for (const slot of [...new Set(slots)].toSorted((a, b) => a - b)) {
-    const last = ranges.at(-1);
-    if (last && last[1] === slot - 1) last[1] = slot;
-    else ranges.push([slot, slot]);
-  }
-  return ranges;
 }

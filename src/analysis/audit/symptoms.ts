@@ -20,6 +20,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   staleImport: 'down',
   likelyStaleImport: 'down',
   staleView: 'down',
+  strandedKeys: 'down',
   forgottenMaster: 'down',
   unlistedMaster: 'doubt',
   disagreement: 'doubt',

@@ -9,6 +9,7 @@ import { cannotCopy } from './rules/copies';
 import { besideLastCopy } from './rules/lastCopy';
 import { lostAddresses } from './rules/lostAddresses';
 import * as masters from './rules/masters';
+import { openSlots } from './rules/moves';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
 import { withPromotionChecked } from './rules/promotion';
@@ -44,7 +45,7 @@ const rules: readonly Rule[] = [
   replicas.unsynced,
   cannotCopy,
   replicas.unfitReplicas,
-  slots.openSlots,
+  openSlots,
   sentinels.noSentinels,
   sentinels.abstaining,
   sentinels.differing,

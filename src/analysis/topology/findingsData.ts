@@ -107,6 +107,12 @@ export interface FindingData {
     readonly isReplicated?: true;
     /** The target has been replaced. `successor` has the keys that have moved; null while the old target is down. */
     readonly successor?: string | null;
+    /** `to` began the move with another source, so clients do not find the keys that it has. stale: it ignores `from` as the owner. */
+    readonly stranded?: 'missing' | 'stale';
+    /** R27. The target may be unable to read what the source sends. The commands bring the keys of the first slot back. */
+    readonly isUndone?: true;
+    /** The source no longer has the slots, and the commands only take marks away. */
+    readonly isLeftover?: true;
     /** The commands move the keys of the first slot by hand. Then `name`, with this id, is made its owner. */
     readonly newOwner?: { readonly name: string; readonly id: string };
   };

@@ -266,10 +266,16 @@ export type Hazard = (typeof hazards)[number];
 export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) => hazard === kind);
 
 type Disagreement =
-  'staleImport' | 'likelyStaleImport' | 'staleView' | 'forgottenMaster' | 'unlistedMaster' | 'disagreement';
+  | 'strandedKeys'
+  | 'staleImport'
+  | 'likelyStaleImport'
+  | 'staleView'
+  | 'forgottenMaster'
+  | 'unlistedMaster'
+  | 'disagreement';
 
 export const isDisagreement = (kind: Symptom['kind']): kind is Disagreement =>
-  kind === 'disagreement' || kind === 'unlistedMaster' || isStaleView(kind);
+  kind === 'strandedKeys' || kind === 'disagreement' || kind === 'unlistedMaster' || isStaleView(kind);
 
 /** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
 export const isStaleView = (kind: Symptom['kind']): boolean =>

@@ -158,9 +158,11 @@ export const findings: FindingTexts = {
     }),
     openSlots: (finding) => ({
       title: `The move of ${slotsOf(finding.slots)} from ${finding.from} to ${finding.to} has not ended`,
-      cost: finding.isReplicated
-        ? 'Commands with several keys can fail with TRYAGAIN.'
-        : 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
+      cost: finding.stranded
+        ? `Clients do not find the keys that have moved to ${finding.to}: ${finding.from} has the slots now, and does not know about the move.`
+        : finding.isReplicated
+          ? 'Commands with several keys can fail with TRYAGAIN.'
+          : 'Commands with several keys can fail with TRYAGAIN, and after a failover, keys that have moved cannot be found.',
       rule: finding.isReplicated
         ? 'The replicas know about the move, too, so it outlasts a failover. Nothing ends it by itself.'
         : 'Only the two masters know about the move. Their replicas do not, and nothing ends it by itself.',

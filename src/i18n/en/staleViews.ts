@@ -1,16 +1,21 @@
 // English: nodes of a cluster that disagree about who has a slot.
 import type { Symptom } from '../../analysis/topology';
-import { fixMayDelete } from './openSlots';
+import { inSafeOrder } from './openSlots';
 
 type Sign = Omit<Symptom, 'line'>;
 
 const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
 
 const close = ({ sign, name }: Sign): string =>
-  `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them. To bring them back, wait until it lists the new owner, send it SETSLOT IMPORTING with that owner’s id, and run redis-cli --cluster fix. ${fixMayDelete}`;
+  `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them. To bring them back, wait until it lists the new owner, and open the move again: SETSLOT IMPORTING on ${name}, MIGRATING on that owner. ${inSafeOrder} Do not use redis-cli --cluster fix: it can delete the keys that have not moved.`;
 
 export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
   const { kind, sign, name } = symptom;
+  if (kind === 'strandedKeys')
+    return [
+      `${name} imports ${slots(sign)} from another node than the owner, as after a failover of the source`,
+      'The owner does not know about the move, so clients do not find the keys that have moved. Do not run redis-cli --cluster fix: it can delete the others.',
+    ];
   if (kind === 'staleImport')
     return [
       `${name} still imports ${slots(sign)} from a failed master, and so ignores the new owner`,
@@ -46,4 +51,9 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
 export const staleVerdict = (symptom: Symptom) => ({
   title: `The keys of ${symptom.name} are down now`,
   line: `${disagreementText(symptom)[0]}. It answers CLUSTERDOWN, even while the other nodes are fine. ${disagreementText(symptom)[1]}`,
+});
+
+export const strandedVerdict = (symptom: Symptom) => ({
+  title: `Keys of ${slots(symptom.sign)} can be missing now`,
+  line: disagreementText(symptom).join('. '),
 });

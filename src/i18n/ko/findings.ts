@@ -146,9 +146,11 @@ export const findings: FindingTexts = {
     }),
     openSlots: (finding) => ({
       title: `${slotsOf(finding.slots)} 이동 미완료(${finding.from} → ${finding.to})`,
-      cost: finding.isReplicated
-        ? '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있습니다.'
-        : '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
+      cost: finding.stranded
+        ? `현재 소유자인 ${finding.from}에는 이동 상태가 없어, 이미 옮겨져 ${finding.to}에 있는 키를 클라이언트가 찾지 못합니다.`
+        : finding.isReplicated
+          ? '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있습니다.'
+          : '여러 키를 쓰는 명령이 TRYAGAIN으로 실패할 수 있고, 페일오버가 일어나면 이미 옮긴 키를 찾을 수 없습니다.',
       rule: finding.isReplicated
         ? '이동 상태가 레플리카에도 복제돼 페일오버 뒤에도 유지됩니다. 중단된 이동은 저절로 끝나지 않습니다.'
         : '이동 상태는 두 마스터에만 있고 레플리카에는 복제되지 않으며, 중단된 이동은 저절로 끝나지 않습니다.',

@@ -14,8 +14,37 @@ export const reopenMove =
 export const inSafeOrder =
   '원본 노드에 남은 키를 MIGRATE 명령으로 모두 옮긴 다음에만 대상 노드, 원본 노드 순서로 SETSLOT NODE 명령을 실행하세요.';
 
+const leftover = (from: string): string =>
+  `${from}에는 이제 이 슬롯이 없습니다. 아래 명령은 남은 이동 상태만 지우고 키는 삭제하지 않습니다.`;
+
+const closeFirst = ({ stranded, slots, from, to }: Finding<'openSlots'>): string | false =>
+  stranded === 'stale' &&
+  `먼저 ${to}에서 CLUSTER SETSLOT ${slots[0]?.[0]} STABLE 명령을 실행하고, 그 노드의 CLUSTER NODES 출력에서 이 슬롯이 ${from}의 것으로 나올 때까지 기다리세요.`;
+
+function undoMove(move: Finding<'openSlots'>): ToDo {
+  const { slots, from, successor } = move;
+  const [slot, last, to] = [slots[0]?.[0], slots.at(-1)?.[1], successor ?? move.to];
+  return {
+    todo: sentences(
+      closeFirst(move),
+      `버전이 달라 ${to}에서 ${from}의 키를 읽지 못할 수 있고, 그러면 MIGRATE 명령이 “DUMP payload version or checksum are wrong” 오류로 실패합니다. 리샤딩을 중단하고 이동을 되돌리세요.`,
+      `클라이언트가 ${to}에 새로 만든 키는 되돌릴 때까지 조회되지 않으니, 가능하면 쓰기를 멈추세요.`,
+      'GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.',
+    ),
+    afterwards: sentences(
+      `BUSYKEY 오류는 양쪽에 같은 키가 있다는 뜻입니다. 맞는 값을 ${from}에 남기고, ${to}의 키는 ASKING, DEL 명령으로 삭제하세요.`,
+      `그다음에만 ${to}에서 CLUSTER SETSLOT ${slot} STABLE 명령을 실행하세요.`,
+      slot !== last && '나머지 슬롯도 마찬가지입니다.',
+      `슬롯을 다시 옮기기 전에 ${to}의 레플리카, ${to} 순서로 업그레이드하세요. 여기서는 redis-cli --cluster fix를 쓰지 마세요.`,
+    ),
+  };
+}
+
 /** Where the commands can be given, or the old target must run first. */
-export function endMove({ slots, from, to, gone, successor, newOwner, mend }: Finding<'openSlots'>): ToDo {
+export function endMove(move: Finding<'openSlots'>): ToDo {
+  const { slots, from, to, gone, successor, newOwner, mend } = move;
+  if (move.isUndone) return undoMove(move);
+  if (move.isLeftover) return { todo: leftover(from) };
   if (successor === null)
     return {
       todo: `${to}에는 이제 슬롯이 없고, 이미 옮긴 키는 그 자리를 이어받은 마스터가 있다면 거기에 있습니다. ${josa(to, '을/를')} 다시 시작한 뒤 출력을 다시 붙여 넣으면 명령을 안내합니다. ${reopenMove}`,
@@ -36,6 +65,7 @@ export function endMove({ slots, from, to, gone, successor, newOwner, mend }: Fi
   const [slot, last] = [slots[0]?.[0], slots.at(-1)?.[1]];
   return {
     todo: sentences(
+      closeFirst(move),
       replaced,
       '진행 중인 리샤딩이 없다면 남은 키부터 옮기세요. GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.',
     ),

@@ -1,14 +1,19 @@
 // Korean: nodes of a cluster that disagree about who has a slot.
 import type { Symptom } from '../../analysis/topology';
-import { fixMayDelete } from './openSlots';
+import { inSafeOrder } from './openSlots';
 
 type Sign = Omit<Symptom, 'line'>;
 
 const close = ({ sign, name }: Sign): string =>
-  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 되찾으려면 이 노드가 새 소유자를 인식한 뒤, 그 소유자의 ID로 SETSLOT IMPORTING 명령을 보내고 redis-cli --cluster fix를 실행하세요. ${fixMayDelete}`;
+  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 되찾으려면 이 노드가 새 소유자를 인식한 뒤, 이동을 다시 여세요(이 노드에서 SETSLOT IMPORTING, 새 소유자에서 MIGRATING). ${inSafeOrder} redis-cli --cluster fix는 아직 옮기지 않은 키를 삭제할 수 있으니 쓰지 마세요.`;
 
 export function disagreementText(symptom: Sign): readonly [shown: string, todo: string] {
   const { kind, sign, name } = symptom;
+  if (kind === 'strandedKeys')
+    return [
+      `${name} 노드가 현재 소유자가 아닌 노드에서 ${sign}번 슬롯을 가져오는 상태로 남아 있습니다`,
+      '주로 원본 노드가 페일오버된 뒤에 생깁니다. 현재 소유자에는 이동 상태가 없어 클라이언트가 이미 옮긴 키를 찾지 못합니다. redis-cli --cluster fix는 나머지 키를 삭제할 수 있으니 실행하지 마세요.',
+    ];
   if (kind === 'staleImport')
     return [
       `${name} 노드가 장애 난 마스터에서 ${sign}번 슬롯을 가져오는 상태로 남아 새 소유자를 무시합니다`,
@@ -44,4 +49,9 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
 export const staleVerdict = (symptom: Symptom) => ({
   title: `지금 ${symptom.name}의 키를 사용할 수 없습니다`,
   line: `${disagreementText(symptom)[0]}. 그래서 다른 노드가 정상이어도 이 노드는 CLUSTERDOWN 오류로 응답합니다. ${disagreementText(symptom)[1]}`,
+});
+
+export const strandedVerdict = (symptom: Symptom) => ({
+  title: `지금 ${symptom.sign}번 슬롯의 일부 키가 조회되지 않을 수 있습니다`,
+  line: disagreementText(symptom).join('. '),
 });

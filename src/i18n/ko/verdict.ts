@@ -23,7 +23,7 @@ import { number } from './format';
 import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
 import { lastCopyVerdict } from './lastCopy';
 import { saveFirst } from './lostSlots';
-import { staleVerdict } from './staleViews';
+import { staleVerdict, strandedVerdict } from './staleViews';
 import { effects, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -149,6 +149,7 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
       };
     case 'reportedDown':
       if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom);
       if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
       if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
         return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };

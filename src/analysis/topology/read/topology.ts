@@ -32,6 +32,7 @@ import { withViews } from './sentinelViews';
 import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
 import type { Finding, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
+import { strandedKeysIn } from '../strandedKeys';
 import { disagreementsIn, staleViewsIn, withRepairedViews } from './staleViews';
 import { failedConnections, symptomsOf } from './symptoms';
 import type {
@@ -76,7 +77,11 @@ function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topo
   const others = topology.symptoms.filter(
     ({ sign }) => stale.length === 0 || !sign.startsWith('cluster_size'),
   );
-  return { ...topology, symptoms: [...disagreementsIn(stale, topology.servers, lines), ...others] };
+  const { servers } = topology;
+  return {
+    ...topology,
+    symptoms: [...disagreementsIn(stale, servers, lines), ...others, ...strandedKeysIn(servers, lines)],
+  };
 }
 
 function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {

@@ -1,8 +1,8 @@
 // The rule about a master whose id no process has any more, and how its slots get back to a server with their keys.
 // Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
-import { rangesOf } from '../../audit/inferredSlots';
 import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../../audit/keyHolders';
 import type { Finding, Step } from '../findingsData';
+import { rangesOf } from '../ranges';
 import type { Range, Server } from '../topology';
 import { deadMasters } from './masters';
 import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';

@@ -145,12 +145,13 @@ const closeImports = ({ kind, sign, name }: Symptom): readonly Step[] =>
     : [];
 
 export const symptom: Rule = ({ verdict, model }) => {
-  const first = 'symptom' in verdict ? [verdict.symptom] : [];
+  // The finding about the open slot has the repair of stranded keys.
+  const first = 'symptom' in verdict && verdict.symptom.kind !== 'strandedKeys' ? [verdict.symptom] : [];
   const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListed.has(kind))];
   return all
     .filter((one, i) => all.findIndex(({ kind, sign }) => kind === one.kind && sign === one.sign) === i)
-    .map((one, i) =>
-      i === 0 && verdict.type === 'reportedDown'
+    .map((one) =>
+      first.includes(one) && verdict.type === 'reportedDown'
         ? { type: 'reportedDown', severity: 'down', symptom: one, mend: closeImports(one) }
         : {
             type: 'unexplained',

@@ -1,10 +1,8 @@
-// Rules about the slots of a cluster: each has one owner that serves it, and none is half moved.
+// Rules about the slots of a cluster: each has one owner that serves it.
 // Source: src/engine/SPEC.md (E, S, M), and redis-cli 7.0.15 --cluster fix, tried on real clusters.
-import { rangesOf } from '../../audit/inferredSlots';
 import { mayHaveOwners } from '../../audit/assumptions';
 import { strandedIn } from '../../audit/keyHolders';
-import { traitsIn } from '../../audit/layout';
-import type { Finding, Step } from '../findingsData';
+import type { Finding } from '../findingsData';
 import type { Range, Server } from '../topology';
 import { rivalsIn } from './masters';
 import { namesOf, toCluster } from './rules';
@@ -44,7 +42,7 @@ export const unownedSlots: Rule = (facts) => {
 };
 
 /** redis-cli fixes slots only while it reaches every master, also those without slots. */
-function byRedisCli(facts: Facts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'mend'> {
+export function byRedisCli(facts: Facts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'mend'> {
   const { topology } = facts.model;
   const isAway = ({ name, role, state }: Server): boolean =>
     role === 'master' &&
@@ -78,133 +76,3 @@ export const twoOwners: Rule = (facts) => {
     mend: [],
   }));
 };
-
-interface Move {
-  readonly from: string;
-  readonly to: string;
-  readonly slots: number[];
-}
-
-/** A node shows its own marks only, so a move is known from either side. */
-function openMoves(servers: readonly Server[]): readonly Move[] {
-  const moves = new Map<string, Move>();
-  const add = (slot: number, from: string, to: string): void => {
-    const move = moves.get(`${from} ${to}`) ?? { from, to, slots: [] };
-    move.slots.push(slot);
-    moves.set(`${from} ${to}`, move);
-  };
-  for (const { name, migrating, importing } of servers) {
-    for (const { slot, other } of migrating) add(slot, name, other);
-    for (const { slot, other } of importing) add(slot, other, name);
-  }
-  return [...moves.values()];
-}
-
-export const openSlots: Rule = (facts) =>
-  openMoves(facts.model.topology.servers).map(({ from, to, slots }) => {
-    const { reported, now, runs } = facts;
-    const side = (name: string): Server | undefined =>
-      reported.get(name)?.state === 'noaddr' ? undefined : reported.get(name);
-    const source = side(from);
-    const gone = !source || !side(to);
-    // The source still owns the slots. If there is no other side, it need not wait for it any more.
-    const close = source && !side(to) && runs(from) ? slots.map((slot) => stable(source, slot)) : null;
-    const { unreachable, mend } = byRedisCli(facts);
-    const isDown = now.rule === 'openSlot' && slots.includes(now.slot);
-    const areSlotless =
-      now.rule === 'served' &&
-      unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
-    const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend: close ?? mend };
-    const { config } = facts.model;
-    const isReplicated =
-      config.servers.every(
-        ({ name, master }) =>
-          ![from, to].includes(master ?? name) || traitsIn(config, name).replicatesOpenSlots,
-      ) && !gone;
-    const ending = source && runs(from) && endOfMove(facts, source, side(to), slots, mend);
-    return {
-      type: 'openSlots',
-      severity: isDown ? 'down' : 'risk',
-      ...found,
-      ...ending,
-      ...(isReplicated && { isReplicated }),
-    };
-  });
-
-/** By hand, if both ends are known. The keys that had moved to a replaced target are on its successor. */
-function endOfMove(
-  facts: Facts,
-  source: Server,
-  target: Server | undefined,
-  slots: readonly number[],
-  fix: readonly Step[],
-): Pick<Finding<'openSlots'>, 'successor' | 'mend' | 'newOwner'> | undefined {
-  const { reported, runs } = facts;
-  if (!target || source.master !== null) return undefined;
-  if (target.master === null && !runs(target.name) && target.slots.length === 0)
-    return { successor: null, mend: [] };
-  const end = reported.get(target.master ?? target.name);
-  if (!end || end === source || fix.length === 0) return undefined;
-  const manual = canMoveByHand(facts, source, [target, end], slots) ? byHand(source, end, slots) : undefined;
-  if (end === target) return manual;
-  // Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind.
-  return { successor: end.name, ...(manual ?? { mend: [...openings(source, end, slots), ...fix] }) };
-}
-
-/** The source owns the slots, and no third master has a part in their move. */
-function canMoveByHand(
-  { model }: Facts,
-  source: Server,
-  targets: readonly Server[],
-  slots: readonly number[],
-): boolean {
-  const [open, ends] = [new Set(slots), new Set(namesOf([source, ...targets]))];
-  const isOwned = (slot: number): boolean =>
-    source.slots.some(([first, last]) => first <= slot && slot <= last);
-  const hasOtherMark = ({ name, migrating, importing }: Server): boolean =>
-    [...migrating, ...importing].some(
-      ({ slot, other }) => open.has(slot) && !(ends.has(name) && ends.has(other)),
-    );
-  return [...open].every(isOwned) && !model.topology.servers.some(hasOtherMark);
-}
-
-const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
-
-/** The marks that no text shows at the master itself. */
-function openings(source: Server, target: Server, slots: readonly number[]): readonly Step[] {
-  const open = (slot: number, on: Server, how: 'importing' | 'migrating', to: Server): readonly Step[] =>
-    on[how].some((mark) => mark.slot === slot && mark.other === to.name && !mark.isAtReplica)
-      ? []
-      : [{ on: on.name, argv: ['CLUSTER', 'SETSLOT', String(slot), how.toUpperCase(), idOf(to)] }];
-  return [...new Set(slots)].flatMap((slot) => [
-    ...open(slot, target, 'importing', source),
-    ...open(slot, source, 'migrating', target),
-  ]);
-}
-
-/**
- * `--cluster fix` makes the end with more keys the owner first, and the source may hear of that and delete its keys before they
- * have moved. SETSLOT NODE does the same if it comes early, so it is no step: the text says when to send it.
- */
-function byHand(
-  source: Server,
-  target: Server,
-  slots: readonly number[],
-): Pick<Finding<'openSlots'>, 'mend' | 'newOwner'> {
-  const place = [target.ip || (target.hostname ?? 'HOST'), String(target.port || 'PORT')];
-  const first = slots.reduce((a, b) => Math.min(a, b));
-  return {
-    newOwner: { name: target.name, id: idOf(target) },
-    mend: [
-      ...openings(source, target, slots),
-      { on: source.name, argv: ['CLUSTER', 'GETKEYSINSLOT', String(first), '100'] },
-      // A key that both have is read at the source, so that copy counts.
-      { on: source.name, argv: ['MIGRATE', ...place, '""', '0', '5000', 'REPLACE', 'KEYS', '<keys>'] },
-    ],
-  };
-}
-
-const stable = ({ name }: Server, slot: number): Step => ({
-  on: name,
-  argv: ['CLUSTER', 'SETSLOT', String(slot), 'STABLE'],
-});

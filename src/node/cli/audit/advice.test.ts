@@ -46,7 +46,7 @@ test('the sentinels need time to see a new priority', () => {
 });
 
 test('nothing is planned while a slot is open, even if its source no longer owns it', () => {
-  expect(planFix(audit('import-from-replica').model)).toMatchObject({ outcome: 'openSlot', steps: [] });
+  expect(planFix(audit('import-from-replica').model)).toMatchObject({ outcome: 'down', steps: [] });
 });
 
 test('of two dead masters, both stay stopped, the reason is given once, and neither has to answer', () => {
