@@ -34,7 +34,7 @@ test.each([1, 2, 3, 4, 92, 257])('recovery advice brings the service back with i
   expect(counts.size).toBeGreaterThan(0);
 });
 
-test.each([2, 4, 6])('no empty or stale replica is promoted, seed %i', (seed) => {
+test.each([2, 4, 6, 268])('no empty or stale replica is promoted, seed %i', (seed) => {
   const counts = new Map<string, number>();
   expect(checkRestartedReplica(seed, counts).map(({ kind }) => kind)).toEqual([]);
   expect(counts.get('findings')).toBeGreaterThan(0);

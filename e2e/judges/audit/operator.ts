@@ -168,6 +168,14 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
       wait(scene, 2);
     },
   ],
+  [
+    /cluster-replica-no-failover yes on their replicas/,
+    (scene, _, advice) => {
+      for (const { replicas } of compared(scene, { ...advice, commands: [] }))
+        for (const { name } of replicas.slice(1))
+          send(scene, name, 'CONFIG SET cluster-replica-no-failover yes');
+    },
+  ],
   [/^Otherwise (?=.*CLUSTER FAILOVER)/, promoteBest],
   [/^(?!Otherwise).*CLUSTER FAILOVER TAKEOVER on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER TAKEOVER')],
   [/^(?!Otherwise).*CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],

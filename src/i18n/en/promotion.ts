@@ -4,9 +4,11 @@ import type { PromotionCheck } from '../../analysis/topology/findings';
 import type { LostMaster, ToDo } from '../findings';
 import { names } from './fix';
 import {
+  barStale,
   checkFiles,
   inProgress,
   keepStopped,
+  notOnValkey,
   sentences,
   startAfter,
   stillNamed,
@@ -20,7 +22,7 @@ function promote({ command, replicas }: PromotionCheck): string {
       : 'the one with the highest slave_repl_offset (or the most keys, if one has restarted from its AOF)';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ' and to 0 on the others (until it is the master)';
-    return `Otherwise set replica-priority to 100 on ${best}${others}, and wait 10 s. Pick a running sentinel, ${stillNamed}, then send it ${command}. ${inProgress}`;
+    return `Otherwise set replica-priority to 100 on ${best}${others}, and wait 10 s. Pick a running sentinel, ${stillNamed}, then send it ${command}. ${notOnValkey} ${inProgress}`;
   }
   const point = command.startsWith('REPLICAOF') ? ', and point the other replicas and the clients at it' : '';
   return `Otherwise send ${command} to ${best}${point}.`;
@@ -71,6 +73,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
     ),
     afterwards: sentences(
       `If ${isOne ? 'it is' : 'all are'} empty or far behind${reached}, promote nothing: ${restore} instead.`,
+      command.endsWith('TAKEOVER') && barStale,
       promote(check),
       finding.type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && tellSentinels,
       finding.type === 'lostAddress'

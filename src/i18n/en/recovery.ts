@@ -76,6 +76,9 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
 };
 
+export const barStale =
+  'A takeover can restore the majority, and other shards then elect at once: if other masters are dead, too, first set cluster-replica-no-failover yes on their replicas that are empty or behind, until all are replaced.';
+
 const neverRestart = 'If it still runs, do not restart it: check passwords and the network instead.';
 
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
@@ -104,7 +107,10 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       : why === 'oldData'
         ? `Promote first: this makes ${heir} the master, however old its data is.`
         : usual;
-  return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
+  return {
+    todo: sentences(keepStopped(recovery, master), why === 'noMajority' && barStale, promote),
+    afterwards: startAfter(master, false),
+  };
 }
 
 const doNotForce =

@@ -5,9 +5,11 @@ import type { LostMaster, ToDo } from '../findings';
 import { josa } from '../josa';
 import { names } from './fix';
 import {
+  barStale,
   checkFiles,
   inProgress,
   keepStopped,
+  notOnValkey,
   sentences,
   startAfter,
   stillNamed,
@@ -18,7 +20,7 @@ function promote({ command, replicas }: PromotionCheck): string {
   const best = replicas.length === 1 ? '그 레플리카' : 'slave_repl_offset 값이 가장 큰 레플리카';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ', 나머지는 승격이 끝날 때까지 0으로';
-    return `데이터가 있다면 ${best}의 replica-priority를 100으로${others} 바꾸고 10초 기다리세요. 실행 중인 센티널에서 ${stillNamed} 맞다면 그 센티널에서 ${command} 명령을 실행하세요. ${inProgress}`;
+    return `데이터가 있다면 ${best}의 replica-priority를 100으로${others} 바꾸고 10초 기다리세요. 실행 중인 센티널에서 ${stillNamed} 맞다면 그 센티널에서 ${command} 명령을 실행하세요. ${notOnValkey} ${inProgress}`;
   }
   const point = command.startsWith('REPLICAOF')
     ? '고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하'
@@ -65,6 +67,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
     todo: lead(finding, check, `아래 명령으로 ${isOne ? '' : '어느 '}레플리카에 데이터가 있는지 확인하세요.`),
     afterwards: sentences(
       `${isOne ? '' : '모두 '}비어 있거나 크게 뒤처져 있다면${reached} 승격하지 말고 ${restore}`,
+      command.endsWith('TAKEOVER') && barStale,
       promote(check),
       !isOne && 'AOF로 재시작한 레플리카는 오프셋이 없으므로, 그때는 DBSIZE로 비교하세요.',
       finding.type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && tellSentinels,

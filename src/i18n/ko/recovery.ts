@@ -73,6 +73,9 @@ export const promotions: Readonly<Record<Promotion, string>> = {
   monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
 };
 
+export const barStale =
+  'TAKEOVER로 과반수가 회복되면 다른 샤드에서 곧바로 선거가 열립니다. 종료된 마스터가 더 있다면, 비어 있거나 뒤처진 레플리카에 먼저 cluster-replica-no-failover yes를 설정하고 모두 교체된 뒤 되돌리세요.';
+
 const neverRestart = '아직 실행 중이라면 재시작하지 말고 비밀번호와 네트워크를 확인하세요.';
 
 export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
@@ -101,7 +104,10 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
       : why === 'oldData'
         ? `먼저 아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 데이터가 오래됐어도 승격됩니다.`
         : usual;
-  return { todo: sentences(keepStopped(recovery, master), promote), afterwards: startAfter(master, false) };
+  return {
+    todo: sentences(keepStopped(recovery, master), why === 'noMajority' && barStale, promote),
+    afterwards: startAfter(master, false),
+  };
 }
 
 const doNotForce =
