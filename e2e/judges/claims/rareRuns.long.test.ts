@@ -81,6 +81,7 @@ test.each([
   ['a master that takes one slot while it loses another', 200_031],
   ['writes at risk that are overwritten meanwhile', 1_001_010],
   ['a master whose last slots have migrated atomically', 1_001_023],
+  ['a node whose ban still spreads', 1_001_185],
   ['the headline about such a master', 1_001_091],
   ['initial keys that go with a SHUTDOWN, and writes that were lost earlier', 1_001_152],
 ])('no claim refuses what is true of %s', (_, seed) => {

@@ -29,6 +29,7 @@ import type { Instant } from '../kernel/time';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { endangeredByFix } from './fixRisk';
 import type { NodeView, Relations, Range, ServerView } from './view';
+import { traitsOf } from '../versions';
 
 const MOST_NAMED = 16;
 type Coverage = Pick<Relations, 'freeSlots' | 'agrees'>;
@@ -159,6 +160,16 @@ function verdictsOf(
   return { heldFailed: named(failed), heldSuspect: named(suspect) };
 }
 
+/** S30. The ids that running nodes tell others to forget. */
+const spreadBans = (nodes: readonly SeenNode[], nowMs: number): ReadonlySet<number> =>
+  new Set(
+    nodes.flatMap(({ status, server, cluster: { forgotten } }) =>
+      status === 'up' && forgotten.size > 0 && traitsOf(server).spreadsForget
+        ? [...forgotten].flatMap(([id, { until }]) => (until >= Math.floor(nowMs / 1000) ? id : []))
+        : [],
+    ),
+  );
+
 export function membershipIn(
   run: RunState,
   views: readonly ServerView[],
@@ -171,11 +182,10 @@ export function membershipIn(
     if (!slots.get(cluster.id)?.length) slots.set(cluster.id, views[at]?.slots ?? []);
   const owned = views.reduce((sum, view) => sum + view.slots.length, 0);
   const now = clock(run.now as Instant);
-  const voted = votedAbout(nodes, now);
+  const [voted, lost] = [votedAbout(nodes, now), new Map<Members, number[]>()];
   const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
   const answering = new Set(nodes.flatMap(({ status, cluster }) => (status === 'up' ? cluster.address : [])));
-  const lost = new Map<Members, number[]>();
-  const endangered = endangeredByFix(members);
+  const [endangered, banned] = [endangeredByFix(members), spreadBans(nodes, now)];
   return ({ index }, movedFrom) => {
     const seen = nodeAt(run, index) as SeenNode;
     const { node, cluster } = seen;
@@ -199,6 +209,7 @@ export function membershipIn(
       unawarePeers: unaware.map(({ name }) => name),
       manualFailover: cluster.attempt !== null,
       lacks: table.members.ids.length > 1 ? once(lacked, table.members, lacks) : [],
+      isBanned: banned.has(id),
       stillListed:
         table.members.ids.length === 1 &&
         members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id)),

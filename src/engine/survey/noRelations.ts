@@ -35,6 +35,7 @@ export const noRelations: Relations = {
   isRemembered: false,
   wouldPromote: null,
   lacks: [],
+  isBanned: false,
   stillListed: false,
   listsLostMaster: false,
   listsStaleId: false,

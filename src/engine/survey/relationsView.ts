@@ -70,6 +70,8 @@ export interface Relations {
   readonly wouldPromote: string | null;
   /** Of a node that knows others: the first few members of the cluster that it does not know. */
   readonly lacks: readonly string[];
+  /** Heartbeats still spread a CLUSTER FORGET of it, so a node that meets it forgets it again. */
+  readonly isBanned: boolean;
   /** It knows no other node, but is still in a member's table, as after CLUSTER RESET. */
   readonly stillListed: boolean;
   /** Its table has a master whose id no node has any more, as after a restart with an empty disk. */

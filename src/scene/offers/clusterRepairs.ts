@@ -32,7 +32,7 @@ export function introductions(context: OfferContext): readonly Offer[] {
       unawarePeers.length > 0 &&
       members.find((peer) => unawarePeers.includes(peer.name) && canMeet(node, peer, context));
     return [...lacked, ...(unaware ? [unaware] : []), ...(entry && isStranger(node) ? [entry] : [])]
-      .filter((whom) => canMeet(node, whom, context))
+      .filter((whom) => canMeet(node, whom, context) && !whom.relations.isBanned)
       .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
   });
   return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
