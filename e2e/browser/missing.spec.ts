@@ -95,7 +95,11 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await open(
       page.locator('.explained'),
       () => term.click(),
-      () => term.dblclick(), // closes and opens it: a click elsewhere would close it when it has come
+      // It must end open, whether it was open or not. A click elsewhere would close it when it has come.
+      async () => {
+        await term.click();
+        if ((await term.getAttribute('aria-expanded')) === 'false') await term.click();
+      },
     );
     await page.keyboard.press('Escape');
     await open(
