@@ -1,6 +1,8 @@
 // Which rules a pasted deployment gets, by what its text says of the version.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { findings } from '../../i18n/en/findings';
+import { findingText } from '../../i18n/findings';
 import { yours } from '../../i18n/en/yours';
 import { readTopology } from '../topology';
 import { findingsOf } from '../topology/findings';
@@ -141,4 +143,15 @@ test('a master without slots to which a slot is moving is not called empty', () 
     findingsOf(audited(`${six(marks)}\n${line(7, null)}`, {}).model).map(({ type }) => type);
   expect(typesFor('')).toContain('emptyMaster');
   expect(typesFor(`[7->-${'7'.repeat(40)}]`)).not.toContain('emptyMaster');
+});
+
+test.each([
+  ['redis-8.8', false],
+  ['valkey-9.1', true],
+])('on %s, the advice to start a replaced master warns of its importing marks: %s', (version, warns) => {
+  const text = six()
+    .replace(/master - (0 0 2) connected 5461-10922/, 'master,fail - $1 disconnected')
+    .replace(/slave 2+ 0 0 2 connected/, 'master - 0 0 7 connected 5461-10922');
+  const advice = findingsOf(audited(text, { version }).model).map((one) => findingText(findings, one).todo);
+  expect(advice.find((todo) => todo.startsWith('Start 10.0.0.2'))?.includes('[3300-<-id]')).toBe(warns);
 });

@@ -142,6 +142,8 @@ export interface FindingData {
     readonly left: Names;
     /** Dead masters without slots, which they may have replaced. */
     readonly replaced?: Names;
+    /** On Valkey, one that was importing a slot may raise its epoch when it starts. */
+    readonly mayTakeBack?: true;
   };
   readonly unfitReplica: { readonly replica: string; readonly master: string | null; readonly why: Unfit };
   readonly noFailover: Barred;
@@ -187,7 +189,12 @@ export interface FindingData {
   readonly leftover: { readonly servers: Names };
   /** Addresses at which a running server and a failed id without slots are listed. */
   readonly oldId: { readonly servers: Names };
-  readonly emptyMaster: { readonly master: string; readonly runs: boolean; readonly isAlone?: true };
+  readonly emptyMaster: {
+    readonly master: string;
+    readonly runs: boolean;
+    readonly isAlone?: true;
+    readonly mayTakeBack?: true;
+  };
 
   // Settings.
   readonly fewerThanMinReplicas: {

@@ -10,7 +10,7 @@ import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { count, list } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
-import { endMove } from './openSlots';
+import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
@@ -191,7 +191,7 @@ export const findings: FindingTexts = {
       rule: 'An election needs the votes of a majority of all masters with slots. The failed one counts, but cannot vote.',
       todo: 'Add a third master and a replica with redis-cli --cluster add-node, then give it slots with --cluster rebalance --cluster-use-empty-masters.',
     }),
-    noReplica: ({ masters, down, left, mend, replaced }) => ({
+    noReplica: ({ masters, down, left, mend, replaced, mayTakeBack }) => ({
       title: `${names(masters)} ${has(masters)} no ${down.length > 0 ? 'running ' : ''}replica`,
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its data is missing until it is started again.`,
       rule: 'Only a running replica can take the place of a failed master.',
@@ -199,6 +199,7 @@ export const findings: FindingTexts = {
         down.length > 0 && `Start ${names(down)} again. ${ifRunning}`,
         replaced !== undefined &&
           `Start ${names(replaced)} again, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
+        mayTakeBack === true && dropImportMark,
         mend.length > 0 &&
           `${replaced ? 'If that is not possible, these' : 'These'} commands of the fix move servers here that are not missed elsewhere.`,
         left.length > 0 &&
@@ -265,7 +266,7 @@ export const findings: FindingTexts = {
       rule: 'A server has a new id after CLUSTER RESET HARD or without its nodes.conf, and the others keep the old one.',
       todo: 'This removes the old id from every node.',
     }),
-    emptyMaster: ({ master, runs, mend, isAlone }) => ({
+    emptyMaster: ({ master, runs, mend, isAlone, mayTakeBack }) => ({
       title: runs ? `${master} is a master without slots` : `${master} does not run, and has no slots`,
       cost: runs ? 'It has no keys and no vote, and protects no data.' : 'Its successor may lack a replica.',
       rule: runs
@@ -274,7 +275,10 @@ export const findings: FindingTexts = {
       todo: isAlone
         ? 'If it belongs to this cluster, this joins it. Wait after CLUSTER MEET until its CLUSTER NODES lists the others.'
         : !runs
-          ? `Start ${master} again, or remove it with CLUSTER FORGET on every node.`
+          ? sentences(
+              `Start ${master} again, or remove it with CLUSTER FORGET on every node.`,
+              mayTakeBack === true && dropImportMark,
+            )
           : mend.length > 0
             ? 'If you do not mean to give it slots, this makes it a replica.'
             : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',

@@ -75,3 +75,6 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
     ),
   };
 }
+
+export const dropImportMark =
+  'Before the start, delete any mark such as [3300-<-id] from its own line in its nodes.conf: with one, Valkey can take the shard back with old data, and wipe its successor.';

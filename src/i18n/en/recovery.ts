@@ -40,7 +40,7 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
 
 /** A replica that has never synced may still have loaded keys from its files. */
 export const countFirst = (replicas: string): string =>
-  `First run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
+  `First copy the dump.rdb of ${replicas}: a replica that is older than its master may have a full copy there that it could not read, and loads it if restarted as the master’s version. Then run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
 
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =

@@ -11,7 +11,7 @@ import { settingFindings } from './findingsSettings';
 import { fix, names } from './fix';
 import { list, number } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
-import { endMove } from './openSlots';
+import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo } from './recovery';
 
@@ -176,7 +176,7 @@ export const findings: FindingTexts = {
       rule: '승격에는 슬롯을 가진 마스터 과반수의 표가 필요한데, 장애가 난 마스터는 전체 수에 포함되지만 투표할 수 없습니다.',
       todo: 'redis-cli --cluster add-node로 세 번째 마스터와 레플리카를 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.',
     }),
-    noReplica: ({ masters, down, left, mend, replaced }) => ({
+    noReplica: ({ masters, down, left, mend, replaced, mayTakeBack }) => ({
       title: `${names(masters)}에 ${down.length > 0 ? '실행 중인 ' : ''}레플리카 없음`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 다시 시작할 때까지 그 데이터를 쓸 수 없습니다.`,
       rule: '장애가 난 마스터는 실행 중인 레플리카만 대신할 수 있습니다.',
@@ -184,6 +184,7 @@ export const findings: FindingTexts = {
         down.length > 0 && `${josa(names(down), '을/를')} 다시 시작하세요. ${ifRunning}`,
         replaced !== undefined &&
           `${josa(names(replaced), '을/를')} 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
+        mayTakeBack === true && dropImportMark,
         mend.length > 0 &&
           `${replaced ? '다시 시작할 수 없다면 ' : ''}아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.`,
         left.length > 0 &&
@@ -253,7 +254,7 @@ export const findings: FindingTexts = {
       rule: 'CLUSTER RESET HARD를 실행하거나 nodes.conf가 사라지면 노드 ID가 바뀌며, 다른 노드에는 이전 ID가 남습니다.',
       todo: '아래 명령으로 모든 노드에서 이전 ID를 제거하세요.',
     }),
-    emptyMaster: ({ master, runs, mend, isAlone }) => ({
+    emptyMaster: ({ master, runs, mend, isAlone, mayTakeBack }) => ({
       title: runs ? `마스터 ${master}에 슬롯 없음` : `${master} 응답 없음, 슬롯 없음`,
       cost: runs
         ? '키도 투표권도 없고, 다른 마스터의 데이터를 복제하지도 않습니다.'
@@ -264,7 +265,10 @@ export const findings: FindingTexts = {
       todo: isAlone
         ? '이 클러스터의 노드라면 아래 명령으로 합류시키세요. CLUSTER MEET 뒤에는 CLUSTER NODES에 다른 노드가 나타날 때까지 기다리세요.'
         : !runs
-          ? `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`
+          ? sentences(
+              `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`,
+              mayTakeBack === true && dropImportMark,
+            )
           : mend.length > 0
             ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
             : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',

@@ -76,3 +76,6 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
     ),
   };
 }
+
+export const dropImportMark =
+  '시작하기 전에 그 노드의 nodes.conf에서 자기 줄에 있는 [3300-<-id] 같은 표시를 지우세요. 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.';

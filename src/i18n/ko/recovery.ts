@@ -40,7 +40,7 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
 
 /** A replica that has never synced may still have loaded keys from its files. */
 export const countFirst = (replicas: string): string =>
-  `먼저 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
+  `먼저 ${replicas}의 dump.rdb를 복사해 두세요. 마스터보다 버전이 낮은 레플리카라면 읽지 못한 전체 복사본이 거기 남아 있을 수 있고, 마스터와 같은 버전으로 재시작하면 읽어 들입니다. 그다음 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
 
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =

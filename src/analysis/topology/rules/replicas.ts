@@ -5,7 +5,7 @@ import { allowStep } from '../../audit/fix/commands';
 import { firstChoices } from '../../audit/heirs';
 import { judge } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
-import { canTakeOver, minReplicasOf } from '../../audit/layout';
+import { canTakeOver, minReplicasOf, traitsIn } from '../../audit/layout';
 import type { Finding, Step, Unfit } from '../findingsData';
 import type { Server } from '../topology';
 import { obstaclesIn } from './copies';
@@ -27,9 +27,19 @@ export const noReplica: Rule = (facts) => {
     return left.length < masters.length;
   });
   const replaced = replacedBy(facts, masters);
-  const found = { masters, down, left, mend, ...(replaced.length > 0 && { replaced }) };
+  const found = {
+    masters,
+    down,
+    left,
+    mend,
+    ...(replaced.length > 0 && { replaced }),
+    ...takingBack(facts, replaced),
+  };
   return [{ type: 'noReplica', severity: 'risk', ...found }];
 };
+
+export const takingBack = ({ model }: Facts, dead: readonly string[]) =>
+  dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);
 
 /** Dead masters without slots. A successor has a later config epoch than the master that it has replaced. */
 function replacedBy({ model, layout, reported, runs, isCluster }: Facts, masters: readonly string[]) {

@@ -2,7 +2,7 @@
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
 import type { Finding } from '../findingsData';
 import type { Server } from '../topology';
-import { employ } from './replicas';
+import { employ, takingBack } from './replicas';
 import { heirsOf, meet, namesOf, toCluster } from './rules';
 import type { Facts, Rule } from './rules';
 
@@ -80,5 +80,7 @@ export const emptyMasters: Rule = (facts) =>
     );
     const mend = [...(isAlone ? meet(facts, master) : []), ...employ(facts, master)];
     const found = { master, runs: facts.runs(master), mend, ...(isAlone && { isAlone }) };
-    return [{ type: 'emptyMaster', severity: 'hint', ...found }];
+    return [
+      { type: 'emptyMaster', severity: 'hint', ...found, ...takingBack(facts, found.runs ? [] : [master]) },
+    ];
   });
