@@ -39,6 +39,8 @@ export interface Departure {
   readonly had: readonly Extent[];
   /** The disk before the change, if only copies on the disk are gone. */
   readonly disk: Disk | null;
+  /** R29. A full copy that it could not read, and that is gone as well. */
+  readonly unread?: RdbFile;
 }
 
 /** Every copy that a server has. */
@@ -170,7 +172,15 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
     !(hasGivenUp && extent === before ? now.slice(0, 1) : now).some((other) => covers(other, extent));
   const had = [...memory, ...files].filter(isGone);
   if (had.length === 0) return null;
-  return { index, way: wayOf(before, server), had, disk: memory.some(isGone) ? null : before.disk };
+  const { rdb } = before.disk;
+  const unread = rdb && had.includes(rdb.aside) && !readsFormat(server, rdb.format) && { unread: rdb };
+  return {
+    index,
+    way: wayOf(before, server),
+    had,
+    disk: memory.some(isGone) ? null : before.disk,
+    ...unread,
+  };
 }
 
 function wayOf(before: Seen, server: ServerState): Way {

@@ -46,10 +46,12 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
 
 /** The data that are gone. Empty if their keys went one by one, with their slots or by command. */
 function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Dataset[] {
-  const { disk, index, way } = gone;
+  const { disk, index, way, unread } = gone;
   if (way === 'slots' || (way === 'deleted' && memories[index] === at.server.dataset)) return [];
   const found =
-    disk === null ? [memories[index]] : [disk.rdb, disk.aof, disk.orphan?.file].map((file) => file?.dataset);
+    disk === null
+      ? [memories[index], unread?.dataset]
+      : [disk.rdb, disk.aof, disk.orphan?.file].map((file) => file?.dataset);
   return found.filter((dataset) => dataset !== undefined);
 }
 

@@ -44,6 +44,15 @@ describe.each([
     });
   });
 
+  test('[W3] writes in that copy are lost when the master is back with less, and sends another', () => {
+    const [before, since] = [orphaned, [...orphaned, 'restart n4', 'run for=6s']].map(
+      (lines) => after(lines).totals,
+    );
+    expect(before?.writesAtRisk).toBeGreaterThan(0);
+    expect(since?.writesAtRisk).toBe(0);
+    expect(since?.writesLost).toBeGreaterThan(before?.writesLost ?? 0);
+  });
+
   test('[W3] a master does not keep writes in a file that it cannot read', () => {
     expect(after(promoted).next).toContain('Bring n4 back (may lose data)');
     const { totals, ledger } = after(back);
