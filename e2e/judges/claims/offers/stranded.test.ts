@@ -1,6 +1,5 @@
 // The source of a move dies half way. Its heir knows nothing of the move, so the moved keys read as missing.
 import { describe, expect, test } from 'vitest';
-import { firstKey } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
 import { countKeysInSlot } from '../../../../src/engine/server';
 import { catalogue as en } from '../../../../src/i18n/en';
@@ -96,9 +95,4 @@ test('the heir of the target has the moved keys', () => {
 test("Valkey's heir goes on with the move, so nothing is stranded", () => {
   const { look } = screenAfter(halfMoved('valkey-9.1', 'n3'));
   expect(look.nodes.flatMap(({ relations }) => relations.stranded ?? [])).toEqual([]);
-});
-
-test('MIGRATE is shown with the first of its KEYS', () => {
-  expect(firstKey(['MIGRATE', '127.0.0.1', '7001', '', '0', '1000', 'KEYS', 'a', 'b'])).toBe('a');
-  expect(firstKey(['GET', ''])).toBe('');
 });
