@@ -32,6 +32,7 @@ export const noRelations: Relations = {
   manualFailover: false,
   handsOver: false,
   writers: null,
+  childStillSaves: false,
   isRemembered: false,
   wouldPromote: null,
   lacks: [],

@@ -239,6 +239,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',
       takesCommands: takesCommands(run, process, own.get(view.name)),
       handsOver: process.status !== 'dead' && serverOf(process).failover !== null,
+      childStillSaves: childStillSaves(run, process),
       isRemembered:
         isAsking || survey.clients.some(({ master }) => master === view.name || master === view.address),
       roleChangeWaits: process.status === 'frozen' && process.backlog.some(changesRole),
@@ -248,3 +249,6 @@ export function withRelations(run: RunState, survey: Survey): Survey {
   }
   return { ...survey, nodes: survey.nodes.map(related), sentinels: survey.sentinels.map(related) };
 }
+
+const childStillSaves = (run: RunState, process: ProcessRecord): boolean =>
+  process.status === 'dead' && (serverOf(process).persistence.disk.orphan?.endsAt ?? 0) > run.now;

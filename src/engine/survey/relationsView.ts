@@ -64,6 +64,8 @@ export interface Relations {
   readonly handsOver: boolean;
   /** Without a cluster: its share of the workload's writes and of those just typed. Null if that cannot be known. */
   readonly writers: 'all' | 'some' | 'none' | null;
+  /** D8. It is dead, and its child still writes dump.rdb. A start now would load the older file. */
+  readonly childStillSaves: boolean;
   /** Without a cluster: some client takes it for the master, or awaits an answer that may still name it. */
   readonly isRemembered: boolean;
   /** Q8. Of a sentinel: the replica that it would choose now. */

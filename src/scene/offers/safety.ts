@@ -166,6 +166,8 @@ const reunites: Proof = (offer, context) => {
     return false;
   if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
   if (woken.some((node) => rivalsReplacedMaster(node, context))) return false;
+  // Its writes are counted with the file that is still being written.
+  if (woken.some((node) => node.relations.childStillSaves && !isCovered(node, context))) return false;
   // A sentinel that returns sends clients to the running master, although another server has more.
   const master = context.sentinels.some(reach.wakes) ? actingMaster(context) : undefined;
   if (master && isUp(master) && master.relations.lacksWritesOf.length > 0) return false;

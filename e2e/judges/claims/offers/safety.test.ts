@@ -22,6 +22,8 @@ const inFlight =
   'replication replicas=2 rate=100 reads=50% seed=7; run until=2s; link n1 n2 latency=3s; link n1 n3 latency=3s; run until=8s; kill n1';
 const takenEarly =
   'cluster rate=0; run until=1s; client c1 SET foo bar; node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>; node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>; node n2 CLUSTER SETSLOT 12182 NODE <n2>; run for=5s';
+const stillSaving =
+  'replication replicas=1 rate=10 keys=100 preload=100 rdb-key-save-delay=10000 seed=7; run until=1s; node n2 REPLICAOF NO ONE; repoint n1; run until=2s; node n1 BGSAVE; run for=500ms; kill n1';
 const warned = (name: string): string => `${name} (may lose data)`;
 
 test.each<[what: string, lines: string, suggested: string[]]>([
@@ -29,6 +31,16 @@ test.each<[what: string, lines: string, suggested: string[]]>([
     'only the disk of the dead master has all writes',
     onDisk,
     ['Bring n1 back', warned('Make n2 the master')],
+  ],
+  [
+    'the child of the dead master still saves its last writes',
+    `${stillSaving}; run for=100ms`,
+    [warned('Point the clients at n2'), warned('Bring n1 back')],
+  ],
+  [
+    'that child has finished',
+    `${stillSaving}; run for=2s`,
+    ['Bring n1 back', warned('Point the clients at n2')],
   ],
   [
     'the last writes of a dead master are on their way',
