@@ -24,6 +24,7 @@ export type OfferKind =
   | 'replace'
   | 'repoint'
   | 'switchOver'
+  | 'rewatch'
   // Members of a cluster, and their slots.
   | 'join'
   | 'joinAsReplica'

@@ -57,6 +57,7 @@ const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
   role: [
     'repoint',
     'switchOver',
+    'rewatch',
     'promote',
     'promoteUnasked',
     'promoteUnvoted',

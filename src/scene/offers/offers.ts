@@ -28,6 +28,7 @@ const order: readonly OfferKind[] = [
   'prefer',
   'monitor',
   'repoint',
+  'rewatch',
   'join',
   'joinAsReplica',
   'kill',

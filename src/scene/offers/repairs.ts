@@ -18,7 +18,6 @@ import {
   actingMaster,
   canTalk,
   isMaster,
-  isReached,
   isReplica,
   isStranger,
   isUp,
@@ -30,17 +29,10 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
+import { candidacies, forgottenMasters, handPromotions } from './sentinelRepairs';
 import { logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
 import { unreadableMoves } from './versionOffers';
-import {
-  detachings,
-  followings,
-  monitorings,
-  prioritizings,
-  promotions,
-  repointings,
-  replacings,
-} from './slotlessOffers';
+import { detachings, followings, monitorings, promotions, repointings, replacings } from './slotlessOffers';
 
 const few = 8;
 
@@ -89,16 +81,6 @@ function attachments(context: OfferContext): readonly Offer[] {
     .toSorted((a, b) => isApart(a) - isApart(b))
     .slice(0, few)
     .flatMap((node) => attachment(node, master, context));
-}
-
-/** Sentinels make a former master a replica only if they know its address. */
-function forgottenMasters(context: OfferContext): readonly Offer[] {
-  const master = actingMaster(context);
-  if (context.deployment !== 'sentinel' || !master || !isMaster(master) || master.failed) return [];
-  return context.servers
-    .filter((node) => isMaster(node) && node !== master && !node.spare && !node.chosen && !node.cutOff)
-    .filter(({ prospects, relations }) => !prospects?.willFollow && relations.movedFrom !== null)
-    .flatMap((node) => followings(node, context).filter(({ whom }) => whom === master.name));
 }
 
 const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: ServerView): boolean =>
@@ -245,22 +227,6 @@ const setting = (node: ServerView, context: OfferContext, wanted: Offer['kind'],
 const faster = (node: ServerView, context: OfferContext) =>
   setting(node, context, 'processor', node.commandTime > 10 ? 10 : 1);
 
-/** If only their priority keeps the replicas from being chosen, the one with the most writes gets one. */
-function candidacies(context: OfferContext): readonly Offer[] {
-  const master = actingMaster(context);
-  const obstacle = master?.sentinelOutlook?.obstacle;
-  // Sentinels hear of a priority only with the next INFO, so it may not be their obstacle yet.
-  const isComing = context.deployment === 'sentinel' && master?.process === 'dead';
-  if (!master || !(isComing || (obstacle?.type === 'noReplica' && obstacle.why === 'priority'))) return [];
-  const replicas = replicasOf(master, context).filter((node) => isReached(node, context));
-  // The sentinels are about to learn of a priority that has just been raised.
-  if (replicas.some(({ relations }) => relations.priority > 0)) return [];
-  return replicas
-    .toSorted((a, b) => b.offset - a.offset)
-    .flatMap((node) => prioritizings(node, context))
-    .slice(0, 1);
-}
-
 /** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
 const gone: Cure = (node, context) => {
   const { deployment, sentinels } = context;
@@ -280,6 +246,7 @@ const gone: Cure = (node, context) => {
     ...(node?.process === 'frozen' ? revivals(node) : []),
     ...newMasters(context),
     ...candidacies(context),
+    ...handPromotions(context),
     ...(isHindered ? [...survivors.flatMap(revivals), ...healings(context)] : []),
     ...deadZones(context),
     ...sentinels.flatMap(revivals),

@@ -136,24 +136,51 @@ export function preferrings(node: ServerView, context: OfferContext): readonly O
     : [];
 }
 
-/** For a sentinel that watches nothing, or an address at which no server is. */
-export function monitorings(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+/** The commands that make a sentinel watch this master, and forget the one before. */
+function watching(sentinel: SentinelView, master: ServerView, context: OfferContext) {
   const { config } = context;
-  const whom = actingMaster(context);
-  if (!config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
-    return [];
+  if (!config) return [];
   const group = groupIn(context);
   const timeouts = (['down-after-milliseconds', 'failover-timeout'] as const).flatMap((name) => [
     name,
     `${config[name]}`,
   ]);
   return [
+    ...(sentinel.follows === null ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
+    say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(master), `${config.quorum}`),
+    say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
+  ];
+}
+
+/** For a sentinel that watches nothing, or an address at which no server is. */
+export function monitorings(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+  const whom = actingMaster(context);
+  if (!context.config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
+    return [];
+  return [offer('monitor', { who: sentinel, whom }, ...watching(sentinel, whom, context))];
+}
+
+/**
+ * Q8. The master is dead, and its replicas lost it too long before the sentinels did. Not even SENTINEL FAILOVER chooses one then,
+ * so a person does all the steps. A sentinel that missed them would go on naming the old master.
+ */
+export function rewatchings(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { config, sentinels } = context;
+  const master = actingMaster(context);
+  const obstacle = master?.sentinelOutlook?.obstacle;
+  if (!config || master?.process !== 'dead' || obstacle?.type !== 'noReplica' || obstacle.why !== 'stale')
+    return [];
+  const isReady = (one: ServerView): boolean => mayChange(one, context) && !one.relations.locked;
+  if (node.master !== master.name || !isReady(node) || 'requirepass' in config.parameters) return [];
+  if (!sentinels.every((each) => obeys(each) && canTalk(each, node, context))) return [];
+  const others = replicasOf(master, context).filter((one) => one !== node && isReady(one));
+  return [
     offer(
-      'monitor',
-      { who: sentinel, whom },
-      ...(sentinel.follows === null ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
-      say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(whom), `${config.quorum}`),
-      say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
+      'rewatch',
+      { who: node },
+      freeing(node),
+      ...others.map((one) => say(one, 'REPLICAOF', ...placeOf(node))),
+      ...sentinels.flatMap((each) => watching(each, node, context)),
     ),
   ];
 }
@@ -187,9 +214,10 @@ export function followings(node: ServerView, context: OfferContext): readonly Of
 }
 
 export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
-  const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) =>
-    promotions(each, context),
-  );
+  const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) => [
+    ...promotions(each, context),
+    ...rewatchings(each, context),
+  ]);
   const isFreed = promoted.some(({ actions: [first] }) => first && 'id' in first && first.id === node.name);
   const tellers = context.sentinels.filter(({ follows }) => follows === node.name);
   return [

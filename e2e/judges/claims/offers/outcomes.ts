@@ -142,6 +142,11 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   replace: noted('+promoted-slave'),
   repoint: all(isDetached, ({ who }, { state: { endpoint }, at }) => !!endpoint && at(endpoint) === who),
   switchOver: (offer, after) => outcomes.repoint(offer, after),
+  rewatch: all(isTheMaster, ({ who }, after) =>
+    after.simulation
+      .survey()
+      .sentinels.every(({ name }) => after.at(after.group(name)?.address ?? { ip: '', port: 0 }) === who),
+  ),
   monitor: ({ who, whom }, { group, at }) => at(group(who)?.address ?? { ip: '', port: 0 }) === whom,
   join: all(isDone, ({ who }, after) =>
     running(after).some((by) => by !== who && isKnownTo(by, who, after) && isKnownTo(who, by, after)),

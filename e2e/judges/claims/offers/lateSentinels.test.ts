@@ -1,0 +1,35 @@
+// The master has died while no sentinel ran. They return too late to choose a replica, so a person must.
+import { expect, test } from 'vitest';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { screenAfter, watched } from '../labels/screenAfter';
+import { contextOf, followNextActs, press, textOf } from './press';
+
+const toAll = (verb: string): string => ['s1', 's2', 's3'].map((name) => `${verb} ${name}`).join('; ');
+const late = (version: string, gap: number) =>
+  screenAfter(
+    `${watched.replace('rate=10', `rate=2 version=${version}`)}; ${toAll('kill')}; kill n1; run for=${gap}s; ${toAll('restart')}; run for=3s`,
+  );
+
+test.each(['redis-7.0', 'valkey-9.1'])('%s: a promotion by hand brings the service back', (version) => {
+  const screen = late(version, 30);
+  const first = nextOffers(contextOf(screen.run.simulation), null)[0] ?? expect.fail();
+  expect(textOf(first)).toMatch(/^Make n[23] the master and point the sentinels at it$/);
+  expect(press(screen, first)).toBeNull();
+  expect(followNextActs(screen)).toEqual({ pressed: [textOf(first)], blocker: null });
+});
+
+test('the old master, which the sentinels no longer know, is attached by hand', () => {
+  const { simulation } = late('redis-7.0', 30).run;
+  const take = (): string => {
+    const first = nextOffers(contextOf(simulation), null)[0] ?? expect.fail();
+    for (const action of first.actions) simulation.act(action);
+    simulation.runUntil((simulation.now + 3_000_000) as typeof simulation.now);
+    return textOf(first);
+  };
+  expect([take(), take(), take()].slice(1).join()).toMatch(/^Bring n1 back,Make n1 a replica of n[23]$/);
+});
+
+test('sentinels that return in time need no help', () => {
+  const offers = nextOffers(contextOf(late('redis-7.0', 5).run.simulation), null);
+  expect(offers.map(({ kind }) => kind)).not.toContain('rewatch');
+});
