@@ -171,8 +171,9 @@ export type ChapterSummary =
       readonly how: 'failed' | 'planned' | 'drained' | 'converted';
     }
   /** `overAt`: when the last of them stopped refusing, µs. */
-  | ({ readonly type: 'minority'; readonly overAt?: number } & Refusing)
-  | ({ readonly type: 'uncovered' } & Refusing)
+  /** `overAt` is null if one of the nodes has died, and the state has no end of its own to tell. */
+  | ({ readonly type: 'minority'; readonly overAt?: number | null } & Refusing)
+  | ({ readonly type: 'uncovered'; readonly overAt?: null } & Refusing)
   /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
   | { readonly type: 'resumed'; readonly nodes: readonly string[]; readonly why: 'minority' | 'uncovered' }
   | {

@@ -41,3 +41,7 @@ export const wasNever = (age: number): boolean => age > 31 * 24 * 3600 * 1_000_0
 /** An instant within a sentence, rounded down: 6:05. */
 export const minutesAndSeconds = (us: number): string =>
   `${Math.floor(us / 60_000_000)}:${pad(Math.floor(us / 1_000_000) % 60, 2)}`;
+
+/** A move of slots has ended early. The error about an emptied master comes after its last slot. */
+export const isBrokenOff = (end: { hasFailed: boolean; isStopped?: true; emptied?: string }): boolean =>
+  end.isStopped ?? (end.hasFailed && end.emptied === undefined);

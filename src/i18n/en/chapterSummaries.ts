@@ -1,4 +1,5 @@
 // What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
+import { isBrokenOff } from '../format';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
@@ -208,10 +209,10 @@ export const summaries: ChapterTexts['summaries'] = {
       ),
   },
   uncovered: {
-    title: ({ nodes, first, refusesReads }) =>
-      `${inTurn(nodes, first)} refuse${s(nodes)} ${requests(refusesReads)}`,
-    line: ({ nodes }) =>
-      `As far as ${nodes.length === 1 ? 'it knows' : 'they know'}, not every slot has a working master.`,
+    title: ({ nodes, first, refusesReads, overAt }) =>
+      `${inTurn(nodes, first)} refuse${overAt === undefined ? s(nodes) : 'd'} ${requests(refusesReads)}`,
+    line: ({ nodes, overAt }) =>
+      `As far as ${nodes.length === 1 ? 'it' : 'they'} ${overAt === undefined ? `know${s(nodes)}, not every slot has` : 'knew, not every slot had'} a working master.`,
   },
   resumed: {
     title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
@@ -320,10 +321,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: (lost) => lossLine(lost, at),
   },
   moved: {
-    title: ({ from, to, step, isStopped }) =>
+    title: ({ from, to, step, ...end }) =>
       from.length === 0
         ? `${some(to)} get${s(to)} slots`
-        : `${isStopped && step === 'done' ? 'Some slots have moved' : moves[step]} from ${some(from)} to ${some(to)}`,
+        : `${isBrokenOff(end) && step === 'done' ? 'Some slots have moved' : moves[step]} from ${some(from)} to ${some(to)}`,
     line: moveLine,
   },
   claimed,

@@ -1,4 +1,5 @@
 // What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
+import { isBrokenOff } from '../format';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
@@ -207,7 +208,8 @@ export const summaries: ChapterTexts['summaries'] = {
       sentences(`그래서 ${refuses(refusesReads, overAt !== undefined)}.`, ending(overAt)),
   },
   uncovered: {
-    title: ({ nodes, first, refusesReads }) => `${inTurn(nodes, first, '이/가')} ${refuses(refusesReads)}`,
+    title: ({ nodes, first, refusesReads, overAt }) =>
+      `${inTurn(nodes, first, '이/가')} ${refuses(refusesReads, overAt !== undefined)}`,
     line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
   },
   resumed: {
@@ -313,9 +315,9 @@ export const summaries: ChapterTexts['summaries'] = {
     line: (lost) => lossLine(lost, at),
   },
   moved: {
-    title({ from, to, step, isStopped }) {
+    title({ from, to, step, ...end }) {
       if (from.length === 0) return `${subject(to)} 슬롯을 받았습니다`;
-      const slots = isStopped && step === 'done' ? '슬롯 일부를' : '슬롯을';
+      const slots = isBrokenOff(end) && step === 'done' ? '슬롯 일부를' : '슬롯을';
       return `${some(from)}의 ${slots} ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
     },
     line: moveLine,

@@ -1,4 +1,6 @@
 // The claims of the chapters of a cluster.
+import { catalogue as en } from '../../../../src/i18n/en';
+import { chapterText } from '../../../../src/scene/story/chapters/text';
 import { clock } from '../../../../src/engine/cluster/cluster';
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
@@ -135,6 +137,9 @@ const moved: Claim<'moved'> = (said, at, before) => {
       took === undefined || ends.some((end) => end.at === at.chapter.at + took),
     'redis-cli was stopped at this move, or not':
       !!isStopped === (isItsWork && since(at, 'killed').some(({ process }) => process === 'op')),
+    'the title does not tell a broken move as complete':
+      !(isStopped || (hasFailed && emptied === undefined)) ||
+      !chapterText(at.chapter, en).title.startsWith('Slots have moved'),
     'redis-cli has failed at this move': hasFailed ? isFailed : !isFailed || from.length === 0,
   };
   if (step === 'opened')

@@ -1,4 +1,4 @@
-// The claims about the end of a state that a chapter tells: a refusal for want of a majority, and TILT.
+// The claims about the end of a state that a chapter tells: a master's refusal of requests, and TILT.
 import type { ChapterSummary } from '../../../../src/i18n/chapters';
 import { processOf } from '../headlines/truth';
 import { clusterOf, sentinelOf, since } from './evidence';
@@ -9,6 +9,9 @@ const deaths = ['killed', 'unplugged', 'exited'] as const;
 /** The state is over by the engine's own account, and the chapter does not say so. */
 export function omitsEnd(at: Evidence): boolean {
   const { summary } = at.chapter;
+  const isRefusal = summary.type === 'minority' || summary.type === 'uncovered';
+  const isDead = (name: string): boolean => processOf(at, name).status === 'dead';
+  if (isRefusal && summary.overAt === undefined && summary.nodes.some(isDead)) return true;
   if ((summary.type !== 'minority' && summary.type !== 'tilt') || summary.overAt !== undefined) return false;
   const names = summary.type === 'tilt' ? [summary.node] : summary.nodes;
   const isWell = (name: string): boolean =>
@@ -17,9 +20,11 @@ export function omitsEnd(at: Evidence): boolean {
   return names.every(isWell) && !since(at, ...deaths).some(({ process }) => names.includes(process));
 }
 
-/** At that time the last of its processes left the state, and not all of them by dying. */
+/** At that time the last of its processes left the state, and not all of them by dying. Without a time, one has died. */
 export function endsOnTime(at: Evidence): boolean {
   const { summary, notes } = at.chapter;
+  if ((summary.type === 'minority' || summary.type === 'uncovered') && summary.overAt === null)
+    return since(at, ...deaths).some(({ process }) => summary.nodes.includes(process));
   if ((summary.type !== 'minority' && summary.type !== 'tilt') || summary.overAt === undefined) return true;
   const ends = (summary.type === 'tilt' ? [summary.node] : summary.nodes).map((name) => {
     const start = notes.find(
@@ -37,4 +42,4 @@ export function endsOnTime(at: Evidence): boolean {
 
 /** The chapter has got its end, and nothing else has changed. */
 export const hasOnlyEnded = (now: ChapterSummary, before: ChapterSummary): boolean =>
-  JSON.stringify({ ...now, overAt: undefined }) === JSON.stringify(before);
+  JSON.stringify({ ...now, overAt: undefined }) === JSON.stringify({ ...before, overAt: undefined });

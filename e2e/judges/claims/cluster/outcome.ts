@@ -71,6 +71,16 @@ function hidesRecovery({ run: { notes, simulation } }: Screen): boolean {
   );
 }
 
+/** A person has moved slots since that note, which was the news then. */
+function isStillNews(note: Note | undefined, { run: { notes } }: Screen): Clauses {
+  const order = notes.find((one) => one.n > (note?.n ?? Infinity) && isAction(one));
+  return {
+    'no later move of slots has had the headline': !notes.some(
+      ({ type, n }) => n > (order?.n ?? Infinity) && (type === 'slotSnapshotBegun' || type === 'slotOpened'),
+    ),
+  };
+}
+
 export const outcomeClaims = {
   switchover: {
     alarms: true,
@@ -105,6 +115,10 @@ export const outcomeClaims = {
       const sent = JSON.stringify(screen.run.timeline).toUpperCase();
       return {
         ...newMasters(nodes, screen),
+        ...isStillNews(
+          screen.run.notes.findLast(({ type, process }) => type === 'promoted' && nodes.includes(process)),
+          screen,
+        ),
         ...failoverClauses(said, screen),
         'the old master was suspected while it was busy with that':
           !busy ||
@@ -147,6 +161,7 @@ export const outcomeClaims = {
   rejoined: {
     now: (said, screen) => ({
       ...copies(said.node, said.master, screen),
+      ...isStillNews(lastNote(screen, said.node, 'demoted'), screen),
       'it was demoted after that promotion':
         (lastNote(screen, said.node, 'demoted')?.n ?? 0) >
         (lastNote(screen, said.master, 'promoted')?.n ?? Infinity),
@@ -173,6 +188,7 @@ export const outcomeClaims = {
       const gaveUp = lastNote(screen, said.node, 'manualFailoverTimedOut')?.n ?? 0;
       return {
         ...newMasters([said.node], screen),
+        ...isStillNews(promoted, screen),
         'it was told to': order?.master === said.master && (gaveUp < order.n || gaveUp > (promoted?.n ?? 0)),
         ...failoverClauses(said, screen),
       };

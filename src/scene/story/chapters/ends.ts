@@ -1,4 +1,4 @@
-// When a state ended whose end may have no chapter: a refusal for want of a majority, and TILT. Pure.
+// When a state ended whose end may have no chapter: a master's refusal of requests, and TILT. Pure.
 import type { Note } from '../../run';
 import type { Chapter } from './chapter';
 
@@ -13,12 +13,17 @@ const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
       (note.type === 'clusterUp' || note.type === '-tilt' || isDeath(note)),
   );
 
-/** If all its processes have died in that state, the chapters of their deaths tell the end. */
+/** The chapter of a death tells when it was. The refusal is only put into the past. */
 export function withEnd(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;
-  if (summary.type !== 'minority' && summary.type !== 'tilt') return chapter;
+  if (summary.type !== 'minority' && summary.type !== 'uncovered' && summary.type !== 'tilt') return chapter;
   const starts = chapter.notes.filter(({ type }) => type === 'clusterDown' || type === '+tilt');
   const ends = starts.flatMap((start) => endOf(start, notes) ?? []);
-  if (ends.length < starts.length || ends.every(isDeath)) return chapter;
-  return { ...chapter, summary: { ...summary, overAt: Math.max(...ends.map(({ at }) => at)) } };
+  if (summary.type !== 'uncovered' && ends.length === starts.length && !ends.every(isDeath))
+    return { ...chapter, summary: { ...summary, overAt: Math.max(...ends.map(({ at }) => at)) } };
+  const hasDied = ({ n, process }: Note): boolean =>
+    notes.some((note) => note.n > n && note.process === process && isDeath(note));
+  return summary.type !== 'tilt' && starts.some(hasDied)
+    ? { ...chapter, summary: { ...summary, overAt: null } }
+    : chapter;
 }

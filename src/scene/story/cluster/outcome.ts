@@ -1,4 +1,5 @@
 // What a fault, a repair or a command has led to. Each is told only while the nodes still show it. Pure.
+import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
 import type { Note, ServerView } from '../../run';
@@ -32,10 +33,17 @@ export function switchover(known: Known): Situation | null {
   return old ? { type: 'switchover', nodes, old: old.name } : null;
 }
 
+/** What came before a person's last move or repair of slots has had its headline, and does not get it again. */
+function lastOrderIn(news: readonly Note[]): number {
+  const move = latest(news, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
+  return news.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
+}
+
 export function outcome(known: Known): Situation | null {
   const news = newsIn(known);
   const masters = newMasters(known);
-  for (const note of news.toReversed()) {
+  const from = lastOrderIn(news);
+  for (const note of news.filter(({ n }) => n > from).toReversed()) {
     const found =
       note.type === 'promoted' ? promotion(note, masters, known) : changeOfMaster(note, masters, known);
     if (found) return found;
