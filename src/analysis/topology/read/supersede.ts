@@ -203,6 +203,18 @@ function showsFailover(old: readonly Output[], added: readonly Output[]): boolea
   );
 }
 
+/** The first list of a sentinel's replicas has the former master, and lacks a former replica that another one follows. */
+function listsFormerMaster(old: readonly Output[], added: readonly Output[]): boolean {
+  const now = serversIn(textOf(added.filter(({ sources }) => sources.includes('SENTINEL replicas'))));
+  if (now.length === 0) return false;
+  const before = serversIn(textOf(old));
+  const was = ({ ip, hostname, port }: Server) =>
+    before.find((one) => one.port === port && one.ip === ip && one.hostname === hostname)?.role;
+  return (['master', 'replica'] as const).every((role) =>
+    now.some((one) => one.role === role && (was(one) ?? role) !== role),
+  );
+}
+
 /** The outputs that a later one of their kind replaces, and with them those that contradict it. */
 function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
   const added = outputsIn(later);
@@ -210,7 +222,8 @@ function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<n
   // The INFO of one server cannot stand in for a list of all.
   const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
   const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
-  const isOvertaken = outdated.some(hasOtherRoles) || showsFailover(old, added);
+  const isOvertaken =
+    outdated.some(hasOtherRoles) || showsFailover(old, added) || listsFormerMaster(old, added);
   const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
   return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
 }
