@@ -4,10 +4,11 @@ import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
 import { parseCount } from '../../src/node/cli/options';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
-import { checkOpenSlot } from './audit/openSlot';
+import { checkOpenSlot, checkTwoImporters } from './audit/openSlot';
 import { checkPasting } from './audit/pasting';
 import {
   checkDeadShard,
+  checkHalfUpgraded,
   checkMixedShard,
   checkRecovery,
   checkReloadedReplicas,
@@ -101,11 +102,13 @@ function verdicts(): void {
     { name: 'round-trip', check: checkRoundTrip },
     { name: 'scenarios', check: checkScenarios },
     { name: 'recovery', check: checkRecovery },
+    { name: 'half-upgraded', check: checkHalfUpgraded },
     { name: 'restarted-replica', check: checkRestartedReplica },
     { name: 'reloaded-replicas', check: checkReloadedReplicas },
     { name: 'dead-shard', check: checkDeadShard },
     { name: 'mixed-shard', check: checkMixedShard },
     { name: 'open-slot', check: checkOpenSlot },
+    { name: 'two-importers', check: checkTwoImporters },
     { name: 'versions', check: checkVersions },
     { name: 'pasting', check: checkPasting },
   ]);

@@ -63,6 +63,8 @@ can_copy() {
 
 # can_replace REPLICA MASTER: it would take the writes of that master's clients
 can_replace() {
+  can_read "$(release "$1")" "$(release "$2")" ||
+    fail "$1 is older than $2, and would take its shard back. Give both the same version first."
   sign=$(ask "$1" INFO | awk -F : -v clients="$(info "$2" connected_clients)" '
     { is[$1] = $2 }
     END {

@@ -118,6 +118,10 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
       'same version',
       `*.0.1\\ *'INFO server') printf 'redis_version:7.2.4\\nvalkey_version:9.1.0\\n' ;; *'INFO server') echo redis_version:7.4.7 ;;`,
     ],
+    [
+      'is older than',
+      `*.0.1\\ *'INFO server') echo redis_version:8.8.0 ;; *'INFO server') echo redis_version:7.0.15 ;;`,
+    ],
     ['masterauth', `*'GET requirepass') printf 'requirepass\\nsecret\\n' ;;`],
     ['tls-replication', `*.0.1\\ *'GET tls-replication') printf 'tls-replication\\nyes\\n' ;;`],
     ['does not fit', `*.0.1\\ *INFO) echo maxmemory:5 ;; *INFO) printf 'maxmemory:0\\nused_memory:9\\n' ;;`],

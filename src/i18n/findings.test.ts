@@ -60,6 +60,13 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
     { slots, from: 'n1', to: 'n2', gone: false, unreachable: [] },
     { slots: many, from: 'n1', to: 'n2', gone: true, unreachable: ['n3'] },
   ],
+  slotMigration: [
+    { slots, from: 'n1', to: 'n2', starter: 'source', state: 'running' },
+    { slots: [], from: null, to: null, starter: 'target', state: 'running' },
+    { slots: many, from: 'n1', to: 'n3', starter: 'target', state: 'retrying' },
+    { slots, from: 'n1', to: 'n2', starter: 'target', state: 'failed' },
+    { slots, from: null, to: null, starter: 'source', state: 'failed' },
+  ],
   masterDown: [
     { master: 'n1', replicas: [], neverSynced: [] },
     { master: 'n1', replicas: [], neverSynced: ['n2'] },
@@ -245,8 +252,8 @@ test.each([
 });
 
 test.each([
-  [['n1'], 'Give n4 the version of its master.'],
-  [[], 'Give n4 the version of its replicas.'],
+  [['n1'], 'Upgrade n4 to the version of its master'],
+  [[], 'Do not restart n4 before the failover.'],
 ])('a server that cannot read a copy is told whose version it needs', (masters, advice) => {
   const finding = {
     type: 'cannotCopy',

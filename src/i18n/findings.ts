@@ -66,6 +66,12 @@ export interface FindingTexts {
   readonly afterRepair: string;
   /** The same, while replicas have the last copy of the data. */
   readonly afterLastCopy: string;
+  /** The same, while an atomic slot migration runs. */
+  readonly afterMigration: string;
+  /** The same, while these servers may be older than their masters. */
+  readonly afterUpgrade: (servers: readonly string[]) => string;
+  /** Before a remedy that adds or attaches a server, or moves slots, if the versions differ. */
+  readonly whileMixed: string;
   /** What to do about any finding of a managed service. */
   readonly askProvider: (provider: ManagedService) => string;
   /** In place of a promotion that the texts do not show to be safe. */
@@ -99,6 +105,9 @@ function partsOf<Type extends FindingType>(texts: FindingTexts, finding: Finding
   if (finding.awaitsLastCopy) return { ...text, todo: texts.afterLastCopy };
   if (finding.isDeferred) return { ...text, todo: texts.afterRepair };
   if (finding.provider) return { ...text, todo: texts.askProvider(finding.provider) };
+  if (finding.awaitsMigration) return { ...text, todo: texts.afterMigration };
+  if (finding.awaitsUpgrade) return { ...text, todo: texts.afterUpgrade(finding.awaitsUpgrade) };
+  if (finding.isMixed) return { ...text, todo: `${texts.whileMixed} ${text.todo}`, afterwards };
   const { check } = finding;
   return { ...text, ...(check ? texts.beforePromotion(finding as LostMaster, check) : { afterwards }) };
 }

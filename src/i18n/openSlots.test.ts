@@ -34,7 +34,6 @@ function advice(...texts: readonly string[]) {
   const steps = moves.flatMap(({ mend }) => mend);
   return {
     moves: moves.map(({ from, to, successor }) => [from, to, successor]),
-    steps,
     commands: steps.map(({ on, argv }) => `${on}> ${argv.join(' ')}`),
     shapes: steps.map(({ on, argv }) => `${on}> ${argv.join(' ').replace(/ \w{40}$/, '')}`),
     todo: moves.map((move) => findingText(findings, move).todo).join(' '),
@@ -56,10 +55,20 @@ test('a mark that no text shows is set before any key moves', () => {
   expect(advice(view(2, COMING)).commands[0]).toBe(`7001> CLUSTER SETSLOT 3300 MIGRATING ${id(2)}`);
 });
 
-test('--cluster fix comes with a warning where two masters import the slot', () => {
-  const { commands, todo } = advice(view(2, COMING), view(3, COMING));
-  expect([...new Set(commands)]).toEqual(['null> redis-cli --cluster fix 127.0.0.1:7001']);
-  expect(todo).toMatch(/--cluster fix can delete.*SAVE/);
+test('where two masters import the slot, all keys go to the one to which clients are sent', () => {
+  const { commands, todo } = advice(view(2, COMING), view(3, COMING), view(1, `[3300->-${id(3)}]`));
+  expect(commands).toEqual([
+    '7002> CLUSTER GETKEYSINSLOT 3300 100',
+    '7002> MIGRATE 127.0.0.1 7003 "" 0 5000 KEYS <keys>',
+    '7001> CLUSTER GETKEYSINSLOT 3300 100',
+    '7001> MIGRATE 127.0.0.1 7003 "" 0 5000 REPLACE KEYS <keys>',
+  ]);
+  expect(todo).toMatch(/STABLE to 7002\. Only then send CLUSTER SETSLOT 3300 NODE \w+ to 7003/);
+});
+
+test('--cluster fix is not given for slots without an owner while another one is half moved', () => {
+  const found = findingsOf(audited(view(1, LEAVING).replace('0-5460', '0-5000')).model);
+  expect(found[0]).toMatchObject({ type: 'unownedSlots', hasOpenSlots: true, mend: [] });
 });
 
 test('after a failover of the source, keys can be missing now, and the others move from its heir', () => {
@@ -128,10 +137,11 @@ test.each([
 });
 
 test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey-cli after "%s"', (sign) => {
-  const { steps, todo } = advice(sign, view(2, COMING), view(3, COMING));
+  const { todo } = advice(sign, view(2, COMING));
+  const audit = audited(sign, view(1).replace('0-5460', '0-5000'));
+  const steps = findingsOf(audit.model).flatMap(({ mend }) => mend);
   expect(steps.map((step) => [step.argv[0], placeOf(step)])).toContainEqual(['valkey-cli', 'shell']);
   expect(todo).not.toContain('redis-cli');
-  const audit = audited(sign, view(1).replace('0-5460', '0-5000'));
   expect(yours.remedyNow(audit)).toMatch(/^valkey-cli --cluster fix/);
   const programs = audit.model.assumptions.map(({ ask }) => ask?.argv[0]);
   expect(programs).toContain('valkey-cli');

@@ -2,6 +2,7 @@
 // The page, the report and `hashslot audit` say the same ones.
 import { stops } from '../analysis/audit';
 import { mayHaveOwners } from '../analysis/audit/assumptions';
+import { isMixed } from '../analysis/audit/copying';
 import { replicaFilesOf } from '../analysis/audit/recovery';
 import { isIdGone, keyHoldersOf, strandedIn, unelectableOf } from '../analysis/audit/keyHolders';
 import { sentinelName } from '../analysis/audit/members';
@@ -222,3 +223,9 @@ export function recoveryShare({ rule }: Audit['now']): 'whole' | 'part' | 'none'
   if (rule === 'open' || rule === 'noMajority' || rule === 'noReplica' || rule === 'overdue') return 'whole';
   return rule === 'minReplicas' || rule === 'openSlot' || rule === 'unowned' ? 'part' : 'none';
 }
+
+/** The advice starts servers that become replicas, and they may be older than their master. Without a failover, it says so by itself. */
+export const mayStartOlder = ({ model }: Audit, { rule }: Audit['now']): boolean =>
+  model.config.deployment !== 'replication' &&
+  ['served', 'open', 'noMajority', 'noReplica', 'minReplicas', 'overdue'].includes(rule) &&
+  (isMixed(model) || (model.stopped.length > 0 && rule !== 'served'));

@@ -175,13 +175,15 @@ export function resultOf(row: LossRow, summaries: Summaries, { outside, inside }
 }
 
 export function restartResultOf({ failoverFirst, trial }: RestartRow, summaries: Summaries): RestartResult {
-  const { shards, allShards, canLoseWrites, emptiesMaster } = trial.scenario;
+  const { shards, allShards, canLoseWrites, emptiesMaster, stranded, needCopies } = trial.scenario;
   return {
     failoverFirst,
     shards,
     allShards,
     canLoseWrites,
     emptiesMaster,
+    stranded,
+    needCopies,
     summary: summaries.get(trial.transcript) ?? null,
   };
 }

@@ -1,9 +1,10 @@
 // The first seeds of `npm run judge -- verdicts`, and seeds that once found a fault. The long tests go on from there.
 import { expect, test } from 'vitest';
-import { checkOpenSlot, checkUndoneMove } from './openSlot';
+import { checkOpenSlot, checkTwoImporters, checkUndoneMove } from './openSlot';
 import { checkPasting } from './pasting';
 import {
   checkDeadShard,
+  checkHalfUpgraded,
   checkMixedShard,
   checkRecovery,
   checkReloadedReplicas,
@@ -32,6 +33,12 @@ test.each([1, 2, 3, 4, 92, 257])('recovery advice brings the service back with i
   const counts = new Map<string, number>();
   expect(checkRecovery(seed, counts)).toEqual([]);
   expect(counts.size).toBeGreaterThan(0);
+});
+
+test('half way through an upgrade, the advice leaves no replica empty', () => {
+  const counts = new Map<string, number>();
+  expect(checkHalfUpgraded(2, counts)).toEqual([]);
+  expect(counts.get('findings')).toBe(1);
 });
 
 test.each([2, 4, 6, 268])('no empty or stale replica is promoted, seed %i', (seed) => {
@@ -64,7 +71,7 @@ test.each([9, 24, 43, 51, 64, 67])(
   },
 );
 
-test.each([1, 4, 60, 232, 238, 265])(
+test.each([1, 4, 60, 232, 238, 265, 274])(
   'texts that are pasted one by one say what they say together, seed %i',
   (seed) => {
     const counts = new Map<string, number>();
@@ -81,6 +88,10 @@ test.each([2, 3, 4, 5])('the advice ends a move with all its keys, seed %i', (se
 
 test.each([1, 2])('[R27] a move to an older target is undone without loss, seed %i', (seed) => {
   expect(checkUndoneMove(seed)).toEqual([]);
+});
+
+test.each([1, 2])('the keys of two importers come together, seed %i', (seed) => {
+  expect(checkTwoImporters(seed)).toEqual([]);
 });
 
 test.each([207, 210])('what is said of the versions is true, seed %i', (seed) => {

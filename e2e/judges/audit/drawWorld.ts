@@ -1,6 +1,6 @@
 // A random deployment as people run them: uneven replicas, shared hosts, zones, and settings that only some servers have.
 // Boundary: the world at time 0, with short timeouts. damage.ts breaks it.
-import { isConfigError, parseConfig } from '../../../src/engine';
+import { DEFAULT_VERSION, isConfigError, parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import type { GivenServer } from '../../../src/engine/servers';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
@@ -65,6 +65,16 @@ function withVersions(servers: readonly GivenServer[], seed: number) {
   ] as const);
   if (chance(4) > 0) return { version, servers };
   return { servers: servers.map((server) => (server.master ? { ...server, version } : server)) };
+}
+
+/** Each server is of 7.0 or of one newer version, whatever its role. */
+export function halfUpgraded(config: Config, chance: Chance): Config {
+  const newer = oneOf(chance, ['redis-8.8', 'valkey-9.1'] as const);
+  const servers = config.servers.map((server) => ({
+    ...server,
+    version: server.name.startsWith('n') && chance(2) === 0 ? newer : DEFAULT_VERSION,
+  }));
+  return { ...config, version: DEFAULT_VERSION, servers };
 }
 
 export function drawWorld(seed: number, chance: Chance): Config {

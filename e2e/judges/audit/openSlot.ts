@@ -81,6 +81,8 @@ interface Order {
   readonly commands: readonly (readonly [on: string, line: string])[];
   /** The command that ends the move, and who gets it. */
   readonly last: string;
+  /** What comes just before it. */
+  readonly close?: readonly [on: string, line: string];
   readonly ends: readonly string[];
 }
 
@@ -93,33 +95,36 @@ function orderIn(world: TrueWorld, pasted: string): Order | null {
   for (const found of findingsOf(model)) {
     const text = findingText(words, found).todo;
     const [, last, ...ends] =
-      /Only then send (CLUSTER SETSLOT .*?) to (\S+?)(?:, and then to (\S+))?\. /.exec(text) ?? [];
+      /Only then send (CLUSTER SETSLOT .*?) to (\S+?)(?:,? and (?:then to )?(\S+))?\. /.exec(text) ?? [];
     const commands = found.mend.map(({ on, argv }) => [nameOf(on ?? ''), argv.join(' ')] as const);
     const [, line, on] = /^First send (CLUSTER SETSLOT \d+ STABLE) to (\S+), /.exec(text) ?? [];
+    const [, closing, closed] = /left there, send (CLUSTER SETSLOT \d+ STABLE) to (\S+)\. /.exec(text) ?? [];
     if (last)
       return {
         text,
         commands,
         last,
         ends: ends.filter(Boolean).map(nameOf),
+        ...(closing && { close: [nameOf(closed), closing] }),
         ...(line && { first: [nameOf(on), line] }),
       };
   }
   return null;
 }
 
-function follow(scene: Scene, { first, commands, last, ends }: Order, isEarly: boolean): void {
+function follow(scene: Scene, { first, commands, close, last, ends }: Order, isEarly: boolean): void {
   if (first) {
     send(scene, ...first);
     wait(scene, 3);
   }
-  for (const [on, line] of commands.slice(0, -2)) send(scene, on, line);
-  const [source, list] = commands.at(-2) ?? ['', ''];
-  const migrate = commands.at(-1)?.[1] ?? '';
-  for (let rounds = isEarly ? 0 : 5; rounds > 0; rounds--) {
-    const keys = keysAt(scene, source, list);
-    if (keys.length > 0) send(scene, source, migrate.replace('<keys>', keys.join(' ')));
+  for (const [at, [on, line]] of commands.entries()) {
+    if (line.includes('SETSLOT')) send(scene, on, line);
+    for (let rounds = isEarly || !line.startsWith('MIGRATE') ? 0 : 5; rounds > 0; rounds--) {
+      const keys = keysAt(scene, on, commands[at - 1]?.[1] ?? '');
+      if (keys.length > 0) send(scene, on, line.replace('<keys>', keys.join(' ')));
+    }
   }
+  if (close) send(scene, ...close);
   for (const name of ends) send(scene, name, last);
   wait(scene, 3);
 }
@@ -149,6 +154,32 @@ export function checkUndoneMove(seed: number): readonly Finding[] {
   if (has === 3 && !isOpen(scene)) return [];
   const head = `# seed ${seed}: n3 has ${has} of 3 keys. ${order?.text}`;
   return [{ kind: 'open slot/undone', transcript: [head, ...scene.lines, ''].join('\n') }];
+}
+
+/** n1 and n2 have each got a key of a slot of n3. Each shard is of 7.0 or of one newer version. In the end one owner has all keys. */
+export function checkTwoImporters(seed: number): readonly Finding[] {
+  const chance = chanceFrom(seed);
+  const newer = oneOf(chance, versions.slice(1));
+  const ofShards = [0, 1, 2].map(() => oneOf(chance, [versions[0], newer]));
+  const scene = clusterOf(seed, (name) => ofShards[(Number(name.slice(1)) - 1) % 3]);
+  const { nodes } = scene.simulation.survey();
+  send(scene, 'n3', 'MSET {foo}0 1 {foo}1 1');
+  for (const name of ['n1', 'n2'])
+    for (const line of [`CLUSTER SETSLOT ${SLOT} IMPORTING ${nodes[2]?.id}`, 'ASKING', `SET {foo}${name} 1`])
+      send(scene, name, line);
+  const sentTo = oneOf(chance, [nodes[0], nodes[1], undefined]);
+  if (sentTo) send(scene, 'n3', `CLUSTER SETSLOT ${SLOT} MIGRATING ${sentTo.id}`);
+  const world = frozen(scene, chance);
+  const order = orderIn(world, askAll(world, 'CLUSTER NODES') + askAll(world, 'INFO'));
+  world.simulation.restore(world.present);
+  if (order) follow(scene, order, false);
+  const found = ['n1', 'n2', 'n3'].map((name) =>
+    replyTo(scene, name, 'EXISTS {foo}0 {foo}1 {foo}n1 {foo}n2'),
+  );
+  const counts = found.flatMap((reply) => (reply?.type === 'integer' ? reply.value : []));
+  if (counts.join() === '4' && !isOpen(scene)) return [];
+  const head = `# seed ${seed}: the owners have ${counts.join()} of 4 keys. ${order?.text}`;
+  return [{ kind: 'open slot/two importers', transcript: [head, ...scene.lines, ''].join('\n') }];
 }
 
 /** `counts` gets how often each order was followed. */

@@ -68,16 +68,33 @@ function repointSentinels(scene: Scene): void {
   }
 }
 
-function start(scene: Scene, sentence: string, { nameOf }: Advice): void {
+/** The running master of a server, or the one that has replaced it. */
+function headOf(scene: Scene, name: string): ServerView | undefined {
+  const { deployment, servers } = scene.simulation.config;
+  if (deployment !== 'cluster') return leaderOf(scene);
+  const shardOf = (member: string): string => servers.find((one) => one.name === member)?.master ?? member;
+  const heads = serversOf(scene).filter((one) => isUp(one) && one.role === 'master');
+  const listed = serversOf(scene).find((one) => one.name === name)?.master;
+  return heads.find((one) => one.name === listed) ?? heads.find((one) => shardOf(one.name) === shardOf(name));
+}
+
+export function upgradeNamed(scene: Scene, { text, nameOf }: Advice): void {
+  const [, listed = ''] = /[Uu]pgrade (.*?) to the version of/.exec(text) ?? [];
+  for (const name of listed.split(/,? /).flatMap((word) => nameOf(word) ?? [])) {
+    const version = headOf(scene, name)?.version;
+    act(scene, `kill ${name}`);
+    act(scene, `restart ${name}${version ? ` version=${version}` : ''}`);
+  }
+}
+
+function start(scene: Scene, sentence: string, { text, nameOf }: Advice): void {
+  const upgrades = /upgrade it first|upgrade a server first/.test(text);
   const leader = sentence.includes('replicaof') ? leaderOf(scene) : undefined;
   const named = sentence.split(/,? /).flatMap((word) => nameOf(word) ?? []);
   const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));
   for (const { name, version } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
-    const isOlder = leader && version === DEFAULT_VERSION && leader.version !== version;
-    act(
-      scene,
-      `restart ${name}${isOlder && sentence.includes('upgrade it first') ? ` version=${leader.version}` : ''}`,
-    );
+    const newer = name.startsWith('n') && version === DEFAULT_VERSION && headOf(scene, name)?.version;
+    act(scene, `restart ${name}${upgrades && newer && newer !== version ? ` version=${newer}` : ''}`);
     if (!leader || !name.startsWith('n')) continue;
     // REPLICAOF stands for a line of its configuration. The first command after a power cut only finds the old connection dead.
     send(scene, name, 'PING');

@@ -1,5 +1,5 @@
 // The judge of recovery advice. A world with data loses masters, and the advice on its text is followed in the order given.
-// Then it must serve, with every key that a running server still had. Only a warning that fits the damage excuses a loss.
+// Then it must serve, with every key that a running server still had, and no empty replica. Only a warning that fits the damage excuses a loss.
 // Boundary: the damage, the operator and the count of keys share no logic with src/analysis.
 import { auditOf, chosenLoss, modelOf } from '../../../src/analysis/audit';
 import type { Model } from '../../../src/analysis/audit';
@@ -15,8 +15,8 @@ import { printWorld } from '../../../src/runs/transcript/world';
 import type { Finding } from '../checkClaims';
 import { oneOf } from '../randomWorld';
 import type { TrueWorld } from './damage';
-import { drawWorld } from './drawWorld';
-import { act, follow, send, wait } from './operator';
+import { drawWorld, halfUpgraded } from './drawWorld';
+import { act, follow, send, upgradeNamed, wait } from './operator';
 import type { Advice, Scene } from './operator';
 import { askAll, textsOf } from './print';
 import { topologyOf } from './roundTrip';
@@ -49,9 +49,9 @@ export const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
 });
 
 /** Half of the writes come after the last snapshot. */
-function worldWithData(seed: number, disk?: Config['parameters']): TrueWorld {
+function worldWithData(seed: number, disk?: Config['parameters'], isMixed = false): TrueWorld {
   const chance = chanceFrom(seed);
-  const drawn = configOf(seed, chance);
+  const drawn = isMixed ? halfUpgraded(configOf(seed, chance), chance) : configOf(seed, chance);
   const config = { ...drawn, parameters: { ...drawn.parameters, ...disk } };
   const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
   act(scene, 'workload rate=30');
@@ -97,9 +97,19 @@ function adviceOf(world: TrueWorld, model: Model, text: string, mend: Steps = []
 type Steps = ReturnType<typeof findingsOf>[number]['mend'];
 
 /** By the place where it is said. A what-if row is read before the loss. */
-function allAdvice(before: TrueWorld, after: TrueWorld, lost: readonly string[], format?: RegExp, more = '') {
+function allAdvice(
+  before: TrueWorld,
+  after: TrueWorld,
+  lost: readonly string[],
+  format?: RegExp,
+  more = '',
+  isTold = false,
+) {
   const said = new Map<string, readonly Advice[]>();
-  const [healthy, damaged] = [modelIn(before), modelIn(after, format, more)];
+  const [healthy, damaged] = [
+    modelIn(before, WHOLE, isTold ? askAll(before, 'INFO server') : ''),
+    modelIn(after, format, more),
+  ];
   if (healthy && lost.length > 0) {
     const audit = auditOf(healthy);
     const names = [...twinsOf(before, healthy)].flatMap(([name, twin]) =>
@@ -138,8 +148,14 @@ function serves(simulation: Simulation): boolean {
 }
 
 /** `counts` gets the number of recoveries by the place of their advice. */
-export function checkRecovery(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const before = worldWithData(seed);
+export const checkRecovery = (seed: number, counts = new Map<string, number>()): readonly Finding[] =>
+  recover(seed, worldWithData(seed), counts);
+
+/** The same, half way through an upgrade. */
+export const checkHalfUpgraded = (seed: number, counts = new Map<string, number>()): readonly Finding[] =>
+  recover(seed, worldWithData(seed, undefined, true), counts, true);
+
+function recover(seed: number, before: TrueWorld, counts: Map<string, number>, isTold = false) {
   const { simulation, chance } = before;
   const lost = lossIn(before);
   const damage = { simulation, lines: [...before.lines] };
@@ -148,7 +164,11 @@ export function checkRecovery(seed: number, counts = new Map<string, number>()):
   wait(damage, oneOf(chance, [0.5, 8, 8, 25]));
   const after = frozen(damage, chance);
   const outage = { seed, after, had: keysIn(after), fault };
-  return followAll(outage, allAdvice(before, after, lost), counts);
+  return followAll(
+    outage,
+    allAdvice(before, after, lost, WHOLE, isTold ? askAll(after, 'INFO server') : '', isTold),
+    counts,
+  );
 }
 
 /**
@@ -281,6 +301,30 @@ function followAgain(scene: Scene, chance: Chance, place: string): void {
   }
 }
 
+/** Running replicas that have none of the keys of their running master. */
+function emptyIn({ simulation }: Scene): readonly string[] {
+  const running = simulation.survey().nodes.filter(({ process }) => process === 'up');
+  return running
+    .filter(({ keys, master }) => keys === 0 && running.some((one) => one.name === master && one.keys > 0))
+    .map(({ name }) => name);
+}
+
+/** No text has the version of a dead server, so a replica that it empties must be repaired by the advice on the next text. */
+function leftEmpty(scene: Scene, after: TrueWorld): boolean {
+  const empty = emptyIn(scene);
+  if (empty.length === 0) return false;
+  if (after.survey.nodes.some(({ name, process }) => process !== 'up' && empty.includes(name))) return true;
+  const now = frozen(scene, after.chance);
+  const model = modelIn(now, WHOLE, askAll(now, 'INFO'));
+  scene.simulation.restore(now.present);
+  for (const one of model ? findingsOf(model) : []) {
+    const advice = adviceOf(now, model as Model, findingText(words, one).todo);
+    if (one.type === 'emptyReplica' || one.type === 'unsynced') upgradeNamed(scene, advice);
+  }
+  wait(scene, 10);
+  return emptyIn(scene).length > 0;
+}
+
 function followAll(
   { seed, after, had, fault }: Outage,
   said: ReadonlyMap<string, readonly Advice[]>,
@@ -296,13 +340,15 @@ function followAll(
     // A client may be waiting for an unplugged sentinel at this very instant, until its timeout.
     if (simulation.config.deployment === 'sentinel' && !serves(simulation)) wait(scene, 3);
     const isServed = serves(simulation);
-    const has = keysIn(frozen(scene, chance), 'master');
+    const end = frozen(scene, chance);
+    const has = keysIn(end, 'master');
     const text = all.map((advice) => advice.text).join(' ');
     const isWarned = fault === 'unplug' && text.includes('After a power cut, its last writes are lost');
     const gone = isWarned ? [] : [...had].filter((key) => !has.has(key));
     if (had.size > 0) counts.set(place, (counts.get(place) ?? 0) + 1);
-    if (isServed && gone.length === 0) return [];
-    const kind = `recovery/${place}/${gone.length > 0 ? 'keys are lost' : 'still down'}`;
+    simulation.restore(end.present);
+    if (isServed && gone.length === 0 && !leftEmpty(scene, after)) return [];
+    const kind = `recovery/${place}/${gone.length > 0 ? 'keys are lost' : isServed ? 'a replica stays empty' : 'still down'}`;
     return { kind, transcript: [`# seed ${seed}: ${text}`, ...scene.lines, ''].join('\n') };
   });
 }

@@ -1,20 +1,64 @@
 // What keeps one server from making a full copy of another, as far as the texts show.
 // Source: rdb.c and replication.c of 7.0.15, and copies between real versions. Boundary: the script of a fix asks the servers too.
-import { FORK, canCopy, canStartOn, isSimulated, nearestVersion, traitsOf } from '../../engine/versions';
+import {
+  FORK,
+  canCopy,
+  canStartOn,
+  isSimulated,
+  nearestVersion,
+  parseRelease,
+  traitsOf,
+} from '../../engine/versions';
 import type { Release } from '../../engine/versions';
 import type { Server, Topology } from '../topology';
 import { releaseIn } from './releases';
 
-/** version: of the snapshot · masterauth: it is empty, and the master has a password · tls: tls-replication differs · memory: maxmemory. */
-export type Obstacle = 'version' | 'masterauth' | 'tls' | 'memory';
+/**
+ * version: of the snapshot · unknownVersion: the same may hold, since the versions differ and one of the two is not known ·
+ * masterauth: it is empty, and the master has a password · tls: tls-replication differs · memory: maxmemory.
+ */
+const obstacles = ['version', 'unknownVersion', 'masterauth', 'tls', 'memory'] as const;
+export type Obstacle = (typeof obstacles)[number];
+
+/** Of a model. */
+interface Known {
+  readonly topology: Topology;
+  readonly assumptions: readonly {
+    readonly key: string;
+    readonly value: string;
+    readonly isAnswered: boolean;
+  }[];
+}
+
+/** By its own text, or by the answer about the servers without one. */
+function releaseOf({ assumptions }: Known, { version }: Server): Release | null {
+  const answer = assumptions.find(({ key, isAnswered }) => key === 'version' && isAnswered);
+  return releaseIn(version) ?? (answer ? parseRelease(answer.value) : null);
+}
+
+const found = new WeakMap<Topology, readonly Release[]>();
+
+/** Each once. A plan asks for them at every step. */
+function releasesIn(known: Known): readonly Release[] {
+  const { topology } = known;
+  const told = found.get(topology) ?? distinct(topology.servers.map(({ version }) => releaseIn(version)));
+  found.set(topology, told);
+  const open = topology.servers.find(({ version }) => version === null);
+  return distinct([...told, open ? releaseOf(known, open) : null]);
+}
+
+const distinct = (all: readonly (Release | null)[]): readonly Release[] => [
+  ...new Map(all.flatMap((one) => (one ? [[`${one.product} ${one.number}`, one] as const] : []))).values(),
+];
+
+/** As half way through an upgrade. */
+export const isMixed = (known: Known): boolean => releasesIn(known).length > 1;
 
 /** From here on, Valkey has a format of its own. */
 const OWN_FORMAT = 900;
 
 /** The table knows the simulated releases. Of the others, any later one counts as unreadable, since each may change the format. */
-function canRead(replica: Server, master: Server): boolean {
-  const [reader, writer] = [releaseIn(replica.version), releaseIn(master.version)];
-  if (!reader || !writer) return true;
+function canRead(reader: Release, writer: Release): boolean {
   const version = nearestVersion(writer);
   if (isSimulated(writer) && isSimulated(reader))
     return canCopy({ replica: nearestVersion(reader), master: version });
@@ -24,8 +68,8 @@ function canRead(replica: Server, master: Server): boolean {
 }
 
 /** R27. Whether it accepts the keys that MIGRATE sends, which has no format for older servers. */
-export function canRestore(target: Server, source: Server): boolean {
-  const [reader, writer] = [releaseIn(target.version), releaseIn(source.version)];
+export function canRestore(known: Known, target: Server, source: Server): boolean {
+  const [reader, writer] = [releaseOf(known, target), releaseOf(known, source)];
   if (!reader || !writer) return true;
   return isSimulated(writer) && isSimulated(reader)
     ? canStartOn({ reader: nearestVersion(reader), writer: nearestVersion(writer) })
@@ -39,17 +83,32 @@ function readsOwnFormat(reader: Release, writer: Release): boolean {
     : reader.number >= FORK && writer.number < OWN_FORMAT;
 }
 
-export function obstaclesOf({ settings }: Topology, replica: Server, master: Server): readonly Obstacle[] {
+/** A server whose version is not known may have any of those that the others have. */
+function versionObstacle(known: Known, replica: Server, master: Server): Obstacle | null {
+  const [reader, writer] = [releaseOf(known, replica), releaseOf(known, master)];
+  if (reader && writer) return canRead(reader, writer) ? null : 'version';
+  const all = releasesIn(known);
+  const reads = (one: Release): boolean => (writer ? [writer] : all).every((other) => canRead(one, other));
+  return (reader ? [reader] : all).every(reads) ? null : 'unknownVersion';
+}
+
+export const isAboutVersion = (obstacle: Obstacle): obstacle is 'version' | 'unknownVersion' =>
+  obstacle === 'version' || obstacle === 'unknownVersion';
+
+export function obstaclesOf(known: Known, replica: Server, master: Server): readonly Obstacle[] {
+  const { settings } = known.topology;
+  const version = versionObstacle(known, replica, master);
   const of = (server: Server, name: string): string | undefined => server.settings[name] ?? settings[name];
   const password = of(master, 'requirepass') ?? of(replica, 'requirepass');
   const tls = new Set([replica, master].flatMap((server) => of(server, 'tls-replication') ?? []));
   const limitOf = (server: Server): number => Number(of(server, 'maxmemory')) || Infinity;
   const holds: Readonly<Record<Obstacle, boolean>> = {
-    version: !canRead(replica, master),
+    version: version === 'version',
+    unknownVersion: version === 'unknownVersion',
     masterauth: Boolean(password) && of(replica, 'masterauth') === '',
     tls: tls.size > 1,
     // A cache is always about full, and so is a replica with the same limit.
     memory: limitOf(replica) < Math.min(limitOf(master), master.usage?.memory ?? 0),
   };
-  return (['version', 'masterauth', 'tls', 'memory'] as const).filter((obstacle) => holds[obstacle]);
+  return obstacles.filter((obstacle) => holds[obstacle]);
 }

@@ -62,6 +62,11 @@ export function hideNames(
     settings: keptSettings(settings),
     clusterState,
     partition: topology.partition && hidePartition(topology.partition, hiding),
+    migrations: topology.migrations?.map(({ from, to, ...rest }) => ({
+      ...rest,
+      from: from && hiding.name(from),
+      to: to && hiding.name(to),
+    })),
     symptoms: topology.symptoms.map(({ kind, line, sign, name }) => ({
       kind,
       line,

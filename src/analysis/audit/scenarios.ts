@@ -3,6 +3,7 @@
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
+import { isMixed, obstaclesOf } from './copying';
 import { damageOf, wait } from './damage';
 import { judge, stops } from './judge';
 import type { Ruling } from './judge';
@@ -134,6 +135,10 @@ export interface RollingRestart extends Scenario {
   readonly allShards: number;
   /** A master without persistence is back before a replica has replaced it, and its replicas copy its empty data. */
   readonly emptiesMaster: boolean;
+  /** Servers that come back as replicas of a master whose full copy they cannot read. */
+  readonly stranded: Names;
+  /** They need that copy for sure. */
+  readonly needCopies: boolean;
 }
 
 /** By then a restarted server has joined the others, and has its full copy. */
@@ -187,6 +192,40 @@ const restartOf = (
   wait(times.rejoinMs),
 ];
 
+/** Only a snapshot lets a restarted server go on with its master's stream. An append-only file is loaded in its place. */
+const needsCopy = (server: PlacedServer, config: Config): boolean =>
+  directiveOf(server, config, 'save') === '' || directiveOf(server, config, 'appendonly') === 'yes';
+
+/** `heads` are the servers of which one is the master of the shard in the end. */
+interface Shard {
+  readonly master: PlacedServer;
+  readonly replicas: readonly PlacedServer[];
+  readonly heads: readonly PlacedServer[];
+}
+
+function cannotRead(model: Model, replica: PlacedServer, master: PlacedServer): boolean {
+  const [copy, source] = [replica, master].map(({ name }) =>
+    model.topology.servers.find((one) => one.name === name),
+  );
+  return copy !== undefined && source !== undefined && obstaclesOf(model, copy, source).includes('version');
+}
+
+function strandedIn(model: Model, shards: readonly Shard[]): Pick<RollingRestart, 'stranded' | 'needCopies'> {
+  const found = shards.flatMap(({ master, replicas, heads }) =>
+    [master, ...replicas].flatMap((server) => {
+      const fails = (head: PlacedServer): boolean => cannotRead(model, server, head);
+      const isBound = server === master ? heads.every(fails) : fails(master);
+      return isBound || heads.some(fails)
+        ? { name: server.name, isSure: isBound && needsCopy(server, model.config) }
+        : [];
+    }),
+  );
+  return {
+    stranded: found.map(({ name }) => name),
+    needCopies: found.length > 0 && found.every(({ isSure }) => isSure),
+  };
+}
+
 /**
  * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands
  * over before; null if no failover is possible. `mostShards` limits the run's length.
@@ -205,8 +244,10 @@ export function rollingRestartOf(
   const masters = mostShards < all.length ? first.slice(0, mostShards) : all;
   const replicasOf = ({ name }: PlacedServer) => running.filter(({ master }) => master === name);
   const sentinel = running.find(({ name }) => isSentinelName(name));
+  const heirsOf = (master: PlacedServer) =>
+    replicasOf(master).filter((one) => !model.unsynced.includes(one.name) && !cannotRead(model, one, master));
   const handOver = (master: PlacedServer): readonly string[] => {
-    const heirs = replicasOf(master).filter(({ name }) => !model.unsynced.includes(name));
+    const heirs = heirsOf(master);
     if (config.deployment === 'cluster')
       return heirs[0] ? [`node ${heirs[0].name} CLUSTER FAILOVER`, wait(6000)] : [];
     const isPossible = sentinel && heirs.some((heir) => canTakeOver(heir, config));
@@ -219,6 +260,16 @@ export function rollingRestartOf(
   // SHUTDOWN and CLUSTER FAILOVER wait for the replicas, and sentinels do not. A suspected master may be replaced after it is back.
   const mayLose = (master: PlacedServer): boolean =>
     failoverFirst && handOver(master).length > 0 ? config.deployment === 'sentinel' : maySuspect;
+  const headsOf = (master: PlacedServer): readonly PlacedServer[] => {
+    if (failoverFirst && handOver(master).length > 0)
+      return heirsOf(master).slice(0, sentinel ? undefined : 1);
+    return maySuspect || handsOverOnExit(master, layout) ? [master, ...heirsOf(master)] : [master];
+  };
+  const shards = (isMixed(model) ? all : []).map((master) => ({
+    master,
+    replicas: replicasOf(master),
+    heads: headsOf(master),
+  }));
   const canLoseWrites = masters.some((master) => forgets(master, config) || mayLose(master));
   const emptiesMaster = masters.some(
     (master) => emptied.has(master.name) && !(failoverFirst && handOver(master).length > 0),
@@ -230,12 +281,6 @@ export function rollingRestartOf(
     ...masters.flatMap((master) => [...(failoverFirst ? handOver(master) : []), ...restart(master)]),
   ];
   const world = { ...config, rate: canLoseWrites ? rate : 0 };
-  return {
-    config: world,
-    lines,
-    canLoseWrites,
-    emptiesMaster,
-    shards: masters.length,
-    allShards: all.length,
-  };
+  const counts = { shards: masters.length, allShards: all.length };
+  return { config: world, lines, canLoseWrites, emptiesMaster, ...strandedIn(model, shards), ...counts };
 }

@@ -17,13 +17,13 @@ export interface LossResult {
 
 export interface RestartResult extends Pick<
   RollingRestart,
-  'shards' | 'allShards' | 'canLoseWrites' | 'emptiesMaster'
+  'shards' | 'allShards' | 'canLoseWrites' | 'emptiesMaster' | 'stranded' | 'needCopies'
 > {
   readonly failoverFirst: boolean;
   readonly summary: Summary | null;
 }
 
-/** down: until a person acts, or until the partition heals. lost: a master's data is gone. back: by itself. unknown: a provider's rules decide. */
+/** down: until a person acts, or until the partition heals. lost: a master's data is gone, or a replica's for good. back: by itself. unknown: a provider's rules decide. */
 export type End = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
 
 /** The trials that a loss needs. Sentinels that are cut off can promote a replica although the master runs. */
@@ -64,7 +64,7 @@ export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
 
 export function endOfRestart(result: RestartResult): End {
   const { summary, canLoseWrites } = result;
-  if (losesData(result)) return 'lost';
+  if (losesData(result) || result.needCopies) return 'lost';
   if (summary === null) return 'back';
   if (summary.stuck > 0) return 'down';
   return summary.outage.worst === 0 && !(canLoseWrites && summary.lost.worst) ? 'fine' : 'back';

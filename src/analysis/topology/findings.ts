@@ -1,6 +1,7 @@
 // What is wrong with a deployment, the gravest first, and the commands that fix it.
 // Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
 import { cliOf, stepWithCli } from '../audit/cli';
+import { isMixed } from '../audit/copying';
 import { addressOf, sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
@@ -9,6 +10,7 @@ import { cannotCopy } from './rules/copies';
 import { besideLastCopy } from './rules/lastCopy';
 import { lostAddresses } from './rules/lostAddresses';
 import * as masters from './rules/masters';
+import { besideMigrations, slotMigrations } from './rules/migrations';
 import { openSlots } from './rules/moves';
 import { cutOff } from './rules/partition';
 import * as placement from './rules/placement';
@@ -46,6 +48,7 @@ const rules: readonly Rule[] = [
   cannotCopy,
   replicas.unfitReplicas,
   openSlots,
+  slotMigrations,
   sentinels.noSentinels,
   sentinels.abstaining,
   sentinels.differing,
@@ -85,20 +88,44 @@ export function findingsOf(model: Model): readonly Finding[] {
     .flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)))
     .map((one) => withPromotionChecked(one, facts));
   const { managed } = model.topology;
-  const usual = managed ? ofProvider(found, managed) : loneNodesOnce(explainedOnce(afterRepair(found)));
+  const usual = managed
+    ? ofProvider(found, managed)
+    : loneNodesOnce(explainedOnce(afterRepair(besideMigrations(found, facts))));
   const lastCopy = lastCopyIn(model.topology);
   const all = lastCopy
     ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
     : usual;
   const cli = cliOf(model);
+  const differ = isMixed(model);
   return order
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({
       ...one,
+      ...(differ && isAttaching(one) && { isMixed: true as const }),
       ...(cli !== 'redis-cli' && { cli }),
       mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
     }));
 }
+
+const attaching: ReadonlySet<FindingType> = new Set<FindingType>([
+  'twoMasters',
+  'fewMasters',
+  'noReplica',
+  'unfitReplica',
+  'emptyMaster',
+  'sameHost',
+  'sameZone',
+  'hostMajority',
+  'zoneMajority',
+  'replicasTogether',
+]);
+
+/** The rules have checked the versions for the commands that they give, but cannot for what they leave to a person. */
+const isAttaching = (one: Finding): boolean =>
+  one.type === 'fewerThanMinReplicas' ||
+  one.type === 'noSpareReplica' ||
+  (one.mend.length === 0 &&
+    (attaching.has(one.type) || ('symptom' in one && one.symptom.kind === 'loneNode')));
 
 function addressFor({ model, reported }: Facts, name: string | null): { readonly address?: string } {
   const server = reported.get(name ?? '');
@@ -127,14 +154,16 @@ const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
   'readsWhenDown',
 ]);
 
+/** An upgrade restarts a server, which may have a vote or the best copy. */
+const waits = (one: Finding): boolean =>
+  deferred.has(one.type) || (one.type === 'cannotCopy' && one.why === 'version');
+
 function afterRepair(found: readonly Finding[]): readonly Finding[] {
   if (found.every(({ severity }) => severity !== 'down')) return found;
   // To start such a master may be the repair, so nothing must say to wait with it.
   return found
     .filter((one) => one.type !== 'emptyMaster' || one.runs)
-    .map((one) =>
-      one.severity !== 'down' && deferred.has(one.type) ? { ...one, mend: [], isDeferred: true } : one,
-    );
+    .map((one) => (one.severity !== 'down' && waits(one) ? { ...one, mend: [], isDeferred: true } : one));
 }
 
 /** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */
@@ -155,7 +184,13 @@ function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
   const name = lone?.type === 'unexplained' && lone.symptom.name;
   const hint = found.find((one) => one.type === 'emptyMaster' && one.master === name);
   if (!hint) return found;
-  return found.flatMap((one) => (one === hint ? [] : one === lone ? { ...one, mend: hint.mend } : one));
+  return found.flatMap((one) =>
+    one === hint
+      ? []
+      : one === lone
+        ? { ...one, mend: hint.mend, ...(hint.awaitsUpgrade && { awaitsUpgrade: hint.awaitsUpgrade }) }
+        : one,
+  );
 }
 
 /** These hold whoever replaces the masters. Votes, timeouts, hosts and node ids are the provider's own business. */

@@ -2,6 +2,7 @@
 // Boundary: types only. The rules are in rules/, the words in src/i18n.
 import type { Obstacle } from '../audit/copying';
 import type { Recovery, ReplicaFiles } from '../audit/recoveryData';
+import type { Migration } from './migration';
 import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topology';
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
@@ -87,6 +88,8 @@ export interface FindingData {
     readonly unreachable: Names;
     /** Running replicas of a forgotten master, which may have the keys. */
     readonly stranded?: Names;
+    /** Other slots are half moved, and redis-cli would close them, too. */
+    readonly hasOpenSlots?: true;
   };
   /** `loser` has the smaller config epoch, null if both have the same. */
   readonly twoOwners: {
@@ -111,11 +114,16 @@ export interface FindingData {
     readonly stranded?: 'missing' | 'stale';
     /** R27. The target may be unable to read what the source sends. The commands bring the keys of the first slot back. */
     readonly isUndone?: true;
+    /** Further masters that may have keys of the slots. */
+    readonly others?: Names;
+    /** The masters whose keys the commands take away, other than the source. */
+    readonly drained?: Names;
     /** The source no longer has the slots, and the commands only take marks away. */
     readonly isLeftover?: true;
     /** The commands move the keys of the first slot by hand. Then `name`, with this id, is made its owner. */
     readonly newOwner?: { readonly name: string; readonly id: string };
   };
+  readonly slotMigration: Migration;
 
   // Masters and replicas.
   /** `neverSynced` may be empty servers, and are not among `replicas`. */
@@ -148,15 +156,15 @@ export interface FindingData {
   readonly unfitReplica: { readonly replica: string; readonly master: string | null; readonly why: Unfit };
   readonly noFailover: Barred;
   readonly priorityZero: Barred;
-  /** `heirs`: those that sentinels would promote now, all the same. */
-  readonly unsynced: Barred & { readonly heirs?: Names };
+  /** `heirs`: those that sentinels would promote now, all the same. `areOlder`: they may be unable to read their masters' snapshots. */
+  readonly unsynced: Barred & { readonly heirs?: Names; readonly areOlder?: true };
   /** It has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
   readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
   /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
   readonly cannotCopy: {
     readonly servers: Names;
     readonly masters: Names;
-    readonly why: Exclude<Obstacle, 'memory'>;
+    readonly why: Exclude<Obstacle, 'memory' | 'unknownVersion'>;
   };
   readonly outOfMemory: { readonly servers: Names; readonly areMasters: boolean };
   readonly refusesWrites: { readonly servers: Names; readonly cause: Refusal; readonly areMasters: boolean };
@@ -214,6 +222,7 @@ export interface FindingData {
   readonly readsWhenDown: object;
 
   // Sentinels.
+  /** Without commands if the majority is 1. */
   readonly quorum: { readonly quorum: number; readonly sentinels: number; readonly running: number };
   readonly noSentinels: { readonly master: string };
   readonly fewSentinels: { readonly sentinels: number };
@@ -271,6 +280,12 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly isDeferred?: true;
     /** The same, until the last copy of the data is safe. */
     readonly awaitsLastCopy?: true;
+    /** The same, until an atomic slot migration has ended. */
+    readonly awaitsMigration?: true;
+    /** The same, until these servers are known not to be older than their masters. */
+    readonly awaitsUpgrade?: Names;
+    /** Its remedy adds or attaches a server, or moves slots, and the versions differ. */
+    readonly isMixed?: true;
     /** The client that its texts name, if it is not redis-cli. */
     readonly cli?: Cli;
     /** Its commands only ask; the promotion depends on the answers. */

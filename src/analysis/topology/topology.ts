@@ -1,5 +1,6 @@
 // A deployment as its own servers report it: what CLUSTER NODES, CLUSTER SHARDS, INFO replication, SENTINEL … say, put together.
 // Boundary: data only. Nothing here has been checked against Redis's rules: findings.ts does that.
+import type { Migration } from './migration';
 
 /** The commands and files whose output is understood. */
 export const sources = [
@@ -8,6 +9,8 @@ export const sources = [
   'CLUSTER SHARDS',
   'CLUSTER SLOTS',
   'CLUSTER INFO',
+  'CLUSTER GETSLOTMIGRATIONS',
+  'CLUSTER MIGRATION STATUS',
   'INFO',
   'SENTINEL masters',
   'SENTINEL replicas',
@@ -37,6 +40,7 @@ export interface Topology {
   /** What CLUSTER INFO says; `fail` if any of them does. */
   readonly clusterState: 'ok' | 'fail' | null;
   readonly partition?: Partition;
+  readonly migrations?: readonly Migration[];
   /** Each sentinel has answered, or CKQUORUM counts them all as usable. False if the only lists of sentinels are empty. */
   readonly areSentinelsHeard?: boolean;
   readonly earlier?: Earlier;

@@ -7,12 +7,13 @@ import type { Range } from '../../analysis/topology/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
-import { fix, names } from './fix';
+import { fix, names, whileMixed } from './fix';
 import { count, list } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
 import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
-import { failedMasterToDo, masterDownToDo } from './recovery';
+import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
+import { slotMigration } from './slotMigration';
 
 const slotsOf = (ranges: readonly Range[]): string => {
   const [first] = ranges;
@@ -64,6 +65,10 @@ export const findings: FindingTexts = {
   afterRepair: 'Change nothing here yet. Repair what is failing now, then paste the output again.',
   afterLastCopy:
     'Change nothing here yet. Rescue the last copy of the data first, then paste the output again.',
+  afterMigration: 'Change nothing here yet. Let the slot migration end, then paste the output again.',
+  afterUpgrade: (servers) =>
+    `Change nothing here yet: ${names(servers)} may be unable to read the snapshots of a newer master. Upgrade ${them(servers)} first, then paste the output again, with INFO server of every server.`,
+  whileMixed,
   askProvider: (provider) =>
     `${provider} runs these servers. Look at them in its console, and make any change there.`,
   beforePromotion,
@@ -138,7 +143,7 @@ export const findings: FindingTexts = {
                 ? `This makes ${heir} the master. Then read again, and remove the old id.`
                 : `First bring back the other masters. Then send CLUSTER FAILOVER FORCE to ${heir}.`,
     }),
-    unownedSlots: ({ slots, unreachable, stranded, mend }) => ({
+    unownedSlots: ({ slots, unreachable, stranded, hasOpenSlots, mend }) => ({
       title: `No master owns ${slotsOf(slots)}`,
       cost: notServed(slots),
       rule: 'With cluster-require-full-coverage yes, the default, a cluster serves keys only while every slot has an owner.',
@@ -146,9 +151,11 @@ export const findings: FindingTexts = {
         ? saveFirst(stranded)
         : unreachable.length > 0
           ? firstBringBack(unreachable)
-          : mend.length === 0
-            ? 'This text may not show their owner. Add CLUSTER INFO, and CLUSTER NODES from other running nodes, before you assign any slot.'
-            : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET, which works only a minute after a CLUSTER FORGET. If it is in the cluster and has given them up, send it CLUSTER ADDSLOTS with them. Otherwise, this gives each slot to a master, not always to the one that has its keys: keys on any other server are given up. It also closes open slots.`,
+          : hasOpenSlots
+            ? 'Check that CLUSTER NODES on another node says the same. Then send CLUSTER ADDSLOTS with these slots to the master that had them, which may still have their keys. Do not use redis-cli --cluster fix: other slots are half moved, and it can delete their keys.'
+            : mend.length === 0
+              ? 'This text may not show their owner. Add CLUSTER INFO, and CLUSTER NODES from other running nodes, before you assign any slot.'
+              : `Check that CLUSTER NODES on another node says the same. ${beforeFix} If the server that had these slots still runs, bring it back with CLUSTER MEET, which works only a minute after a CLUSTER FORGET. If it is in the cluster and has given them up, send it CLUSTER ADDSLOTS with them. Otherwise, this gives each slot to a master, not always to the one that has its keys: keys on any other server are given up. It also closes open slots, and can delete their keys: do not run it if --cluster check lists any.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${list(masters)} both claim ${slotsOf(slots)}`,
@@ -157,7 +164,7 @@ export const findings: FindingTexts = {
       todo: 'Open the bus port (the port + 10,000) between them, in both directions. If it is open, read both again: the texts may be of different times.',
     }),
     openSlots: (finding) => ({
-      title: `The move of ${slotsOf(finding.slots)} from ${finding.from} to ${finding.to} has not ended`,
+      title: `The move of ${slotsOf(finding.slots)} from ${finding.from} to ${list([finding.to, ...(finding.others ?? [])])} has not ended`,
       cost: finding.stranded
         ? `Clients do not find the keys that have moved to ${finding.to}: ${finding.from} has the slots now, and does not know about the move.`
         : finding.isReplicated
@@ -170,6 +177,8 @@ export const findings: FindingTexts = {
         ? { todo: (finding.areSlotless ? clearSlotless : firstBringBack)(finding.unreachable) }
         : endMove(finding)),
     }),
+    slotMigration: (finding) =>
+      slotMigration(finding, finding.slots.length > 0 ? slotsOf(finding.slots) : null),
     twoMasters: ({ masters, alone }) => ({
       title: `${names(masters)} are masters at the same time`,
       cost: 'If clients write to more than one, the writes to all but one will be lost.',
@@ -199,6 +208,7 @@ export const findings: FindingTexts = {
         down.length > 0 && `Start ${names(down)} again. ${ifRunning}`,
         replaced !== undefined &&
           `Start ${names(replaced)} again, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
+        (down.length > 0 || replaced !== undefined) && upgradeFirst,
         mayTakeBack === true && dropImportMark,
         mend.length > 0 &&
           `${replaced ? 'If that is not possible, these' : 'These'} commands of the fix move servers here that are not missed elsewhere.`,
@@ -252,7 +262,7 @@ export const findings: FindingTexts = {
       title: `${names(replicas)} ${does(replicas)} not answer`,
       cost: 'One replica fewer can take over when the master fails.',
       rule: 'A failed replica stays known, and copies what it has missed when it is back.',
-      todo: `Start ${them(replicas)} again. ${ifRunning}`,
+      todo: `Start ${them(replicas)} again. ${upgradeFirst} ${ifRunning}`,
     }),
     handshake: ({ servers }) => ({
       title: `${names(servers)} ${has(servers)} not answered CLUSTER MEET`,
@@ -277,13 +287,14 @@ export const findings: FindingTexts = {
         : !runs
           ? sentences(
               `Start ${master} again, or remove it with CLUSTER FORGET on every node.`,
+              upgradeFirst,
               mayTakeBack === true && dropImportMark,
             )
           : mend.length > 0
             ? 'If you do not mean to give it slots, this makes it a replica.'
             : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',
     }),
-    unsynced: ({ replicas, masters, heirs }) => ({
+    unsynced: ({ replicas, masters, heirs, areOlder }) => ({
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,
       cost: heirs
         ? `If the master fails now, the sentinels may promote ${names(heirs)}, and the writes since the link broke are lost. Once the link has been down for about nine times down-after-milliseconds, they no longer do.`
@@ -291,7 +302,9 @@ export const findings: FindingTexts = {
           ? `${names(masters)} ${has(masters)} no replica in sync that can take over.`
           : 'Fewer replicas can take over when a master fails.',
       rule: 'A replica that has been without its master for too long is not promoted. Nor is one that has never finished a copy, except by sentinels: they promote it even if it is empty.',
-      todo: `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
+      todo: areOlder
+        ? `Waiting does not help if the log says “Can't handle RDB format version”: a replica cannot read the full copy of a newer master. Compare DBSIZE on both, since a replica takes over its master’s data. Then upgrade ${names(replicas)} to the version of ${replicas.length === 1 ? 'its master' : 'their masters'}. Until then, promote no such replica: it may be empty. With sentinels, set its replica-priority to 0 now, and back once it is in sync.`
+        : `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, the master has a newer version, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
     }),
     managed: ({ service }) => ({
       title: `These servers seem to be run by ${service}`,

@@ -63,7 +63,7 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       otherMaster: 'Look again in a few seconds. If it lasts, check the network between the sentinels.',
     }[why],
   }),
-  sentinelsDiffer: ({ what, values }) => ({
+  sentinelsDiffer: ({ what, values, mend }) => ({
     title: `The sentinels ${what === 'master' ? 'name different masters' : `differ in ${what}`}: ${values.join(', ')}`,
     cost: {
       master: 'Clients write to different servers, depending on the sentinel that they ask.',
@@ -77,7 +77,10 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     todo: {
       master:
         'Ask all of them again: the texts may be of different times. If they still differ, check the network between them, and compare the data before you give up a master.',
-      quorum: 'This sets the quorum to the majority. Send it to every sentinel.',
+      quorum:
+        mend.length > 0
+          ? 'This sets the quorum to the majority. Send it to every sentinel.'
+          : 'Ask them again when they have found each other.',
       'down-after-milliseconds': 'Give all of them the same value with SENTINEL SET.',
     }[what],
   }),

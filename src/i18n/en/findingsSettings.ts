@@ -60,7 +60,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
       tls: 'A replica connects with TLS only if its own tls-replication is yes.',
     }[why],
     todo: {
-      version: `Give ${names(servers)} the version of ${servers.length > 1 ? 'their' : 'its'} ${masters.length === 0 ? 'replicas' : masters.length > 1 ? 'masters' : 'master'}. In an upgrade, replicas come first, and an old master right after its failover.`,
+      version:
+        masters.length > 0
+          ? `Upgrade ${names(servers)} to the version of ${servers.length > 1 ? 'their' : 'its'} ${masters.length > 1 ? 'masters' : 'master'}, one at a time. Until then, restart neither a master nor such a replica as it is.`
+          : `Go on with the upgrade, one shard at a time: upgrade all its replicas, let one that is in sync take over, and upgrade the old master right after that. Do not restart ${names(servers)} before the failover.`,
       masterauth: `Set it to the value of requirepass. ${restart}`,
       tls: 'Give all servers the same tls-replication.',
     }[why],
@@ -162,7 +165,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
         ? 'A failed master is never replaced.'
         : `If ${running - quorum + 1 === 1 ? 'one sentinel fails' : `${running - quorum + 1} sentinels fail`}, a failed master is not replaced, although a majority is left.`,
     rule: 'A master counts as failed when as many sentinels as the quorum say so.',
-    todo: 'This sets the quorum to the majority.',
+    todo:
+      sentinels > 1
+        ? 'This sets the quorum to the majority.'
+        : 'Keep the quorum: with 1, each sentinel would fail over on its own. After SENTINEL MONITOR or RESET, sentinels need some seconds to find each other, so ask again. If it still knows no other one, add sentinels, or check that they can log in to the master.',
   }),
   downAfter: ({ ms: timeout }) => ({
     title: `down-after-milliseconds is only ${ms(timeout)}`,

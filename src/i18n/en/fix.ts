@@ -1,7 +1,9 @@
 // English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/analysis/audit/fix/fix.ts.
+import { isMixed } from '../../analysis/audit/copying';
 import type { Domain, Fix, Missing } from '../../analysis/audit/fix';
 import { signsOf } from '../../analysis/audit/symptoms';
+import { underWayIn } from '../../analysis/topology/migration';
 import type { FixTexts } from '../findings';
 import { count, list, number } from './format';
 
@@ -28,8 +30,16 @@ const unlisted = ({ assumptions }: Fix['after']): string =>
     ? ' The texts do not list all replicas or sentinels, so some may exist already.'
     : '';
 
+/** Before any advice to add or attach a server, or to move slots. */
+export const whileMixed =
+  'The versions differ. A server that is to copy a master, or to get slots from it, must not be older than that master: upgrade it first.';
+
+const mixed = (outcome: Fix['outcome'], after: Fix['after']): string =>
+  (outcome === 'partial' || outcome === 'impossible') && isMixed(after) ? ` ${whileMixed}` : '';
+
 const obstacles = {
   version: 'Give it that server’s version first: it may be unable to read the snapshot.',
+  unknownVersion: 'The versions in this deployment differ, so add INFO server of both first.',
   masterauth: 'Set its masterauth first.',
   tls: 'Give both the same tls-replication first.',
   memory: 'Raise its maxmemory first: the data does not fit.',
@@ -57,6 +67,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;
+    case 'olderHeir':
+      return `${what.heir} would be the one to replace ${what.master}. ${what.why === 'version' ? `It is older, so upgrade it first.` : obstacles[what.why]}`;
     case 'minReplicas':
       return `${what.heir} would replace ${what.master}, and min-replicas-to-write would drop from ${what.from} to ${what.to}. Give both the value that you want first.`;
     case 'reset':
@@ -93,9 +105,11 @@ export const fix: FixTexts = {
             : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
       down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
       blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
-      openSlot: 'A slot is being moved. End that move first, then paste the cluster again.',
+      openSlot: `A slot is being moved. ${underWayIn(after.topology).length > 0 ? 'Let the migration end' : 'End that move'} first, then paste the cluster again.`,
       managed: `${after.topology.managed ?? 'The provider'} places and replaces these servers. Change them in its console.`,
-    })[outcome] + (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
+    })[outcome] +
+    mixed(outcome, after) +
+    (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
   step: (step) => {
     switch (step.type) {
       case 'failover':

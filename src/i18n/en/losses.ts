@@ -128,10 +128,15 @@ function restartResult(restart: RestartResult): string {
   const { summary, canLoseWrites, shards, allShards } = restart;
   const emptied =
     losesData(restart) && 'A master comes back empty: all its data is lost, on its replicas too.';
-  if (!summary) return emptied || 'Not measured yet.';
+  const { stranded: servers, needCopies } = restart;
+  const stranded =
+    servers.length > 0 &&
+    `${they(servers, 'cannot read the full copy of a newer master, and stays', 'cannot read the full copy of a newer master, and stay')} empty${needCopies ? '' : ' if one is needed'}. Upgrade ${servers.length === 1 ? 'it' : 'them'} in the restart.`;
+  if (!summary) return sentences(emptied, stranded) || 'Not measured yet.';
   const outage = summary.outage.worst === 0 ? 'No interruption.' : `Down for ${timeOf(summary)} in all.`;
   return sentences(
     emptied,
+    stranded,
     summary.outage.median !== null && outage,
     summary.stuck > 0 && stayedDown(summary),
     canLoseWrites && !emptied && writesLost(summary.lost.worst ?? 0),

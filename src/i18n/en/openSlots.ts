@@ -2,10 +2,10 @@
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { sentences } from '../sentences';
+import { list } from './format';
 
-/** Goes with every advice to end a move with redis-cli --cluster fix. */
 export const fixMayDelete =
-  'redis-cli --cluster fix can delete the keys that have not moved yet, and still report success. First run SAVE on both ends and copy the files.';
+  'Do not use redis-cli --cluster fix: it can delete the keys that have not moved yet.';
 
 export const reopenMove =
   'Keys that had moved to a replaced target come back only if you open the move again (SETSLOT IMPORTING on its successor, MIGRATING on the source) and then end it.';
@@ -16,13 +16,16 @@ export const inSafeOrder =
 const leftover = (from: string): string =>
   `${from} no longer has these slots. This takes away the marks that are left, and deletes no key.`;
 
-const closeFirst = ({ stranded, slots, from, to }: Finding<'openSlots'>): string | false =>
+const closeFirst = ({ stranded, slots, from, to, others = [] }: Finding<'openSlots'>): string | false =>
   stranded === 'stale' &&
-  `First send CLUSTER SETSLOT ${slots[0]?.[0]} STABLE to ${to}, and wait until its CLUSTER NODES gives the slot to ${from}.`;
+  `First send CLUSTER SETSLOT ${slots[0]?.[0]} STABLE to ${list([to, ...others])}, and wait until its CLUSTER NODES gives the slot to ${from}.`;
+
+const busyKey = (taker: string, giver: string): string =>
+  `BUSYKEY means that both have a key: keep the right value on ${taker}, and delete the other on ${giver} with ASKING and DEL.`;
 
 function undoMove(move: Finding<'openSlots'>): ToDo {
-  const { slots, from, successor } = move;
-  const [slot, last, to] = [slots[0]?.[0], slots.at(-1)?.[1], successor ?? move.to];
+  const { slots, from, drained = [] } = move;
+  const [slot, last, to] = [slots[0]?.[0], slots.at(-1)?.[1], list(drained)];
   return {
     todo: sentences(
       closeFirst(move),
@@ -31,7 +34,7 @@ function undoMove(move: Finding<'openSlots'>): ToDo {
       'Give MIGRATE the keys that GETKEYSINSLOT lists, and repeat both until it lists none. If there is a password, put AUTH and the password before KEYS.',
     ),
     afterwards: sentences(
-      `BUSYKEY means that both have a key: keep the right value on ${from}, and delete the other on ${to} with ASKING and DEL.`,
+      busyKey(from, to),
       `Only then send CLUSTER SETSLOT ${slot} STABLE to ${to}.`,
       slot !== last && 'Do the same for each other slot.',
       `Before you move slots to ${to} again, upgrade its replicas and then ${to} itself. Do not use redis-cli --cluster fix here.`,
@@ -53,25 +56,28 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
     `${successor} has replaced ${to}, and has the keys that have moved. This opens the move again with ${successor}.`;
   if (!newOwner)
     return {
-      todo: sentences(
-        replaced ||
-          (gone
-            ? `One side is gone. This leaves the slots with the other one. ${reopenMove}`
-            : 'If no reshard is running, this closes the slots.'),
-        mend.some(({ argv }) => argv[2] === 'fix') && fixMayDelete,
-      ),
+      todo:
+        gone && mend.length > 0
+          ? `One side is gone. This leaves the slots with the other one. ${reopenMove}`
+          : `This text does not show one running owner of these slots. Paste CLUSTER NODES of every master. ${fixMayDelete}`,
     };
+  const extra = move.drained && list(move.drained);
   const [slot, last] = [slots[0]?.[0], slots.at(-1)?.[1]];
   return {
     todo: sentences(
       closeFirst(move),
       replaced,
+      extra !== undefined &&
+        `More than one master may have got keys. This brings all of them to ${newOwner.name}, first those of ${extra}.`,
       'If no reshard is running, move the remaining keys: give MIGRATE those that GETKEYSINSLOT lists, and repeat both until it lists none. If there is a password, put AUTH and the password before KEYS.',
     ),
     afterwards: sentences(
+      extra !== undefined &&
+        `${busyKey(newOwner.name, extra)} When no key is left there, send CLUSTER SETSLOT ${slot} STABLE to ${extra}.`,
       `Only then send CLUSTER SETSLOT ${slot} NODE ${newOwner.id} to ${newOwner.name}, and then to ${from}. Sent earlier, it makes ${from} delete the keys that are left.`,
       slot !== last && 'Do the same for each other slot.',
       'redis-cli --cluster fix can delete them, too, so do not use it here.',
+      'If MIGRATE refuses the DUMP payload version, change no owner: add INFO server of each end.',
     ),
   };
 }

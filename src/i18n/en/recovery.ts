@@ -57,14 +57,17 @@ const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
 const byHand = 'REPLICAOF NO ONE on it. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
 const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
+/** Goes with every advice to start a server that then is a replica. No text has the version of a dead one. */
+export const upgradeFirst =
+  'Where the master has a newer version, upgrade a server first, or it stays empty.';
 const asReplica =
   'Start the old master only with replicaof and the new master’s address in its configuration, and upgrade it first if the new master has a newer version.';
 
 export const tellSentinels =
-  'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, and set its password and timeouts again. Before a stopped one starts, put the new address in its sentinel monitor line and delete its known-replica lines, or it makes the new master a replica.';
+  'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, with the same quorum as before, and set its password and timeouts again. Before a stopped one starts, put the new address in its sentinel monitor line and delete its known-replica lines, or it makes the new master a replica.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
-  isManual ? asReplica : `Start ${master} again only after it has been replaced.`;
+  isManual ? asReplica : `Start ${master} again only after it has been replaced. ${upgradeFirst}`;
 
 export const promotions: Readonly<Record<Promotion, string>> = {
   automatic: 'Start the lost servers again only after the failover, to be ready for the next loss.',

@@ -4,7 +4,15 @@ import { failsOldIds } from '../../analysis/audit/keyHolders';
 import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { versionName } from '../../engine/versions';
-import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
+import {
+  deadInLoss,
+  deadShard,
+  emptyHeirs,
+  heirless,
+  mayStartOlder,
+  missingMaster,
+  recoveryShare,
+} from '../verdict';
 import { list, number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
 import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
@@ -17,6 +25,7 @@ import {
   notOnValkey,
   promotions,
   stillNamed,
+  upgradeFirst,
 } from './recovery';
 import { refusals } from './symptoms';
 
@@ -201,7 +210,11 @@ export function beforeStart({ layout }: Audit, cases = present): string {
 export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
   const files = deadShard(audit, ruling, cases[0]?.names);
   if (files?.areBetter) return filesFirst(files);
-  return sentences(files ? filesFirst(files) : '', orderedToDo(audit, ruling, cases));
+  return sentences(
+    files ? filesFirst(files) : '',
+    orderedToDo(audit, ruling, cases),
+    mayStartOlder(audit, ruling) && upgradeFirst,
+  );
 }
 
 function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {

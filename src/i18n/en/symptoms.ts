@@ -180,7 +180,7 @@ const clientCutOff = (name: string) =>
 const noQuorum = (sign: string) =>
   [
     `A sentinel answered ${sign}`,
-    'Start or reconnect the missing sentinels, or lower a quorum that is too high. SENTINEL sentinels shows which are down.',
+    'Start or reconnect the missing sentinels, or lower a quorum that is above the majority, but never to 1. SENTINEL sentinels shows which are down.',
   ] as const;
 
 const noGoodReplica = (sign: string) =>

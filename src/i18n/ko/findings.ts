@@ -8,12 +8,13 @@ import type { Range } from '../../analysis/topology/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
-import { fix, names } from './fix';
+import { fix, names, whileMixed } from './fix';
 import { list, number } from './format';
 import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
 import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
-import { failedMasterToDo, masterDownToDo } from './recovery';
+import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
+import { slotMigration } from './slotMigration';
 
 const slotsOf = (ranges: readonly Range[]): string =>
   ranges.length === 0 ? '담당 슬롯' : `슬롯 ${rangesText(ranges, (more) => `외 ${number(more)}개 구간`)}`;
@@ -52,6 +53,10 @@ export const findings: FindingTexts = {
   readAgain: '하나를 조치할 때마다 출력을 다시 붙여 넣으세요. 나머지 명령이 달라질 수 있습니다.',
   afterRepair: '아직 변경하지 마세요. 현재 장애를 먼저 복구한 뒤 출력을 다시 붙여 넣으세요.',
   afterLastCopy: '아직 변경하지 마세요. 마지막 남은 데이터 사본을 먼저 확보한 뒤 출력을 다시 붙여 넣으세요.',
+  afterMigration: '아직 변경하지 마세요. 슬롯 이동이 끝난 뒤 출력을 다시 붙여 넣으세요.',
+  afterUpgrade: (servers) =>
+    `아직 변경하지 마세요. ${names(servers)}에서 버전이 더 높은 마스터의 스냅샷을 읽지 못할 수 있습니다. 먼저 업그레이드한 뒤, 모든 서버의 INFO server 출력과 함께 다시 붙여 넣으세요.`,
+  whileMixed,
   askProvider: (provider) =>
     `${provider} 서비스가 관리하는 서버입니다. 해당 콘솔에서 상태를 확인하고 변경하세요.`,
   beforePromotion,
@@ -126,7 +131,7 @@ export const findings: FindingTexts = {
                 ? `아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 그다음 출력을 다시 붙여 넣고 이전 ID를 제거하세요.`
                 : `먼저 다른 마스터를 복구한 뒤 ${heir}에서 CLUSTER FAILOVER FORCE를 실행하세요.`,
     }),
-    unownedSlots: ({ slots, unreachable, stranded, mend }) => ({
+    unownedSlots: ({ slots, unreachable, stranded, hasOpenSlots, mend }) => ({
       title: `${slotsOf(slots)} 담당 마스터 없음`,
       cost: notServed(slots),
       rule: 'cluster-require-full-coverage가 기본값인 yes이면 모든 슬롯에 담당 마스터가 있어야 요청을 처리합니다.',
@@ -134,9 +139,11 @@ export const findings: FindingTexts = {
         ? saveFirst(stranded)
         : unreachable.length > 0
           ? firstBringBack(unreachable)
-          : mend.length === 0
-            ? '이 출력에 담당 마스터가 빠졌을 수 있습니다. 슬롯을 할당하기 전에 CLUSTER INFO 출력과 실행 중인 다른 노드의 CLUSTER NODES 출력을 추가하세요.'
-            : `다른 노드의 CLUSTER NODES 출력도 같은지 확인하세요. ${beforeFix} 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. CLUSTER FORGET 뒤에는 1분이 지나야 연결됩니다. 그 노드가 클러스터에 남아 있고 슬롯만 내놓았다면 그 노드에서 CLUSTER ADDSLOTS 명령으로 되찾으세요. 둘 다 아니라면 아래 명령이 슬롯마다 마스터를 정합니다. 키가 남아 있는 마스터가 선택되지 않을 수도 있으며, 다른 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리합니다.`,
+          : hasOpenSlots
+            ? '다른 노드의 CLUSTER NODES 출력도 같은지 확인한 뒤, 이 슬롯을 맡던 마스터에서 CLUSTER ADDSLOTS 명령으로 되찾으세요. 키가 그 마스터에 남아 있을 수 있습니다. 이동 중인 다른 슬롯의 키가 삭제될 수 있으니 redis-cli --cluster fix는 쓰지 마세요.'
+            : mend.length === 0
+              ? '이 출력에 담당 마스터가 빠졌을 수 있습니다. 슬롯을 할당하기 전에 CLUSTER INFO 출력과 실행 중인 다른 노드의 CLUSTER NODES 출력을 추가하세요.'
+              : `다른 노드의 CLUSTER NODES 출력도 같은지 확인하세요. ${beforeFix} 이 슬롯을 맡던 노드가 아직 실행 중이면 CLUSTER MEET 명령으로 다시 연결하세요. CLUSTER FORGET 뒤에는 1분이 지나야 연결됩니다. 그 노드가 클러스터에 남아 있고 슬롯만 내놓았다면 그 노드에서 CLUSTER ADDSLOTS 명령으로 되찾으세요. 둘 다 아니라면 아래 명령이 슬롯마다 마스터를 정합니다. 키가 남아 있는 마스터가 선택되지 않을 수도 있으며, 다른 서버에 남은 키는 포기하게 됩니다. 이동이 끝나지 않은 슬롯도 함께 정리하면서 그 키를 삭제할 수 있으니, --cluster check 결과에 그런 슬롯이 있으면 실행하지 마세요.`,
     }),
     twoOwners: ({ slots, masters, loser }) => ({
       title: `${slotsOf(slots)} 담당 마스터 중복: ${list(masters)}`,
@@ -145,7 +152,7 @@ export const findings: FindingTexts = {
       todo: '두 노드 사이에서 포트 번호에 10000을 더한 버스 포트가 양방향으로 열려 있는지 확인하세요. 열려 있다면 출력 시점이 서로 달랐을 수 있으니 다시 확인하세요.',
     }),
     openSlots: (finding) => ({
-      title: `${slotsOf(finding.slots)} 이동 미완료(${finding.from} → ${finding.to})`,
+      title: `${slotsOf(finding.slots)} 이동 미완료(${finding.from} → ${list([finding.to, ...(finding.others ?? [])])})`,
       cost: finding.stranded
         ? `현재 소유자인 ${finding.from}에는 이동 상태가 없어, 이미 옮겨져 ${finding.to}에 있는 키를 클라이언트가 찾지 못합니다.`
         : finding.isReplicated
@@ -158,6 +165,8 @@ export const findings: FindingTexts = {
         ? { todo: (finding.areSlotless ? clearSlotless : firstBringBack)(finding.unreachable) }
         : endMove(finding)),
     }),
+    slotMigration: (finding) =>
+      slotMigration(finding, finding.slots.length > 0 ? slotsOf(finding.slots) : null),
     twoMasters: ({ masters, alone }) => ({
       title: `마스터 중복: ${names(masters)}`,
       cost: '클라이언트가 여러 마스터에 쓰면 한 대를 뺀 나머지에 쓴 데이터는 유실됩니다.',
@@ -184,6 +193,7 @@ export const findings: FindingTexts = {
         down.length > 0 && `${josa(names(down), '을/를')} 다시 시작하세요. ${ifRunning}`,
         replaced !== undefined &&
           `${josa(names(replaced), '을/를')} 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
+        (down.length > 0 || replaced !== undefined) && upgradeFirst,
         mayTakeBack === true && dropImportMark,
         mend.length > 0 &&
           `${replaced ? '다시 시작할 수 없다면 ' : ''}아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.`,
@@ -240,7 +250,7 @@ export const findings: FindingTexts = {
       title: `레플리카 ${names(replicas)} 응답 없음`,
       cost: '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '장애가 난 레플리카는 노드 목록에 남아 있다가, 다시 시작하면 놓친 데이터를 복제합니다.',
-      todo: `${josa(names(replicas), '을/를')} 다시 시작하세요. ${ifRunning}`,
+      todo: `${josa(names(replicas), '을/를')} 다시 시작하세요. ${upgradeFirst} ${ifRunning}`,
     }),
     handshake: ({ servers }) => ({
       title: `${names(servers)} 핸드셰이크 미완료`,
@@ -267,13 +277,14 @@ export const findings: FindingTexts = {
         : !runs
           ? sentences(
               `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`,
+              upgradeFirst,
               mayTakeBack === true && dropImportMark,
             )
           : mend.length > 0
             ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
             : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',
     }),
-    unsynced: ({ replicas, masters, heirs }) => ({
+    unsynced: ({ replicas, masters, heirs, areOlder }) => ({
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,
       cost: heirs
         ? `지금 마스터에 장애가 나면 센티널이 ${josa(names(heirs), '을/를')} 승격할 수 있고, 연결이 끊긴 뒤의 쓰기는 유실됩니다. 끊긴 시간이 down-after-milliseconds 값의 약 9배를 넘으면 승격하지 않습니다.`
@@ -281,7 +292,9 @@ export const findings: FindingTexts = {
           ? `${names(masters)}에는 동기화된 상태로 승격할 수 있는 레플리카가 없습니다.`
           : '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '마스터와 너무 오래 끊긴 레플리카는 승격되지 않습니다. 첫 복제를 끝내지 못한 레플리카도 마찬가지지만, 센티널은 이런 레플리카를 비어 있어도 승격합니다.',
-      todo: `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
+      todo: areOlder
+        ? `로그에 “Can't handle RDB format version” 오류가 있다면 기다려도 해결되지 않습니다. 레플리카는 버전이 더 높은 마스터의 전체 복사본을 읽지 못합니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로 양쪽의 DBSIZE 값을 비교한 뒤, ${josa(names(replicas), '을/를')} 마스터와 같은 버전으로 업그레이드하세요. 비어 있을 수 있으니 그 전에는 승격하지 마세요. 센티널을 쓴다면 지금 replica-priority 값을 0으로 바꾸고, 동기화된 뒤에 되돌리세요.`
+        : `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, 버전이 더 높은 마스터, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
     }),
     managed: ({ service }) => ({
       title: `관리형 서비스로 보임(${service})`,

@@ -60,7 +60,7 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       otherMaster: '몇 초 뒤에 다시 확인하세요. 그대로라면 센티널 사이의 네트워크를 확인하세요.',
     }[why],
   }),
-  sentinelsDiffer: ({ what, values }) => ({
+  sentinelsDiffer: ({ what, values, mend }) => ({
     title: `센티널마다 ${what === 'master' ? '마스터가' : `${what} 값이`} 다름: ${values.join(', ')}`,
     cost: {
       master: '어느 센티널에 조회하느냐에 따라 클라이언트가 서로 다른 서버에 씁니다.',
@@ -75,7 +75,10 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     todo: {
       master:
         '출력 시점이 달랐을 수 있으니 모든 센티널에서 다시 확인하세요. 그대로라면 센티널 사이의 네트워크를 확인하고, 한쪽 마스터를 포기하기 전에 데이터를 비교하세요.',
-      quorum: '모든 센티널에서 아래 명령으로 쿼럼을 과반수로 맞추세요.',
+      quorum:
+        mend.length > 0
+          ? '모든 센티널에서 아래 명령으로 쿼럼을 과반수로 맞추세요.'
+          : '센티널끼리 서로를 찾은 뒤에 다시 조회하세요.',
       'down-after-milliseconds': 'SENTINEL SET 명령으로 모든 센티널의 값을 맞추세요.',
     }[what],
   }),

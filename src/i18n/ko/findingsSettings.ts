@@ -58,7 +58,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
       tls: '레플리카는 자신의 tls-replication 값이 yes일 때만 TLS로 연결합니다.',
     }[why],
     todo: {
-      version: `${names(servers)}의 버전을 ${masters.length > 0 ? '마스터' : '레플리카'}와 맞추세요. 업그레이드는 레플리카부터 하고, 이전 마스터는 페일오버 직후에 하세요.`,
+      version:
+        masters.length > 0
+          ? `${names(servers)}의 버전을 한 대씩 마스터와 같게 올리세요. 그 전에는 마스터도 해당 레플리카도 지금 버전 그대로 재시작하지 마세요.`
+          : `샤드 하나씩 업그레이드를 계속하세요. 레플리카를 모두 업그레이드하고, 동기화된 레플리카를 승격한 직후에 이전 마스터를 업그레이드하면 됩니다. 페일오버 전에는 ${names(servers)} 서버를 재시작하지 마세요.`,
       masterauth: `requirepass와 같은 값으로 설정하세요. ${restart}`,
       tls: '모든 서버의 tls-replication 값을 같게 맞추세요.',
     }[why],
@@ -158,7 +161,10 @@ export const settingFindings: TextsOf<SettingFinding> = {
         ? '마스터에 장애가 나도 페일오버가 일어나지 않습니다.'
         : `센티널 ${running - quorum + 1}대가 종료되면 과반수가 남아 있어도 페일오버가 일어나지 않습니다.`,
     rule: '쿼럼 수만큼의 센티널이 장애로 판단해야 마스터가 ODOWN이 됩니다.',
-    todo: '아래 명령으로 쿼럼을 과반수로 바꾸세요.',
+    todo:
+      sentinels > 1
+        ? '아래 명령으로 쿼럼을 과반수로 바꾸세요.'
+        : '쿼럼을 낮추지 마세요. 쿼럼이 1이면 센티널마다 따로 페일오버합니다. SENTINEL MONITOR 명령이나 RESET 명령 직후에는 센티널끼리 서로를 찾는 데 몇 초가 걸리니 다시 조회하세요. 그래도 다른 센티널이 없다면 센티널을 추가하거나, 마스터에 인증할 수 있는지 확인하세요.',
   }),
   downAfter: ({ ms: timeout }) => ({
     title: `너무 짧은 down-after-milliseconds(${ms(timeout)})`,

@@ -1,7 +1,9 @@
 // Korean: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/analysis/audit/fix/fix.ts.
+import { isMixed } from '../../analysis/audit/copying';
 import type { Domain, Fix, Missing } from '../../analysis/audit/fix';
 import { signsOf } from '../../analysis/audit/symptoms';
+import { underWayIn } from '../../analysis/topology/migration';
 import type { FixTexts } from '../findings';
 import { josa } from '../josa';
 import { list, number } from './format';
@@ -31,8 +33,16 @@ const unlisted = ({ assumptions }: Fix['after']): string =>
     ? ' 입력에 레플리카나 센티널 전체 목록이 없어 이미 있는 서버일 수도 있습니다.'
     : '';
 
+/** Before any advice to add or attach a server, or to move slots. */
+export const whileMixed =
+  '서버마다 버전이 다릅니다. 마스터를 복제하거나 슬롯을 넘겨받을 서버의 버전이 그 마스터보다 낮다면 먼저 업그레이드하세요.';
+
+const mixed = (outcome: Fix['outcome'], after: Fix['after']): string =>
+  (outcome === 'partial' || outcome === 'impossible') && isMixed(after) ? ` ${whileMixed}` : '';
+
 const obstacles = {
   version: '스냅샷을 읽지 못할 수 있으니 먼저 버전을 맞추세요.',
+  unknownVersion: '서버마다 버전이 다르므로 먼저 두 서버의 INFO server 출력을 추가하세요.',
   masterauth: '먼저 masterauth 값을 설정하세요.',
   tls: '먼저 두 서버의 tls-replication 값을 맞추세요.',
   memory: '데이터가 다 들어가지 않으니 먼저 maxmemory 값을 늘리세요.',
@@ -55,6 +65,8 @@ function missing(what: Missing): string {
     }
     case 'copy':
       return `${josa(what.replica, '이/가')} ${josa(what.master, '을/를')} 복제해야 합니다. ${obstacles[what.why]}`;
+    case 'olderHeir':
+      return `${what.master} 대신 ${josa(what.heir, '이/가')} 승격됩니다. ${what.why === 'version' ? '버전이 더 낮으니 먼저 업그레이드하세요.' : obstacles[what.why]}`;
     case 'minReplicas':
       return `${what.master} 대신 ${josa(what.heir, '을/를')} 승격하면 min-replicas-to-write 값이 ${what.from}대에서 ${what.to}대로 낮아집니다. 먼저 두 서버의 값을 원하는 값으로 맞추세요.`;
     case 'reset':
@@ -91,9 +103,11 @@ export const fix: FixTexts = {
             : `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. ${lacks[0]?.type === 'repair' ? '정상 서버가 더 필요합니다.' : '서버를 추가해야 합니다.'}${unlisted(after)}`,
       down: '현재 이상이 있습니다. 점검 결과에 따라 먼저 복구한 뒤 다시 붙여 넣으세요.',
       blocked: '필요한 명령을 아직 안전하게 실행할 수 없습니다. 서버를 먼저 준비한 뒤 다시 붙여 넣으세요.',
-      openSlot: '이동 중인 슬롯이 있습니다. 이동을 끝낸 뒤 다시 붙여 넣으세요.',
+      openSlot: `이동 중인 슬롯이 있습니다. ${underWayIn(after.topology).length > 0 ? '이동이 끝난' : '이동을 끝낸'} 뒤 다시 붙여 넣으세요.`,
       managed: `서버 배치와 교체는 ${after.topology.managed ?? '관리형'} 서비스가 담당합니다. 해당 콘솔에서 변경하세요.`,
-    })[outcome] + (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
+    })[outcome] +
+    mixed(outcome, after) +
+    (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
   step: (step) => {
     switch (step.type) {
       case 'failover':

@@ -113,11 +113,16 @@ function restartResult(restart: RestartResult): string {
   const emptied =
     losesData(restart) &&
     '마스터가 빈 상태로 다시 시작해 그 마스터의 데이터가 레플리카에서도 모두 유실됩니다.';
-  if (!summary) return emptied || '아직 측정하지 않았습니다.';
+  const { stranded: servers, needCopies } = restart;
+  const stranded =
+    servers.length > 0 &&
+    `${josa(few(servers), '은/는')} 버전이 더 높은 마스터의 전체 복사본을 읽지 못해${needCopies ? '' : ', 전체 동기화가 필요해지면'} 빈 상태로 남습니다. 재시작할 때 업그레이드하세요.`;
+  if (!summary) return sentences(emptied, stranded) || '아직 측정하지 않았습니다.';
   const outage =
     summary.outage.worst === 0 ? '서비스 영향이 없습니다.' : `서비스 중단 합계 ${timeOf(summary)}.`;
   return sentences(
     emptied,
+    stranded,
     summary.outage.median !== null && outage,
     summary.stuck > 0 && stayedDown(summary),
     canLoseWrites && !emptied && writesLost(summary.lost.worst ?? 0),

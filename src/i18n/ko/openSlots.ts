@@ -3,10 +3,9 @@ import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { josa } from '../josa';
 import { sentences } from '../sentences';
+import { list } from './format';
 
-/** Goes with every advice to end a move with redis-cli --cluster fix. */
-export const fixMayDelete =
-  'redis-cli --cluster fix는 아직 옮기지 않은 키를 삭제하고도 성공으로 끝날 수 있습니다. 먼저 양쪽 노드에서 SAVE를 실행해 파일을 복사해 두세요.';
+export const fixMayDelete = 'redis-cli --cluster fix는 아직 옮기지 않은 키를 삭제할 수 있으니 쓰지 마세요.';
 
 export const reopenMove =
   '교체된 대상 노드로 이미 옮긴 키를 되찾으려면 이동을 다시 연 뒤(새 마스터에서 SETSLOT IMPORTING, 원본 노드에서 MIGRATING) 끝내야 합니다.';
@@ -17,13 +16,16 @@ export const inSafeOrder =
 const leftover = (from: string): string =>
   `${from}에는 이제 이 슬롯이 없습니다. 아래 명령은 남은 이동 상태만 지우고 키는 삭제하지 않습니다.`;
 
-const closeFirst = ({ stranded, slots, from, to }: Finding<'openSlots'>): string | false =>
+const closeFirst = ({ stranded, slots, from, to, others = [] }: Finding<'openSlots'>): string | false =>
   stranded === 'stale' &&
-  `먼저 ${to}에서 CLUSTER SETSLOT ${slots[0]?.[0]} STABLE 명령을 실행하고, 그 노드의 CLUSTER NODES 출력에서 이 슬롯이 ${from}의 것으로 나올 때까지 기다리세요.`;
+  `먼저 ${list([to, ...others])}에서 CLUSTER SETSLOT ${slots[0]?.[0]} STABLE 명령을 실행하고, 그 노드의 CLUSTER NODES 출력에서 이 슬롯이 ${from}의 것으로 나올 때까지 기다리세요.`;
+
+const busyKey = (taker: string, giver: string): string =>
+  `BUSYKEY 오류는 양쪽에 같은 키가 있다는 뜻입니다. 맞는 값을 ${taker}에 남기고, ${giver}의 키는 ASKING, DEL 명령으로 삭제하세요.`;
 
 function undoMove(move: Finding<'openSlots'>): ToDo {
-  const { slots, from, successor } = move;
-  const [slot, last, to] = [slots[0]?.[0], slots.at(-1)?.[1], successor ?? move.to];
+  const { slots, from, drained = [] } = move;
+  const [slot, last, to] = [slots[0]?.[0], slots.at(-1)?.[1], list(drained)];
   return {
     todo: sentences(
       closeFirst(move),
@@ -32,7 +34,7 @@ function undoMove(move: Finding<'openSlots'>): ToDo {
       'GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.',
     ),
     afterwards: sentences(
-      `BUSYKEY 오류는 양쪽에 같은 키가 있다는 뜻입니다. 맞는 값을 ${from}에 남기고, ${to}의 키는 ASKING, DEL 명령으로 삭제하세요.`,
+      busyKey(from, to),
       `그다음에만 ${to}에서 CLUSTER SETSLOT ${slot} STABLE 명령을 실행하세요.`,
       slot !== last && '나머지 슬롯도 마찬가지입니다.',
       `슬롯을 다시 옮기기 전에 ${to}의 레플리카, ${to} 순서로 업그레이드하세요. 여기서는 redis-cli --cluster fix를 쓰지 마세요.`,
@@ -54,25 +56,28 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
     `이미 옮긴 키는 ${josa(to, '을/를')} 대체한 ${successor}에 있습니다. 아래 명령은 그 노드를 대상으로 이동을 다시 엽니다.`;
   if (!newOwner)
     return {
-      todo: sentences(
-        replaced ||
-          (gone
-            ? `한쪽 노드가 없습니다. 아래 명령은 남은 쪽이 슬롯을 맡도록 정리합니다. ${reopenMove}`
-            : '진행 중인 리샤딩이 없다면 아래 명령으로 이동 상태를 정리하세요.'),
-        mend.some(({ argv }) => argv[2] === 'fix') && fixMayDelete,
-      ),
+      todo:
+        gone && mend.length > 0
+          ? `한쪽 노드가 없습니다. 아래 명령은 남은 쪽이 슬롯을 맡도록 정리합니다. ${reopenMove}`
+          : `이 출력으로는 슬롯을 맡은 마스터를 확정할 수 없습니다. 모든 마스터의 CLUSTER NODES 출력을 붙여 넣으세요. ${fixMayDelete}`,
     };
+  const extra = move.drained && list(move.drained);
   const [slot, last] = [slots[0]?.[0], slots.at(-1)?.[1]];
   return {
     todo: sentences(
       closeFirst(move),
       replaced,
+      extra !== undefined &&
+        `키가 여러 마스터로 옮겨졌을 수 있습니다. 아래 명령은 ${extra}의 키부터 모두 ${newOwner.name}에 모읍니다.`,
       '진행 중인 리샤딩이 없다면 남은 키부터 옮기세요. GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.',
     ),
     afterwards: sentences(
+      extra !== undefined &&
+        `${busyKey(newOwner.name, extra)} ${extra}에 남은 키가 없으면 그 노드에서 CLUSTER SETSLOT ${slot} STABLE 명령을 실행하세요.`,
       `그다음에만 ${newOwner.name}, ${from} 순서로 CLUSTER SETSLOT ${slot} NODE ${newOwner.id} 명령을 실행하세요. 먼저 실행하면 ${from}에 남은 키가 삭제됩니다.`,
       slot !== last && '나머지 슬롯도 마찬가지입니다.',
       'redis-cli --cluster fix도 남은 키를 삭제할 수 있으니 여기서는 쓰지 마세요.',
+      'MIGRATE 명령이 DUMP payload version 오류로 실패하면 소유자를 바꾸지 말고 각 노드의 INFO server 출력을 추가하세요.',
     ),
   };
 }

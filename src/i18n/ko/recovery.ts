@@ -54,14 +54,16 @@ const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 
 const byHand = '그 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
 const whenNamed = '종료된 서버는 센티널이 새 마스터를 알려 준 뒤에만 다시 시작하세요.';
+/** Goes with every advice to start a server that then is a replica. No text has the version of a dead one. */
+export const upgradeFirst = '마스터보다 버전이 낮은 서버는 빈 상태로 남으므로 업그레이드한 뒤에 시작하세요.';
 const asReplica =
   '이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요. 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.';
 
 export const tellSentinels =
-  '센티널마다 SENTINEL REMOVE name, SENTINEL MONITOR name ip port quorum 명령으로 새 주소를 등록하고 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일의 sentinel monitor 줄을 새 주소로 고치고 known-replica 줄을 모두 지우세요. 그대로 두면 새 마스터를 레플리카로 만듭니다.';
+  '센티널마다 SENTINEL REMOVE name, SENTINEL MONITOR name ip port quorum 명령으로 새 주소를 등록하고(쿼럼은 이전과 같게) 비밀번호와 타임아웃을 다시 설정하세요. 종료된 센티널은 시작하기 전에 설정 파일의 sentinel monitor 줄을 새 주소로 고치고 known-replica 줄을 모두 지우세요. 그대로 두면 새 마스터를 레플리카로 만듭니다.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
-  isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요.`;
+  isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요. ${upgradeFirst}`;
 
 export const promotions: Readonly<Record<Promotion, string>> = {
   automatic: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',

@@ -5,7 +5,15 @@ import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
 import { versionName } from '../../engine/versions';
 import { josa } from '../josa';
-import { deadInLoss, deadShard, emptyHeirs, heirless, missingMaster, recoveryShare } from '../verdict';
+import {
+  deadInLoss,
+  deadShard,
+  emptyHeirs,
+  heirless,
+  mayStartOlder,
+  missingMaster,
+  recoveryShare,
+} from '../verdict';
 import { number } from './format';
 import { beforeFix, withoutHeir } from './lostSlots';
 import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
@@ -18,6 +26,7 @@ import {
   notOnValkey,
   promotions,
   stillNamed,
+  upgradeFirst,
 } from './recovery';
 import { refusals } from './symptoms';
 
@@ -206,7 +215,11 @@ export function beforeStart({ layout }: Audit, cases = present): string {
 export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
   const files = deadShard(audit, ruling, cases[0]?.names);
   if (files?.areBetter) return filesFirst(files);
-  return sentences(files ? filesFirst(files) : '', orderedToDo(audit, ruling, cases));
+  return sentences(
+    files ? filesFirst(files) : '',
+    orderedToDo(audit, ruling, cases),
+    mayStartOlder(audit, ruling) && upgradeFirst,
+  );
 }
 
 function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {

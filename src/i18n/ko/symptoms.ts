@@ -183,7 +183,7 @@ const clientCutOff = (name: string) =>
 const noQuorum = (sign: string) =>
   [
     `센티널의 ${sign} 오류 응답`,
-    '빠진 센티널을 시작하거나 다시 연결하고, 쿼럼이 너무 높다면 낮추세요. 장애가 난 센티널은 SENTINEL sentinels 출력에 나옵니다.',
+    '빠진 센티널을 시작하거나 다시 연결하고, 쿼럼이 과반수보다 높다면 낮추되 1로는 낮추지 마세요. 장애가 난 센티널은 SENTINEL sentinels 출력에 나옵니다.',
   ] as const;
 
 const noGoodReplica = (sign: string) =>

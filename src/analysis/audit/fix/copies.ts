@@ -1,6 +1,6 @@
 // Who copies whom anew after each step of a fix, and which of these copies would fail.
 // Boundary: copying.ts knows the obstacles.
-import { obstaclesOf } from '../copying';
+import { isAboutVersion, obstaclesOf } from '../copying';
 import type { Model } from '../model';
 import type { FixStep, Missing } from './fix';
 
@@ -36,7 +36,20 @@ export function failingCopies(model: Model, steps: readonly FixStep[]): readonly
     .flat()
     .flatMap(({ replica, master }) => {
       const [copy, source] = [servers.get(replica), servers.get(master)];
-      const obstacles = copy && source ? obstaclesOf(model.topology, copy, source) : [];
+      const obstacles = copy && source ? obstaclesOf(model, copy, source) : [];
       return obstacles.map((why): Missing => ({ type: 'copy', replica, master, why }));
     });
+}
+
+/** Replicas that the steps promote, or allow to be promoted, although they may be unable to read their master's snapshots. */
+export function olderHeirs(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
+  return steps.flatMap((step): readonly Missing[] => {
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover' && step.type !== 'allow') return [];
+    const heir = servers.get(step.type === 'sentinelFailover' ? step.to : step.on);
+    const master = servers.get((step.type === 'allow' ? heir?.master : step.master) ?? '');
+    if (!heir || !master) return [];
+    const why = obstaclesOf(model, heir, master).find(isAboutVersion);
+    return why ? [{ type: 'olderHeir', heir: heir.name, master: master.name, why }] : [];
+  });
 }

@@ -11,7 +11,7 @@ export interface Fix {
   /**
    * needless: no single loss stops it. complete: none does after the steps. partial: fewer do. impossible: no command helps.
    * Nothing is planned for the others: down (keys are not served now), openSlot (a slot is being moved), managed,
-   * blocked (the steps that would help make a server copy a master that it cannot, or lower a master's min-replicas-to-write).
+   * blocked (the steps that would help make a server copy a master that it cannot, promote an older one, or lower a master's min-replicas-to-write).
    */
   readonly outcome:
     'needless' | 'complete' | 'partial' | 'impossible' | 'down' | 'openSlot' | 'managed' | 'blocked';
@@ -70,6 +70,13 @@ export type Missing =
     }
   /** The plan needs this copy, and it would fail. */
   | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
+  /** The plan would hand the shard of `master` back to an older version. */
+  | {
+      readonly type: 'olderHeir';
+      readonly heir: string;
+      readonly master: string;
+      readonly why: 'version' | 'unknownVersion';
+    }
   /** The plan promotes `heir`, whose min-replicas-to-write is lower than that of `master`. */
   | {
       readonly type: 'minReplicas';

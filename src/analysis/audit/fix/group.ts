@@ -80,7 +80,7 @@ export function groupPlans(
     const barred = servers.filter((one) => one !== next && !canTakeOver(one, config));
     const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
     // The heir is allowed after the failover, so that the sentinels do not choose it.
-    return [[], ...(need > quorum ? [[lower]] : [])].flatMap((first) =>
+    return [[], ...(need > quorum && quorum > 1 ? [[lower]] : [])].flatMap((first) =>
       [[], ...(heir ? [[allowStep(model, heir.name)]] : [])].map((last) => [...first, ...failover, ...last]),
     );
   });
@@ -125,7 +125,9 @@ function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[]
     (name) => !dead.includes(name) && home.every((top) => isOutside(top, name)),
   );
   // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
-  const more = voters.size === 0 ? FEWEST_SENTINELS : voters.size - 2 * left.length + 1;
+  const forMajority = voters.size === 0 ? FEWEST_SENTINELS : voters.size - 2 * left.length + 1;
+  // No plan lowers a quorum to 1.
+  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? FEWEST_SENTINELS - 1 : 0);
   return more > 0 ? [...replicas, { type: 'sentinel', count: more, outside: placesIn(home) }] : replicas;
 }
 

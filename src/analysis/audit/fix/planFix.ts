@@ -1,5 +1,6 @@
 // Finds few commands after which no single server, host or zone stops a deployment, or says which servers are missing for that.
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
+import { underWayIn } from '../../topology/migration';
 import { verdictOf } from '../audit';
 import { judge, stops } from '../judge';
 import { masterlessIn } from '../keyHolders';
@@ -9,7 +10,7 @@ import { singleLossesOf } from '../losses';
 import type { Model } from '../model';
 import { clusterPlans, missingInCluster } from './cluster';
 import { applySteps } from './commands';
-import { failingCopies } from './copies';
+import { failingCopies, olderHeirs } from './copies';
 import { failureDomains, fatalDomains } from './domains';
 import type { Domains, FailureDomain } from './domains';
 import type { Fix, FixStep, Missing } from './fix';
@@ -37,8 +38,11 @@ export function planFix(model: Model): Fix {
   // More sentinels would not find each other either.
   if (model.topology.sentinels.some(({ abstains }) => abstains === 'alone'))
     return { ...nothing, outcome: 'down' };
-  // A failover forgets the open slots of the old master, and the keys that have moved are then not found.
-  if (model.topology.servers.some(({ migrating, importing }) => migrating.length + importing.length > 0))
+  // A failover forgets the open slots of the old master, and the keys that have moved are then not found. It also ends a migration.
+  const isOpen = model.topology.servers.some(
+    ({ migrating, importing }) => migrating.length + importing.length > 0,
+  );
+  if (isOpen || underWayIn(model.topology).length > 0)
     return { ...nothing, outcome: 'openSlot', fatal: fatalLosses(layout) };
   const domains = failureDomains(model);
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
@@ -60,7 +64,7 @@ export function planFix(model: Model): Fix {
   };
 }
 
-/** Copies that would fail, and failovers that would drop a master's protection against lost writes. */
+/** Copies that would fail, and failovers that would undo an upgrade or drop a master's protection against lost writes. */
 function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[] {
   const needs = new Map(model.config.servers.map((one) => [one.name, minReplicasOf(one, model.config)]));
   const weakening = steps.flatMap((step): readonly Missing[] => {
@@ -69,7 +73,7 @@ function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[
     const [from, to] = [needs.get(step.master) ?? 0, needs.get(heir) ?? 0];
     return to < from ? [{ type: 'minReplicas', heir, master: step.master, from, to }] : [];
   });
-  return [...failingCopies(model, steps), ...weakening];
+  return [...failingCopies(model, steps), ...olderHeirs(model, steps), ...weakening];
 }
 
 const fatalLosses = (layout: Layout): Fix['fatal'] =>

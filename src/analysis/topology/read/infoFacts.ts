@@ -71,8 +71,9 @@ export function refusalIn(info: Info, settings: Settings): Refusal | null {
   if (fullness(info) > 1 && (evictsNothing(info) || settings['import-mode'] === 'yes')) return 'outOfMemory';
   if (/^(?:waiting-for-sync|failover-in-progress)$/.test(fields.get('master_failover_state') ?? ''))
     return 'handover';
-  // Only Valkey prints this. Redis shows no pause in INFO.
-  if (/^(?:write|all)$/.test(fields.get('paused_actions') ?? '')) return 'paused';
+  // Only Valkey prints this. Redis shows no pause in INFO. That of a migration ends by itself, and must not be cut short.
+  const isPaused = /^(?:write|all)$/.test(fields.get('paused_actions') ?? '');
+  if (isPaused && !fields.get('paused_reason')?.startsWith('slot_migration')) return 'paused';
   if (isAtMaxClients(info, settings)) return 'maxClients';
   // The field is there only while at least one replica is needed.
   const good = toCount(fields.get('min_slaves_good_slaves')) ?? Infinity;
@@ -100,7 +101,8 @@ const ofServer =
 const ofDeployment =
   'role run_id tcp_port master_host master_port master_replid master_repl_offset slave_repl_offset connected_slaves ' +
   'redis_mode server_mode server_name cluster_enabled cluster_state sentinel_masters ' +
-  'cluster_slots_pfail cluster_slots_fail cluster_known_nodes cluster_size';
+  'cluster_slots_pfail cluster_slots_fail cluster_known_nodes cluster_size cluster_slot_migration_active_tasks ' +
+  'slot_migration_fork_in_progress mem_cluster_slot_import mem_cluster_slot_export paused_reason';
 const ownFields: ReadonlySet<string> = new Set([
   ...ofServer.split(' '),
   ...settingNames.map(([field]) => field),

@@ -10,6 +10,7 @@ import { readInfo } from './info';
 import { readKubeNodes } from './kubeNodes';
 import type { Line } from './lines';
 import { withoutMasks } from './masks';
+import { readMigrations } from './migrations';
 import { readNodes } from './nodes';
 import { readPods } from './pods';
 import { readReplies } from './replies';
@@ -53,6 +54,7 @@ export function blocksIn(lines: readonly Line[]): readonly Block[] {
 function readAt(lines: readonly Line[], at: number, { number, text }: Line): Taken | null {
   const taken =
     readDbsize(lines, at) ??
+    readMigrations(lines, at) ??
     readNodes(lines, at) ??
     readCheck(lines, at) ??
     readInfo(lines, at) ??

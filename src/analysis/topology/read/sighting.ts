@@ -1,5 +1,6 @@
 // What one text says about one server, sentinel or setting, before all texts are put together.
 // Boundary: types and small checks of single words. The readers make these, merge.ts joins them.
+import type { Migration } from '../migration';
 import type { IgnoredFact, Range, Server, Settings, SourceName, UnreadReason, Watched } from '../topology';
 
 /** A server as a text refers to it: by its node id, by the run id of its process, or by its address. */
@@ -155,6 +156,17 @@ export type Finding =
       readonly owner: Owner | null;
       readonly database: number;
       readonly keys: number;
+    }
+  /** `from` and `to` are node ids, or ''. `isOfStarter`: the end that has begun it says so. */
+  | {
+      readonly type: 'migration';
+      readonly task: Pick<Migration, 'slots' | 'starter'> & {
+        readonly id: string;
+        readonly from: string;
+        readonly to: string;
+        readonly isOfStarter: boolean;
+        readonly state: 'running' | 'done' | 'cancelled' | 'failed';
+      };
     }
   | { readonly type: 'pod'; readonly line: number; readonly pod: Pod }
   | { readonly type: 'kubeNode'; readonly line: number; readonly node: KubeNode }

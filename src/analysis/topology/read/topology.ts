@@ -17,6 +17,7 @@ import { managedBy } from './managed';
 import { isOfLoneNode } from './loneNodes';
 import { merge } from './merge';
 import type { Merged } from './merge';
+import { migrationsIn } from './migrations';
 import { withInfos } from './owners';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
 import { earlierIn, withLaterHealth } from './pastes';
@@ -128,6 +129,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     settings: facts.shared,
     clusterState: clusterStateIn(infos, servers),
     ...(partition && { partition }),
+    ...migrationsIn(found, servers),
     ...whetherHeard({ lines, found }, group, sentinels.length),
     ...versionSignIn(lines, found, named),
     managed: managedBy(found, merged.servers),

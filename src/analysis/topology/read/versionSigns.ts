@@ -7,7 +7,7 @@ import { isOfSentinel, versionIn } from './infoFacts';
 import type { Line } from './lines';
 import { allOf } from './sighting';
 import type { Finding } from './sighting';
-import type { Server, UnreadLine, VersionSign } from '../topology';
+import type { Server, SourceName, UnreadLine, VersionSign } from '../topology';
 
 const LONGEST = 400;
 const MOST = 1000;
@@ -76,6 +76,8 @@ export function versionSignIn(
   named: readonly Named[],
 ): { readonly versionSign?: VersionSign } {
   const has = (pattern: RegExp): boolean => lines.some(({ text }) => pattern.test(text.slice(0, LONGEST)));
+  const hasRead = (wanted: SourceName): boolean =>
+    allOf(found, 'source').some(({ source }) => source === wanted);
   const first = named.find(({ server }) => server === undefined);
   const settings = signOfSettings(found);
   const [ofSentinel] = allOf(found, 'info').flatMap(
@@ -85,8 +87,8 @@ export function versionSignIn(
     ofSentinel !== undefined && { by: 'program', release: ofSentinel },
     first && { by: first.by, release: first.release },
     settings?.release !== '' && settings,
-    has(valkeyFields) && { by: 'fields', release: 'Valkey' },
-    has(redisFields) && { by: 'fields', release: 'Redis' },
+    (has(valkeyFields) || hasRead('CLUSTER GETSLOTMIGRATIONS')) && { by: 'fields', release: 'Valkey' },
+    (has(redisFields) || hasRead('CLUSTER MIGRATION STATUS')) && { by: 'fields', release: 'Redis' },
     has(valkeyWords) && { by: 'words', release: 'Valkey' },
     settings,
     has(/,shard-id=/) && { by: 'shardIds', release: '' },

@@ -1,6 +1,6 @@
 // The rule about servers that could not make a full copy: of their master, or of the replica that replaces them.
 // Boundary: audit/copying.ts knows the obstacles. A maxmemory that is too low is a refusal of writes, in masters.ts.
-import { obstaclesOf } from '../../audit/copying';
+import { isAboutVersion, obstaclesOf } from '../../audit/copying';
 import type { Obstacle } from '../../audit/copying';
 import type { Finding } from '../findingsData';
 import { heirsOf, mastersOf, namesOf } from './rules';
@@ -12,8 +12,11 @@ export function obstaclesIn(
   master: string,
 ): readonly Obstacle[] {
   const [copy, source] = [reported.get(replica), reported.get(master)];
-  return copy && source ? obstaclesOf(model.topology, copy, source) : [];
+  return copy && source ? obstaclesOf(model, copy, source) : [];
 }
+
+export const mayBeOlder = (facts: Facts, replica: string, master: string): boolean =>
+  obstaclesIn(facts, replica, master).some(isAboutVersion);
 
 export const cannotCopy: Rule = (facts) => {
   const pairs = namesOf(mastersOf(facts)).flatMap((master) =>
@@ -24,7 +27,10 @@ export const cannotCopy: Rule = (facts) => {
   );
   return (['version', 'masterauth', 'tls'] as const).flatMap((why) =>
     [true, false].flatMap((areReplicas): readonly Finding[] => {
-      const found = pairs.filter((one) => one.why === why && one.of.length > 0 === areReplicas);
+      const found = pairs
+        .filter((one) => one.why === why && one.of.length > 0 === areReplicas)
+        // The finding about its link or its data has the steps that must come before the upgrade.
+        .filter(({ server }) => why !== 'version' || !facts.model.unsynced.includes(server));
       if (found.length === 0 || (why === 'tls' && !areReplicas)) return [];
       const servers = [...new Set(found.map(({ server }) => server))];
       const masters = [...new Set(found.flatMap(({ of }) => of))];

@@ -13,6 +13,7 @@ const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
   'suspected',
   'unconnected',
   'handshake',
+  'slotMigration',
   'managed',
   'quorum',
   'fewSentinels',

@@ -11,23 +11,46 @@ import { namesOf } from './rules';
 import type { Facts, Rule } from './rules';
 import { byRedisCli } from './slots';
 
-type Ending = Pick<Finding<'openSlots'>, 'successor' | 'mend' | 'newOwner' | 'isUndone' | 'isLeftover'>;
+type Ending = Pick<
+  Finding<'openSlots'>,
+  'successor' | 'mend' | 'newOwner' | 'isUndone' | 'isLeftover' | 'drained'
+>;
 
 interface Move {
   readonly from: string;
   readonly to: string;
+  /** Further targets of the same slots. */
+  readonly others: readonly string[];
   readonly slots: number[];
   readonly stranded?: Finding<'openSlots'>['stranded'];
 }
 
+/** The first target is the one to which the source sends clients. */
+interface OpenSlot extends Pick<Move, 'from' | 'stranded'> {
+  readonly slot: number;
+  readonly targets: readonly string[];
+}
+
 /** A node shows its own marks only, so a move is known from either side. Keys come from the owner, whoever a mark names. */
-function openMoves({ model: { topology }, runs }: Facts, ownerOf: OwnerOf): readonly Move[] {
-  const moves = new Map<string, Move>();
+function openMoves(facts: Facts, ownerOf: OwnerOf): readonly Move[] {
+  const {
+    model: { topology },
+    runs,
+  } = facts;
+  const open = new Map<string, OpenSlot>();
+  // The owner's keys go to all its targets, so those are one move.
   const add = (slot: number, from: string, to: string, stranded?: Move['stranded']): void => {
-    const move = moves.get(`${from} ${to}`) ?? { from, to, slots: [] };
-    move.slots.push(slot);
-    moves.set(`${from} ${to}`, { ...move, ...(stranded && { stranded }) });
+    const key = `${slot} ${from} ${ownerOf(slot)?.name === from ? '' : to}`;
+    const known = open.get(key) ?? { slot, from, targets: [] };
+    const isSentTo = migrations.has(`${slot} ${from} ${to}`);
+    const targets = [...new Set(isSentTo ? [to, ...known.targets] : [...known.targets, to])];
+    open.set(key, { ...known, targets, ...(stranded && { stranded }) });
   };
+  const migrations = new Set(
+    topology.servers.flatMap(({ name, migrating }) =>
+      migrating.map(({ slot, other }) => `${slot} ${name} ${other}`),
+    ),
+  );
   const sourceOf = (slot: number, named: string, to: string): string => {
     const owner = ownerOf(slot)?.name;
     return owner !== undefined && owner !== to && runs(owner) ? owner : named;
@@ -46,8 +69,28 @@ function openMoves({ model: { topology }, runs }: Facts, ownerOf: OwnerOf): read
       const owner = ownerOf(slot)?.name;
       if (owner !== undefined && owner !== name) add(slot, owner, name, 'stale');
     }
+  return inMoves(facts, [...open.values()], ownerOf);
+}
+
+/** Slots that are in the same state, and so get the same commands. A target that is gone counts only if it is the only one. */
+function inMoves(facts: Facts, open: readonly OpenSlot[], ownerOf: OwnerOf): readonly Move[] {
+  const moves = new Map<string, Move>();
+  for (const { slot, from, targets, stranded } of open) {
+    const [to = targets[0] ?? '', ...others] = targets.filter((name) => targetOf(facts, from, name));
+    const key = [from, ownerOf(slot)?.name === from, to, ...others].join(' ');
+    const move = moves.get(key) ?? { from, to, others, slots: [] };
+    move.slots.push(slot);
+    moves.set(key, { ...move, ...(stranded && { stranded }) });
+  }
   return [...moves.values()];
 }
+
+const sideOf = ({ reported }: Facts, name: string): Server | undefined =>
+  reported.get(name)?.state === 'noaddr' ? undefined : reported.get(name);
+
+/** One that copies the source now has dropped the keys that it had got. */
+const targetOf = (facts: Facts, from: string, name: string): Server | undefined =>
+  sideOf(facts, name)?.master === from ? undefined : sideOf(facts, name);
 
 export const openSlots: Rule = (facts) => {
   const ownerOf = ownersAmong(facts.model.topology.servers);
@@ -55,21 +98,19 @@ export const openSlots: Rule = (facts) => {
 };
 
 function findingOf(facts: Facts, move: Move, ownerOf: OwnerOf): Finding {
-  const { from, to, slots, stranded } = move;
+  const { from, to, others, slots, stranded } = move;
   const { reported, now, runs } = facts;
-  const side = (name: string): Server | undefined =>
-    reported.get(name)?.state === 'noaddr' ? undefined : reported.get(name);
-  const source = side(from);
-  const gone = !source || !side(to);
+  const [source, target] = [sideOf(facts, from), targetOf(facts, from, to)];
+  const gone = !source || !target;
   // The source still owns the slots. If there is no other side, it need not wait for it any more.
-  const close = source && !side(to) && runs(from) ? slots.map((slot) => stable(source, slot)) : null;
-  const { unreachable, mend } = byRedisCli(facts);
+  const mend = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];
+  const { unreachable } = byRedisCli(facts);
   const isMissing = stranded !== undefined && now.rule === 'served';
   const isDown = isMissing || (now.rule === 'openSlot' && slots.includes(now.slot));
   const areSlotless =
     now.rule === 'served' &&
     unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
-  const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend: close ?? mend };
+  const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend };
   const { config } = facts.model;
   const isReplicated =
     config.servers.every(
@@ -78,7 +119,7 @@ function findingOf(facts: Facts, move: Move, ownerOf: OwnerOf): Finding {
     ) && !gone;
   const ending =
     leftoverOf(facts, move, ownerOf) ??
-    (source && runs(from) && endOfMove(facts, source, side(to), slots, mend));
+    (source && runs(from) && target && endOfMove(facts, source, move, ownerOf));
   return {
     type: 'openSlots',
     severity: isDown ? 'down' : 'risk',
@@ -86,6 +127,7 @@ function findingOf(facts: Facts, move: Move, ownerOf: OwnerOf): Finding {
     ...ending,
     ...(isReplicated && { isReplicated }),
     ...(stranded && { stranded }),
+    ...(others.length > 0 && { others }),
   };
 }
 
@@ -109,44 +151,28 @@ function leftoverOf(
   return mend.length > 0 ? { isLeftover: true, mend } : undefined;
 }
 
-/** By hand, if both ends are known. The keys that had moved to a replaced target are on its successor. */
-function endOfMove(
-  facts: Facts,
-  source: Server,
-  target: Server | undefined,
-  slots: readonly number[],
-  fix: readonly Step[],
-): Ending | undefined {
+/** By hand, if all ends run. The keys that had moved to a replaced target are on its successor. */
+function endOfMove(facts: Facts, source: Server, move: Move, ownerOf: OwnerOf): Ending | undefined {
   const { model, now, reported, runs } = facts;
-  if (!target || source.master !== null) return undefined;
-  if (target.master === null && !runs(target.name) && target.slots.length === 0)
-    return { successor: null, mend: [] };
-  const end = reported.get(target.master ?? target.name);
-  if (!end || end === source) return undefined;
-  // Unlike redis-cli, the commands need no dead master that has no slots. They do need ends that agree about the owner.
+  const { to, others, slots, stranded } = move;
+  const targets = [to, ...others].flatMap((name) => reported.get(name) ?? []);
+  const [target] = targets;
+  if (!target || slots.some((slot) => ownerOf(slot) !== source)) return undefined;
+  if (target.master === null && !runs(to) && target.slots.length === 0) return { successor: null, mend: [] };
+  const heads = [...new Set(targets.flatMap(({ name, master }) => reported.get(master ?? name) ?? []))];
+  // Beside a dead master, the commands need a cluster that serves, and ends that agree about the owner.
   const doAgree = model.topology.symptoms.every(({ kind }) => kind !== 'disagreement');
-  if (fix.length === 0 && !(now.rule === 'served' && runs(end.name) && doAgree)) return undefined;
-  const way = canRestore(end, source) ? byHand : undo;
-  const manual = canMoveByHand(facts, source, [target, end], slots) ? way(source, end, slots) : undefined;
-  if (end === target || (!manual && fix.length === 0)) return manual;
-  // Redis 8 hides the keys of a slot that a node neither owns nor imports, so `--cluster fix` alone would leave them behind.
-  return { successor: end.name, ...(manual ?? { mend: [...openings(source, end, slots), ...fix] }) };
-}
-
-/** The source owns the slots, and no third master may have keys of them. */
-function canMoveByHand(
-  { model }: Facts,
-  source: Server,
-  targets: readonly Server[],
-  slots: readonly number[],
-): boolean {
-  const [open, ends] = [new Set(slots), new Set(namesOf([source, ...targets]))];
-  const isOwned = (slot: number): boolean =>
-    source.slots.some(([first, last]) => first <= slot && slot <= last);
-  const hasOtherMark = ({ name, migrating, importing }: Server): boolean =>
-    importing.some(({ slot }) => open.has(slot) && !ends.has(name)) ||
-    (name === source.name && migrating.some(({ slot, other }) => open.has(slot) && !ends.has(other)));
-  return [...open].every(isOwned) && !model.topology.servers.some(hasOtherMark);
+  const isSound = byRedisCli(facts).unreachable.length === 0 || (now.rule === 'served' && doAgree);
+  if (!isSound || !namesOf(heads).every(runs)) return undefined;
+  // The text says to close a stale import first.
+  const ends = stranded === 'stale' ? heads.map((one) => ({ ...one, importing: [] })) : heads;
+  const taker = ends.find((end) => [source, ...ends].every((one) => canRestore(model, end, one)));
+  const rest = ends.filter((end) => end !== taker);
+  return {
+    ...(taker ? byHand(source, taker, rest, slots) : undo(source, rest, slots)),
+    ...(rest.length > 0 && { drained: namesOf(rest) }),
+    ...(target.master !== null && { successor: target.master }),
+  };
 }
 
 const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
@@ -167,26 +193,32 @@ function openings(source: Server, target: Server, slots: readonly number[]): rea
  * `--cluster fix` makes the end with more keys the owner first, and the source may hear of that and delete its keys before they
  * have moved. SETSLOT NODE does the same if it comes early, so it is no step: the text says when to send it.
  */
-function byHand(source: Server, target: Server, slots: readonly number[]): Ending {
+function byHand(source: Server, target: Server, others: readonly Server[], slots: readonly number[]): Ending {
   const first = slots.reduce((a, b) => Math.min(a, b));
   return {
     newOwner: { name: target.name, id: idOf(target) },
     mend: [
       ...openings(source, target, slots),
+      ...importsOf(source, others, first),
+      ...others.flatMap((other) => transfer(other, target, first)),
       // A key that both have is read at the source, so that copy counts.
       ...transfer(source, target, first, 'REPLACE'),
     ],
   };
 }
 
+/** A master may send the keys of another's slot only while it imports that slot. Redis 8 does not even list them otherwise. */
+const importsOf = (source: Server, targets: readonly Server[], slot: number): readonly Step[] =>
+  targets.flatMap((target) => openings(source, target, [slot]).filter(({ on }) => on === target.name));
+
 /**
  * A source that migrates a slot refuses keys that it lacks, so it is closed first. The target may send keys only while it imports,
  * so the text says when to close that one. Without REPLACE, a key that a client has written to the source meanwhile stays.
  */
-function undo(source: Server, target: Server, slots: readonly number[]): Ending {
+function undo(source: Server, targets: readonly Server[], slots: readonly number[]): Ending {
   const first = slots.reduce((a, b) => Math.min(a, b));
-  const importing = openings(source, target, [first]).filter(({ on }) => on === target.name);
-  return { isUndone: true, mend: [...importing, stable(source, first), ...transfer(target, source, first)] };
+  const back = targets.flatMap((target) => transfer(target, source, first));
+  return { isUndone: true, mend: [...importsOf(source, targets, first), stable(source, first), ...back] };
 }
 
 function transfer(from: Server, to: Server, slot: number, ...options: readonly string[]): readonly Step[] {

@@ -6,9 +6,10 @@ import { firstChoices } from '../../audit/heirs';
 import { judge } from '../../audit/judge';
 import type { Ruling } from '../../audit/judge';
 import { canTakeOver, minReplicasOf, traitsIn } from '../../audit/layout';
+import { lastCopyIn } from '../../audit/symptoms';
 import type { Finding, Step, Unfit } from '../findingsData';
 import type { Server } from '../topology';
-import { obstaclesIn } from './copies';
+import { mayBeOlder, obstaclesIn } from './copies';
 import { rivalsIn } from './masters';
 import { configure, heirsOf, isAssumed, mastersOf, namesOf, stepsOfFix } from './rules';
 import type { Facts, Rule } from './rules';
@@ -77,7 +78,12 @@ export const noFailover: Rule = (facts) => {
   );
   if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
   const mend = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
-  return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend }];
+  // Such a replica drops its data for a copy that it cannot read, and only this setting keeps it from being promoted then.
+  const older = found.replicas.filter((name) =>
+    mayBeOlder(facts, name, facts.layout.masterOf.get(name) ?? ''),
+  );
+  const waits = older.length > 0 && !lastCopyIn(model.topology) && { mend: [], awaitsUpgrade: older };
+  return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend, ...waits }];
 };
 
 const isEmptyAndStands = ({ model }: Facts, replica: PlacedServer): boolean =>
@@ -95,17 +101,23 @@ export const emptyReplicas: Rule = (facts) =>
     })),
   );
 
-export const unsynced: Rule = (facts) => {
+export const unsynced: Rule = (facts) => [...outOfSync(facts, true), ...outOfSync(facts, false)];
+
+function outOfSync(facts: Facts, areOlder: boolean): readonly Finding[] {
+  const isOlder = ({ name, master }: PlacedServer): boolean =>
+    obstaclesIn(facts, name, master ?? '').includes('version');
   const found = barred(
     facts,
-    (one) => facts.model.unsynced.includes(one.name) && !isEmptyAndStands(facts, one),
+    (one) =>
+      facts.model.unsynced.includes(one.name) && !isEmptyAndStands(facts, one) && isOlder(one) === areOlder,
   );
   const chosen = mastersOf(facts).flatMap(({ name }) => firstChoices(heirsOf(facts, name), facts.layout));
   const isWatched = facts.model.config.deployment === 'sentinel';
   const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
   const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
-  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, mend: [] }] : [];
-};
+  const older = areOlder && ({ areOlder, severity: 'risk' } as const);
+  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, ...older, mend: [] }] : [];
+}
 
 const MIN_REPLICAS = 'min-replicas-to-write';
 
@@ -168,9 +180,9 @@ export const unfitReplicas: Rule = (facts) =>
     const isRunning = role === 'replica' && state !== 'handshake' && facts.runs(name);
     const why = facts.isCluster && isRunning ? unfit(facts, replica) : null;
     if (why === null) return [];
-    const mend = why === 'noSlots' ? employ(facts, name) : [];
+    const remedy = why === 'noSlots' ? employ(facts, name) : { mend: [] };
     const severity = why === 'noMaster' ? 'risk' : 'hint';
-    return [{ type: 'unfitReplica', severity, replica: name, master, why, mend }];
+    return [{ type: 'unfitReplica', severity, replica: name, master, why, ...remedy }];
   });
 
 function unfit({ reported, layout }: Facts, replica: Server): Unfit | null {
@@ -181,9 +193,12 @@ function unfit({ reported, layout }: Facts, replica: Server): Unfit | null {
 }
 
 /** A server without a use goes where the fix wants it, or where the fewest replicas are. Beside one or two masters, it should get slots. */
-export function employ(facts: Facts, name: string): readonly Step[] {
+export function employ(facts: Facts, name: string): Pick<Finding, 'mend' | 'awaitsUpgrade'> {
   const { layout, reported, runs, fix } = facts;
-  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return [];
+  const masters = namesOf(mastersOf(facts));
+  if (runs(name) && masters.length > 0 && masters.every((one) => mayBeOlder(facts, name, one)))
+    return { mend: [], awaitsUpgrade: [name] };
+  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return { mend: [] };
   const countOf = (master: string): number =>
     layout.replicas.get(master)?.filter((one) => runs(one.name)).length ?? 0;
   const planned = fix().steps.flatMap((step) =>
@@ -191,8 +206,10 @@ export function employ(facts: Facts, name: string): readonly Step[] {
   );
   const [master] = [
     ...planned.filter((one) => layout.serving.has(one)),
-    ...namesOf(mastersOf(facts)).toSorted((a, b) => countOf(a) - countOf(b)),
+    ...masters.toSorted((a, b) => countOf(a) - countOf(b)),
   ].filter((one) => obstaclesIn(facts, name, one).length === 0);
-  if (master === undefined) return [];
-  return [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }];
+  if (master === undefined) return { mend: [] };
+  return {
+    mend: [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }],
+  };
 }

@@ -18,13 +18,17 @@ const setting = ({ model: { topology } }: Facts, name: string, value: number): r
     ? [{ on: null, argv: ['SENTINEL', 'SET', topology.watched.name, name, String(value)] }]
     : [];
 
+/** A sentinel that has just begun to watch knows no other one. With a quorum of 1, it would fail over on its own. */
+const toMajority = (facts: Facts): readonly Step[] =>
+  facts.layout.voters.size > 1 ? setting(facts, 'quorum', majorityOf(facts.layout.voters.size)) : [];
+
 export const quorum: Rule = (facts) => {
   const sentinels = countOf(facts);
   const { need: quorum, voters } = facts.layout;
   if (sentinels === null || quorum <= majorityOf(sentinels)) return [];
   const running = [...voters].filter(facts.runs).length;
   const never = quorum > running;
-  const mend = setting(facts, 'quorum', majorityOf(sentinels));
+  const mend = toMajority(facts);
   return [{ type: 'quorum', severity: never ? 'risk' : 'hint', quorum, sentinels, running, mend }];
 };
 
@@ -90,7 +94,7 @@ export const differing: Rule = (facts) => {
       what: 'quorum',
       severity: 'risk',
       values: isWhole ? own : quorums.map(String),
-      mend: setting(facts, 'quorum', majorityOf(facts.layout.voters.size)),
+      mend: toMajority(facts),
     },
     { what: 'down-after-milliseconds', severity: 'hint', values: downAfterMs.map(String), mend: [] },
   ] as const;

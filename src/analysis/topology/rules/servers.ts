@@ -78,8 +78,9 @@ export const emptyMasters: Rule = (facts) =>
     const isAlone = facts.model.topology.symptoms.some(
       ({ kind, name }) => kind === 'loneNode' && name === master,
     );
-    const mend = [...(isAlone ? meet(facts, master) : []), ...employ(facts, master)];
-    const found = { master, runs: facts.runs(master), mend, ...(isAlone && { isAlone }) };
+    const use = employ(facts, master);
+    const mend = [...(isAlone && !use.awaitsUpgrade ? meet(facts, master) : []), ...use.mend];
+    const found = { master, runs: facts.runs(master), ...use, mend, ...(isAlone && { isAlone }) };
     return [
       { type: 'emptyMaster', severity: 'hint', ...found, ...takingBack(facts, found.runs ? [] : [master]) },
     ];

@@ -38,6 +38,9 @@ export const unownedSlots: Rule = (facts) => {
   if (stranded.length > 0)
     return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, mend: [] }];
   const mend = mayHaveOwners(facts.model) ? [] : found.mend;
+  const isOpen = ({ migrating, importing }: Server): boolean => migrating.length + importing.length > 0;
+  if (mend.length > 0 && facts.model.topology.servers.some(isOpen))
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, hasOpenSlots: true, mend: [] }];
   return [{ type: 'unownedSlots', severity: 'down', slots, ...found, mend }];
 };
 
