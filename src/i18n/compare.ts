@@ -2,6 +2,19 @@
 import type { PairName } from '../runs/share/compared';
 import type { Variant } from '../runs/share/variants';
 
+/** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */
+export type Difference = { readonly has: string; readonly lacks: string } & (
+  | { readonly rule: 'strangerFails' | 'replicatesOpenSlots'; readonly node: string }
+  | { readonly rule: 'retriesMigration' }
+  /** `by`: how much sooner or later `node` was replaced; `part`: how much the rule accounts for. Both in µs. */
+  | {
+      readonly rule: 'electionDelay' | 'limitsReconnects';
+      readonly node: string;
+      readonly by: number;
+      readonly part: number;
+    }
+);
+
 export interface CompareTexts {
   readonly lead: string;
   /** The suggested pairs: what each one asks, and what to look at. */
@@ -21,4 +34,5 @@ export interface CompareTexts {
   readonly metrics: string;
   readonly metric: string;
   readonly whose: string;
+  readonly why: (difference: Difference) => string;
 }

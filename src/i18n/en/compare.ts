@@ -1,5 +1,22 @@
 // English: two worlds side by side.
-import type { CompareTexts } from '../compare';
+import type { CompareTexts, Difference } from '../compare';
+import { length } from './format';
+
+function why(of: Difference): string {
+  const { has, lacks } = of;
+  switch (of.rule) {
+    case 'electionDelay':
+      return `${has} replaced ${of.node} ${length(of.by)} sooner, mainly because ${lacks} has a longer delay before an election: ${length(of.part)} more in this run.`;
+    case 'limitsReconnects':
+      return `${has} replaced ${of.node} ${length(of.by)} later, mainly because it pauses between attempts to reconnect: it suspected ${of.node} ${length(of.part)} later than ${lacks}.`;
+    case 'strangerFails':
+      return `${has} marked ${of.node} as failed when it came back with another ID, so its replica took over; ${lacks} has no such rule.`;
+    case 'replicatesOpenSlots':
+      return `${has} tells replicas of an open slot, so ${of.node} inherited the unfinished move; on ${lacks} it knows nothing of it.`;
+    default:
+      return `${has} tries a failed migration again and has finished it, while ${lacks} gives it up.`;
+  }
+}
 
 export const compare: CompareTexts = {
   lead: 'Two worlds side by side, with the same clients. What you do to one happens to both.',
@@ -46,4 +63,5 @@ export const compare: CompareTexts = {
   metrics: 'What clients saw in both worlds',
   metric: 'Metric',
   whose: 'Which story to show',
+  why,
 };

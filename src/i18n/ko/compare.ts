@@ -1,5 +1,23 @@
 // Korean: two worlds side by side.
-import type { CompareTexts } from '../compare';
+import type { CompareTexts, Difference } from '../compare';
+import { josa } from '../josa';
+import { length } from './format';
+
+function why(of: Difference): string {
+  const { has, lacks } = of;
+  switch (of.rule) {
+    case 'electionDelay':
+      return `${has}에서 ${of.node}의 페일오버가 ${length(of.by)} 빨랐던 주된 이유는 ${lacks}보다 선거 전 대기 시간이 ${length(of.part)} 짧았기 때문입니다.`;
+    case 'limitsReconnects':
+      return `${has}에서 ${of.node}의 페일오버가 ${length(of.by)} 늦었던 주된 이유는 재연결 시도 간격이 길어 ${lacks}보다 장애 의심이 ${length(of.part)} 늦었기 때문입니다.`;
+    case 'strangerFails':
+      return `${josa(has, '은/는')} ${josa(lacks, '과/와')} 달리 다른 ID로 돌아온 ${josa(of.node, '을/를')} 바로 FAIL로 처리하므로 레플리카가 승격됐습니다.`;
+    case 'replicatesOpenSlots':
+      return `${josa(has, '은/는')} ${josa(lacks, '과/와')} 달리 슬롯 이동 상태를 레플리카에도 복제하므로 ${josa(of.node, '이/가')} 끝나지 않은 이동을 이어받았습니다.`;
+    default:
+      return `${josa(has, '은/는')} 실패한 마이그레이션을 재시도해 완료했지만, ${josa(lacks, '은/는')} 재시도하지 않습니다.`;
+  }
+}
 
 export const compare: CompareTexts = {
   lead: '같은 클라이언트를 쓰는 두 구성을 나란히 실행합니다. 한쪽에서 한 조작은 양쪽에 똑같이 적용됩니다.',
@@ -46,4 +64,5 @@ export const compare: CompareTexts = {
   metrics: '두 구성의 클라이언트 지표',
   metric: '항목',
   whose: '이벤트를 볼 구성',
+  why,
 };

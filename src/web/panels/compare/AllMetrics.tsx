@@ -13,6 +13,7 @@ import { differenceText, usePair } from '../time/compared';
 import { failoverTime } from '../time/failover';
 import { standAt } from '../time/moves';
 import { Letter, useWorldName } from './names';
+import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
@@ -102,6 +103,7 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
           ))}
         </tbody>
       </table>
+      <WhyDifferent />
       <FirstDifference />
       <button type="button" className="primary" onClick={controls.stopComparing}>
         {texts.stop}

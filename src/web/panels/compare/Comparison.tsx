@@ -7,6 +7,7 @@ import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
 import { Metric, useLostKeys } from './AllMetrics';
 import { Letter, useWorldName } from './names';
+import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
@@ -68,6 +69,7 @@ export function MetricsOfBoth() {
           ))}
         </tbody>
       </table>
+      <WhyDifferent />
       <button type="button" className="quiet" onClick={controls.stopComparing}>
         {texts.stop}
       </button>

@@ -1,0 +1,117 @@
+// Compare names a rule only if the run ends otherwise without it. The test runs again with that trait of the other version.
+import { expect, test } from 'vitest';
+import type { Note } from '../../src/engine';
+import { traitsOf, versionName, versions } from '../../src/engine/versions';
+import type { Traits, Version } from '../../src/engine/versions';
+import type { Difference } from '../../src/i18n/compare';
+import { compare as en } from '../../src/i18n/en/compare';
+import { compare as ko } from '../../src/i18n/ko/compare';
+import { differenceOf } from '../../src/scene/story/difference';
+import { isShown } from '../../src/worker/story';
+import { screenAfter } from './claims/labels/screenAfter';
+
+type Script = (version: Version) => string;
+
+function play(script: Script, version: Version) {
+  const { look, run } = screenAfter(script(version));
+  const counts = new Map<string, number>();
+  return { nodes: look.nodes, notes: run.notes.filter((note) => isShown(note, counts)), all: run.notes };
+}
+
+/** The notes of the version that has the rule, with the rule and without. */
+function withAndWithout(script: Script, { rule, has, lacks }: Difference): readonly (readonly Note[])[] {
+  const [own, other] = [has, lacks].map(
+    (name) => versions.find((version) => versionName(version) === name) ?? expect.fail(),
+  ) as [Version, Version];
+  const traits: Traits = traitsOf({ version: own });
+  const [kept, asItIs] = [traits[rule], play(script, own).all];
+  Object.assign(traits, { [rule]: traitsOf({ version: other })[rule] });
+  try {
+    return [asItIs, play(script, own).all];
+  } finally {
+    Object.assign(traits, { [rule]: kept });
+  }
+}
+
+const timeOf = (notes: readonly Note[], type: Note['type']): number =>
+  notes.find((note) => note.type === type)?.at ?? Infinity;
+const suspectedAt = (notes: readonly Note[]): number =>
+  notes.filter(({ type, context }) => type === 'pfail' && context?.isMaster)[1]?.at ?? Infinity;
+
+function isDecisive(script: Script, difference: Difference): boolean {
+  const [own = [], without = []] = withAndWithout(script, difference);
+  const has = (fits: (note: Note) => boolean): boolean => own.some(fits) && !without.some(fits);
+  switch (difference.rule) {
+    case 'electionDelay':
+      return timeOf(without, 'promoted') - timeOf(own, 'promoted') > difference.part / 3;
+    case 'limitsReconnects':
+      return suspectedAt(own) - suspectedAt(without) > difference.part / 3;
+    case 'strangerFails':
+      return has(({ type }) => type === 'promoted');
+    case 'replicatesOpenSlots':
+      return has(({ context }) => context?.inherited !== undefined);
+    default:
+      return has(({ type }) => type === 'slotsTakenOver');
+  }
+}
+
+function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'redis-8.8'): string | null {
+  const [a, b] = [play(script, own), play(script, other)];
+  const difference = differenceOf(a, b);
+  expect(differenceOf(b, a)).toEqual(difference);
+  if (!difference) return null;
+  expect(isDecisive(script, difference), en.why(difference)).toBe(true);
+  expect(en.why(difference) + ko.why(difference)).not.toMatch(/undefined|NaN/);
+  return difference.rule;
+}
+
+const world =
+  (settings: string, lines: string): Script =>
+  (version) =>
+    `cluster masters=3 replicas=1 rate=0 ${settings} version=${version}; run until=2s; ${lines}`;
+const SEEDS = [1, 2, 3];
+const rulesOf = (timeout: number, fault: string) =>
+  SEEDS.map((seed) =>
+    ruleOf(
+      world(`cluster-node-timeout=${timeout} seed=${seed}`, `${fault}; run for=${2 * timeout + 1000}ms`),
+    ),
+  );
+
+test('a short node timeout shows the delay before an election', () => {
+  expect(rulesOf(2000, 'kill n1')).toContain('electionDelay');
+});
+
+test('a long one shows the pause between attempts to reconnect, but not for a frozen master', () => {
+  expect(rulesOf(15_000, 'kill n1')).toContain('limitsReconnects');
+  expect(rulesOf(15_000, 'freeze n1')).not.toContain('limitsReconnects');
+});
+
+test('a master that is back at once without its disk', () => {
+  expect(
+    ruleOf(world('seed=7', 'node n1 SET b 1; run until=3s; kill n1; restart n1 disk=no; run for=3s')),
+  ).toBe('strangerFails');
+});
+
+test('a failover while a slot is open', () => {
+  const open = 'node n2 CLUSTER SETSLOT 0 IMPORTING <n1>; node n1 CLUSTER SETSLOT 0 MIGRATING <n2>';
+  expect(
+    ruleOf(world('cluster-node-timeout=1000 seed=7', `${open}; run until=3s; kill n1; run for=4s`)),
+  ).toBe('replicatesOpenSlots');
+});
+
+test('the source of an atomic migration dies', () => {
+  const script: Script = (version) =>
+    world(
+      'cluster-node-timeout=1000 preload=1000 rdb-key-save-delay=20000 seed=7',
+      `node ${version === 'redis-8.8' ? 'n2 CLUSTER MIGRATION IMPORT 0 999' : 'n1 CLUSTER MIGRATESLOTS SLOTSRANGE 0 999 NODE <n2>'}; run until=2.3s; kill n1; run for=8s`,
+    )(version);
+  expect(ruleOf(script)).toBe('retriesMigration');
+});
+
+test('nothing is said of versions with the same rules, of a manual failover, or of different faults', () => {
+  const quick = (lines: string) => world('cluster-node-timeout=2000 seed=7', `${lines}; run for=5s`);
+  expect(ruleOf(quick('kill n1'), 'redis-7.0')).toBeNull();
+  expect(ruleOf(quick('node n4 CLUSTER FAILOVER'))).toBeNull();
+  const later = play(quick('run for=400ms; kill n1'), 'redis-8.8');
+  expect(differenceOf(later, play(quick('kill n1'), 'valkey-9.1'))).toBeNull();
+});
