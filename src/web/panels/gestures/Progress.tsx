@@ -52,11 +52,17 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   const { width } = layout;
   const places = useRef(layout);
   useLayoutEffect(() => void (places.current = layout));
-  // It keeps its place while nodes move.
+  const told = onStop ? '' : said.join();
+  const tallest = useRef(room.height);
+  // It keeps its place while nodes move, and looks for another when an error has made it taller.
   useLayoutEffect(() => {
     const element = box.current;
-    if (element) element.dataset['place'] = (width >= narrow && freeCorner(places.current, room)) || 'below';
-  }, [width]);
+    if (!element) return;
+    element.dataset['place'] = 'topLeft';
+    if (told !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
+    const size = { ...room, height: tallest.current };
+    element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
+  }, [width, told]);
   useEffect(() => {
     const timer = setTimeout(announce, 100, whole); // a live region announces only changes
     return () => clearTimeout(timer);

@@ -25,20 +25,22 @@ export function Atomic({ servers, texts }: Props) {
   const isChosen = useAtomicMoves((state) => state.isChosen);
   if (servers.filter((node) => migratesAtomically(node, node)).length < 2) return null;
   return (
-    <>
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={isChosen}
-          onChange={({ target }) => useAtomicMoves.setState({ isChosen: target.checked })}
-        />
-        {texts.atomically}
-      </label>
-      {cancellable(servers).map(({ key, from, to, order }) => (
-        <button key={key} type="button" onClick={() => takeStep([{ type: 'command', ...order }])}>
-          {texts.cancel(from, to)}
-        </button>
-      ))}
-    </>
+    <label className="check">
+      <input
+        type="checkbox"
+        checked={isChosen}
+        onChange={({ target }) => useAtomicMoves.setState({ isChosen: target.checked })}
+      />
+      {texts.atomically}
+    </label>
   );
+}
+
+/** They stand after the button that moves, so that a second click on that one cancels nothing. */
+export function Cancels({ servers, texts }: Props) {
+  return cancellable(servers).map(({ key, from, to, order }) => (
+    <button key={key} type="button" onClick={() => takeStep([{ type: 'command', ...order }])}>
+      {texts.cancel(from, to)}
+    </button>
+  ));
 }

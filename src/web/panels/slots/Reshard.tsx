@@ -17,7 +17,9 @@ interface Props {
   readonly chosen: Drag | null;
   readonly choose: (drag: Drag) => void;
   readonly move: (drag: Drag) => void;
+  /** What stands before and after the button. */
   readonly children: ReactNode;
+  readonly after: ReactNode;
 }
 
 /** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
@@ -95,7 +97,7 @@ function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, 
   return isNamed ? texts.named(from.name) : texts.lowest;
 }
 
-export function Reshard({ texts, map, masters, chosen, choose, move, children }: Props) {
+export function Reshard({ texts, map, masters, chosen, choose, move, children, after }: Props) {
   const { owners } = map;
   const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
   const id = useId();
@@ -150,6 +152,7 @@ export function Reshard({ texts, map, masters, chosen, choose, move, children }:
       <button type="submit" className="primary" disabled={to === ''}>
         {texts.move}
       </button>
+      {after}
     </form>
   );
 }

@@ -19,7 +19,7 @@ import { atomicMoveOf } from '../../../scene/offers/gestures';
 import { cliIn } from '../../../scene/offers/typed';
 import type { ServerView } from '../../../scene/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
-import { Atomic } from './Atomic';
+import { Atomic, Cancels } from './Atomic';
 import { takeStep } from '../act/carryOut';
 
 const LOOK_EVERY_MS = 250;
@@ -192,7 +192,11 @@ function Body({ seen, texts }: BodyProps) {
         <Table map={map} open={seen.open} texts={texts} />
         <p className="muted">{texts.legend}</p>
       </section>
-      <Reshard {...onForm} masters={masters.map(({ name }) => name)}>
+      <Reshard
+        {...onForm}
+        masters={masters.map(({ name }) => name)}
+        after={<Cancels servers={servers} texts={texts} />}
+      >
         <Atomic servers={servers} texts={texts} />
       </Reshard>
       {sent && !order && <Sent drag={sent} texts={texts} />}
