@@ -232,6 +232,17 @@ test('anybody’s lesson opens when it is dropped; one with a wrong line is refu
   await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
 });
 
+test('a reload starts a task again, and says so @long', async ({ page }) => {
+  const notice = page.getByText('The page was reloaded, so the task starts again.');
+  await openPage(page, '?lesson=alone&step=task');
+  await button(page, 'Cut the power to n1').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await page.reload();
+  await expect(notice).toBeVisible();
+  await page.reload();
+  await expect(page.getByText('Time stands still until you act.')).toBeVisible();
+});
+
 test('an unknown lesson or step is answered in its place @long', async ({ page }) => {
   await openPage(page, '?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');

@@ -43,6 +43,8 @@ export interface LearnTexts {
   readonly now: (count: number) => string;
   /** Said below a goal while time stands still. */
   readonly still: string;
+  /** In its place, if a reload has dropped what was done in the task. */
+  readonly reloaded: string;
   readonly hint: string;
   readonly showOneWay: string;
   /** The same when the student would lose a try. */

@@ -35,6 +35,7 @@ export const learn: LearnTexts = {
   holds: 'done',
   notYet: 'not yet',
   now: (count) => `(now ${number(count)})`,
+  reloaded: 'The page was reloaded, so the task starts again.',
   still: 'Time stands still until you act.',
   hint: 'Give me a hint',
   showOneWay: 'Show one way',

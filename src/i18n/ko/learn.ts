@@ -35,6 +35,7 @@ export const learn: LearnTexts = {
   holds: '달성',
   notYet: '미달성',
   now: (count) => `(현재 ${number(count)}개)`,
+  reloaded: '페이지를 새로 고쳐 과제를 처음부터 다시 시작합니다.',
   still: '조작을 시작하면 시간이 흐릅니다.',
   hint: '힌트 보기',
   showOneWay: '풀이 보기',

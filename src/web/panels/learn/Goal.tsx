@@ -9,6 +9,7 @@ import type { LessonPlace } from '../../store';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
 import { inSight } from './inSight';
+import { useIsInterrupted } from './interrupted';
 import type { LocatedStep } from './lessons';
 import { done, goTo } from './moves';
 import { leadsTo } from './playing';
@@ -57,10 +58,11 @@ function Failure({
   );
 }
 
-function NotBegun({ place }: Pick<Props, 'place'>) {
+function NotBegun({ place, isInterrupted }: Pick<Props, 'place'> & { readonly isInterrupted: boolean }) {
   const { learn, classTexts } = useWords();
   const isSolved = useValue(work, (all) => place.seed !== null && workAt(all, place).solved !== undefined);
-  return isSolved ? <p>{classTexts.student.solvedBefore}</p> : <p className="muted">{learn.still}</p>;
+  if (isSolved) return <p>{classTexts.student.solvedBefore}</p>;
+  return isInterrupted ? <p>{learn.reloaded}</p> : <p className="muted">{learn.still}</p>;
 }
 
 export function Goal(props: Props) {
@@ -78,6 +80,7 @@ export function Goal(props: Props) {
   const isAstray = start !== undefined && !leadsTo(start, actions);
   const isAll = isSeen && seen.at >= (start?.from ?? Infinity) && !isAstray && holds.every(Boolean);
   const isPlayed = phase !== 'asked';
+  const isInterrupted = useIsInterrupted(place, acted && !isReached && !isPlayed);
   const isRest = isSeen && goal.every(({ fact }, i) => holds[i] || isGuard(fact));
   const isAllGuards = goal.every(({ fact }) => isGuard(fact));
   // Before the browser paints, so that no praise stands beside an open goal.
@@ -112,7 +115,7 @@ export function Goal(props: Props) {
             ),
         )}
       </ul>
-      {!acted && !isReached && !isPlayed && <NotBegun place={place} />}
+      {!acted && !isReached && !isPlayed && <NotBegun place={place} isInterrupted={isInterrupted} />}
       {acted && !isReached && !isPlayed && <Failure {...props} isAstray={isAstray} />}
     </section>
   );
