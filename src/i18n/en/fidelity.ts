@@ -1,4 +1,6 @@
 // What is simulated and what is not, in English.
+import { versionName, versions } from '../../engine/versions';
+import { list } from './format';
 import { explained, comparison, leftOutCommands, timed } from '../fidelity';
 import type { Fidelity } from '../fidelity';
 
@@ -10,7 +12,7 @@ export const fidelity: Fidelity = {
   sections: [
     [
       'A simulation, message by message',
-      `Redis ${version}. Each node knows only what it has heard. Heartbeats, suspicion, failure reports, elections, votes, slot claims and redirects follow its rules. Nothing is scripted: the same seed and the same actions give the same run to the bit.`,
+      `${list(versions.map(versionName))}. Each node knows only what it has heard. Heartbeats, suspicion, failure reports, elections, votes, slot claims and redirects follow the rules of its version. Nothing is scripted: the same seed and the same actions give the same run to the bit.`,
     ],
     [
       'What is exact',
@@ -66,7 +68,7 @@ export const fidelity: Fidelity = {
       farInstants:
         'An instant after the year 287,396 is a double in the model, which is wrong by milliseconds.',
       publishedToOneself:
-        'What a transaction publishes to its own RESP3 connection comes after the answer of EXEC; 7.0 writes it into the middle of that answer.',
+        'What a transaction publishes to its own RESP3 connection comes after the answer of EXEC; Redis 7.0 writes it into the middle of that answer.',
     }),
   },
 };

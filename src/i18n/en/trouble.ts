@@ -25,7 +25,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
   noBus: (about) => `${about} has no bus`,
   noServer: () => 'there is no server yet',
-  mixedProducts: () => 'Redis 8 and Valkey in one cluster are not simulated.',
+  mixedProducts: () => 'Redis 8.8 and Valkey 9.1 in one cluster are not simulated.',
   keepsPort: (about) =>
     `${about} keeps its address: in the lab, redis-server starts a server on another port`,
   cannotStart: (about) => `the server does not start: ${about}`,

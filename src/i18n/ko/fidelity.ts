@@ -1,4 +1,5 @@
 // What is simulated and what is not, in Korean.
+import { versionName, versions } from '../../engine/versions';
 import { explained, comparison, leftOutCommands, timed } from '../fidelity';
 import type { Fidelity } from '../fidelity';
 import { josa } from '../josa';
@@ -11,7 +12,7 @@ export const fidelity: Fidelity = {
   sections: [
     [
       '메시지 단위 시뮬레이션',
-      `Redis ${josa(version, '을/를')} 시뮬레이션합니다. 노드는 직접 받은 메시지만으로 판단합니다. 하트비트, 장애 의심과 보고, 선거, 투표, 슬롯 갱신, 리다이렉트는 모두 Redis의 규칙을 따르며, 미리 짜 놓은 장면은 없습니다. 시드와 조작이 같으면 실행 결과도 비트 단위까지 같습니다.`,
+      `${josa(versions.map(versionName).join(', '), '을/를')} 시뮬레이션합니다. 노드는 직접 받은 메시지만으로 판단합니다. 하트비트, 장애 의심과 보고, 선거, 투표, 슬롯 갱신, 리다이렉트는 모두 해당 버전의 규칙을 따르며, 미리 짜 놓은 장면은 없습니다. 시드와 조작이 같으면 실행 결과도 비트 단위까지 같습니다.`,
     ],
     [
       '정확하게 구현한 부분',

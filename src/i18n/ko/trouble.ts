@@ -45,7 +45,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   findsMaster: () => '클러스터와 센티널의 클라이언트는 마스터를 스스로 찾습니다',
   noBus: (about) => `${josa(about, '은/는')} 클러스터 버스를 쓰지 않습니다`,
   noServer: () => '아직 서버가 없습니다',
-  mixedProducts: () => 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다.',
+  mixedProducts: () => 'Redis 8.8과 Valkey 9.1이 섞인 클러스터는 시뮬레이션하지 않습니다.',
   keepsPort: (about) =>
     `${about}의 주소는 바꿀 수 없습니다. 실습실에서는 redis-server로 다른 포트에 서버를 띄우세요`,
   cannotStart: (about) => `서버가 시작되지 않습니다: ${about}`,

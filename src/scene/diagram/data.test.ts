@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
 import { createStill } from '../draw/still';
-import { boxAround, overlaps } from './geometry';
+import { boxAround, overlaps, touchesCircle } from './geometry';
 import { metricStride } from './metrics';
 import { promptSpot } from './promptSpot';
 import { boxAt, shownIn } from './spot';
@@ -58,4 +58,27 @@ test.each([1366, 986, 390])('a pile and the red button leave a one-way cut reada
   expect(marks.length).toBeGreaterThan(0);
   for (const { x, y } of marks)
     expect(boxes.map((box) => box && overlaps(box, boxAround({ x, y, r: 7 })))).toEqual([false, false]);
+});
+
+test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end before the ring', (height) => {
+  const input = { ...inputAfter('standalone appendonly=yes rate=20 seed=7', 'run for=1.5s'), texts };
+  const { layout, data } = sceneOn(input, { width: 390, height });
+  const ring = { ...layout.geometry, r: layout.geometry.ring + 4 };
+  const { line } = typeScale(390, 'light');
+  expect(
+    data?.stores.map(({ box }) => touchesCircle({ ...box, bottom: box.top + 2 * line + 8 }, ring)),
+  ).toEqual([false, false]);
+});
+
+test('in a mixed cluster each node has the whole name of its version', () => {
+  const input = {
+    ...inputAfter('cluster seed=7', 'kill n5', 'restart n5 version=valkey-9.1', 'run for=7s'),
+    texts,
+  };
+  for (const size of [
+    { width: 980, height: 540 },
+    { width: 390, height: 330 },
+  ])
+    for (const { label } of sceneOn(input, size).nodes)
+      expect(label?.lines.map(({ text }) => text).join(' ')).toMatch(/Redis 7\.0|Valkey 9\.1/);
 });

@@ -1,5 +1,5 @@
-// The version of each node in a world that has several: behind its role, or as a number alone beside a node without a label.
-// Boundary: pure. The simulated versions all differ in their numbers.
+// The version of each node in a world that has several: behind its role, or alone beside a node without a label.
+// Boundary: pure. Only where the name has no room does its number stand alone; the simulated versions all differ in that.
 import { versionName } from '../../engine/versions';
 import { boxesOf } from './gaps';
 import { surroundingsOn } from './layout';
@@ -9,7 +9,7 @@ import type { NodeShape } from './shapes';
 import type { NodeView } from './stage';
 import type { StatusContext } from './status';
 
-/** Px from a node's edge. Further away, the number would seem to belong to another. */
+/** Px from a node's edge. Further away, the name would seem to belong to another. */
 const NEAR = 18;
 
 const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
@@ -20,7 +20,7 @@ const LOW = 300;
 /** The longest wording first. */
 export const rolesWithVersion = (role: string, node: NodeView, height: number): readonly string[] => [
   ...(height < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
-  `${role} · ${numberOf(node)}`,
+  versionName(node.version),
   numberOf(node),
 ];
 
@@ -33,13 +33,19 @@ export function withBareVersions(shapes: NodeShape[], { nodes }: StatusContext, 
   return shapes.map((shape) => {
     const node = nodes.get(shape.name);
     if (shape.label || !node) return shape;
-    const text = numberOf(node);
-    const size = { width: measure(text, 'strong', type.title), height: type.title };
-    const near = (around: typeof outside) => roomNear(shape, size, { taken, around, reach: shape.r + NEAR });
-    const box = near(outside) ?? near(onTrack);
-    if (!box) return shape;
-    taken.push(box);
-    const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
-    return { ...shape, label: { anchor: 'middle', x, y, lines: [{ text, tone: 'ink' }] } };
+    const name = versionName(node.version);
+    for (const texts of [[name], name.split(' '), [numberOf(node)]]) {
+      const width = Math.max(...texts.map((text) => measure(text, 'strong', type.title)));
+      const size = { width, height: type.title + (texts.length - 1) * type.line };
+      const near = (around: typeof outside) =>
+        roomNear(shape, size, { taken, around, reach: shape.r + NEAR });
+      const box = near(outside) ?? near(onTrack);
+      if (!box) continue;
+      taken.push(box);
+      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const lines = texts.map((text) => ({ text, tone: 'ink' as const }));
+      return { ...shape, label: { anchor: 'middle', x, y, lines } };
+    }
+    return shape;
   });
 }
