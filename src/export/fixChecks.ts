@@ -47,8 +47,18 @@ has_settings() {
   done
 }
 
+# A new role ends an atomic slot migration, and CLUSTER NODES shows none.
+is_not_migrating() {
+  for server; do
+    ! { try "$server" INFO; try "$server" CLUSTER INFO; } |
+      grep -q -E '^(cluster_slot_migration_active_tasks|mem_cluster_slot_(import|export)):[1-9]' ||
+      fail "$server takes part in a slot migration. Let that end first."
+  done
+}
+
 # can_copy REPLICA MASTER
 can_copy() {
+  is_not_migrating "$1" "$2"
   can_read "$(release "$1")" "$(release "$2")" ||
     fail "$1 may be unable to read the snapshots of $2. Give both the same version first."
   own=$(info "$1" maxmemory)

@@ -122,6 +122,7 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
       'is older than',
       `*.0.1\\ *'INFO server') echo redis_version:8.8.0 ;; *'INFO server') echo redis_version:7.0.15 ;;`,
     ],
+    ['slot migration', `*INFO) echo mem_cluster_slot_import:22144 ;;`],
     ['masterauth', `*'GET requirepass') printf 'requirepass\\nsecret\\n' ;;`],
     ['tls-replication', `*.0.1\\ *'GET tls-replication') printf 'tls-replication\\nyes\\n' ;;`],
     ['does not fit', `*.0.1\\ *INFO) echo maxmemory:5 ;; *INFO) printf 'maxmemory:0\\nused_memory:9\\n' ;;`],

@@ -112,7 +112,6 @@ const attaching: ReadonlySet<FindingType> = new Set<FindingType>([
   'fewMasters',
   'noReplica',
   'unfitReplica',
-  'emptyMaster',
   'sameHost',
   'sameZone',
   'hostMajority',
@@ -125,7 +124,9 @@ const isAttaching = (one: Finding): boolean =>
   one.type === 'fewerThanMinReplicas' ||
   one.type === 'noSpareReplica' ||
   (one.mend.length === 0 &&
-    (attaching.has(one.type) || ('symptom' in one && one.symptom.kind === 'loneNode')));
+    (attaching.has(one.type) ||
+      (one.type === 'emptyMaster' && one.runs) ||
+      ('symptom' in one && one.symptom.kind === 'loneNode')));
 
 function addressFor({ model, reported }: Facts, name: string | null): { readonly address?: string } {
   const server = reported.get(name ?? '');
@@ -147,6 +148,7 @@ const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
   'fewMasters',
   'evenSentinels',
   'openSlots',
+  'slotMigration',
   'noPersistence',
   'nodeTimeout',
   'downAfter',

@@ -84,7 +84,7 @@ function missing(what: Missing): string {
 
 /** For a replica that was down while the others forgot its master. */
 export const rejoin = (servers: readonly string[]): string =>
-  `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`;
+  `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server with the version of its future master, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`;
 
 export const fix: FixTexts = {
   heading: 'The fix',

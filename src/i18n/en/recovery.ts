@@ -124,7 +124,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   if (handsOver !== undefined)
     return {
       todo: `${handsOver} was handing over to ${master} with FAILOVER, and refuses REPLICAOF until that ends. Check from another host that ${master} does not take writes. Then this makes ${handsOver} the master again.`,
-      afterwards: `Start ${master} only with replicaof and the address of ${handsOver} in its configuration.`,
+      afterwards: `Start ${master} only with replicaof and the address of ${handsOver} in its configuration. ${upgradeFirst}`,
     };
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =

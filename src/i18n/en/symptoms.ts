@@ -141,7 +141,7 @@ export const effects: Partial<
 const promoted = (name: string) =>
   [
     `${name} is a master already, and the sentinels do not follow it`,
-    `Ask the sentinels again, since a failover may have come between the texts. If they still name the old master, force no failover: it can demote ${name} and lose its writes. Check that ${name} has the data. Then, on each sentinel, run SENTINEL REMOVE and SENTINEL MONITOR with its address, and set the password and timeouts again; correct the file of a stopped sentinel before it starts. Start the old master only with replicaof and that address in its configuration.`,
+    `Ask the sentinels again, since a failover may have come between the texts. If they still name the old master, force no failover: it can demote ${name} and lose its writes. Check that ${name} has the data. Then, on each sentinel, run SENTINEL REMOVE and SENTINEL MONITOR with its address, and set the password and timeouts again; correct the file of a stopped sentinel before it starts. Start the old master only with replicaof and that address in its configuration, and upgrade it first if ${name} has a newer version.`,
   ] as const;
 
 const loneNode = (name: string) =>

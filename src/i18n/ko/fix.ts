@@ -82,7 +82,7 @@ function missing(what: Missing): string {
 
 /** For a replica that was down while the others forgot its master. */
 export const rejoin = (servers: readonly string[]): string =>
-  `${josa(names(servers), '을/를')} 기존 nodes.conf 파일 그대로 시작하지 마세요. 이전 마스터의 ID가 되살아나 슬롯을 다시 가져갈 수 있습니다. 더 최근의 쓰기가 남아 있을 수 있으니 nodes.conf 파일과 데이터 파일을 안전한 곳으로 옮기세요. 그다음 빈 서버로 시작해 CLUSTER MEET, CLUSTER REPLICATE 명령을 실행하고, 모든 노드에서 CLUSTER FORGET 명령으로 이 서버의 이전 ID를 제거하세요.`;
+  `${josa(names(servers), '을/를')} 기존 nodes.conf 파일 그대로 시작하지 마세요. 이전 마스터의 ID가 되살아나 슬롯을 다시 가져갈 수 있습니다. 더 최근의 쓰기가 남아 있을 수 있으니 nodes.conf 파일과 데이터 파일을 안전한 곳으로 옮기세요. 그다음 마스터와 같은 버전의 빈 서버로 시작해 CLUSTER MEET, CLUSTER REPLICATE 명령을 실행하고, 모든 노드에서 CLUSTER FORGET 명령으로 이 서버의 이전 ID를 제거하세요.`;
 
 export const fix: FixTexts = {
   heading: '해결 방법',

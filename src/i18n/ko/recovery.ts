@@ -120,7 +120,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
   if (handsOver !== undefined)
     return {
       todo: `${josa(handsOver, '은/는')} FAILOVER 명령으로 ${master}에 마스터 역할을 넘기던 중이라 REPLICAOF 명령을 거부합니다. ${josa(master, '이/가')} 쓰기를 받지 않는지 다른 호스트에서 확인한 뒤, 아래 명령으로 ${josa(handsOver, '을/를')} 다시 마스터로 만드세요.`,
-      afterwards: `${josa(master, '은/는')} 설정에 replicaof와 ${handsOver}의 주소를 적은 뒤에만 시작하세요.`,
+      afterwards: `${josa(master, '은/는')} 설정에 replicaof와 ${handsOver}의 주소를 적은 뒤에만 시작하세요. ${upgradeFirst}`,
     };
   if (files?.areBetter) return { todo: filesFirst(files) };
   const doubt =
