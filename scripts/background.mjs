@@ -6,7 +6,7 @@ import { constants, setPriority } from 'node:os';
 import { root } from './install.mjs';
 
 /**
- * Starts a script with this Node, at the lowest priority. The result waits for it, prints its output, and returns its exit code.
+ * Starts a script with this Node, at a low priority. The result waits for it, prints its output, and returns its exit code.
  * @param {readonly string[]} args
  * @param {string} log a file for the output until then
  * @returns {() => Promise<number | null>}
@@ -16,7 +16,7 @@ export function inBackground(args, log) {
   const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', output, output] });
   closeSync(output);
   const ended = once(child, 'exit');
-  if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
   return async () => {
     await ended;
     process.stdout.write(readFileSync(log));

@@ -4,7 +4,16 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { siteAddress } from './articles.mjs';
 import { isCurrent, root } from './install.mjs';
-import { closingLine, fromPlaywright, fromVitest, oneFailed, sum, verdict } from './tally.mjs';
+import {
+  closingLine,
+  fromPlaywright,
+  fromVitest,
+  inStep,
+  oneFailed,
+  sum,
+  summary,
+  verdict,
+} from './tally.mjs';
 
 describe('the sum of a test run', () => {
   const passing = { passed: 3, failed: 0, skipped: 1 };
@@ -20,13 +29,39 @@ describe('the sum of a test run', () => {
     expect(verdict({ passed: 0, failed: 0, skipped: 0 }, 0)).toEqual(oneFailed);
   });
   test('counts a test file that cannot be loaded as a failure', () => {
-    const loaded = { status: 'passed', assertionResults: [{ status: 'passed' }, { status: 'pending' }] };
-    const broken = { status: 'failed', assertionResults: [] };
-    expect(fromVitest({ testResults: [loaded, broken] })).toEqual({ passed: 1, failed: 1, skipped: 1 });
+    const assertionResults = [{ status: 'passed' }, { status: 'pending' }];
+    const loaded = { name: 'a.test.ts', status: 'passed', assertionResults };
+    const broken = { name: 'b.test.ts', status: 'failed', message: 'no module', assertionResults: [] };
+    expect(summary(fromVitest({ testResults: [loaded, broken] }))).toBe(
+      'FAILED b.test.ts › no module\n1 passed, 1 failed, 1 skipped',
+    );
   });
   test('counts a browser test that passed at the second try as a failure', () => {
     const stats = { expected: 2, unexpected: 0, flaky: 1, skipped: 0 };
     expect(fromPlaywright({ stats })).toEqual({ passed: 2, failed: 1, skipped: 0 });
+  });
+  test('names each failure before the last line', () => {
+    const failed = { status: 'failed', fullName: 'adds', failureMessages: ['expected 2\n at add'] };
+    const unit = fromVitest({
+      testResults: [{ name: 'a.test.ts', status: 'failed', assertionResults: [failed] }],
+    });
+    const tests = [{ status: 'unexpected', results: [{ error: { message: '\u001B[31mTimeout' } }] }];
+    const browser = fromPlaywright({
+      stats: { expected: 0, unexpected: 1, flaky: 0, skipped: 0 },
+      suites: [{ suites: [{ specs: [{ file: 'b.spec.ts', title: 'opens', tests }] }] }],
+    });
+    const steps = [
+      inStep('types', passing),
+      inStep('lint', oneFailed),
+      inStep('unit', unit),
+      inStep('browser', browser),
+    ];
+    expect(summary(sum(steps)).split('\n')).toEqual([
+      'FAILED lint',
+      'FAILED unit: a.test.ts › adds › expected 2',
+      'FAILED browser: b.spec.ts › opens › Timeout',
+      '3 passed, 3 failed, 1 skipped',
+    ]);
   });
   test('ends in one line', () => {
     expect(closingLine(sum([passing, oneFailed]))).toBe('3 passed, 1 failed, 1 skipped');

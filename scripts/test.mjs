@@ -10,10 +10,12 @@ import {
   closingLine,
   fromPlaywright,
   fromVitest,
+  inStep,
   oneFailed,
   onePassed,
   oneSkipped,
   sum,
+  summary,
   verdict,
 } from './tally.mjs';
 import {
@@ -27,7 +29,9 @@ import {
 } from './redis.mjs';
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
-/** @typedef {Record<string, () => Tally | Promise<Tally>>} Steps */
+/** @typedef {{ args: (report: string) => string[], tally: (report: string, code: number | null) => Tally }} Job */
+/** @typedef {{ startsWith: string, jobs: Job[] }} BackgroundStep only computes, on the processor time that other steps leave */
+/** @typedef {Record<string, (() => Tally | Promise<Tally>) | BackgroundStep>} Steps */
 
 const reports = join(root, 'node_modules/.cache/hashslot/reports');
 const report = join(reports, `step-${process.pid}.json`);
@@ -58,18 +62,22 @@ function readTally(file, count) {
   }
 }
 
-/** @param {string} project */
-function vitest(project) {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const code = node(['node_modules/vitest/vitest.mjs', 'run', '--project', project, ...reporters]);
-  return verdict(readTally(report, fromVitest), code);
-}
+const vitestRun = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json'];
 
-/** @param {string[]} args */
-function oracle(...args) {
-  const code = node(['scripts/run-ts.mjs', 'e2e/redis/main.ts', ...args, '--quiet', '--report', report]);
-  return verdict(readTally(report), code);
-}
+/** @type {(project: string, ...args: string[]) => Job} */
+const vitest = (project, ...args) => ({
+  args: (file) => [...vitestRun, '--project', project, ...args, `--outputFile.json=${file}`],
+  tally: (file, code) => verdict(readTally(file, fromVitest), code),
+});
+
+/** @type {(...args: string[]) => Job} */
+const oracle = (...args) => ({
+  args: (file) => ['scripts/run-ts.mjs', 'e2e/redis/main.ts', ...args, '--quiet', '--report', file],
+  tally: (file, code) => verdict(readTally(file), code),
+});
+
+/** @param {Job} job */
+const run = (job) => job.tally(report, node(job.args(report)));
 
 /** @param {string} reason */
 function skip(reason) {
@@ -96,10 +104,11 @@ async function playwright(which) {
   return verdict(readTally(report, fromPlaywright), code);
 }
 
-const prettier = ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'];
-
-/** Waits for the format check, which begins beside the steps before it. */
-let formatted = async () => node(prettier);
+/** @type {Job} */
+const prettier = {
+  args: () => ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'],
+  tally: (_, code) => (code === 0 ? onePassed : oneFailed),
+};
 
 /** @type {Steps} */
 const quick = {
@@ -107,10 +116,12 @@ const quick = {
     sum(['.', 'src/engine'].map((project) => check('node_modules/typescript/bin/tsc', '-p', project))),
   lint: () => check('node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'),
   build,
-  format: async () => ((await formatted()) === 0 ? onePassed : oneFailed),
-  unit: () => vitest('unit'),
-  recordings: () =>
-    sum(['redis-7.0', ...newerVersions].map((version) => oracle('--recorded', '--server', version))),
+  unit: () => run(vitest('unit')),
+  format: { startsWith: 'types', jobs: [prettier] },
+  recordings: {
+    startsWith: 'types',
+    jobs: ['redis-7.0', ...newerVersions].map((version) => oracle('--recorded', '--server', version)),
+  },
   browser: () => playwright('--grep-invert'),
 };
 
@@ -124,22 +135,44 @@ const onNewer = 'new-clients auth redirects setslot failover takeover replicatio
 /** @param {(typeof newerVersions)[number]} version */
 const sampleOn = (version) =>
   findServer(version)
-    ? oracle('--live', '--server', version, ...onNewer.split(' '))
+    ? run(oracle('--live', '--server', version, ...onNewer.split(' ')))
     : skip(needsServer(version));
+
+/** The folders whose long tests wait for no server, program or clock. */
+const sweeps = ['e2e/judges/', 'e2e/redis/timing/', 'src/lessons/', 'src/runs/'];
 
 /** @type {Steps} */
 const long = {
   build,
-  oracle: () => (findRedis() ? oracle('--live') : skip(NEEDS_REDIS)),
+  oracle: () => (findRedis() ? run(oracle('--live')) : skip(NEEDS_REDIS)),
   versions: () => sum(newerVersions.map(sampleOn)),
-  bridge: () => (isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX)),
-  integration: () => vitest('long'),
+  bridge: () => (isLinux ? run(oracle('--bridge', ...overBridge.split(' '))) : skip(NEEDS_LINUX)),
+  integration: () => run(vitest('long', ...sweeps.map((folder) => `--exclude=${folder}**`))),
+  sweeps: { startsWith: 'integration', jobs: [vitest('long', '--testTimeout=1800000', ...sweeps)] },
   browser: () => playwright('--grep'),
 };
 
 /**
+ * Starts the jobs of a step. The result waits for them.
  * @param {string} name
- * @param {Steps[string]} step
+ * @param {BackgroundStep} step
+ */
+function start(name, { jobs }) {
+  const results = jobs.map((job, index) => {
+    const file = join(reports, `${name}-${index}-${process.pid}.json`);
+    const exited = inBackground(job.args(file), `${file}.log`);
+    return async () => {
+      const tally = job.tally(file, await exited());
+      rmSync(file, { force: true });
+      return tally;
+    };
+  });
+  return async () => sum(await Promise.all(results.map((result) => result())));
+}
+
+/**
+ * @param {string} name
+ * @param {() => Tally | Promise<Tally>} step
  */
 async function runStep(name, step) {
   console.log(`\n── ${name} ──`);
@@ -152,7 +185,7 @@ async function runStep(name, step) {
   }
   rmSync(report, { force: true });
   console.log(`${name}: ${closingLine(tally)} (${Math.round((Date.now() - began) / 1000)} s)`);
-  return tally;
+  return inStep(name, tally);
 }
 
 /** @param {string} size */
@@ -171,11 +204,15 @@ async function runSteps(args) {
   ensureInstalled();
   mkdirSync(reports, { recursive: true });
   rmSync(totalFile(size), { force: true });
-  if (size === 'quick' && names.length === 0)
-    formatted = inBackground(prettier, join(reports, `format-${process.pid}.log`));
+  const chosen = Object.entries(steps).filter(([name]) => names.length === 0 || names.includes(name));
+  /** @type {Map<string, () => Promise<Tally>>} */
+  const started = new Map();
   const tallies = [];
-  for (const [name, step] of Object.entries(steps))
-    if (names.length === 0 || names.includes(name)) tallies.push(await runStep(name, step));
+  for (const [name, step] of chosen) {
+    for (const [other, later] of chosen)
+      if ('jobs' in later && later.startsWith === name) started.set(other, start(other, later));
+    tallies.push(await runStep(name, 'jobs' in step ? (started.get(name) ?? start(name, step)) : step));
+  }
   writeFileSync(totalFile(size), JSON.stringify(sum(tallies)));
   return sum(tallies);
 }
@@ -184,4 +221,4 @@ const total = process.argv.includes('--sum')
   ? sum(['quick', 'long'].map((size) => readTally(totalFile(size)) ?? oneFailed))
   : await runSteps(process.argv.slice(2));
 process.exitCode = total.failed > 0 ? 1 : 0;
-console.log(`\n${closingLine(total)}`);
+console.log(`\n${summary(total)}`);

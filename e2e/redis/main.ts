@@ -135,12 +135,13 @@ const secondsSince = (began: number): number => (Date.now() - began) / 1000;
 
 /** Exit code; `beside` are failures that are no scenario's. */
 function report(results: readonly Result[], options: Options, beside = 0): number {
-  const failed = results.filter(({ verdict }) => verdict === 'failed').length + beside;
+  const failures = results.filter(({ verdict }) => verdict === 'failed').map(({ name }) => name);
+  const failed = failures.length + beside;
   const skipped = results.filter(({ verdict }) => verdict === 'awaited').length;
   if (options.report !== null)
     writeFileSync(
       options.report,
-      JSON.stringify({ passed: results.length - failed - skipped, failed, skipped }),
+      JSON.stringify({ passed: results.length - failed - skipped, failed, skipped, failures }),
     );
   return failed > 0 ? 1 : 0;
 }

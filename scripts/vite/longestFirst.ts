@@ -7,7 +7,13 @@ import { root } from '../install.mjs';
 
 /** Each takes more than ten seconds. */
 const longest = [
+  'e2e/judges/claims/rareRuns.long.test.ts',
   'src/api/package.long.test.ts',
+  'e2e/crossBrowser/journeys.long.test.ts',
+  'e2e/redis/verdicts.long.test.ts',
+  'e2e/judges/audit/audit.long.test.ts',
+  'e2e/judges/sweep.long.test.ts',
+  'e2e/redis/fix.long.test.ts',
   'src/node/cli/swarm/swarm.long.test.ts',
   'src/node/cli/study/study.long.test.ts',
   'src/lessons/lessons.long.test.ts',

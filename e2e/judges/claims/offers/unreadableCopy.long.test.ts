@@ -62,5 +62,5 @@ describe.each([
 
   test('all that is said holds', () => {
     expect(checkClaims(runOf(back.join('\n')), claimJudges)).toEqual([]);
-  }, 120_000);
+  });
 });
