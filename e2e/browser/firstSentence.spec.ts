@@ -16,5 +16,5 @@ test('a step of a lesson has its own headline while nothing happens', async ({ p
   await openPage(page, '?lesson=slots&step=mget');
   await expect(page.locator('.sentence')).toHaveText('One command asks for two keys');
   await page.getByRole('button', { name: /^Try/ }).click();
-  await expect(page.locator('.headline')).toHaveText('Three masters share all keys');
+  await expect(page.locator('.headline')).toHaveText('user:81 is "Ada" on n1');
 });

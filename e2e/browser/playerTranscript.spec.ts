@@ -38,11 +38,17 @@ const set = (page: Page, values: Record<string, string>) =>
   player(page).evaluate((element, all) => {
     for (const [name, value] of Object.entries(all)) element.setAttribute(name, value);
   }, values);
-const next = (page: Page, type: string) =>
-  player(page).evaluate(
-    (element, name) => new Promise<void>((resolve) => element.addEventListener(name, () => resolve())),
+/** Waits for the player's next event of a type. `cause` runs only once the listener is there. */
+async function next(page: Page, type: string, cause?: () => Promise<unknown>) {
+  const listener = await player(page).evaluateHandle(
+    (element, name) => ({
+      heard: new Promise<void>((resolve) => element.addEventListener(name, () => resolve())),
+    }),
     type,
   );
+  await cause?.();
+  await listener.evaluate(({ heard }) => heard);
+}
 
 test('a transcript waits to be seen, ends with its result on a phone, and stops again after Replay', async ({
   page,
@@ -65,12 +71,12 @@ test('a transcript waits to be seen, ends with its result on a phone, and stops 
   await expect.poll(() => timeOf(page)).toBe(10);
 
   await set(page, { until: 'promoted' });
-  await Promise.all([next(page, 'play'), button(page, 'Replay').click()]);
+  await next(page, 'play', () => button(page, 'Replay').click());
   await expect(button(page, 'Replay')).toBeVisible();
   await expect(scene(page).locator('.sentence')).toContainText(/new master.*still refuse.*were lost/);
   await expect.poll(() => timeOf(page)).toBeCloseTo(7.1, 0);
   const stop = await timeOf(page);
-  await Promise.all([next(page, 'ended'), player(page).evaluate((element: Player) => element.replay())]);
+  await next(page, 'ended', () => player(page).evaluate((element: Player) => element.replay()));
   expect(await timeOf(page)).toBe(stop);
 });
 
@@ -153,7 +159,7 @@ test('after a click, a deck of slides gets its keys, and the link has what the r
   for (const key of ['ArrowRight', 'Space']) await page.keyboard.press(key);
   await expect(page).toHaveTitle('[ArrowRight][ ]');
   await expect(button(page, 'Replay')).toBeVisible();
-  await Promise.all([next(page, 'play'), page.keyboard.press('Space')]); // the page has no more use for it
+  await next(page, 'play', () => page.keyboard.press('Space')); // the page has no more use for it
 });
 
 test('a wrong src is reported, and what was asked is rejected', async ({ page, show, complaints }) => {

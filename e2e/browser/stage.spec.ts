@@ -135,7 +135,8 @@ test('the menu has the glossary, and what is simulated, with every difference fr
   await button(page, 'Menu').click();
   await button(page, 'What is simulated').click();
   const dialog = page.getByRole('dialog', { name: 'What is simulated' });
-  await expect(dialog).toContainText('Redis 7.0.15');
+  await expect(dialog).toContainText('Redis 7.0, Redis 8.8 and Valkey 9.1');
+  await expect(dialog).toContainText('redis-server 7.0.15');
   await expect(dialog).toContainText(`${(summary.replies - summary.differing).toLocaleString('en-US')} of`);
   for (const request of Object.values(summary.differences).flat())
     await expect(dialog.getByText(request, { exact: true })).toBeVisible();
