@@ -66,3 +66,10 @@ test('a repair warns of the writes that it may lose in the other world', async (
   await page.locator('.whose input').last().check();
   await expect(suggestions).toContainText(/Make n\d the master \(may lose data( in A)?\)/);
 });
+
+test('the rule that made two versions differ is named, and hides no suggestion', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=partition&version=valkey&compare=redis-8.8&t=25s&autoplay=0');
+  await expect(page.locator('.compare-why')).toContainText('a longer delay before an election');
+  await expect(page.getByRole('button', { name: 'Heal the network' })).toBeInViewport({ ratio: 1 });
+});

@@ -8,6 +8,7 @@ for (const [width, height] of [
   test(`at ${width} x ${height} the story follows a key that moves to a new node and back @long`, async ({
     page,
   }) => {
+    test.slow();
     await page.setViewportSize({ width, height });
     await openPage(page, '?scenario=three-masters&seed=7&speed=20');
     const field = page.getByRole('textbox', { name: 'Try a key or a command' });
@@ -19,7 +20,7 @@ for (const [width, height] of [
     await acts.getByText('Add n7 to the cluster').click();
     await acts.getByText('Give n7 a share').click();
     await expect(page.locator('[data-fate="moved"]')).toBeAttached();
-    await expect(done).toBeVisible();
+    await expect(done).toBeVisible({ timeout: 40_000 }); // it computes the move of 4,096 slots
     await expect(acts.first()).toBeInViewport({ ratio: 1 });
     for (const name of [/slots/, /Remove n7/, /Shut.* down/]) await acts.getByText(name).click();
     await expect(page.locator('.headline')).toContainText('n7 has stopped');

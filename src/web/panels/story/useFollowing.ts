@@ -99,7 +99,8 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       scroller.scrollBy({ top: by });
       ownPlace = place = scroller.scrollTop;
     });
-    grown.observe(current);
+    // What appears below the panel makes it shorter.
+    for (const box of [current, current.closest('.panel')]) if (box) grown.observe(box);
     current.addEventListener('click', read);
     document.addEventListener('scroll', look, { capture: true, passive: true });
     return () => {
