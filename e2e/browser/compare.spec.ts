@@ -73,3 +73,27 @@ test('the rule that made two versions differ is named, and hides no suggestion',
   await expect(page.locator('.compare-why')).toContainText('a longer delay before an election');
   await expect(page.getByRole('button', { name: 'Heal the network' })).toBeInViewport({ ratio: 1 });
 });
+
+test('each world upgrades a server to its own version', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=10s&autoplay=0&speed=10');
+  await page.getByRole('button', { name: 'Restart n1 as Redis 8.8' }).first().click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.locator('.whose input').last().check();
+  await expect(
+    page
+      .locator('.chapter')
+      .filter({ hasText: /n1 .*Valkey 9\.1/ })
+      .first(),
+  ).toBeAttached();
+  await expect(other(page).locator('.headline')).not.toContainText(/dead|cannot read/);
+});
+
+for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'valkey&compare=7.0'])
+  test(`an atomic move takes the slots in both worlds: ${versions} @long`, async ({ page }) => {
+    await openPage(page, `?version=${versions}&t=1s&speed=10`);
+    await openTool(page, 'Slots');
+    await page.getByRole('checkbox', { name: /Move atomically/ }).check();
+    await page.getByRole('button', { name: 'Move', exact: true }).click();
+    for (const n1 of [node(page, 'n1').first(), other(page).locator('[data-node="n1"]')])
+      await expect(n1).toHaveAttribute('data-slots', '100-5460');
+  });

@@ -63,6 +63,10 @@ export function versionsOfPreset({ preset: name, config, timeline }: Scripted): 
   });
 }
 
+/** The version that a world has, or is upgraded to by its preset. */
+export const versionOfWorld = (world: Scripted): Version =>
+  versionsOfPreset(world).at(-1) ?? (world.config as Partial<Config>).version ?? DEFAULT_VERSION;
+
 /** The same world on another version. A preset gets its script for that version. */
 export function onVersion<World extends Scripted>(world: World, version: Version): World {
   const config = world.config as Partial<Config>;

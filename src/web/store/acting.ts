@@ -1,16 +1,30 @@
 // Actions on a run, and questions to it.
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
+import { versionOfWorld } from '../../runs/share/compared';
+import { isServer } from '../../scene/diagram/servers';
+import { translated } from '../../scene/offers/translation';
+import type { Cluster } from '../../scene/offers/translation';
 import { answerFrom } from './look';
 import type { RunRecord } from './look';
 import { session, send } from './session';
-import { front } from './stores';
+import { beside, front } from './stores';
 import type { RunStores } from './stores';
 
-/** While two runs are compared, both get every action. */
+/** Null unless the run is a cluster. */
+export function clusterIn(stores: RunStores): Cluster | null {
+  const { run, nodes, notes } = stores.state.getState();
+  const opened = stores === front ? session.front : session.beside;
+  if (!opened || run?.config.deployment !== 'cluster') return null;
+  return { version: versionOfWorld(opened.opening), servers: nodes.filter(isServer), notes };
+}
+
+/** While two runs are compared, both get every action, each in the words of its version. */
 function act(action: Action): void {
-  send({ type: 'act', action });
-  send({ type: 'act', action }, session.beside);
+  const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
+  const isPair = first && second;
+  send({ type: 'act', action: isPair ? translated(action, second, first) : action });
+  send({ type: 'act', action: isPair ? translated(action, first, second) : action }, session.beside);
 }
 
 /** Any action, as it is. */

@@ -6,13 +6,14 @@ import { versionedIn } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
-import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
+import { onVersion, otherWorld, pairs, versionOfWorld, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
 import { presetNamed, presetNames, runsOn, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
-import { controls, useStore } from '../../store';
+import { translated } from '../../../scene/offers/translation';
+import { controls, front, useStore } from '../../store';
 import type { Opening, RunInfo } from '../../store';
 import { Fold } from '../../ui/Fold';
 import { useWords } from '../../ui/words';
@@ -37,7 +38,12 @@ function openPair(pair: PairName, { seed, config }: RunInfo): void {
 /** Opens a second world with the same actions as the first. */
 function openBeside(other: Opening): void {
   const { strip, branches } = useStore.getState();
-  const done = ownActions(branches, strip.actions);
+  const [own, version] = [controls.clusterIn(front), versionOfWorld(other)];
+  const done = ownActions(branches, strip.actions).map((timed) => {
+    if (!own || own.version === version) return timed;
+    const servers = own.servers.map((node) => ({ ...node, version }));
+    return { ...timed, action: translated(timed.action, own, { version, servers, notes: [] }, timed.at) };
+  });
   const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
   controls.compareWith({ ...other, timeline });
 }
