@@ -47,7 +47,7 @@ export function whyNotThere(run: RunState, index: number, action: Restart): Refu
   const mixed = version ? whyNotVersion(run, version, index) : null;
   if (mixed) return mixed;
   const { server } = process.state as Partial<ServerProcess>;
-  const badLine = server && version ? whyUnreadable(server, version) : null;
+  const badLine = server && version ? whyUnreadable(server, version, process.kind === 'sentinel') : null;
   if (badLine) return refuse('cannotStart', badLine);
   if (ip !== undefined && !accepts(IP, ip)) return { why: 'outOfRange', about: 'ip', allowed: allowed(IP) };
   if (action.bus !== undefined && process.kind !== 'node') return refuse('noBus', process.name);

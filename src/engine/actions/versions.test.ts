@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Instant } from '../record';
 import { create } from '../create';
 import { processAtIndex } from '../kernel/state';
 import type { ServerProcess } from '../server';
@@ -66,6 +67,23 @@ test('[U5] after an upgrade, a parameter without a line has the new default', ()
   );
   expect(afterRestart('redis-7.0', 'redis-8.8')['repl-rdb-channel']).toBe(true);
   expect(afterRestart('redis-8.8', 'redis-7.0')['repl-rdb-channel']).toBe(false);
+});
+
+test.each([
+  ['n1', 'valkey-9.1', 'redis-7.0', true],
+  ['n1', 'valkey-9.1', 'redis-8.8', true],
+  ['s1', 'valkey-9.1', 'redis-7.0', true],
+  ['n1', 'redis-8.8', 'redis-7.0', false],
+  ['s1', 'redis-8.8', 'valkey-9.1', false],
+] as const)('[U5] %s has rewritten its file as %s, and %s refuses its user: %s', (id, from, to, refuses) => {
+  const run = create({ deployment: 'sentinel', version: from }, 1);
+  run.act({ type: 'command', id: 'n1', argv: ['CONFIG', 'REWRITE'] });
+  run.runUntil(1_000_000 as Instant);
+  run.act({ type: 'kill', id });
+  const line = "'user default on nopass sanitize-payload ~* &* alldbs +@all'";
+  expect(run.act({ type: 'restart', id, version: to })?.about ?? null).toBe(
+    refuses ? `${line}: Error in user declaration '~*': Syntax error` : null,
+  );
 });
 
 test('[U5] a version does not start with a line that it cannot read', () => {

@@ -11,7 +11,7 @@ import {
   wouldEvict,
 } from '../server/config/parameters';
 import type { Parameters } from '../server/config/parameters';
-import { BAD_DIRECTIVE, hasParameter } from '../server/config/file';
+import { BAD_DIRECTIVE, BAD_USER, hasParameter, knowsDatabaseRule, userLineOf } from '../server/config/file';
 import { readUnsimulated, unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
 import { confPathOf, fatal, flagsText, confLinesOf, readConfFile, unresolved } from './confLines';
@@ -20,7 +20,7 @@ import { kindOf, parentOf, resolvePath, whyNoDirectory } from './files';
 import type { Files } from './files';
 import type { Launch } from './system';
 import { isSentinelProgram } from './programs';
-import { traitsOf } from '../versions';
+import { traitsOf, versions } from '../versions';
 import type { Version } from '../versions';
 
 export interface Settings {
@@ -136,7 +136,8 @@ function readLine(reading: Reading, words: readonly string[], line: ConfLine): F
     reading.sentinelLines.push(line);
     return reading.isSentinel ? null : 'sentinel directive while not in sentinel mode';
   }
-  if (name === 'user' && values.join(' ') === 'default on nopass ~* &* +@all') return null;
+  const writer = versions.find((version) => userLineOf(version) === [name, ...values].join(' '));
+  if (writer) return knowsDatabaseRule(writer) && !knowsDatabaseRule(reading.version) ? BAD_USER : null;
   if (['user', 'loadmodule', 'rename-command'].includes(name)) return notSimulated().objection;
   if (name === 'include') return BAD_DIRECTIVE;
   if (!isDirective(name, reading.version))

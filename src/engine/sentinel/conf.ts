@@ -20,7 +20,7 @@ export function flushConf({ sentinel, server }: SentinelProcess): void {
   const { file, loglevel } = sentinel;
   const level = { option: 'loglevel', line: `loglevel ${loglevel}`, isUsual: loglevel === 'notice' };
   const settings = [
-    ...ofServer(file),
+    ...ofServer(file, traits),
     ...(traits.severalSentinelOptions ? [level] : []),
     ...ofSentinel(sentinel, traits),
   ];
@@ -38,12 +38,12 @@ const wordOf = (text: string, { guardsSentinelConf }: Traits): string =>
   guardsSentinelConf && /[^!-~]|["'\\]/.test(text) ? represent(text) : text;
 
 /** What differs from the defaults of a server, or is written by any. */
-const ofServer = ({ dir = unsimulatedValue('dir') }: ConfFile): readonly Setting[] =>
+const ofServer = ({ dir = unsimulatedValue('dir') }: ConfFile, traits: Traits): readonly Setting[] =>
   [
     'protected-mode no',
     `dir "${dir}"`,
     `latency-tracking-info-percentiles ${defaultParameters['latency-tracking-info-percentiles']}`,
-    'user default on nopass ~* &* +@all',
+    `user default on nopass ${traits.defaultUserRules}`,
   ].map((line) => ({ option: line.slice(0, line.indexOf(' ')), line }));
 
 const setting = (word: string, value: string | null, isUsual = false): Setting => {

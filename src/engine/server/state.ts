@@ -255,6 +255,8 @@ export interface ServerState {
     readonly immutable: true;
     readonly parameters: Readonly<Parameters>;
     readonly digits: ReadonlyMap<ParameterName, string>;
+    /** U5. CONFIG REWRITE has written a user with `alldbs`. */
+    readonly hasDatabaseRule?: true;
   };
   /**
    * X1. The exact digits of parameters that a double cannot hold. CONFIG GET

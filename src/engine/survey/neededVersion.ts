@@ -27,7 +27,9 @@ export function neededVersion(
 }
 
 /** U5. */
-export function barredVersions({ status, state }: ProcessRecord): readonly Version[] {
+export function barredVersions({ status, state, kind }: ProcessRecord): readonly Version[] {
   const { server } = state as ServerProcess;
-  return status === 'dead' ? versions.filter((version) => whyUnreadable(server, version) !== null) : [];
+  return status === 'dead'
+    ? versions.filter((version) => whyUnreadable(server, version, kind === 'sentinel') !== null)
+    : [];
 }

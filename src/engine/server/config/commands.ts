@@ -12,7 +12,7 @@ import { isLoading } from '../persistence/loading';
 import { SYNTAX_ERROR } from '../render';
 import type { ServerProcess, ServerState } from '../state';
 import type { ParameterName, ParameterValue } from './definitions';
-import { rewrittenFile } from './file';
+import { knowsDatabaseRule, rewrittenFile } from './file';
 import { followParameters } from './follow';
 import {
   NOT_SIMULATED,
@@ -180,7 +180,12 @@ function rewrite({ process: { server } }: ServerCall): Reply {
   if (server.launched?.confPath === null) return error('ERR The server is running without a config file');
   const parameters = rewrittenFile(server.parameters, server.version);
   server.parameters.named = parameters.named;
-  server.configFile = { immutable: true, parameters, digits: new Map(server.digits) };
+  server.configFile = {
+    immutable: true,
+    parameters,
+    digits: new Map(server.digits),
+    ...(knowsDatabaseRule(server.version) && { hasDatabaseRule: true }),
+  };
   return OK;
 }
 

@@ -1,5 +1,6 @@
 // The configuration file of a server, as far as another version cares: which lines it has, and what that version makes of them.
 // Source: SPEC U2, U5; loadServerConfigFromString, rewriteConfig. Boundary: the text of a file in the lab is machine/conf.ts.
+import { traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 import type { Parameters } from './definitions';
 import {
@@ -39,8 +40,17 @@ export function rewrittenFile(parameters: Readonly<Parameters>, version: Version
 
 interface Written {
   readonly version: Version;
-  readonly configFile: { readonly parameters: Readonly<Parameters> };
+  readonly configFile: { readonly parameters: Readonly<Parameters>; readonly hasDatabaseRule?: true };
 }
+
+export const BAD_USER = "Error in user declaration '~*': Syntax error";
+
+/** X4. The line for the default user, if that has no password. */
+export const userLineOf = (version: Version): string =>
+  `user default on nopass ${traitsOf({ version }).defaultUserRules}`;
+
+/** U5. Whether a version writes and reads the rule `alldbs` of a user. */
+export const knowsDatabaseRule = (version: Version): boolean => userLineOf(version).includes(' alldbs ');
 
 /** U5. The first of the lines that a version does not start with, and its error; or null. */
 export function badLineOf(lines: Readonly<Record<string, string>>, version: Version): string | null {
@@ -51,17 +61,24 @@ export function badLineOf(lines: Readonly<Record<string, string>>, version: Vers
   return null;
 }
 
-/** U5. The same for a server's file. A line that only the lab obeys, such as `port`, is right in any version. */
+/**
+ * U5. The same for a server's file. A line that only the lab obeys, such as `port`, is right in any version. A sentinel rewrites its
+ * file at each start.
+ */
 export function whyUnreadable(
-  { version, configFile: { parameters } }: Written,
+  { version, configFile }: Written,
   next: Version,
+  isSentinel: boolean,
 ): string | null {
+  const { parameters, hasDatabaseRule = isSentinel && knowsDatabaseRule(version) } = configFile;
   const lines = parameters.named.map((given) => {
     const name = parameterNamed(given, version);
     return [given, name === null ? (parameters.kept[given] ?? '') : printValue(parameters[name])] as const;
   });
   const read = lines.filter(([name, text]) => !isObjection(readDirective(name, text, version)));
-  return badLineOf(Object.fromEntries(read), next);
+  const badUser =
+    hasDatabaseRule && !knowsDatabaseRule(next) ? `'${userLineOf(version)}': ${BAD_USER}` : null;
+  return badLineOf(Object.fromEntries(read), next) ?? badUser;
 }
 
 /** U5. What `next` reads from a server's file. A parameter without a line has the default of `next`. */
