@@ -75,13 +75,14 @@ async function open(
 
 /** ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7 */
 function readyLine(bridge: Bridge): string {
-  const portsOf = (sentinel: boolean): string[] =>
-    Object.entries(bridge.addresses()).flatMap(([name, address]) =>
-      isSentinelName(name) === sentinel ? [address.slice(address.lastIndexOf(':') + 1)] : [],
-    );
+  const portsOf = (sentinel: boolean): number[] =>
+    Object.entries(bridge.addresses())
+      .filter(([name]) => isSentinelName(name) === sentinel)
+      .map(([, address]) => Number(address.slice(address.lastIndexOf(':') + 1)))
+      .toSorted((a, b) => a - b);
   const { host, config } = bridge;
   const place = isIP(host) === 6 ? `[${host}]` : host;
-  const range = (list: readonly string[]): string =>
+  const range = (list: readonly number[]): string =>
     `${place}:${list.length > 1 ? `${list[0]}-${list.at(-1)}` : list[0]}`;
   const sentinels = portsOf(true);
   const versions = versionsAmong(versionedIn(config)).join();
