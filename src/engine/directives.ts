@@ -4,13 +4,15 @@ import { hasParameter, readDirective } from './server/config/file';
 import {
   NO_EVICTION,
   NOT_SIMULATED,
+  defaultsOf,
   isObjection,
   notSimulated,
   object,
   parameterNamed,
+  printValue,
   wouldEvict,
 } from './server/config/parameters';
-import { isIdle } from './server/config/unsimulated';
+import { isIdle, unsimulatedValue } from './server/config/unsimulated';
 import { canShareCluster, versionName, versions } from './versions';
 import type { Version } from './versions';
 
@@ -25,6 +27,17 @@ export const isParameter = (name: string): boolean => versionsWith(name).length 
 export function isIdleDirective(name: string, value: string): boolean {
   const version = readerOf(name, value);
   return version !== undefined && parameterNamed(name, version) === null && isIdle(name, value, version);
+}
+
+/** Whether the line says what the oldest version that has the parameter does without it. */
+export function isDefaultDirective(name: string, value: string): boolean {
+  const version = readerOf(name, value);
+  if (version === undefined) return false;
+  const simulated = parameterNamed(name, version);
+  return (
+    value ===
+    (simulated ? printValue(defaultsOf(version)[simulated]) : unsimulatedValue(name, undefined, version))
+  );
 }
 
 /** The oldest version that accepts the line, else the oldest that has the parameter. */

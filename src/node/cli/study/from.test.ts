@@ -135,3 +135,13 @@ test('a line that cannot be read is named by its number in its own file, and nev
   expect(remarks).not.toContain('secret');
   expect(remarks).toContain('Redis 7.0');
 });
+
+test('a default that only one version has does not stop --vary version; a chosen value is named', () => {
+  const varied = (limit: string) =>
+    study(
+      `${NODES}\nredis-cli -h 10.0.1.1 CONFIG GET *\nreplica-full-sync-buffer-limit\n${limit}\n`,
+      '--lose cache-0 --assume version=redis-8.8 --vary version=redis-8.8,valkey-9.1',
+    );
+  expect(varied('0').blocks).toHaveLength(2);
+  expect(() => varied('1000')).toThrow('replica-full-sync-buffer-limit=1000: not a parameter of Valkey 9.1');
+});

@@ -2,6 +2,9 @@
 // Boundary: a model in, blocks out. analysis/audit/scenarios.ts says what happens when, as for the page.
 import { crashOf, faults, partitionOf, partitionsOf, rollingRestartOf } from '../../../analysis/audit';
 import type { Audit, Model, Scenario } from '../../../analysis/audit';
+import type { Config } from '../../../engine/config';
+import { isDefaultDirective, versionsWith } from '../../../engine/directives';
+import { isVersion } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
 import { printScenario } from '../../../runs/transcript/trial';
 import { UsageError } from '../options';
@@ -43,10 +46,20 @@ export interface Trial {
   readonly vary: readonly string[];
 }
 
+/** CONFIG GET also lists what only its own version has. At its default, such a line must not keep another version from starting. */
+function withoutOwnDefaults(config: Config, vary: readonly string[]): Config {
+  const varied = vary.flatMap((text) => /^version=(.+)/.exec(text)?.[1]?.split(',') ?? []).filter(isVersion);
+  const isNeeded = ([name, value]: readonly [string, string]): boolean =>
+    !isDefaultDirective(name, value) || varied.every((version) => versionsWith(name).includes(version));
+  const needed = (lines: Config['parameters']) => Object.fromEntries(Object.entries(lines).filter(isNeeded));
+  const servers = config.servers.map((server) => ({ ...server, parameters: needed(server.parameters) }));
+  return varied.length === 0 ? config : { ...config, servers, parameters: needed(config.parameters) };
+}
+
 /** Each value of --vary gets a scenario of its own, because the length of a run depends on the settings. */
 export function blocksFrom(name: string, given: Model, { fault, lost, vary }: Trial): readonly Block[] {
   const world = printScenario({
-    config: { ...given.config, rate: given.rate },
+    config: { ...withoutOwnDefaults(given.config, vary), rate: given.rate },
     lines: [],
     canLoseWrites: false,
   });
