@@ -108,3 +108,14 @@ test("the offer is one line in a phone's closed drawer", async ({ page }) => {
   const [button, offer] = [await back(page).boundingBox(), await page.locator('.kept').boundingBox()];
   expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);
 });
+
+test('a run that was compared with another world comes back with it', async ({ page }) => {
+  await openPage(page, '?version=redis-8&compare=valkey&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
+  await expect.poll(() => latestRun(page)).toContain('kill n1');
+  await page.reload();
+  await back(page).click();
+  await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
+  await expect(page.locator('.other-pane .world-name')).toContainText('Valkey 9.1');
+});

@@ -14,12 +14,21 @@ export interface KeptRun extends Pick<SharedRun, 'rules' | 'config' | 'seed' | '
   /** How many of the first branch's actions came with the world. */
   readonly given: number;
   readonly branches: readonly PrintedBranch[];
+  /** The world that it was compared with. */
+  readonly beside?: KeptRun;
 }
 
-export function printKept({ preset, current, given, branches, ...kept }: KeptRun): string {
+export function printKept({ preset, current, given, branches, beside, ...kept }: KeptRun): string {
   const run = printRun({ ...kept, timeline: [], view: readView(null) });
   const printed = branches.map((branch) => ({ ...branch, own: branch.own.map(printTimed) }));
-  return JSON.stringify({ ...run, preset, current, given, branches: printed });
+  return JSON.stringify({
+    ...run,
+    preset,
+    current,
+    given,
+    branches: printed,
+    comparedWith: beside && printKept(beside),
+  });
 }
 
 /** null when the text is no saved run, or one that the present engine cannot run. */
@@ -43,7 +52,19 @@ export function readKept(text: string): KeptRun | null {
     const named = typeof preset === 'string' ? preset : null;
     const most = branches[0]?.own.length ?? 0;
     const count = isCount(given['given']) ? given['given'] : (presetNamed(named ?? '')?.timeline.length ?? 0);
-    return { rules, config, seed, at, hash, preset: named, current, given: Math.min(most, count), branches };
+    const beside = typeof given['comparedWith'] === 'string' ? readKept(given['comparedWith']) : null;
+    const own = {
+      rules,
+      config,
+      seed,
+      at,
+      hash,
+      preset: named,
+      current,
+      given: Math.min(most, count),
+      branches,
+    };
+    return beside ? { ...own, beside } : own;
   } catch {
     return null;
   }

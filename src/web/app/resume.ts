@@ -1,22 +1,10 @@
 // After a reload that the page offered: opens the runs that were handed over, paused, in the place of what the address names.
-import { presetNamed } from '../../runs/share/presets';
-import type { KeptRun } from '../../runs/share/kept';
 import { hasActed } from '../panels/time/acted';
-import { resumed } from '../panels/time/keeping';
+import { openingOf, resumed } from '../panels/time/keeping';
 import { useStore } from '../store';
-import type { Opening } from '../store';
 import type { HandedOver } from '../store/handOver';
 import { presentEntry, yoursEntries } from '../store/yoursKept';
 import type { FirstRun } from '../ui/address';
-
-const openingOf = ({ config, seed, at, preset, current, given, branches }: KeptRun): Opening => ({
-  config,
-  seed,
-  timeline: branches[0]?.own.slice(0, given) ?? [],
-  from: at,
-  preset: presetNamed(preset ?? '')?.name ?? null,
-  branches: { current, given, all: branches },
-});
 
 /** `named` is what the address names. False if that counts: the step of a lesson in which nothing was done begins again. */
 export function resume(handed: HandedOver, named: FirstRun, begin: (first: FirstRun) => void): boolean {

@@ -5,8 +5,8 @@ import { printKept, readKept } from '../../../runs/share/kept';
 import type { KeptRun } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
 import { RULES, isSameRun } from '../../../runs/share/rules';
-import { controls, frames, homeOf, useStore } from '../../store';
-import type { State } from '../../store';
+import { beside, controls, frames, homeOf, useStore } from '../../store';
+import type { Opening, State } from '../../store';
 import { keptRunOf } from '../../store/handOver';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
@@ -36,7 +36,10 @@ export function discard(): void {
 /** Null when no person has done anything, or when the engine threw: it would throw again. */
 function runOf(state: State): KeptRun | null {
   if (homeOf(state.opened?.world) === 'lesson') return null; // its address begins the task again
-  return hasActed(state) ? keptRunOf(state, frames) : null;
+  const run = hasActed(state) ? keptRunOf(state, frames) : null;
+  const isPair = state.comparing && state.compared === null;
+  const other = run && isPair ? keptRunOf(beside.state.getState(), beside.frames) : null;
+  return run && other ? { ...run, beside: other } : run;
 }
 
 const start = { isWithSavedRun: false };
@@ -82,15 +85,20 @@ export function keepRuns(): () => void {
   };
 }
 
+export const openingOf = ({ config, seed, at, preset, current, given, branches }: KeptRun): Opening => ({
+  config,
+  seed,
+  timeline: branches[0]?.own.slice(0, given) ?? [],
+  from: at,
+  preset: presetNamed(preset ?? '')?.name ?? null,
+  branches: { current, given, all: branches },
+});
+
 export function goOn(kept: KeptRun): void {
-  const { config, seed, at, preset, current, given, branches } = kept;
   offer.setState(null, true); // the present run is offered instead, if it has actions
   const { speed, director } = useStore.getState();
-  const name = presetNamed(preset ?? '')?.name ?? null;
-  controls.openAt(
-    { playing: false, speed, director },
-    { config, seed, timeline: [], from: at, preset: name, branches: { current, given, all: branches } },
-  );
+  const other = kept.beside && openingOf({ ...kept.beside, at: kept.at });
+  controls.openAt({ playing: false, speed, director }, openingOf(kept), other);
   if (kept.rules !== RULES) compareHash(kept);
 }
 
