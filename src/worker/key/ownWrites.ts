@@ -193,11 +193,12 @@ function hearDemotion(all: OwnWrites, { process }: Note): void {
       update(all, key, { write: { ...write, isPassedOver: true } });
 }
 
-/** Input that has waited for a server's start may replace or drop a key in the instant it is loaded. Then it has not survived. */
-function retractLoad(all: OwnWrites, run: Run): void {
+/** A key has not survived if it is replaced or dropped in the instant of the load or promotion: by input that has waited, or with its slot. */
+function retractSurvival(all: OwnWrites, run: Run): void {
   for (const [key, { write, fates }] of all) {
     const fate = write?.fate;
-    if (!write || fate?.type !== 'loaded' || fate.at !== run.read((seen) => seen.run.now)) continue;
+    if (!write || (fate?.type !== 'loaded' && fate?.type !== 'promoted')) continue;
+    if (fate.at !== run.read((seen) => seen.run.now)) continue;
     if (holders(run, key, write).some(({ name }) => name === fate.node)) continue;
     update(all, key, {
       write: { ...write, fate: null, isPassedOver: true },
@@ -219,7 +220,7 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   if (message.kind !== 'stream' && message.kind !== 'reply') return;
   const [by = '', client = ''] = [names[flight.from], names[flight.to]];
   recordExpiries(all, run);
-  retractLoad(all, run);
+  retractSurvival(all, run);
   if (message.kind === 'stream') {
     if (flight.arrivesAt !== null) hearFeed(all, { by, offset: message.offset }, client);
     return hearStream(all, message.commands, by, flight.sentAt, run);
@@ -336,7 +337,7 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(all, note, run);
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
-  if (note.type === 'keysDeleted') return retractLoad(all, run);
+  if (note.type === 'keysDeleted') return retractSurvival(all, run);
   if (note.type === 'becameReplica') return hearDemotion(all, note);
   if (endings.has(note.type)) return hearEnd(all, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isWorkloadName(note.process);

@@ -73,3 +73,19 @@ test('no expiry is told of a write whose master has become a replica', () => {
   const lines = [sent('SET owner Ada PX 1000'), 'node n1 REPLICAOF 127.0.0.1 7002', 'run for=2s'];
   expect(followed('replication replicas=2 seed=7\nrun until=1s', ...lines).fates).toEqual([]);
 });
+
+test('a key has not survived if its replica is promoted and drops its slot at once', () => {
+  const lines = [
+    'cluster version=valkey-9.1 masters=3 replicas=1 cluster-node-timeout=1000 rate=5 keys=100 reads=50% slot-table=empty enable-debug-command=yes appendonly=yes appendfsync=always repl-timeout=12 repl-diskless-sync-delay=0 cluster-allow-replica-migration=no seed=1199',
+    'at 500ms client c1 SET owner v0',
+    'at 1639.475ms node n1 CONFIG SET rdb-key-save-delay 100000',
+    'at 1899.631ms node n1 CLUSTER MIGRATESLOTS SLOTSRANGE 250 833 NODE 7d78bfc3026abb1a8cb46c016ec051c4fc8af66d',
+    'at 2181.968ms kill n1',
+    'at 2403.669ms node n2 CLUSTER SETSLOT 1309 IMPORTING 61fcf2adf2712373ae46feeec4c0303a3e5b2e48',
+    'at 2651.182ms node n1 CLUSTER SETSLOT 1309 MIGRATING 0960aa179e5b476e860c3143775332823a8e2c0f',
+    'at 2971.708ms node n1 MIGRATE 127.0.0.1 7001 owner 0 1000',
+    'at 3337.567ms node n2 CLUSTER SETSLOT 1309 NODE 0960aa179e5b476e860c3143775332823a8e2c0f',
+    'run until=4s',
+  ];
+  expect(followed(...lines).fates).not.toContain('promoted');
+});
