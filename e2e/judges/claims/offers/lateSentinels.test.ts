@@ -33,3 +33,9 @@ test('sentinels that return in time need no help', () => {
   const offers = nextOffers(contextOf(late('redis-7.0', 5).run.simulation), null);
   expect(offers.map(({ kind }) => kind)).not.toContain('rewatch');
 });
+
+test('a master that loads for longer than a person keeps pressing is waited for', () => {
+  const slow = 'standalone rate=1 keys=100 preload=100 key-load-delay=1000000 seed=7; run until=1s';
+  const screen = screenAfter(`${slow}; node n1 SAVE; kill n1; run for=1s`);
+  expect(followNextActs(screen)).toEqual({ pressed: ['Bring n1 back'], blocker: null });
+});

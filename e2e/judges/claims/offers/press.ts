@@ -61,6 +61,8 @@ export function press(screen: Screen, offer: Offer, toTheEnd = false): string | 
 
 /** A person reads for so long between two presses, and gives up after so many looks. */
 const [READING, LOOKS] = [3 * SECOND, 25];
+/** No act shortens a load, so a person waits for it this long. */
+const LONGEST_LOAD = 120 * SECOND;
 
 /** Presses the first next act while writes fail. Returns what was pressed, and why they still fail, if they do. */
 export function followNextActs(screen: Screen, preset: string | null = null) {
@@ -73,5 +75,7 @@ export function followNextActs(screen: Screen, preset: string | null = null) {
     wait(simulation, READING);
     if (simulation.service().blocker === null) break;
   }
+  const end = simulation.now + LONGEST_LOAD;
+  while (simulation.service().blocker?.cause === 'loading' && simulation.now < end) wait(simulation, READING);
   return { pressed, blocker: simulation.service().blocker };
 }
