@@ -68,6 +68,7 @@ export interface DetailsTexts {
     readonly behind: (seconds: string) => string;
     /** In place of the seconds, where no lag is measured. */
     readonly lacksWrites: string;
+    readonly hasNoKeys: string;
     readonly followsOld: string;
     readonly ownWrites: string;
     readonly bytes: (bytes: string) => string;

@@ -14,7 +14,7 @@ export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 
 export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';
 
 /** What is said of a replica in place of a lag. */
-export type LagNote = 'lacksWrites' | 'followsOld' | 'ownWrites';
+export type LagNote = 'lacksWrites' | 'hasNoKeys' | 'followsOld' | 'ownWrites';
 
 /** The figures that may be shown, or the words in their place. */
 export interface StatedLag extends Pick<NodeMetrics, 'lag' | 'behind'> {
@@ -154,6 +154,7 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'empty',
   'behind',
   'lacksWrites',
+  'hasNoKeys',
   'followsOld',
   'ownWrites',
   'says',

@@ -118,8 +118,8 @@ test.each<[english: string, korean: string, lines: string]>([
     'TILT 모드의',
     `${watched}; freeze s1; freeze s2; run for=3s; thaw s1; thaw s2; run for=1s; kill n1; run for=1s`,
   ],
-  ['n4: lacks some writes', '쓰기 누락', `${cluster}; kill n4; cut n1 | n4; restart n4; run for=1s`],
-  ['n2: lacks some writes', '쓰기 누락', `${replicas}; kill n2; freeze n1; restart n2 disk=no; run for=1s`],
+  ['n4: is empty', '비어 있음', `${cluster}; kill n4; cut n1 | n4; restart n4; run for=1s`],
+  ['n2: is empty', '비어 있음', `${replicas}; kill n2; freeze n1; restart n2 disk=no; run for=1s`],
   ['n3 does not follow it yet. 14 acknowledged writes are at risk.', '14개가 유실될 수', onDisk],
   [
     'n2 goes on without a replica. 14 acknowledged writes are at risk.',

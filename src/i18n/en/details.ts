@@ -58,6 +58,7 @@ export const details: DetailsTexts = {
     bytes: (bytes) => `${bytes} B`,
     behind: (seconds) => `${seconds} s`,
     lacksWrites: 'lacks writes',
+    hasNoKeys: 'is empty',
     followsOld: 'follows the old master',
     ownWrites: 'changed locally by clients',
   },

@@ -28,6 +28,7 @@ export const stateOf = (node: NodeView): string =>
 
 const lagNotes = {
   lacksWrites: 'lacks some writes',
+  hasNoKeys: 'is empty',
   followsOld: 'follows the old master',
   ownWrites: 'changed locally by clients',
 };
@@ -174,6 +175,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   parted: () => ['not replicating'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
   lacksWrites: () => [lagNotes.lacksWrites, 'lacks writes'],
+  hasNoKeys: () => [lagNotes.hasNoKeys],
   followsOld: () => [lagNotes.followsOld, 'follows old master'],
   ownWrites: () => [lagNotes.ownWrites, 'changed locally'],
   keepsUp: () => [],

@@ -100,6 +100,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   parted: ({ name, master }) => `${name} is a replica of ${master}, but is not replicating now`,
   behind: ({ name }) => `${name} lacks acknowledged writes`,
   lacksWrites: ({ name }) => `${name} lacks acknowledged writes`,
+  hasNoKeys: ({ name }) => `${name} is empty: it lacks acknowledged writes`,
   ownWrites: ({ name }) => `${name} has taken writes that its master does not have`,
   followsOld: ({ name }) => `${name} follows the old master`,
   keepsUp: role,

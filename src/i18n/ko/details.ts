@@ -58,6 +58,7 @@ export const details: DetailsTexts = {
     votes: (votes, needed, epoch) => `에포크 ${epoch} 선거, ${needed}표 중 ${votes}표`,
     behind: (seconds) => `${seconds}초`,
     lacksWrites: '쓰기 누락',
+    hasNoKeys: '비어 있음',
     followsOld: '이전 마스터를 따름',
     ownWrites: '직접 쓰기로 변경됨',
     bytes: (bytes) => `${bytes} B`,

@@ -41,6 +41,7 @@ export const stateOf = (node: NodeView): string =>
 
 const lagNotes = {
   lacksWrites: '일부 쓰기 누락',
+  hasNoKeys: '비어 있음',
   followsOld: '이전 마스터를 따름',
   ownWrites: '직접 쓰기로 변경됨',
 };
@@ -178,6 +179,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   parted: () => ['복제 연결 대기'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
   lacksWrites: () => [lagNotes.lacksWrites, '쓰기 누락'],
+  hasNoKeys: () => [lagNotes.hasNoKeys],
   followsOld: () => [lagNotes.followsOld, '이전 마스터 따름'],
   ownWrites: () => [lagNotes.ownWrites, '직접 변경됨'],
   keepsUp: () => [],

@@ -92,6 +92,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   parted: ({ name, master }) => `${name} · ${master}의 레플리카, 복제 연결 대기`,
   behind: ({ name }) => `${name} · OK 받은 쓰기 일부가 복제되지 않음`,
   lacksWrites: ({ name }) => `${name} · OK 받은 쓰기 일부가 복제되지 않음`,
+  hasNoKeys: ({ name }) => `${name} · 비어 있음, OK 받은 쓰기 누락`,
   ownWrites: ({ name }) => `${name} · 마스터에 없는 쓰기를 직접 받음`,
   followsOld: ({ name }) => `${name} · 이전 마스터를 따르고 있음`,
   keepsUp: role,

@@ -15,12 +15,14 @@ export function statedLag(
   named: Named,
 ): StatedLag {
   const { unmeasured } = node;
-  if (unmeasured && unmeasured !== 'unled') return without(unmeasured);
+  // A server that is loading has not shown yet what it has.
+  const lack = hasCopiedNothing(node) && node.condition !== 'loading' ? 'hasNoKeys' : 'lacksWrites';
+  if (unmeasured && unmeasured !== 'unled') return without(unmeasured === 'lacksWrites' ? lack : unmeasured);
   if (!isStale(behind)) {
     const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, named);
     return keepsUp ? { lag, behind, lagNote: null } : without(null);
   }
-  if (unmeasured || hasCopiedNothing(node)) return without('lacksWrites');
+  if (unmeasured || hasCopiedNothing(node)) return without(lack);
   // Bytes are counted against its own master. They understate the lag in a chain.
   return { lag: named(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
 }

@@ -71,7 +71,7 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
       kind: status.kind,
       text: (words) => `${name}: ${stage(words).state(node, status)[0] ?? ''}`,
       // The whole ledger is too slow to read at every screen.
-      ...(status.kind === 'behind' || status.kind === 'lacksWrites'
+      ...(['behind', 'lacksWrites', 'hasNoKeys'].includes(status.kind)
         ? { check: checkWordings, checkInFork: check }
         : { check: () => check() ?? checkWordings() }),
     },

@@ -154,6 +154,11 @@ test.each<[what: string, lines: string, said: string[]]>([
     ['n4: lacks some writes', 'n5: lacks some writes', 'n5 lacks acknowledged writes'],
   ],
   [
+    'the master dies after its old replica has dropped its data for a copy that it cannot read',
+    `${cluster}; kill n4; restart n4 version=valkey-9.1; run for=8s; node n4 CLUSTER FAILOVER; run for=2s; kill n1; restart n1; run for=7s; kill n4; run for=12s`,
+    ['n1: is empty', 'n1 is empty: it lacks acknowledged writes'],
+  ],
+  [
     'a replica is in step with an old master that came back empty',
     `${replicas}; kill n1; run for=2s; restart n1; node n2 REPLICAOF NO ONE; run for=10s; repoint n2; run for=2s`,
     ['n3: follows the old master'],

@@ -74,7 +74,7 @@ export function lagClauses(said: Said, truth: Truth): Clauses {
   const last = ledgerRows(truth.state, { from, count: LATEST }).findLast(({ by }) => by === head);
   const age = hasFigure ? lackedFor(said, truth) : 0;
   return {
-    'its name and its details agree': [/\d/, /lacks/, /old master/].every(
+    'its name and its details agree': [/\d/, /lacks/, /empty/, /old master/].every(
       (part) => part.test(spoken) === part.test(details),
     ),
     'its lag is measured against the living master of its group': !hasFigure || !(isHeadless || isAstray),
@@ -83,7 +83,7 @@ export function lagClauses(said: Said, truth: Truth): Clauses {
     'it lacks no write that is older than its lag': behind === null || age <= behind,
     'it is 0 bytes behind': lag !== 0 || age < UNDER_WAY,
     'it says that it lacks the last write of its dead master':
-      !isHeadless || !last?.lost || node.copying !== null || /lacks|old master/.test(details),
+      !isHeadless || !last?.lost || node.copying !== null || /lacks|empty|old master/.test(details),
     'it follows the old master': !/old master/.test(details) || isAstray,
     'its label says that it follows the old master':
       kind !== 'up' ||

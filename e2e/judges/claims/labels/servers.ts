@@ -6,6 +6,7 @@ import { EVERYBODY } from '../../../../src/engine/kernel/turns';
 import { memoryUse } from '../../../../src/engine/server';
 import type { Request } from '../../../../src/engine/server/messages';
 import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
+import { keyCount } from '../../../../src/engine/server/keyspace/slots';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { StateKind } from '../../../../src/i18n/stage';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
@@ -275,8 +276,13 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
       ),
     };
   },
-  lacksWrites: ({ name, screen }) => ({
+  hasNoKeys: ({ name, screen }, truth) => ({
     'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
+    'it has no keys': keyCount(truth.server(name)) === 0,
+  }),
+  lacksWrites: ({ name, screen }, truth) => ({
+    'it lacks a write': wholeLedger(screen.run.simulation.state).some(({ on }) => !on.includes(name)),
+    'it has keys, or a link': keyCount(truth.server(name)) > 0 || linkOf(name, truth)?.state === 'connected',
   }),
   ownWrites: ({ name, screen }, truth) => ({
     'it is a replica, and has acknowledged a write, or holds one that was sent to it':
