@@ -272,15 +272,18 @@ export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
 const overwrites = (later: Write, write: Write): boolean =>
   later.number > rankOf(write) && !later.adds && !later.creates;
 
-/** W11. Whether a known write supersedes it, or would have left the same value with or without it. */
-export function isOutdatedIn(ledger: Ledger): (write: Write) => boolean {
+/** W11. Whether a known write supersedes it, or would have left the same value with or without it. Of unsettled ones only those that `count`. */
+export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {
   let waiting: ReadonlyMap<string, readonly Write[]> | undefined;
-  return (write) => {
+  return (write, count = () => true) => {
     waiting ??= byPlace(ledger.pending.filter(({ adds }) => !adds));
     const place = placeOf(write);
     const isLater = (other?: Write): boolean =>
       other !== undefined && (supersedes(ledger, other, write) || overwrites(other, write));
-    return isLater(settledAt(ledger, place)) || waiting.get(place)?.findLast(isLater) !== undefined;
+    return (
+      isLater(settledAt(ledger, place)) ||
+      waiting.get(place)?.findLast((other) => isLater(other) && count(other)) !== undefined
+    );
   };
 }
 

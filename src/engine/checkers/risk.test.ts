@@ -203,3 +203,23 @@ test.each([
     expect(until(simulation, 15)).toEqual(nothing);
   },
 );
+
+test('[W11] overwritten writes are at risk too, if a copy that a replica cannot read is all that has them', () => {
+  const simulation = create(
+    { rate: 100, reads: 0, keys: 100, parameters: { 'repl-diskless-sync-delay': '0' } },
+    7,
+  );
+  until(simulation, 0.5);
+  act(simulation, { type: 'kill', id: 'n4' }, { type: 'restart', id: 'n4', version: 'valkey-9.1' });
+  until(simulation, 3.25);
+  act(simulation, { type: 'command', id: 'n4', argv: ['CLUSTER', 'FAILOVER'] });
+  until(simulation, 4.25);
+  act(simulation, { type: 'kill', id: 'n1' }, { type: 'restart', id: 'n1' });
+  until(simulation, 10);
+  act(simulation, { type: 'kill', id: 'n4' });
+  const before = until(simulation, 22);
+  act(simulation, { type: 'restart', id: 'n4' });
+  const after = until(simulation, 23);
+  expect(after.lost).toBeGreaterThan(before.lost + 100);
+  expect(before.atRisk + before.lost).toBe(after.atRisk + after.lost);
+});

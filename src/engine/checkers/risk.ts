@@ -150,7 +150,9 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
     const isDoomed = hold(shown, write) && !hold(kept, write);
-    return isDoomed ? isStored(shown, write) : !isOutdated(write) && isLeftOver(write);
+    if (isDoomed) return isStored(shown, write);
+    // If both are left only in the files of running servers, they are lost together.
+    return !isOutdated(write, (later) => hold(shown, later) || hold(shown, write)) && isLeftOver(write);
   };
   let twinsOf: ReturnType<typeof twinsIn> | undefined;
   const lasts = (twin: Write): boolean => hold(kept, twin) && haveKey(kept, twin);
