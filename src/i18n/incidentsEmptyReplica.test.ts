@@ -2,8 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { auditOf, modelOf } from '../analysis/audit';
 import { judge } from '../analysis/audit/judge';
 import { findingsOf } from '../analysis/topology/findings';
+import { read } from '../analysis/topology/testdata/reading';
 import { findings as words } from './en/findings';
 import { yours } from './en/yours';
 import { findingText } from './findings';
@@ -83,4 +85,41 @@ test('[E4] a replica in sync has the better rank', () => {
     );
   expect(ruleFor(text)).toBe('open');
   expect(judge(audited(text).layout, ['21383', '21386']).rule).toBe('emptyHeir');
+});
+
+const watched = file('emptied-replica-sentinel');
+const watchedRule = (text: string, ...lost: string[]): string => judge(audited(text).layout, lost).rule;
+
+test('sentinels promote an emptied replica once the one in sync is lost, too', () => {
+  const hosts = ['21220', '21221', '21222', 's1', 's2', 's3'].map(
+    (name) => [`host:${name}`, `h${name}`] as const,
+  );
+  const model = modelOf(read(watched), Object.fromEntries(hosts));
+  if ('why' in model) throw new Error(model.why);
+  const { title, line } = yours.verdict(auditOf(model));
+  expect(title).toBe('If two servers fail at once, all data can be lost');
+  expect(line).toContain('21222 is empty');
+  expect(`${line} ${audited(watched).advice}`).not.toMatch(/never synced|cluster-replica-no-failover/);
+  expect(watchedRule(watched, '21221')).toBe('open');
+});
+
+test('sentinels go by its priority, and pass it over once its link has been down for long', () => {
+  const ranked = (priority: number): string =>
+    watched
+      .replace(/(?<=down_since_seconds:3\nslave_priority:)100/, String(priority))
+      .replace(/(?<=name\n127.0.0.1:21222\n(?:.*\n){1,40}slave-priority\n)100/, String(priority));
+  expect(watchedRule(ranked(10), '21221')).toBe('emptyHeir');
+  expect(watchedRule(ranked(0), '21221', '21220')).toBe('noReplica');
+  const old = watched.replace('down_since_seconds:3', 'down_since_seconds:3000');
+  expect(watchedRule(old, '21221', '21220')).toBe('noReplica');
+});
+
+test('the keys of its master decide, since the sentinels may still list its old offset', () => {
+  const lagging = watched.replace(
+    /(?<=name\n127.0.0.1:21222\n(?:.*\n){1,44}slave-repl-offset\n)\d+/,
+    '32982',
+  );
+  expect(lagging).not.toBe(watched);
+  expect(watchedRule(lagging, '21221', '21220')).toBe('emptyHeir');
+  expect(watchedRule(watched.replace(/^db0:.*\n/gm, ''), '21221', '21220')).toBe('open');
 });

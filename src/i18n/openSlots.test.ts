@@ -147,3 +147,28 @@ test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey
   expect(programs).toContain('valkey-cli');
   expect(programs).not.toContain('redis-cli');
 });
+
+const rewritten = file('replaced-source-valkey');
+
+test('[M9] a Valkey target names the heir of the source, which has no mark: keys can be missing now', () => {
+  const { title, model } = audited(rewritten);
+  expect(title).toBe('Keys of slot 7365 can be missing now');
+  expect(findingsOf(model)[0]).toMatchObject({ type: 'openSlots', severity: 'down', from: '21214' });
+  const marked = rewritten.replace(
+    /21214@\S+ myself.*/,
+    '$& [7365->-1fb5217ea319eafb52cf25987b33a6ec287a3092]',
+  );
+  expect(audited(marked).verdict.type).toBe('fatal');
+});
+
+test('[M9] without the own line of that heir, the verdict cannot tell', () => {
+  const { verdict, line } = audited(rewritten.replace(/^\$ .* 21214 cluster nodes\n[^$]*/m, ''));
+  expect(verdict.type).toBe('unexplained');
+  expect(line).toMatch(/21213 imports slot 7365.*can be missing.*CLUSTER NODES/);
+  expect(audited(VALKEY, view(2, COMING)).verdict.type).toBe('unexplained');
+});
+
+test('a Redis target that names the owner has only begun the move', () => {
+  expect(audited(view(2, COMING)).verdict.type).toBe('fatal');
+  expect(audited(view(2, COMING), view(1)).verdict.type).toBe('fatal');
+});

@@ -29,7 +29,7 @@ export interface Health extends SentinelHealth {
   readonly neverSynced: Names;
   /** Those of them for which the text shows no data. */
   readonly mayBeEmpty: Names;
-  /** Running replicas of a cluster that have none of their master's keys, and that nothing but age or a setting keeps from an election. */
+  /** Running replicas that have none of their master's keys, and that nothing but age or a setting keeps from a failover. */
   readonly emptyReplicas: Names;
   /** Running servers that refuse writes, or would as masters. */
   readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];

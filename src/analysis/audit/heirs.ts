@@ -66,11 +66,8 @@ export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Confi
     .map(({ name }) => name);
 }
 
-/** Of one shard of a cluster: the empty replicas of which one is elected. A replica with data has the better rank. */
-export function emptyWinnersAmong(
-  replicas: readonly PlacedServer[],
-  { config, emptyReplicas }: Layout,
-): readonly string[] {
-  const standing = replicas.filter((one) => canTakeOver(one, config)).map(({ name }) => name);
-  return standing.every((name) => emptyReplicas.includes(name)) ? standing : [];
+/** Of one shard: the empty replicas of which one is promoted. A replica with data has the better rank, or the larger offset. */
+export function emptyWinnersAmong(replicas: readonly PlacedServer[], layout: Layout): readonly string[] {
+  const standing = firstChoices(replicas, layout).map(({ name }) => name);
+  return standing.every((name) => layout.emptyReplicas.includes(name)) ? standing : [];
 }

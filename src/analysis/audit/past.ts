@@ -35,7 +35,7 @@ function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
   const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
   const mayStand =
     known.brieflyUnlinked.includes(name) ||
-    (health.emptyReplicas.includes(name) && !isTooOld(server, known.topology));
+    (deployment === 'cluster' && health.emptyReplicas.includes(name) && !isTooOld(server, known.topology));
   const isBehind = health.unsynced.includes(name) && !mayStand;
   const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
   if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';

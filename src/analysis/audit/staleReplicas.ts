@@ -33,12 +33,14 @@ export function isTooOld(server: Server, topology: Topology): boolean {
 }
 
 /**
- * In a cluster, a replica without a link has no keys, and its master has some. An election does not ask for data. Where the
+ * A replica without a link has no keys, and its master has some. A failover does not ask for data. Where the
  * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy.
  */
 export function isEmptied(replica: Server, topology: Topology): boolean {
   const { master, usage, link, linkDownSeconds, offset } = replica;
-  if (topology.deployment !== 'cluster' || usage?.keys !== 0 || link === 'up') return false;
+  if (topology.deployment === 'replication' || usage?.keys !== 0 || link === 'up') return false;
+  // Under sentinels, one that has never synced has rules of its own.
+  if (topology.deployment === 'sentinel' && (linkDownSeconds ?? -1) < 0) return false;
   if (linkDownSeconds === -1 && settingOf(replica, topology, FACTOR) !== '0') return false;
   const keys = topology.servers.find(({ name }) => name === master)?.usage?.keys;
   return keys === undefined ? offset === 1 : keys > 0;

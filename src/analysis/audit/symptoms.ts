@@ -23,6 +23,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   strandedKeys: 'down',
   forgottenMaster: 'down',
   unlistedMaster: 'doubt',
+  unheardSource: 'doubt',
   disagreement: 'doubt',
   error: 'doubt',
   noQuorum: 'doubt',

@@ -1,8 +1,9 @@
 // Keys that have moved to an importing master, and that clients do not find: the slot's owner does not know about the move.
 // Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: rules/moves.ts has the repair.
+import { traitsOf, versionFor } from '../../engine/versions';
 import { rangesOf } from './ranges';
 import type { Line } from './read/lines';
-import type { Server, Symptom } from './topology';
+import type { Server, Symptom, Topology } from './topology';
 
 export type OwnerOf = (slot: number) => Server | undefined;
 
@@ -34,13 +35,54 @@ export function strandedSlotsOf(
   });
 }
 
-export function strandedKeysIn(servers: readonly Server[], lines: readonly Line[]): readonly Symptom[] {
-  const ownerOf = ownersAmong(servers);
-  return servers.flatMap((server): readonly Symptom[] => {
-    const ranges = rangesOf(strandedSlotsOf(server, ownerOf));
+/**
+ * M9. The slots that it imports from an owner with no mark in the text. Where marks follow a failover, the target's names the heir
+ * of its source, so a move that has just begun looks like one that the heir has never heard of.
+ */
+function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: Topology): readonly number[] {
+  if (target.role !== 'master' || target.state !== 'ok') return [];
+  return target.importing.flatMap(({ slot, other }) => {
+    const owner = ownerOf(slot);
+    if (!owner || owner === target || owner.name !== other) return [];
+    const version = versionFor(target.version ?? owner.version ?? versionSign?.release ?? '');
+    const isMarked = owner.migrating.some((mark) => mark.slot === slot);
+    return traitsOf({ version }).replicatesOpenSlots && !isMarked ? slot : [];
+  });
+}
+
+/** `heard` are the ids of the nodes whose own line is in the text. Only that line shows a node's marks. */
+export function strandedKeysIn(
+  topology: Topology,
+  lines: readonly Line[],
+  heard: ReadonlySet<string | null>,
+): readonly Symptom[] {
+  const ownerOf = ownersAmong(topology.servers);
+  const isHeard = (slot: number): boolean =>
+    topology.read.includes('cluster check') || heard.has(ownerOf(slot)?.id ?? '');
+  const symptomOf = (kind: Symptom['kind'], name: string, slots: readonly number[]): readonly Symptom[] => {
+    const ranges = rangesOf(slots);
     const sign = ranges.map((range) => [...new Set(range)].join('–')).join(', ');
     if (sign === '') return [];
     const line = lines.find(({ text }) => text.includes(`[${ranges[0]?.[0]}-<-`))?.number ?? 1;
-    return [{ kind: 'strandedKeys', line, sign, name: server.name }];
+    return [{ kind, line, sign, name }];
+  };
+  return topology.servers.flatMap((server) => {
+    const unanswered = unansweredSlotsOf(server, ownerOf, topology);
+    const stranded = [...strandedSlotsOf(server, ownerOf), ...unanswered.filter(isHeard)];
+    const unsure = unanswered.filter((slot) => !isHeard(slot));
+    return [
+      ...symptomOf('strandedKeys', server.name, stranded),
+      ...symptomOf('unheardSource', server.name, unsure),
+    ];
   });
 }
+
+/** The slots that the symptoms of a target name as stranded. */
+export const reportedSlotsOf = ({ symptoms }: Topology, target: string): readonly number[] =>
+  symptoms
+    .filter(({ kind, name }) => kind === 'strandedKeys' && name === target)
+    .flatMap(({ sign }) => sign.split(', '))
+    .flatMap((range) => {
+      const [first = 0, last = first] = range.split('–').map(Number);
+      return Array.from({ length: last - first + 1 }, (_, i) => first + i);
+    });

@@ -271,6 +271,7 @@ export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) 
 
 type Disagreement =
   | 'strandedKeys'
+  | 'unheardSource'
   | 'staleImport'
   | 'likelyStaleImport'
   | 'staleView'
@@ -279,7 +280,7 @@ type Disagreement =
   | 'disagreement';
 
 export const isDisagreement = (kind: Symptom['kind']): kind is Disagreement =>
-  kind === 'strandedKeys' || kind === 'disagreement' || kind === 'unlistedMaster' || isStaleView(kind);
+  ['strandedKeys', 'unheardSource', 'disagreement', 'unlistedMaster'].includes(kind) || isStaleView(kind);
 
 /** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
 export const isStaleView = (kind: Symptom['kind']): boolean =>

@@ -110,6 +110,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       if (audit.model.config.deployment === 'cluster')
         return `${they(ruling.heirs, ...barriers.empty)}, and can be elected all the same. The old master then returns as a replica, and deletes its keys.`;
+      if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
+        return `${they(ruling.heirs, ...barriers.empty)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
       return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       if (ruling.byMigration)
@@ -173,7 +175,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       if (audit.model.config.deployment === 'cluster')
         return `Set cluster-replica-no-failover yes on ${few(ruling.heirs)} until a full copy has succeeded, and upgrade a replica that is older than its master. After such a failover, do not start the old master: copy its files, which may have the only copy.`;
-      return `Set replica-priority 0 on ${few(ruling.heirs)} until the first sync has ended, and check masterauth and the network. After such a failover, copy the old master’s files before you start it again.`;
+      return `Set replica-priority 0 on ${few(ruling.heirs)} until a full copy has succeeded, and check masterauth, the network and the versions. After such a failover, copy the old master’s files before you start it again.`;
     case 'minReplicas':
       return ruling.byMigration
         ? 'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.'

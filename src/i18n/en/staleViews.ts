@@ -13,8 +13,13 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
   const { kind, sign, name } = symptom;
   if (kind === 'strandedKeys')
     return [
-      `${name} imports ${slots(sign)} from another node than the owner, as after a failover of the source`,
+      `${name} imports ${slots(sign)} without the owner taking part, as after a failover of the source`,
       'The owner does not know about the move, so clients do not find the keys that have moved. Do not run redis-cli --cluster fix: it can delete the others.',
+    ];
+  if (kind === 'unheardSource')
+    return [
+      `${name} imports ${slots(sign)}, and the text does not show whether the owner knows about that`,
+      'If it does not, as after a failover of a Redis source, keys that have moved can be missing now. Paste CLUSTER NODES from the owner, too.',
     ];
   if (kind === 'staleImport')
     return [

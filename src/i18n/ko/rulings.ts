@@ -112,6 +112,8 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       if (audit.model.config.deployment === 'cluster')
         return `${josa(few(ruling.heirs), '은/는')} 비어 있는데도 승격될 수 있습니다. 그러면 이전 마스터는 레플리카로 복귀하면서 자신의 키를 삭제합니다.`;
+      if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
+        return `${josa(few(ruling.heirs), '은/는')} 비어 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
       return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
       if (ruling.byMigration)
@@ -178,7 +180,7 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
     case 'emptyHeir':
       if (audit.model.config.deployment === 'cluster')
         return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`;
-      return `첫 동기화가 끝날 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크를 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
+      return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크, 버전을 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
     case 'minReplicas':
       return ruling.byMigration
         ? '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.'

@@ -11,8 +11,13 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
   const { kind, sign, name } = symptom;
   if (kind === 'strandedKeys')
     return [
-      `${name} 노드가 현재 소유자가 아닌 노드에서 ${sign}번 슬롯을 가져오는 상태로 남아 있습니다`,
+      `${name} 노드가 현재 소유자 모르게 ${sign}번 슬롯을 가져오는 상태로 남아 있습니다`,
       '주로 원본 노드가 페일오버된 뒤에 생깁니다. 현재 소유자에는 이동 상태가 없어 클라이언트가 이미 옮긴 키를 찾지 못합니다. redis-cli --cluster fix는 나머지 키를 삭제할 수 있으니 실행하지 마세요.',
+    ];
+  if (kind === 'unheardSource')
+    return [
+      `${name} 노드가 ${sign}번 슬롯을 가져오는 중인데, 현재 소유자도 이를 아는지는 이 출력으로 알 수 없습니다`,
+      '원본 Redis 노드가 페일오버된 뒤처럼 소유자에 이동 상태가 없다면 이미 옮긴 키가 지금 조회되지 않을 수 있습니다. 소유자의 CLUSTER NODES 출력도 붙여 넣으세요.',
     ];
   if (kind === 'staleImport')
     return [

@@ -58,7 +58,7 @@ export function withKeyCounts(
   const data = dataIn(placed, found);
   return servers.map((server, index) => {
     const own = data.get(index);
-    const isWanted = server.role === 'replica' || deployment === 'cluster';
+    const isWanted = server.role === 'replica' || deployment !== 'replication';
     if (!own || !isWanted || own.fields.get('loading') === '1') return server;
     const keys = [...own.keys.values()].reduce((sum, count) => sum + count, 0);
     const isCounted = keys > 0 || own.isWhole || (deployment === 'cluster' && own.keys.has(0));

@@ -79,9 +79,11 @@ function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topo
     ({ sign }) => stale.length === 0 || !sign.startsWith('cluster_size'),
   );
   const { servers } = topology;
+  const heard = allOf(found, 'server').flatMap(({ seen }) => (seen.isOwn ? [seen.id] : []));
+  const stranded = strandedKeysIn(topology, lines, new Set(heard));
   return {
     ...topology,
-    symptoms: [...disagreementsIn(stale, servers, lines), ...others, ...strandedKeysIn(servers, lines)],
+    symptoms: [...disagreementsIn(stale, servers, lines), ...others, ...stranded],
   };
 }
 

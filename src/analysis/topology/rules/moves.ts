@@ -4,7 +4,7 @@ import { canRestore } from '../../audit/copying';
 import { traitsIn } from '../../audit/layout';
 import type { Finding, Step } from '../findingsData';
 import { rangesOf } from '../ranges';
-import { ownersAmong, strandedSlotsOf } from '../strandedKeys';
+import { ownersAmong, reportedSlotsOf, strandedSlotsOf } from '../strandedKeys';
 import type { OwnerOf } from '../strandedKeys';
 import type { Server } from '../topology';
 import { namesOf } from './rules';
@@ -57,7 +57,7 @@ function openMoves(facts: Facts, ownerOf: OwnerOf): readonly Move[] {
   };
   for (const server of topology.servers) {
     const { name, migrating, importing } = server;
-    const stranded = new Set(strandedSlotsOf(server, ownerOf));
+    const stranded = new Set([...strandedSlotsOf(server, ownerOf), ...reportedSlotsOf(topology, name)]);
     for (const { slot, other } of migrating)
       add(slot, runs(name) ? name : sourceOf(slot, name, other), other);
     for (const { slot, other } of importing)

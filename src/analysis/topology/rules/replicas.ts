@@ -86,8 +86,8 @@ export const noFailover: Rule = (facts) => {
   return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend, ...waits }];
 };
 
-const isEmptyAndStands = ({ model }: Facts, replica: PlacedServer): boolean =>
-  model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
+const isEmptyAndStands = ({ model, isCluster }: Facts, replica: PlacedServer): boolean =>
+  isCluster && model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
 
 export const emptyReplicas: Rule = (facts) =>
   [...facts.layout.serving.keys()].flatMap((master) =>
