@@ -107,7 +107,9 @@ function partsOf<Type extends FindingType>(texts: FindingTexts, finding: Finding
   if (finding.provider) return { ...text, todo: texts.askProvider(finding.provider) };
   if (finding.awaitsMigration) return { ...text, todo: texts.afterMigration };
   if (finding.awaitsUpgrade) return { ...text, todo: texts.afterUpgrade(finding.awaitsUpgrade) };
-  if (finding.isMixed) return { ...text, todo: `${texts.whileMixed} ${text.todo}`, afterwards };
+  // Data that the sentinels are about to delete comes before the versions.
+  if (finding.isMixed && !('demoted' in finding))
+    return { ...text, todo: `${texts.whileMixed} ${text.todo}`, afterwards };
   const { check } = finding;
   return { ...text, ...(check ? texts.beforePromotion(finding as LostMaster, check) : { afterwards }) };
 }

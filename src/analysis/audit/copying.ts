@@ -76,6 +76,13 @@ export function canRestore(known: Known, target: Server, source: Server): boolea
     : readsOwnFormat(reader, writer);
 }
 
+/** A1. False for a release that the table does not know. */
+export function lacksAtomicMigration(known: Known, server: Server): boolean {
+  const release = releaseOf(known, server);
+  if (!release || !isSimulated(release)) return false;
+  return traitsOf({ version: nearestVersion(release) }).migrationStarter === null;
+}
+
 function readsOwnFormat(reader: Release, writer: Release): boolean {
   if (reader.product === writer.product) return reader.number >= writer.number;
   return writer.product === 'Redis'

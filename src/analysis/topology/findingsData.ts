@@ -123,7 +123,8 @@ export interface FindingData {
     /** The commands move the keys of the first slot by hand. Then `name`, with this id, is made its owner. */
     readonly newOwner?: { readonly name: string; readonly id: string };
   };
-  readonly slotMigration: Migration;
+  /** `isSourceTooOld`: its version has no atomic migration. */
+  readonly slotMigration: Migration & { readonly isSourceTooOld?: true };
 
   // Masters and replicas.
   /** `neverSynced` may be empty servers, and are not among `replicas`. */
@@ -140,8 +141,18 @@ export interface FindingData {
   };
   /** They run, and reach no majority of the masters. */
   readonly cutOff: { readonly servers: Names };
-  /** Servers outside a cluster. `alone` have no replica. */
-  readonly twoMasters: { readonly masters: Names; readonly alone: Names };
+  /** Servers outside a cluster. */
+  readonly twoMasters: {
+    readonly masters: Names;
+    /** They have no replica, and nothing suggests that they have the most keys. */
+    readonly alone: Names;
+    /** Of those whose keys a text counts. */
+    readonly keyCounts?: readonly { readonly name: string; readonly keys: number }[];
+    /** They may have keys, and running sentinels name another master. */
+    readonly demoted?: Names;
+    /** The one of `demoted` with the most keys, if it has more than the sentinels' master. */
+    readonly fullest?: string;
+  };
   readonly fewMasters: { readonly masters: Names };
   /** `down`: their replicas that do not run. `left`: masters that still have no replica after the mend. */
   readonly noReplica: {
@@ -157,7 +168,11 @@ export interface FindingData {
   readonly noFailover: Barred;
   readonly priorityZero: Barred;
   /** `heirs`: those that sentinels would promote now, all the same. `areOlder`: they may be unable to read their masters' snapshots. */
-  readonly unsynced: Barred & { readonly heirs?: Names; readonly areOlder?: true };
+  readonly unsynced: Barred & {
+    readonly heirs?: Names;
+    readonly areOlder?: true;
+    readonly isCluster?: boolean;
+  };
   /** It has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
   readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
   /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
@@ -258,6 +273,8 @@ export interface PromotionCheck {
   readonly replicas: Names;
   /** All are known to have no keys, so there is nothing to ask. */
   readonly areEmpty: boolean;
+  /** Their dump.rdb may be a full copy that they could not read. */
+  readonly mayHoldCopy?: Names;
   readonly masterOffset: number | null;
   /** Too few masters run for the command to work. */
   readonly needsVotes: boolean;

@@ -14,6 +14,7 @@ import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
 import { slotMigration } from './slotMigration';
+import { twoMasters } from './twoMasters';
 
 const slotsOf = (ranges: readonly Range[]): string => {
   const [first] = ranges;
@@ -179,12 +180,7 @@ export const findings: FindingTexts = {
     }),
     slotMigration: (finding) =>
       slotMigration(finding, finding.slots.length > 0 ? slotsOf(finding.slots) : null),
-    twoMasters: ({ masters, alone }) => ({
-      title: `${names(masters)} are masters at the same time`,
-      cost: 'If clients write to more than one, the writes to all but one will be lost.',
-      rule: 'A replaced master stays a master until a sentinel or a person tells it REPLICAOF.',
-      todo: `If they are separate deployments, paste one at a time. Otherwise compare their data first. Then send REPLICAOF to the one that you give up, probably ${alone.length === 1 ? `${names(alone)}, which has no replica` : 'the one with less data'}. It deletes its own data and copies the other’s.`,
-    }),
+    twoMasters,
     masterDown: (finding) => ({
       title: `The master ${finding.master} does not answer`,
       cost: 'If it is down for the clients, too, no write is possible until it is back or a replica has replaced it.',
@@ -294,7 +290,7 @@ export const findings: FindingTexts = {
             ? 'If you do not mean to give it slots, this makes it a replica.'
             : 'Give it slots with redis-cli --cluster rebalance --cluster-use-empty-masters.',
     }),
-    unsynced: ({ replicas, masters, heirs, areOlder }) => ({
+    unsynced: ({ replicas, masters, heirs, areOlder, isCluster }) => ({
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,
       cost: heirs
         ? `If the master fails now, the sentinels may promote ${names(heirs)}, and the writes since the link broke are lost. Once the link has been down for about nine times down-after-milliseconds, they no longer do.`
@@ -303,7 +299,7 @@ export const findings: FindingTexts = {
           : 'Fewer replicas can take over when a master fails.',
       rule: 'A replica that has been without its master for too long is not promoted. Nor is one that has never finished a copy, except by sentinels: they promote it even if it is empty.',
       todo: areOlder
-        ? `Waiting does not help if the log says “Can't handle RDB format version”: a replica cannot read the full copy of a newer master. Compare DBSIZE on both, since a replica takes over its master’s data. Then upgrade ${names(replicas)} to the version of ${replicas.length === 1 ? 'its master' : 'their masters'}. Until then, promote no such replica: it may be empty. With sentinels, set its replica-priority to 0 now, and back once it is in sync.`
+        ? `Waiting does not help if the log says “Can't handle RDB format version”: a replica cannot read the full copy of a newer master. Compare DBSIZE on both, since a replica takes over its master’s data. Then upgrade ${names(replicas)} to the version of ${replicas.length === 1 ? 'its master' : 'their masters'}. Until then, promote no such replica: it may be empty.${isCluster ? '' : ' With sentinels, set its replica-priority to 0 now, and back once it is in sync.'}`
         : `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, the master has a newer version, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
     }),
     managed: ({ service }) => ({

@@ -5,6 +5,7 @@ import { names } from './fix';
 import { count, number } from './format';
 import { lastCopy } from './lastCopy';
 import { effects, refusals, symptomText } from './symptoms';
+import { copyUnread } from './recovery';
 
 const has = (all: readonly string[]): string => (all.length === 1 ? 'has' : 'have');
 const ms = (n: number): string => (n < 1000 ? `${n} ms` : `${number(n / 1000)} s`);
@@ -34,7 +35,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     todo: `Bar ${replica} from failovers now.`,
     afterwards: [
       severity === 'down'
-        ? `Copy the data files of ${master}. Start it again only if ROLE on ${replica} shows that this is still a replica, or a replica with the keys has taken over.`
+        ? `${copyUnread(replica)} Copy the data files of ${master}. Start it again only if ROLE on ${replica} shows that this is still a replica, or a replica with the keys has taken over.`
         : `Without another replica, ${master} is then not replaced if it fails.`,
       isOlder
         ? `Then upgrade ${replica} to the version of ${master}, whose snapshots it may be unable to read.`

@@ -6,6 +6,7 @@ import { names } from './fix';
 import {
   barStale,
   checkFiles,
+  copyUnread,
   inProgress,
   keepStopped,
   notOnValkey,
@@ -51,15 +52,16 @@ function lead(finding: LostMaster, { command, needsVotes }: PromotionCheck, chec
 
 export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToDo {
   const { master } = finding;
-  const { command, replicas, masterOffset } = check;
+  const { command, replicas, masterOffset, mayHoldCopy } = check;
   const isOne = replicas.length === 1;
   const restore =
     finding.type === 'lostAddress'
       ? `look for the data of ${master} on its disk or in a backup`
       : `start ${master} with its files`;
+  const unread = mayHoldCopy && copyUnread(names(mayHoldCopy));
   if (check.areEmpty)
     return {
-      todo: `${names(replicas)} ${isOne ? 'has' : 'have'} no keys, so a promotion brings back none of the data. First ${restore}. Only if the data is lost for good, ${command} on ${command.startsWith('SENTINEL') ? 'a sentinel' : replicas[0]} restores the service, empty.`,
+      todo: `${names(replicas)} ${isOne ? 'has' : 'have'} no keys, so a promotion brings back none of the data. ${unread ? `${unread} Otherwise first` : 'First'} ${restore}. Only if the data is lost for good, ${command} on ${command.startsWith('SENTINEL') ? 'a sentinel' : replicas[0]} restores the service, empty.`,
     };
   const isManual = command.startsWith('REPLICAOF');
   const reached = masterOffset === null ? '' : ` (${master} was at offset ${masterOffset})`;
@@ -72,6 +74,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
         : 'check with these commands which replica has the data.',
     ),
     afterwards: sentences(
+      unread,
       `If ${isOne ? 'it is' : 'all are'} empty or far behind${reached}, promote nothing: ${restore} instead.`,
       command.endsWith('TAKEOVER') && barStale,
       promote(check),

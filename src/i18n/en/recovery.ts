@@ -42,6 +42,10 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
 export const countFirst = (replicas: string): string =>
   `First copy the dump.rdb of ${replicas}: a replica that is older than its master may have a full copy there that it could not read, and loads it if restarted as the master’s version. Then run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
 
+/** R27. Before the start of a dead master whose replicas may have been emptied by a full copy. */
+export const copyUnread = (replicas: string): string =>
+  `Before you start or stop any server, copy the dump.rdb of ${replicas} aside: on an empty replica it may hold the newest data, and the next full copy overwrites it. If the replica’s log says “Can't handle RDB format version”, keep the master stopped, restart the replica from that file as the master’s version, and paste the output again.`;
+
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =
   'run DBSIZE and INFO replication on its running replicas. If all are empty or far behind, promote nothing: start the master with its files instead. Otherwise promote the one with the highest slave_repl_offset';

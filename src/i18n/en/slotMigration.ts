@@ -16,7 +16,7 @@ const again = {
 
 /** `slots` names them, if a text does. */
 export function slotMigration(
-  { from, to, state, starter }: Finding<'slotMigration'>,
+  { from, to, state, starter, isSourceTooOld }: Finding<'slotMigration'>,
   slots: string | null,
 ): FindingText {
   const what = `${slots ? `The atomic migration of ${slots}` : 'An atomic slot migration'}${from ? ` from ${from}` : ''}${to ? ` to ${to}` : ''}`;
@@ -30,7 +30,9 @@ export function slotMigration(
     rule: 'The target takes all slots at once, when it has all their keys. CLUSTER NODES shows nothing of that before.',
     todo: {
       running: `Let it end: until then, change no role or slot, and restart neither end. This shows how far it is. ${stop} Then paste the cluster again.`,
-      retrying: `This shows the reason as last_error. Repair that, and it goes on by itself. ${stop}`,
+      retrying: isSourceTooOld
+        ? `${from} is too old for an atomic migration, so every try fails. ${stop} Then upgrade the source, or move the slots with redis-cli --cluster reshard.`
+        : `This shows the reason as last_error. Repair that, and it goes on by itself. ${stop}`,
       failed: again[starter],
     }[state],
   };

@@ -15,6 +15,7 @@ import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
 import { slotMigration } from './slotMigration';
+import { twoMasters } from './twoMasters';
 
 const slotsOf = (ranges: readonly Range[]): string =>
   ranges.length === 0 ? '담당 슬롯' : `슬롯 ${rangesText(ranges, (more) => `외 ${number(more)}개 구간`)}`;
@@ -167,12 +168,7 @@ export const findings: FindingTexts = {
     }),
     slotMigration: (finding) =>
       slotMigration(finding, finding.slots.length > 0 ? slotsOf(finding.slots) : null),
-    twoMasters: ({ masters, alone }) => ({
-      title: `마스터 중복: ${names(masters)}`,
-      cost: '클라이언트가 여러 마스터에 쓰면 한 대를 뺀 나머지에 쓴 데이터는 유실됩니다.',
-      rule: '페일오버로 교체된 마스터도 센티널이나 운영자가 REPLICAOF를 보낼 때까지는 계속 마스터로 동작합니다.',
-      todo: `별개의 구성이라면 하나씩 붙여 넣으세요. 하나의 구성이라면 먼저 양쪽 데이터를 비교하세요. 그다음 포기할 쪽(${alone.length === 1 ? `대개 레플리카가 없는 ${names(alone)}` : '대개 데이터가 적은 쪽'})에서 REPLICAOF를 실행하세요. 그 노드의 데이터는 삭제되고 다른 마스터의 데이터로 바뀝니다.`,
-    }),
+    twoMasters,
     masterDown: (finding) => ({
       title: `마스터 ${finding.master} 응답 없음`,
       cost: '클라이언트에서도 연결되지 않는다면, 복구되거나 레플리카가 승격될 때까지 쓰기가 불가능합니다.',
@@ -284,7 +280,7 @@ export const findings: FindingTexts = {
             ? '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.'
             : 'redis-cli --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.',
     }),
-    unsynced: ({ replicas, masters, heirs, areOlder }) => ({
+    unsynced: ({ replicas, masters, heirs, areOlder, isCluster }) => ({
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,
       cost: heirs
         ? `지금 마스터에 장애가 나면 센티널이 ${josa(names(heirs), '을/를')} 승격할 수 있고, 연결이 끊긴 뒤의 쓰기는 유실됩니다. 끊긴 시간이 down-after-milliseconds 값의 약 9배를 넘으면 승격하지 않습니다.`
@@ -293,7 +289,7 @@ export const findings: FindingTexts = {
           : '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',
       rule: '마스터와 너무 오래 끊긴 레플리카는 승격되지 않습니다. 첫 복제를 끝내지 못한 레플리카도 마찬가지지만, 센티널은 이런 레플리카를 비어 있어도 승격합니다.',
       todo: areOlder
-        ? `로그에 “Can't handle RDB format version” 오류가 있다면 기다려도 해결되지 않습니다. 레플리카는 버전이 더 높은 마스터의 전체 복사본을 읽지 못합니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로 양쪽의 DBSIZE 값을 비교한 뒤, ${josa(names(replicas), '을/를')} 마스터와 같은 버전으로 업그레이드하세요. 비어 있을 수 있으니 그 전에는 승격하지 마세요. 센티널을 쓴다면 지금 replica-priority 값을 0으로 바꾸고, 동기화된 뒤에 되돌리세요.`
+        ? `로그에 “Can't handle RDB format version” 오류가 있다면 기다려도 해결되지 않습니다. 레플리카는 버전이 더 높은 마스터의 전체 복사본을 읽지 못합니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로 양쪽의 DBSIZE 값을 비교한 뒤, ${josa(names(replicas), '을/를')} 마스터와 같은 버전으로 업그레이드하세요. 비어 있을 수 있으니 그 전에는 승격하지 마세요.${isCluster ? '' : ' 센티널을 쓴다면 지금 replica-priority 값을 0으로 바꾸고, 동기화된 뒤에 되돌리세요.'}`
         : `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, 버전이 더 높은 마스터, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
     }),
     managed: ({ service }) => ({

@@ -5,6 +5,7 @@ import { names } from './fix';
 import { number } from './format';
 import { lastCopy } from './lastCopy';
 import { effects, refusals, symptomText } from './symptoms';
+import { copyUnread } from './recovery';
 
 const ms = (n: number): string => (n < 1000 ? `${n}ms` : `${number(n / 1000)}초`);
 const restart = '재시작 후에도 유지하려면 CONFIG REWRITE를 실행하세요.';
@@ -33,7 +34,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     todo: `지금 바로 ${replica}의 승격을 막으세요.`,
     afterwards: [
       severity === 'down'
-        ? `${master}의 데이터 파일을 복사해 두세요. ${replica}의 ROLE 결과가 여전히 레플리카이거나 키가 있는 레플리카가 승격된 경우에만 다시 시작하세요.`
+        ? `${copyUnread(replica)} ${master}의 데이터 파일을 복사해 두세요. ${replica}의 ROLE 결과가 여전히 레플리카이거나 키가 있는 레플리카가 승격된 경우에만 다시 시작하세요.`
         : `다른 레플리카가 없다면 그동안은 ${master}에 장애가 나도 페일오버되지 않습니다.`,
       isOlder
         ? `그다음 스냅샷을 읽을 수 있도록 ${replica}의 버전을 ${master}의 버전으로 올리세요.`

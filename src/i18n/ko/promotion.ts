@@ -7,6 +7,7 @@ import { names } from './fix';
 import {
   barStale,
   checkFiles,
+  copyUnread,
   inProgress,
   keepStopped,
   notOnValkey,
@@ -51,21 +52,23 @@ function lead(finding: LostMaster, { command, needsVotes }: PromotionCheck, chec
 
 export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToDo {
   const { master } = finding;
-  const { command, replicas, masterOffset } = check;
+  const { command, replicas, masterOffset, mayHoldCopy } = check;
   const isOne = replicas.length === 1;
   const restore =
     finding.type === 'lostAddress'
       ? `디스크나 백업에서 ${master}의 데이터를 찾으세요.`
       : `${josa(master, '을/를')} 기존 데이터 파일로 시작하세요.`;
+  const unread = mayHoldCopy && copyUnread(names(mayHoldCopy));
   if (check.areEmpty)
     return {
-      todo: `${names(replicas)}에는 키가 없어 승격해도 데이터가 돌아오지 않습니다. 먼저 ${restore} 데이터를 복구할 수 없을 때만 ${command.startsWith('SENTINEL') ? '센티널' : replicas[0]}에서 ${command} 명령을 실행하세요. 빈 상태로 서비스가 재개됩니다.`,
+      todo: `${names(replicas)}에는 키가 없어 승격해도 데이터가 돌아오지 않습니다. ${unread ? `${unread} 그 오류가 없다면 ` : ''}먼저 ${restore} 데이터를 복구할 수 없을 때만 ${command.startsWith('SENTINEL') ? '센티널' : replicas[0]}에서 ${command} 명령을 실행하세요. 빈 상태로 서비스가 재개됩니다.`,
     };
   const isManual = command.startsWith('REPLICAOF');
   const reached = masterOffset === null ? '' : `(${master}의 마지막 오프셋: ${masterOffset})`;
   return {
     todo: lead(finding, check, `아래 명령으로 ${isOne ? '' : '어느 '}레플리카에 데이터가 있는지 확인하세요.`),
     afterwards: sentences(
+      unread,
       `${isOne ? '' : '모두 '}비어 있거나 크게 뒤처져 있다면${reached} 승격하지 말고 ${restore}`,
       command.endsWith('TAKEOVER') && barStale,
       promote(check),

@@ -42,6 +42,10 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
 export const countFirst = (replicas: string): string =>
   `먼저 ${replicas}의 dump.rdb를 복사해 두세요. 마스터보다 버전이 낮은 레플리카라면 읽지 못한 전체 복사본이 거기 남아 있을 수 있고, 마스터와 같은 버전으로 재시작하면 읽어 들입니다. 그다음 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
 
+/** R27. Before the start of a dead master whose replicas may have been emptied by a full copy. */
+export const copyUnread = (replicas: string): string =>
+  `서버를 시작하거나 종료하기 전에 ${replicas}의 dump.rdb를 다른 곳에 복사해 두세요. 레플리카가 비어 있어도 이 파일에는 최신 데이터가 남아 있을 수 있고, 다음 전체 동기화 때 덮어쓰게 됩니다. 레플리카의 로그에 “Can't handle RDB format version” 오류가 있다면 마스터를 시작하지 말고, 레플리카를 마스터와 같은 버전으로 올려 이 파일로 재시작한 뒤 출력을 다시 붙여 넣으세요.`;
+
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =
   '실행 중인 레플리카마다 DBSIZE와 INFO replication 결과를 확인하세요. 모두 비어 있거나 크게 뒤처져 있다면 승격하지 말고 마스터를 기존 데이터 파일로 시작하세요. 데이터가 있다면 slave_repl_offset 값이 가장 큰 레플리카부터 승격하세요.';

@@ -39,7 +39,7 @@ export function textOf(value: unknown): string | null {
 }
 
 const one =
-  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|heir|for|with|whom|name|client|otherClient|answeredBy|command|undeleted)$/;
+  /^(?:about|node|master|replica|owner|peer|address|sentinel|key|error|candidate|heir|for|with|whom|name|client|otherClient|answeredBy|command|undeleted|fullest)$/;
 const oneOrMany = /^(?:who|from|to|by)$/;
 /** Where only words of ours will do. */
 const ours: Readonly<Record<string, string | readonly string[]>> = {
@@ -80,6 +80,8 @@ const anything = (
         if (key === 'unreadable') return { format: figure, dropped: true };
         if (key === 'inherited') return { count: figure, slot: figure, how: 'importing', other: name };
         if (key === 'newOwner') return { name, id: name };
+        if (key === 'keyCounts') return [{ name, keys: figure }];
+        if (key === 'mayHoldCopy' || key === 'demoted') return [name];
         if (key === 'ballot') return { have: figure, need: figure };
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];

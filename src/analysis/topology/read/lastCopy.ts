@@ -56,9 +56,10 @@ export function withKeyCounts(
   found: readonly Finding[],
 ): readonly Server[] {
   const data = dataIn(placed, found);
+  const hasRivals = servers.filter(({ role }) => role === 'master').length > 1;
   return servers.map((server, index) => {
     const own = data.get(index);
-    const isWanted = server.role === 'replica' || deployment !== 'replication';
+    const isWanted = server.role === 'replica' || deployment !== 'replication' || hasRivals;
     if (!own || !isWanted || own.fields.get('loading') === '1') return server;
     const keys = [...own.keys.values()].reduce((sum, count) => sum + count, 0);
     const isCounted = keys > 0 || own.isWhole || (deployment === 'cluster' && own.keys.has(0));

@@ -120,9 +120,35 @@ export function rivalsIn({ model }: Facts): readonly string[] {
 }
 
 export const twoMasters: Rule = (facts) => {
+  const { model, layout, reported, runs } = facts;
   const masters = facts.isCluster ? [] : rivalsIn(facts);
-  const alone = masters.filter((name) => heirsOf(facts, name).length === 0);
-  return masters.length > 0 ? [{ type: 'twoMasters', severity: 'down', masters, alone, mend: [] }] : [];
+  if (masters.length === 0) return [];
+  const keysOf = (name: string): number | undefined => reported.get(name)?.usage?.keys;
+  const counts = masters.flatMap((name) => {
+    const keys = keysOf(name);
+    return keys === undefined ? [] : { name, keys };
+  });
+  const mayHaveMore = (name: string): boolean =>
+    counts.length > 0 &&
+    masters.some((other) => other !== name && (keysOf(name) ?? Infinity) > (keysOf(other) ?? 0));
+  const hasGuessedReplica = masters
+    .flatMap((name) => heirsOf(facts, name))
+    .some(({ name }) => !reported.get(name)?.ip && !reported.get(name)?.hostname);
+  const alone = hasGuessedReplica
+    ? []
+    : masters.filter((name) => heirsOf(facts, name).length === 0 && !mayHaveMore(name));
+  const named = model.topology.watched?.master ?? '';
+  const isWatched = masters.includes(named) && [...layout.voters].some(runs);
+  const demoted = isWatched ? masters.filter((name) => name !== named && keysOf(name) !== 0) : [];
+  const [fullest] = counts
+    .filter(({ name, keys }) => demoted.includes(name) && keys > (keysOf(named) ?? Infinity))
+    .toSorted((a, b) => b.keys - a.keys);
+  const known = {
+    ...(counts.length > 0 && { keyCounts: counts }),
+    ...(demoted.length > 0 && { demoted }),
+    ...(fullest && { fullest: fullest.name }),
+  };
+  return [{ type: 'twoMasters', severity: 'down', masters, alone, ...known, mend: [] }];
 };
 
 /** No other finding says what these do, so they are listed whatever the verdict is. */

@@ -1,5 +1,6 @@
 // The rule about atomic slot migrations, and which remedies wait while one runs.
 // Source: src/engine/SPEC.md (A). Boundary: the words are in src/i18n.
+import { lacksAtomicMigration } from '../../audit/copying';
 import type { Finding } from '../findingsData';
 import { underWayIn } from '../migration';
 import type { Facts, Rule } from './rules';
@@ -9,13 +10,16 @@ const questions = {
   target: ['CLUSTER', 'MIGRATION', 'STATUS', 'ALL'],
 };
 
-export const slotMigrations: Rule = ({ model, runs }) =>
+export const slotMigrations: Rule = ({ model, runs, reported }) =>
   (model.topology.migrations ?? []).map((migration) => {
     const { starter, from, to, state } = migration;
     const ends = starter === 'source' ? [from, to] : [to, from];
     const on = ends.find((name) => name !== null && runs(name)) ?? null;
     const mend = state === 'failed' ? [] : [{ on, argv: questions[starter] }];
-    return { type: 'slotMigration', severity: 'hint', ...migration, mend };
+    const source = reported.get(from ?? '');
+    const isHopeless = state === 'retrying' && source !== undefined && lacksAtomicMigration(model, source);
+    const tooOld = isHopeless && ({ isSourceTooOld: true, mend: [] } as const);
+    return { type: 'slotMigration', severity: 'hint', ...migration, mend, ...tooOld };
   });
 
 /** Their remedies change a role or a slot, or restart a server. That ends a migration, or is refused during one. */

@@ -5,6 +5,7 @@ import { showsData } from '../../audit/health';
 import { firstChoices } from '../../audit/heirs';
 import type { Finding, PromotionCheck, Step } from '../findingsData';
 import type { Server } from '../topology';
+import { mayBeOlder } from './copies';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
 import type { Facts } from './rules';
 
@@ -28,6 +29,13 @@ function commandOf(finding: Lost, facts: Facts): string | null {
 }
 
 const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
+
+/** R27. A dead master may have been the first server to be upgraded. */
+function mayHoldCopyOf(facts: Facts, replica: string, master: string): boolean {
+  const [copy, source] = [facts.reported.get(replica), facts.reported.get(master)];
+  if ((copy?.usage?.keys ?? 0) > 0) return false;
+  return mayBeOlder(facts, replica, master) || (isEmpty(copy) && !(copy?.version && source?.version));
+}
 
 function isProven(facts: Facts, heir: string, rivals: readonly string[], master: string): boolean {
   const { reported } = facts;
@@ -72,10 +80,12 @@ export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
   const rivals = replicas.filter((name) => !facts.model.mayBeEmpty.includes(name));
   if (isProven(facts, heir, rivals, master)) return finding;
   const areEmpty = replicas.every((name) => isEmpty(facts.reported.get(name)));
+  const mayHoldCopy = replicas.filter((name) => mayHoldCopyOf(facts, name, master));
   const check: PromotionCheck = {
     command,
     replicas,
     areEmpty,
+    ...(mayHoldCopy.length > 0 && { mayHoldCopy }),
     masterOffset: facts.reported.get(master)?.offset || null,
     needsVotes: finding.type === 'lostAddress' && !canElect(facts),
   };

@@ -115,7 +115,7 @@ function outOfSync(facts: Facts, areOlder: boolean): readonly Finding[] {
   const isWatched = facts.model.config.deployment === 'sentinel';
   const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
   const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
-  const older = areOlder && ({ areOlder, severity: 'risk' } as const);
+  const older = areOlder && ({ areOlder, severity: 'risk', isCluster: facts.isCluster } as const);
   return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, ...older, mend: [] }] : [];
 }
 
