@@ -35,3 +35,17 @@ test('a replica says in its details why it does not take over', async ({ page })
   await expect(page.locator('.why-conditions')).toContainText('미충족');
   await expect(page.locator('.why-conditions')).toContainText('n1');
 });
+
+test('a chain folds the attempts at a full copy, and ends with what the scenario did', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&autoplay=no&t=10s');
+  await page
+    .getByRole('button', { name: /n1 cannot read the full copy/ })
+    .first()
+    .press('Enter');
+  await page
+    .getByRole('button', { name: /^Why\? n1 has dropped its data/ })
+    .last()
+    .press('Enter');
+  await expect(steps(page).last()).toContainText('scenario restarted n1');
+  expect(await steps(page).count()).toBeLessThan(5);
+});

@@ -1,11 +1,11 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
 import type { NodeView, Note, RunInfo } from '../../run';
-import { scriptOf } from '../../offers/guide';
 import type { Chapter } from './chapter';
 import { withCourses } from './course';
 import { withEnd } from './ends';
 import { gather } from './gather';
 import { withRemoval } from './removal';
+import { scriptedIn } from './scripted';
 import { summarize } from './summarize';
 import { timeOf } from './time';
 
@@ -15,9 +15,9 @@ const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
 export function chaptersOf(
   notes: readonly Note[],
-  { preset, setUp = [] }: Pick<RunInfo, 'preset' | 'setUp'>,
+  run: Pick<RunInfo, 'preset' | 'setUp'>,
 ): readonly Chapter[] {
-  const scripted = new Set([...scriptOf(preset), ...setUp]);
+  const scripted = scriptedIn(run);
   const chapters = gather(notes, scripted).flatMap((gathered) => {
     const summary = summarize(gathered, scripted);
     const { type, notes: own } = gathered;

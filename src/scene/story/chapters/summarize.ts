@@ -1,6 +1,6 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
 // The page gets only some notes of a kind (worker/story.ts), so totals come from a note's context, never from counting.
-import type { By, ChapterSummary, Side } from '../../../i18n/chapters';
+import type { ChapterSummary, Side } from '../../../i18n/chapters';
 import { commandText, replyText } from '../../../i18n/wire';
 import type { Note } from '../../run';
 import { all, distinct, has, processesOf } from './chapter';
@@ -8,13 +8,10 @@ import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
 import { claimed } from './slotClaim';
 import { timeOf } from './time';
-import { isAction } from '../../../engine/actions/notes';
 import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
 import { isVersion, versionName } from '../../../engine/versions';
 import { migration } from './migration';
-
-const byWhom = (note: Note, scripted: ReadonlySet<number>): By =>
-  'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
+import { byWhom, isOfScenario } from './scripted';
 
 const action: Summarize<'action'> = (chapter, scripted) => {
   const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
@@ -165,7 +162,7 @@ const summarizers: Summarizers<NotedType> = {
   did: (chapter, scripted) => {
     const [end] = all(chapter, 'operatorDone');
     const [note] = chapter.notes;
-    const isScripted = isAction(note) && byWhom(note, scripted) === 'world';
+    const isScripted = isOfScenario(note, scripted);
     return { outcome: end ? (end.ok ? 'finished' : 'failed') : null, ...(isScripted && { isScripted }) };
   },
   loaded: (chapter) => {

@@ -1,7 +1,6 @@
 // One note of an opened chapter, in words. "Why?" opens the chain of causes. A click marks the processes that took part.
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
-import { whoOf } from '../../../i18n/who';
 import { noteByNumber } from '../../store';
 import { part } from '../../ui/part';
 import { useRunStores } from '../../ui/runStores';
@@ -10,6 +9,7 @@ import { useWords } from '../../ui/words';
 import { endsHere, isHindered } from '../../../scene/story/rows';
 import type { Row } from '../../../scene/story/rows';
 import { showParticipants } from './highlight';
+import { useWho } from './useWho';
 
 const Why = part(() => import('./why').then((parts) => parts.Why));
 
@@ -24,7 +24,7 @@ export const NoteRow = memo(function NoteRow({
   const stores = useRunStores();
   const [asked, setAsked] = useState(false);
   const answer = useId();
-  const who = whoOf(words, note);
+  const who = useWho(note);
   const text = noteText(words, note);
   const whole = words.whole(who, plain(text));
   const why = words.labels.story[isHindered(note) ? 'whyNot' : 'why'];

@@ -1,17 +1,25 @@
 // One note within an answer, as a button that marks the processes that took part.
 import { noteText, plain, stamp } from '../../../../i18n';
-import { whoOf } from '../../../../i18n/who';
 import type { Note } from '../../../store';
 import { useRunState, useRunStores } from '../../../ui/runStores';
 import { useWords } from '../../../ui/words';
 import { showParticipants } from '../highlight';
+import { useWho } from '../useWho';
 
 /** `among` are the notes in which its causes are looked up. */
-export function Step({ note, among }: { readonly note: Note; readonly among: readonly Note[] }) {
+export function Step({
+  note,
+  among,
+  times = 1,
+}: {
+  readonly note: Note;
+  readonly among: readonly Note[];
+  readonly times?: number;
+}) {
   const words = useWords();
   const stores = useRunStores();
   const isChosen = useRunState((state) => state.highlight?.note === note.n);
-  const who = whoOf(words, note);
+  const who = useWho(note);
   return (
     <button
       type="button"
@@ -22,6 +30,7 @@ export function Step({ note, among }: { readonly note: Note; readonly among: rea
     >
       <span className="muted">{stamp(note.at)}</span> <b>{words.subject(who)}</b>{' '}
       {plain(noteText(words, note))}
+      {times > 1 && <span className="muted"> ×{words.number(times)}</span>}
     </button>
   );
 }

@@ -5,6 +5,7 @@ import type { WhyTexts } from '../../../../i18n';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
+import { stepsOf } from '../../../../scene/story/retries';
 import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
 import { Step } from './Step';
@@ -17,20 +18,16 @@ const all = ({ note, because }: Cause): readonly Note[] => [note, ...because.fla
 
 /** The main chain of causes from `cause` on, with other causes of a step below it. */
 function Line({ cause, among }: { readonly cause: Cause; readonly among: readonly Note[] }) {
-  const [next, ...besides] = cause.because;
-  return (
-    <>
-      <li>
-        <Step note={cause.note} among={among} />
-        {besides.map((other) => (
-          <ol key={other.note.n} className="why-beside">
-            <Line cause={other} among={among} />
-          </ol>
-        ))}
-      </li>
-      {next && <Line cause={next} among={among} />}
-    </>
-  );
+  return stepsOf(cause).map(({ note, besides, times }) => (
+    <li key={note.n}>
+      <Step note={note} among={among} times={times} />
+      {besides.map((other) => (
+        <ol key={other.note.n} className="why-beside">
+          <Line cause={other} among={among} />
+        </ol>
+      ))}
+    </li>
+  ));
 }
 
 const lastOf = ({ note, because: [next] }: Cause): Note => (next ? lastOf(next) : note);
