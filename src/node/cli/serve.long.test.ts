@@ -2,16 +2,18 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { freePorts } from '../bridge/testdata/testing';
-import { hasSignals } from './testdata/program';
+import { hasSignals, tempFolder } from './testdata/program';
 
 /** Where there are no signals, the process is ended without an exit code. */
 const AFTER_CTRL_C = hasSignals ? 0 : null;
+const folder = tempFolder();
 const root = join(import.meta.dirname, '../../..');
 
 interface Program {
@@ -69,6 +71,23 @@ test(
     const gone = connect(port, '127.0.0.1');
     const [error] = (await once(gone, 'error')) as [NodeJS.ErrnoException];
     expect(error.code).toBe('ECONNREFUSED');
+  },
+);
+
+test(
+  'the ready line has the lowest and the highest port of listed servers',
+  { timeout: 60_000 },
+  async () => {
+    const file = join(folder, 'servers.txt');
+    writeFileSync(
+      file,
+      'cluster seed=7\nserver z 10.0.0.1:6379 slots=0-16383\nserver m 10.0.0.2:6379 master=z\nserver a 10.0.0.3:6379 master=z\n',
+    );
+    const port = await freePorts();
+    const { child, said, ended } = hashslot('--servers', file, '--port', port, '--control', port + 15);
+    expect(await said).toContain(`ready 127.0.0.1:${port}-${port + 2} `);
+    child.kill('SIGINT');
+    await ended;
   },
 );
 
