@@ -1,6 +1,7 @@
 // An action applies to both compared worlds, so an offer's text answers for both.
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
+import type { Instant } from '../../engine/record';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
 import type { ServerView } from '../run';
@@ -52,4 +53,21 @@ test('commands that are no offer in the other world are not known to be safe the
 test('a fault has no warning, whatever the other world is like', () => {
   expect(text('kill', 'n1', [healthy, dead])).toBe('Kill n1');
   expect(text('freeze', 'n1', [healthy, dead])).toBe('Freeze n1');
+});
+
+test('an upgrade is judged as the version that the other cluster would get', () => {
+  const withDeadReplica = (version: string): OfferContext => {
+    const run = create({}, 1);
+    for (const id of ['n4', 'n5']) run.act({ type: 'kill', id });
+    run.act({ type: 'restart', id: 'n5', version });
+    run.runUntil(15_000_000 as Instant);
+    return offerContextOf({ ...run.survey(), run });
+  };
+  const [own, context] = [withDeadReplica('valkey-9.1'), withDeadReplica('redis-8.8')];
+  const node = own.nodes.find(({ name }) => name === 'n4') ?? expect.fail();
+  const upgrade = offersFor(node, own).find(({ kind }) => kind === 'restartAs') ?? expect.fail();
+  const compared = { own: 'A', other: 'B', context };
+  expect(offerText(upgrade, { ...own, compared }, english)).toContain('may lose data in B');
+  const told = { ...own, compared: { ...compared, version: 'redis-8.8' as const } };
+  expect(offerText(upgrade, told, english)).not.toContain('may lose');
 });

@@ -1,9 +1,10 @@
 // What the actions of an offer mean in another world: the offer there that has the same actions, if there is one. Pure.
 import { newcomerMeetings } from './clusterOffers';
-import type { Offer, OfferContext } from './offer';
+import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 import { curesIn, mendings } from './repairs';
 import { precautions, urgentRescues } from './rescues';
+import { withVersionFor } from './translation';
 
 /** The cheapest first: most offers are found in the menu of a node that they name. */
 function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
@@ -13,8 +14,10 @@ function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Of
     yield* offers(context);
 }
 
-export function counterpartOf(offer: Offer, context: OfferContext): Offer | null {
-  const actions = JSON.stringify(offer.actions);
+export function counterpartOf(offer: Offer, { context, version }: ComparedWorld): Offer | null {
+  const actions = JSON.stringify(
+    offer.actions.map((action) => (version ? withVersionFor(action, version) : action)),
+  );
   for (const each of offersAbout(offer, context))
     if (each.kind === offer.kind && JSON.stringify(each.actions) === actions) return each;
   return null;

@@ -1,5 +1,6 @@
 // What an offer is, and the questions about nodes that decide whether it is made. Pure.
 import type { Action, Duration } from '../../engine/record';
+import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../run';
@@ -27,7 +28,15 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   /** Their link is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
   /** While two worlds are compared, an action applies to both: their letters, and the other one's context. */
-  readonly compared?: { readonly own: string; readonly other: string; readonly context: OfferContext };
+  readonly compared?: ComparedWorld;
+}
+
+export interface ComparedWorld {
+  readonly own: string;
+  readonly other: string;
+  readonly context: OfferContext;
+  /** Of two clusters: the version that the other one has, or is upgraded to. */
+  readonly version?: Version;
 }
 
 /** Offers after which data in memory, or all data, is gone. They are red. */

@@ -3,7 +3,7 @@
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
 import { counterpartOf } from './counterpart';
 import { serverNamed } from './offer';
-import type { Offer, OfferContext } from './offer';
+import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { precautions } from './rescues';
 import { isSafe } from './safety';
 
@@ -20,9 +20,9 @@ function isFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
 }
 
 /** In the other world the same actions may be harmful, or no offer at all. A fault's name speaks only for a fault. */
-function warnsInOther(offer: Offer, isOwnFault: boolean, other: OfferContext): boolean {
+function warnsInOther(offer: Offer, isOwnFault: boolean, compared: ComparedWorld): boolean {
   if (faults.has(offer.kind)) return false;
-  const same = counterpartOf(offer, other);
+  const [same, other] = [counterpartOf(offer, compared), compared.context];
   if (!same) return !isOwnFault;
   return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
 }
@@ -32,7 +32,7 @@ export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts
   const { compared } = context;
   const isOwnFault = isFault(offer, context);
   const warns = !isOwnFault && !isSafe(offer, context);
-  if (compared && warns !== warnsInOther(offer, isOwnFault, compared.context))
+  if (compared && warns !== warnsInOther(offer, isOwnFault, compared))
     return texts.costlyIn(name, warns ? compared.own : compared.other);
   return warns ? texts.costly(name) : name;
 }

@@ -59,12 +59,17 @@ function translatedCommand(command: Command, own: Cluster, other: Cluster, at: n
   return operate(MOVE_SLOTS, from.name, slots, '--cluster-from', from.name, '--cluster-to', to.name);
 }
 
+/** A server starts as the version that its own cluster can have. */
+export function withVersionFor(action: Action, version: Version): Action {
+  if ((action.type !== 'restart' && action.type !== 'add') || !action.version) return action;
+  return canShareCluster([action.version, version]) ? action : { ...action, version };
+}
+
 /**
- * A server starts as the version that its own cluster can have. An atomic migration begins and is cancelled with that version's
+ * An atomic migration begins and is cancelled with that version's
  * command, or else moves key by key. `at` is the instant of an action that `own` has already had.
  */
 export function translated(action: Action, own: Cluster, other: Cluster, at = Infinity): Action {
   if (action.type === 'command') return translatedCommand(action, own, other, at);
-  if ((action.type !== 'restart' && action.type !== 'add') || !action.version) return action;
-  return canShareCluster([action.version, other.version]) ? action : { ...action, version: other.version };
+  return withVersionFor(action, other.version);
 }

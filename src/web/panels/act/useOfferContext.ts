@@ -1,7 +1,7 @@
 // The world from which a panel makes offers, with the one that it is compared with. It stays the same object until
 // something changes on which offers depend.
 import { useMemo } from 'react';
-import { beside, front, useStateOf, useStore } from '../../store';
+import { beside, controls, front, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';
 import type { OfferContext } from '../../../scene/offers/offer';
@@ -23,6 +23,8 @@ export function useOfferContext(): OfferContext {
   const context = useContextOf(isBeside ? front : beside);
   return useMemo(() => {
     const [own, other] = isBeside ? (['B', 'A'] as const) : (['A', 'B'] as const);
-    return comparing ? { ...mine, compared: { own, other, context } } : mine;
+    if (!comparing) return mine;
+    const version = controls.clusterIn(isBeside ? front : beside)?.version;
+    return { ...mine, compared: { own, other, context, ...(version && { version }) } };
   }, [mine, context, comparing, isBeside]);
 }
