@@ -38,9 +38,9 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
     ? `Do not start ${master} yet, and do not let it restart by itself: it has saved less than ${names(replicas)}, and a replica drops whatever its master lacks. Copy the data files. Start ${names(replicas)} first. Then paste new output with DBSIZE and INFO replication from there, to see how to promote it.`
     : `First copy the data files of ${names(replicas)}: a replica drops whatever its master lacks. If they are newer than those of ${master}, keep the master stopped, and start and promote that replica first.`;
 
-/** A replica that has never synced may still have loaded keys from its files. */
+/** A replica that has never synced may still have keys: in a copy that it cannot read, or loaded from its files. */
 export const countFirst = (replicas: string): string =>
-  `First copy the dump.rdb of ${replicas}: a replica that is older than its master may have a full copy there that it could not read, and loads it if restarted as the master’s version. Then run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
+  `${copyUnread(replicas)} If it does not, run DBSIZE on ${replicas}. If there are keys, a start of the master can wipe them: keep it stopped, and add that output to the text.`;
 
 /** R27. Before the start of a dead master whose replicas may have been emptied by a full copy. */
 export const copyUnread = (replicas: string): string =>

@@ -38,9 +38,9 @@ export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): strin
     ? `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. 저장된 데이터가 ${names(replicas)}보다 적은데, 레플리카는 마스터에 없는 데이터를 삭제합니다. 데이터 파일을 복사해 두고 ${names(replicas)}부터 시작하세요. 그 서버의 DBSIZE와 INFO replication 결과를 포함해 출력을 새로 붙여 넣으면 승격 방법을 안내합니다.`
     : `레플리카는 마스터에 없는 데이터를 삭제하므로 먼저 ${names(replicas)}의 데이터 파일을 복사해 두세요. 그 파일이 ${master}의 파일보다 최신이라면 마스터보다 그 레플리카를 먼저 시작해 승격하세요.`;
 
-/** A replica that has never synced may still have loaded keys from its files. */
+/** A replica that has never synced may still have keys: in a copy that it cannot read, or loaded from its files. */
 export const countFirst = (replicas: string): string =>
-  `먼저 ${replicas}의 dump.rdb를 복사해 두세요. 마스터보다 버전이 낮은 레플리카라면 읽지 못한 전체 복사본이 거기 남아 있을 수 있고, 마스터와 같은 버전으로 재시작하면 읽어 들입니다. 그다음 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
+  `${copyUnread(replicas)} 그 오류가 없다면 ${replicas}에서 DBSIZE를 확인하세요. 키가 있다면 마스터를 시작할 때 지워질 수 있으니, 시작하지 말고 그 출력을 추가하세요.`;
 
 /** R27. Before the start of a dead master whose replicas may have been emptied by a full copy. */
 export const copyUnread = (replicas: string): string =>
