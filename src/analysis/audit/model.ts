@@ -17,7 +17,7 @@ import { pastOf } from './past';
 import { placesOf } from './placement';
 import { settingsOf } from './settings';
 import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
-import { isLeftOut, versionsOf } from './versions';
+import { isLeftOut, sentinelVersionOf, versionsOf } from './versions';
 
 /** All that the rules need. */
 export interface Deployment extends Health {
@@ -95,9 +95,11 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
       ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
     };
   });
+  const sentinelVersion = sentinelVersionOf(topology) ?? versions.usual;
   const sentinels = members.sentinels.map((_, i) => ({
     name: sentinelName(i),
     ...places.get(sentinelName(i)),
+    ...(sentinelVersion !== versions.usual && { version: sentinelVersion }),
   }));
   const config = parseConfig({
     deployment,

@@ -6,6 +6,7 @@ import {
   isSimulated,
   nearestBeside,
   parseRelease,
+  traitsOf,
   versions,
 } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
@@ -16,7 +17,7 @@ import type { Members } from './members';
 import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
-  /** Of the sentinels, and of each server that is not in `own`. */
+  /** Of each server that is not in `own`, and of sentinels that have not told theirs. */
   readonly usual: Version;
   readonly own: ReadonlyMap<string, Version>;
 }
@@ -93,6 +94,14 @@ export function versionsOf(topology: Topology, { servers }: Members, gaps: Assum
     usual,
     own: new Map(servers.flatMap(({ name }, i) => (each[i] === usual ? [] : [[name, each[i] ?? usual]]))),
   };
+}
+
+/** Of sentinels that differ, the one counts that may refuse a forced failover (Q7). */
+export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version | undefined {
+  const told = sentinelReleases
+    .flatMap((text) => parseRelease(text) ?? [])
+    .map((one) => nearestBeside(one, []));
+  return told.find((version) => traitsOf({ version }).failoverMarksDown) ?? told[0];
 }
 
 /** Each alternative costs a model of its own. The rules of the versions differ only about slots that are being moved. */

@@ -46,6 +46,8 @@ export interface Topology {
   readonly earlier?: Earlier;
   /** Speaks for the servers without a `version`. */
   readonly versionSign?: VersionSign;
+  /** What the sentinels run, by their own INFO. */
+  readonly sentinelReleases?: readonly string[];
   readonly symptoms: readonly Symptom[];
   /** The provider that runs these servers, if names, ports or fields show one. */
   readonly managed: ManagedService | null;

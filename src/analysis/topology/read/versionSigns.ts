@@ -7,7 +7,7 @@ import { isOfSentinel, versionIn } from './infoFacts';
 import type { Line } from './lines';
 import { allOf } from './sighting';
 import type { Finding } from './sighting';
-import type { Server, SourceName, UnreadLine, VersionSign } from '../topology';
+import type { Server, SourceName, Topology, UnreadLine, VersionSign } from '../topology';
 
 const LONGEST = 400;
 const MOST = 1000;
@@ -74,15 +74,16 @@ export function versionSignIn(
   lines: readonly Line[],
   found: readonly Finding[],
   named: readonly Named[],
-): { readonly versionSign?: VersionSign } {
+): Pick<Topology, 'versionSign' | 'sentinelReleases'> {
   const has = (pattern: RegExp): boolean => lines.some(({ text }) => pattern.test(text.slice(0, LONGEST)));
   const hasRead = (wanted: SourceName): boolean =>
     allOf(found, 'source').some(({ source }) => source === wanted);
   const first = named.find(({ server }) => server === undefined);
   const settings = signOfSettings(found);
-  const [ofSentinel] = allOf(found, 'info').flatMap(
+  const sentinelReleases = allOf(found, 'info').flatMap(
     ({ info }) => (isOfSentinel(info) && versionIn(info)) || [],
   );
+  const [ofSentinel] = sentinelReleases;
   const signs: readonly (VersionSign | false | null | undefined)[] = [
     ofSentinel !== undefined && { by: 'program', release: ofSentinel },
     first && { by: first.by, release: first.release },
@@ -94,5 +95,5 @@ export function versionSignIn(
     has(/,shard-id=/) && { by: 'shardIds', release: '' },
   ];
   const versionSign = signs.find(Boolean);
-  return versionSign ? { versionSign } : {};
+  return { ...(versionSign && { versionSign }), ...(ofSentinel !== undefined && { sentinelReleases }) };
 }

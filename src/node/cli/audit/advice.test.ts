@@ -95,3 +95,15 @@ test('a move to a replaced target is opened again with its successor before its 
     '23092 MIGRATE 127.0.0.1 23095 ""',
   ]);
 });
+
+test('Valkey sentinels are not forced, although most servers that they watch run Redis', () => {
+  const todos = audit('sentinel-valkey-half-upgraded').todos.join(' ');
+  expect(todos).toContain('Do not have a Valkey sentinel force the failover');
+  expect(todos).toContain('REPLICAOF NO ONE to 21241');
+});
+
+test('an old replica is restarted from its unread copy before its dead master may start', () => {
+  expect(audit('old-replica-unread-copy').todos[0]).toMatch(
+    /RDB format version.*keep the master stopped, restart the replica from that file.*Otherwise start 21203/,
+  );
+});
