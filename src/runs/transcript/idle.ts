@@ -6,9 +6,11 @@ import { isIdleDirective } from '../../engine/directives';
 const lists =
   /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
 
-/** The text of a value without blanks: `save=3600,1,300,100`, and `save=no` for none. */
-export const textOf = (name: string, value: string): string =>
-  name === 'save' && value === 'no' ? '' : lists.test(name) ? value.replaceAll(',', ' ') : value;
+/** The text of a value without blanks: `save=3600,1,300,100`, and `save=no` for none. Two quotes are the empty value. */
+export function textOf(name: string, value: string): string {
+  if (value === '""' || value === "''" || (name === 'save' && value === 'no')) return '';
+  return lists.test(name) ? value.replaceAll(',', ' ') : value;
+}
 
 /** Whether `name=value` is such a parameter. */
 export function isIdlePair(pair: string): boolean {

@@ -245,3 +245,10 @@ describe('lines', () => {
     );
   });
 });
+
+test('two quotes are the empty value of a directive', () => {
+  const parametersOf = (line: string) => parseWorld(tokensOf(line)).config.parameters;
+  expect(parametersOf('standalone save=""')).toEqual({ save: '' });
+  expect(parametersOf(`standalone save='' requirepass=""`)).toEqual({ save: '', requirepass: '' });
+  expect(complaint('standalone appendonly=""')).toContain('appendonly');
+});
