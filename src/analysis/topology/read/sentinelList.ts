@@ -4,13 +4,18 @@ import { usableIn } from './errors';
 import type { Line } from './lines';
 import { allOf, firstLabel, isIp, isLocal, isMask } from './sighting';
 import type { Finding, Place } from './sighting';
+import { failedConnections } from './symptoms';
 import type { Sentinel, Symptom, Topology } from '../topology';
 import type { Group } from './watched';
 
 const MOST_UNLISTED = 99;
 const keyOf = ({ host, port }: Place): string => `${host} ${port}`;
 
-export function sentinelsOf(found: readonly Finding[], group: Group): readonly Sentinel[] {
+export function sentinelsOf(
+  found: readonly Finding[],
+  group: Group,
+  lines: readonly Line[],
+): readonly Sentinel[] {
   const { watched, watches } = group;
   const all = allOf(found, 'sentinel').filter(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
@@ -50,15 +55,37 @@ export function sentinelsOf(found: readonly Finding[], group: Group): readonly S
       .map((place) => [keyOf(place), place]),
   );
   const places = [...asked.values()];
-  const unlisted = Array.from({ length: missing }, (_, i) => ({
-    host: '',
-    port: 0,
-    ...places[i],
-    isDown: false,
-  }));
+  // The one that a list leaves out has printed it, and so runs.
+  const silent = listed.size > 0 ? 0 : missing - Math.max(1, places.length, askedIn(group).length);
+  const dead = refusingIn(lines, group)
+    .filter(({ host }) => isAllLocal || !isLocal(host))
+    .slice(0, Math.max(0, silent));
+  const unlisted = [
+    ...dead.map((place) => ({ ...place, isDown: true })),
+    ...Array.from({ length: missing - dead.length }, (_, i) => ({
+      host: '',
+      port: 0,
+      ...places[i],
+      isDown: false,
+    })),
+  ];
   return [...listed.values(), ...unlisted].map(({ host, port, isDown }) => {
     return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null };
   });
+}
+
+const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
+const LOOKED_AT = 500;
+
+/** The addresses that a command for sentinels could not connect to, and that have answered nothing. */
+function refusingIn(lines: readonly Line[], { watches }: Group): readonly Place[] {
+  const hasAnswered = ({ host, port }: Place): boolean =>
+    watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
+  const replies = lines.filter((_, at) =>
+    sentinelCommand.test(lines[at - 1]?.text.slice(0, LOOKED_AT) ?? ''),
+  );
+  const places = new Map(failedConnections(replies).map((place) => [keyOf(place), place]));
+  return [...places.values()].filter((place) => !hasAnswered(place));
 }
 
 type Watches = Group['watches'];
@@ -96,8 +123,9 @@ export const loneLeaders = (group: Group): readonly Symptom[] =>
 export function whetherHeard(
   { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Finding[] },
   group: Group,
-  count: number,
+  sentinels: readonly Sentinel[],
 ): Pick<Topology, 'areSentinelsHeard'> {
+  const count = sentinels.filter(({ isDown }) => !isDown).length;
   const replies = Math.max(askedIn(group).length, Number(group.watches.some(({ self }) => !self)));
   if (count > 0 && (replies >= count || usableIn(lines, group.watched) >= count))
     return { areSentinelsHeard: true };

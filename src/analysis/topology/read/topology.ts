@@ -112,7 +112,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const named = namedVersions(lines, locate);
   const listed = withImages(serversOf(merged, facts, serverPods, silent), named);
   const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
-  const sentinels = sentinelsOf(found, group);
+  const sentinels = sentinelsOf(found, group, lines);
   const sentinelPods = podsOfSentinels(sentinels, pods, group);
   const master = watchedMaster(group, merged, servers);
   const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
@@ -122,7 +122,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
     watched: group.watched && { ...group.watched, master },
   };
-  const unread = unreadLines(lines, withoutReported(found, lines), [...merged.contrary, ...facts.contrary]);
+  const unread = unreadLines(lines, withoutUsed(found, lines), [...merged.contrary, ...facts.contrary]);
   const moved = partition ? movedPods(witnesses) : [];
   const unusedPods = ignoredPods(pods, [...serverPods, ...sentinelPods, ...moved]);
   const known = {
@@ -132,7 +132,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
     clusterState: clusterStateIn(infos, servers),
     ...(partition && { partition }),
     ...migrationsIn(found, servers),
-    ...whetherHeard({ lines, found }, group, sentinels.length),
+    ...whetherHeard({ lines, found }, group, sentinels),
     ...versionSignIn(lines, found, named),
     managed: managedBy(found, merged.servers),
     ignored: eachOnce([...group.ignored, ...strangers, ...unusedPods, ...ignoredIn(found), ...facts.ignored]),
@@ -146,6 +146,12 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const more = { servers: withKeyCounts(known, facts, found), ...earlierIn(found, lines, unlisted.sources) };
   symptoms.push(...lastCopiesIn(known, facts, found));
   return withHazards({ ...known, ...more, symptoms }, { ...evidence, infos: facts.infos });
+}
+
+/** A failed connection shows that a process is dead, or is a symptom. */
+function withoutUsed(found: readonly Finding[], lines: readonly Line[]): readonly Finding[] {
+  const failed = new Set(failedConnections(lines).map(({ line }) => line));
+  return withoutReported(found, lines).filter((one) => one.type !== 'unread' || !failed.has(one.line));
 }
 
 function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
