@@ -11,7 +11,14 @@ import {
   wouldEvict,
 } from '../server/config/parameters';
 import type { Parameters } from '../server/config/parameters';
-import { BAD_DIRECTIVE, BAD_USER, hasParameter, knowsDatabaseRule, userLineOf } from '../server/config/file';
+import {
+  BAD_DIRECTIVE,
+  BAD_USER,
+  hashOf,
+  hasParameter,
+  knowsDatabaseRule,
+  userLineOf,
+} from '../server/config/file';
 import { readUnsimulated, unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
 import { confPathOf, fatal, flagsText, confLinesOf, readConfFile, unresolved } from './confLines';
@@ -43,6 +50,8 @@ interface Reading {
   readonly parameters: Parameters;
   readonly kept: Record<string, string> & { dir: string };
   readonly sentinelLines: ConfLine[];
+  /** Of the password in the line of the default user. That line outweighs requirepass. */
+  userHash: string;
   hasSave: boolean;
   includes: number;
 }
@@ -84,11 +93,17 @@ export function readSettings(files: Files, launch: Launch): Settings | Failure {
     parameters,
     kept,
     sentinelLines: [],
+    userHash: '',
     hasSave: false,
     includes: 0,
   };
   const wrong = readText(reading, `${text}\n${flagsText(argv.slice(confPath === null ? 0 : 1))}`);
   if (wrong) return wrong;
+  if (reading.userHash !== '' && reading.userHash !== hashOf(parameters.requirepass))
+    return fatal(
+      launch,
+      notSimulated('the line of the default user has another password than requirepass').objection,
+    );
   if (parameters['cluster-enabled'] && parameters.replicaof !== '')
     return fatal(launch, 'replicaof directive not allowed in cluster mode');
   if (wouldEvict(parameters.maxmemory, parameters['maxmemory-policy']))
@@ -136,7 +151,9 @@ function readLine(reading: Reading, words: readonly string[], line: ConfLine): F
     reading.sentinelLines.push(line);
     return reading.isSentinel ? null : 'sentinel directive while not in sentinel mode';
   }
-  const writer = versions.find((version) => userLineOf(version) === [name, ...values].join(' '));
+  const hash = values.find((word) => /^#[\da-f]{64}$/.test(word)) ?? '';
+  const writer = versions.find((version) => userLineOf(version, hash) === [name, ...values].join(' '));
+  if (writer) reading.userHash = hash;
   if (writer) return knowsDatabaseRule(writer) && !knowsDatabaseRule(reading.version) ? BAD_USER : null;
   if (['user', 'loadmodule', 'rename-command'].includes(name)) return notSimulated().objection;
   if (name === 'include') return BAD_DIRECTIVE;

@@ -14,7 +14,7 @@ import type { SentinelProcess } from '../../sentinel';
 import { rewritten } from '../../sentinel/rewrite';
 import type { Setting } from '../../sentinel/rewrite';
 import type { Parameters, ServerProcess } from '../../server';
-import { knowsDatabaseRule, userLineOf } from '../../server/config/file';
+import { hashOf, knowsDatabaseRule, userLineOf } from '../../server/config/file';
 import { defaultsOf, definitionsOf, printValue } from '../../server/config/parameters';
 import { createDatabase, keysIn } from '../../server/keyspace/dataset';
 import { diskAt } from '../../server/persistence/disk';
@@ -110,11 +110,10 @@ function rewriteConf(files: Files, { confPath, version }: Settings, parameters: 
     option,
     line: lineOf(option, value),
   }));
-  // U5. Only the line that another version refuses. With a password it would have that password's hash.
-  const user =
-    knowsDatabaseRule(version) && parameters.requirepass === ''
-      ? [{ option: 'user', line: userLineOf(version) }]
-      : [];
+  // U5. Only the line that another version refuses.
+  const user = knowsDatabaseRule(version)
+    ? [{ option: 'user', line: userLineOf(version, hashOf(parameters.requirepass)) }]
+    : [];
   const old = readFile(files, confPath);
   writeFile(
     files,

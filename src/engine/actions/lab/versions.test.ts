@@ -58,3 +58,19 @@ test('[L5] with shutdown-on-sigterm failover, kill hands the slots to the replic
   shell.paste("valkey-cli -p 7000 set b 1; sleep 1; pkill -f ':7000'; sleep 1");
   expect(shell.paste('pgrep valkey | wc -l; valkey-cli -p 7003 get b')).toBe('3\n"1"');
 });
+
+test('[U5] Valkey rewrites the default user with the hash of its password, and Redis refuses that line', () => {
+  const shell = labOf('valkey-9.1');
+  const [start, cli] = ['valkey-server ./a.conf --daemonize yes', 'valkey-cli -a secret --no-auth-warning'];
+  const hash = '2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b';
+  const line = `user default on sanitize-payload #${hash} ~* &* alldbs +@all`;
+  shell.paste(`echo 'requirepass secret' > a.conf; ${start}; ${cli} config rewrite; ${cli} config rewrite`);
+  expect(shell.paste('grep alldbs a.conf')).toBe(line);
+  shell.paste(`pkill valkey; sleep 1; ${start}`);
+  expect(shell.paste(`${cli} ping`)).toBe('PONG');
+  shell.paste('pkill valkey; sleep 1');
+  expect(shell.run.act({ type: 'restart', id: '6379', version: 'redis-7.0' })?.about).toContain(
+    "Error in user declaration '~*'",
+  );
+  expect(shell.paste(`${start} --requirepass other`)).toContain('not simulated');
+});

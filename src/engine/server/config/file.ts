@@ -12,6 +12,7 @@ import {
   printValue,
   readParameter,
 } from './parameters';
+import { sha256 } from './sha256';
 import { readUnsimulated, unsimulatedValue } from './unsimulated';
 
 export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
@@ -45,9 +46,14 @@ interface Written {
 
 export const BAD_USER = "Error in user declaration '~*': Syntax error";
 
-/** X4. The line for the default user, if that has no password. */
-export const userLineOf = (version: Version): string =>
-  `user default on nopass ${traitsOf({ version }).defaultUserRules}`;
+/** How the line of a user names its password; '' for none. */
+export const hashOf = (password: string): string => (password === '' ? '' : `#${sha256(password)}`);
+
+/** X4. The line for the default user. */
+export function userLineOf(version: Version, hash = ''): string {
+  const rules = traitsOf({ version }).defaultUserRules;
+  return `user default on ${hash === '' ? `nopass ${rules}` : rules.replace('~*', `${hash} ~*`)}`;
+}
 
 /** U5. Whether a version writes and reads the rule `alldbs` of a user. */
 export const knowsDatabaseRule = (version: Version): boolean => userLineOf(version).includes(' alldbs ');
@@ -77,7 +83,9 @@ export function whyUnreadable(
   });
   const read = lines.filter(([name, text]) => !isObjection(readDirective(name, text, version)));
   const badUser =
-    hasDatabaseRule && !knowsDatabaseRule(next) ? `'${userLineOf(version)}': ${BAD_USER}` : null;
+    hasDatabaseRule && !knowsDatabaseRule(next)
+      ? `'${userLineOf(version, hashOf(parameters.requirepass))}': ${BAD_USER}`
+      : null;
   return badLineOf(Object.fromEntries(read), next) ?? badUser;
 }
 
