@@ -172,3 +172,14 @@ test('a Redis target that names the owner has only begun the move', () => {
   expect(audited(view(2, COMING)).verdict.type).toBe('fatal');
   expect(audited(view(2, COMING), view(1)).verdict.type).toBe('fatal');
 });
+
+test('[M8] where the heir of a source would have its mark, a Valkey target has only begun the move', () => {
+  const { verdict, model } = audited(VALKEY, view(2, COMING), view(1));
+  expect(verdict.type).toBe('fatal');
+  const moves = findingsOf(model).filter((one) => one.type === 'openSlots');
+  expect(moves.map(({ severity, stranded }) => [severity, stranded])).toEqual([['risk', undefined]]);
+});
+
+test('no text shows whether keys have moved, so the verdict says how to count them', () => {
+  expect(audited(rewritten).line).toMatch(/If keys have moved.*CLUSTER COUNTKEYSINSLOT 7365 on 21213/);
+});

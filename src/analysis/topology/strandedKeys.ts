@@ -50,6 +50,18 @@ function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: To
   });
 }
 
+/** M8. Whoever had the slots of this owner before it would have left it the mark of a move, as far as the versions tell. */
+function inheritsMarks(owner: Server | undefined, { servers }: Topology): boolean {
+  const lacksMarks = ({ version }: Server): boolean =>
+    version !== null && !traitsOf({ version: versionFor(version) }).replicatesOpenSlots;
+  const mayHaveOwned = (one: Server): boolean =>
+    one === owner || one.master === owner?.name || (one.role === 'master' && one.slots.length === 0);
+  const isMixed = servers.some(lacksMarks);
+  return !servers
+    .filter(mayHaveOwned)
+    .some((one) => lacksMarks(one) || (one.version === null && (isMixed || one.state !== 'ok')));
+}
+
 /** `heard` are the ids of the nodes whose own line is in the text. Only that line shows a node's marks. */
 export function strandedKeysIn(
   topology: Topology,
@@ -68,7 +80,8 @@ export function strandedKeysIn(
   };
   return topology.servers.flatMap((server) => {
     const unanswered = unansweredSlotsOf(server, ownerOf, topology);
-    const stranded = [...strandedSlotsOf(server, ownerOf), ...unanswered.filter(isHeard)];
+    const unmarked = unanswered.filter((slot) => isHeard(slot) && !inheritsMarks(ownerOf(slot), topology));
+    const stranded = [...strandedSlotsOf(server, ownerOf), ...unmarked];
     const unsure = unanswered.filter((slot) => !isHeard(slot));
     return [
       ...symptomOf('strandedKeys', server.name, stranded),

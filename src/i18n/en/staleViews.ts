@@ -14,7 +14,7 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
   if (kind === 'strandedKeys')
     return [
       `${name} imports ${slots(sign)} without the owner taking part, as after a failover of the source`,
-      'The owner does not know about the move, so clients do not find the keys that have moved. Do not run redis-cli --cluster fix: it can delete the others.',
+      `If keys have moved already, clients do not find them: CLUSTER COUNTKEYSINSLOT ${parseInt(sign, 10)} on ${name} counts them. Do not run redis-cli --cluster fix: it can delete the others.`,
     ];
   if (kind === 'unheardSource')
     return [

@@ -12,7 +12,7 @@ export function disagreementText(symptom: Sign): readonly [shown: string, todo: 
   if (kind === 'strandedKeys')
     return [
       `${name} 노드가 현재 소유자 모르게 ${sign}번 슬롯을 가져오는 상태로 남아 있습니다`,
-      '주로 원본 노드가 페일오버된 뒤에 생깁니다. 현재 소유자에는 이동 상태가 없어 클라이언트가 이미 옮긴 키를 찾지 못합니다. redis-cli --cluster fix는 나머지 키를 삭제할 수 있으니 실행하지 마세요.',
+      `주로 원본 노드가 페일오버된 뒤에 생깁니다. 이미 옮긴 키가 있다면 클라이언트가 찾지 못합니다. 그 수는 ${name}에서 CLUSTER COUNTKEYSINSLOT ${parseInt(sign, 10)} 명령으로 확인하세요. redis-cli --cluster fix는 나머지 키를 삭제할 수 있으니 실행하지 마세요.`,
     ];
   if (kind === 'unheardSource')
     return [
