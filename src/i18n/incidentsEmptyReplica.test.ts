@@ -123,3 +123,19 @@ test('the keys of its master decide, since the sentinels may still list its old 
   expect(watchedRule(lagging, '21221', '21220')).toBe('emptyHeir');
   expect(watchedRule(watched.replace(/^db0:.*\n/gm, ''), '21221', '21220')).toBe('open');
 });
+
+test('with only an emptied replica left, sentinels are kept from a failover, and not asked for one', () => {
+  const text = watched
+    .replaceAll(/^\$ .* 2122[01] info\n[^$]*/gm, '')
+    .replaceAll('flags\nmaster', 'flags\ns_down,o_down,master')
+    .replace(/(?<=name\n127.0.0.1:21220\n(?:.*\n){6}flags\n)slave/, 's_down,slave');
+  const adviceFor = (pasted: string) => {
+    const found = findingsOf(audited(pasted).model);
+    const todo = found.map((one) => findingText(words, one).todo).join(' ');
+    expect(todo).toMatch(/21222 has no keys.*start 21221 with its files/);
+    expect(todo).not.toContain('SENTINEL FAILOVER');
+    return found.flatMap(({ mend }) => mend.map(({ on, argv }) => `${on}> ${argv.join(' ')}`));
+  };
+  expect(adviceFor(text)).toEqual(['21222> CONFIG SET replica-priority 0']);
+  expect(adviceFor(text.replaceAll(/(?<=slave_priority:|slave-priority\n)100/g, '0'))).toEqual([]);
+});

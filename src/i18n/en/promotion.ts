@@ -59,10 +59,18 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
       ? `look for the data of ${master} on its disk or in a backup`
       : `start ${master} with its files`;
   const unread = mayHoldCopy && copyUnread(names(mayHoldCopy));
-  if (check.areEmpty)
+  if (check.areEmpty) {
+    const useless = `${names(replicas)} ${isOne ? 'has' : 'have'} no keys, so a promotion brings back none of the data.`;
+    const last = command.startsWith('SENTINEL')
+      ? `starting ${master} without it`
+      : `${command} on ${replicas[0]}`;
+    const steps = `${unread ? `${unread} Otherwise first` : 'First'} ${restore}. Only if the data is lost for good, ${last} restores the service, empty.`;
+    if (finding.mend.length === 0) return { todo: `${useless} ${steps}` };
     return {
-      todo: `${names(replicas)} ${isOne ? 'has' : 'have'} no keys, so a promotion brings back none of the data. ${unread ? `${unread} Otherwise first` : 'First'} ${restore}. Only if the data is lost for good, ${command} on ${command.startsWith('SENTINEL') ? 'a sentinel' : replicas[0]} restores the service, empty.`,
+      todo: `${useless} Keep the sentinels from promoting an empty replica now: ${master} would copy it, and delete its own keys.`,
+      afterwards: `Copy the data files of ${master}, and check that the sentinels still name it as the master. ${steps} Set replica-priority back once a replica is in sync.`,
     };
+  }
   const isManual = command.startsWith('REPLICAOF');
   const reached = masterOffset === null ? '' : ` (${master} was at offset ${masterOffset})`;
   return {

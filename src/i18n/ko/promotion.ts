@@ -59,10 +59,18 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
       ? `디스크나 백업에서 ${master}의 데이터를 찾으세요.`
       : `${josa(master, '을/를')} 기존 데이터 파일로 시작하세요.`;
   const unread = mayHoldCopy && copyUnread(names(mayHoldCopy));
-  if (check.areEmpty)
+  if (check.areEmpty) {
+    const useless = `${names(replicas)}에는 키가 없어 승격해도 데이터가 돌아오지 않습니다.`;
+    const last = command.startsWith('SENTINEL')
+      ? `${josa(master, '을/를')} 데이터 없이 시작하세요.`
+      : `${replicas[0]}에서 ${command} 명령을 실행하세요.`;
+    const steps = `${unread ? `${unread} 그 오류가 없다면 ` : ''}먼저 ${restore} 데이터를 복구할 수 없을 때만 ${last} 빈 상태로 서비스가 재개됩니다.`;
+    if (finding.mend.length === 0) return { todo: `${useless} ${steps}` };
     return {
-      todo: `${names(replicas)}에는 키가 없어 승격해도 데이터가 돌아오지 않습니다. ${unread ? `${unread} 그 오류가 없다면 ` : ''}먼저 ${restore} 데이터를 복구할 수 없을 때만 ${command.startsWith('SENTINEL') ? '센티널' : replicas[0]}에서 ${command} 명령을 실행하세요. 빈 상태로 서비스가 재개됩니다.`,
+      todo: `${useless} 센티널이 빈 레플리카를 승격하지 못하게 지금 막으세요. 승격되면 ${master}도 그 서버를 복제하면서 자신의 키를 삭제합니다.`,
+      afterwards: `${master}의 데이터 파일을 복사해 두고, 센티널이 아직 이 서버를 마스터로 알려 주는지 확인하세요. ${steps} 레플리카가 동기화되면 replica-priority 값을 되돌리세요.`,
     };
+  }
   const isManual = command.startsWith('REPLICAOF');
   const reached = masterOffset === null ? '' : `(${master}의 마지막 오프셋: ${masterOffset})`;
   return {

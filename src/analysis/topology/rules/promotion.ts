@@ -3,6 +3,7 @@
 import type { PlacedServer } from '../../../engine/servers';
 import { showsData } from '../../audit/health';
 import { firstChoices } from '../../audit/heirs';
+import { directiveOf } from '../../audit/layout';
 import type { Finding, PromotionCheck, Step } from '../findingsData';
 import type { Server } from '../topology';
 import { mayBeOlder } from './copies';
@@ -68,6 +69,12 @@ const questions = (on: string): readonly Step[] => [
   { on, argv: ['INFO', 'replication'] },
 ];
 
+/** Sentinels would promote these empty replicas by themselves, and the master would copy one when it returns. */
+const barSteps = ({ layout: { config } }: Facts, empty: readonly PlacedServer[]): readonly Step[] =>
+  empty
+    .filter((one) => config.deployment === 'sentinel' && directiveOf(one, config, 'replica-priority') !== '0')
+    .map(({ name }) => ({ on: name, argv: ['CONFIG', 'SET', 'replica-priority', '0'] }));
+
 export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
   if (!isLost(finding)) return finding;
   const command = commandOf(finding, facts);
@@ -89,5 +96,5 @@ export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
     masterOffset: facts.reported.get(master)?.offset || null,
     needsVotes: finding.type === 'lostAddress' && !canElect(facts),
   };
-  return { ...finding, check, mend: areEmpty ? [] : replicas.flatMap(questions) };
+  return { ...finding, check, mend: areEmpty ? barSteps(facts, running) : replicas.flatMap(questions) };
 }
