@@ -1,10 +1,11 @@
 // Which messages the page draws: few heartbeats, every message that carries meaning, and one request in the middle.
 import { describe, expect, test } from 'vitest';
+import { create } from '../engine';
 import type { Flight, Note } from '../engine/record';
-import { favourRedirect, playingRequest, reportRequest } from './exchanges';
+import { createExchanges, favourRedirect, playingRequest, reportRequest } from './exchanges';
 import { createFlights, printFlights, refill, takeFlight } from './flights';
 import { FLIGHT_STRIDE, flightKinds } from './protocol';
-import { ageTraffic, createTraffic, onFlight, onNote } from './traffic';
+import { ageTraffic, createTraffic, onFlight, onNote, printTraffic } from './traffic';
 import type { Traffic } from './traffic';
 import { createPlaces } from './watching';
 import { inWords } from './wording';
@@ -249,4 +250,17 @@ test('a redirect gives way after a few seconds of virtual time, however fast the
   expect(traffic.exchanges.shown?.number).toBe(1);
   onFlight(traffic, flight('w1', 'n2', request(3, ['GET', 'c']), 4_000_000));
   expect(traffic.exchanges.shown?.number).toBe(3);
+});
+
+test('a command whose answer no longer held in a pause gives way as soon as the run plays', () => {
+  const run = create({ rate: 0 }, 1);
+  const traffic = Object.assign(
+    createTraffic(() => names),
+    { jumping: false },
+  );
+  const own = { id: 1, client: 'c1', number: 1, argv: ['SET', 'a', '1'], hops: [], cause: 5, at: 0 };
+  traffic.exchanges = createExchanges({ ...own, done: true });
+  printTraffic(traffic, run, { survey: run.survey(), exact: false });
+  onFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b'])));
+  expect(traffic.exchanges.shown?.argv).toEqual(['GET', 'b']);
 });

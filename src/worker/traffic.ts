@@ -73,7 +73,7 @@ export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): 
 function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: number): Request | null {
   const sample = playingRequest(exchanges, now);
   const present = sample && withoutOvertaken(sample, requests, survey);
-  if (present !== sample && present?.hops.length === 0) exchanges.age = Infinity;
+  if (present?.hops.length === 0 && (present !== sample || present.done)) exchanges.age = Infinity;
   return present;
 }
 
