@@ -7,7 +7,7 @@ export interface DataTexts {
   keys(keys: number): string;
   /** `plus` is "+" if there may be more, else empty. */
   unreplicated(writes: number, master: string, plus: string): Wordings;
-  atRisk(writes: number, server: string): Wordings;
+  atRisk(writes: number, server: string, isOnDisk?: boolean): Wordings;
   lost(writes: number, initialKeys: number): Wordings;
   /** Beside the mark of a hot key; and the same in full, and a spike of keys, for those who do not see the ring. */
   readonly hot: string;

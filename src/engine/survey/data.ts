@@ -32,11 +32,20 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
     bins: isSlotted ? binsOf(servers, views) : [],
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),
-    atRisk: [...atRiskOf(run)].map(([name, writes]) => ({ name, writes })),
+    atRisk: [...atRiskOf(run)].map(([name, writes]) => ({
+      name,
+      writes,
+      ...(runsEmpty(name, views) && { isOnDisk: true }),
+    })),
     lost: lossesIn(run),
     disk: first && servers.length === 1 && !isSlotted ? diskOf(first, run.now as Instant) : null,
   };
 }
+
+const runsEmpty = (name: string, views: readonly ServerView[]): boolean =>
+  views.some(
+    (view) => view.name === name && view.process === 'up' && view.keys === 0 && view.relations.refusedCopy,
+  );
 
 function lossesIn(run: RunState): DataView['lost'] {
   const { lostOn, lastLossAt, preloaded } = ledgerOf(run);

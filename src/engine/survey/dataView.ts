@@ -6,13 +6,18 @@ export interface DataView {
   readonly hot: HotKey | null;
   readonly unreplicated: readonly Unreplicated[];
   /** By a server that has them, if possible the one that acknowledged them. They add up to all writes at risk. */
-  readonly atRisk: readonly Writes[];
+  readonly atRisk: readonly WritesAtRisk[];
   /** By the server that had the last copy. They add up to all lost writes and initial keys, or are empty long after the last loss. */
   readonly lost: readonly (Writes & { readonly keys: number })[];
   /** Only of a single server. */
   readonly disk: DiskView | null;
   /** `lost` adds up the losses of several instants. */
   readonly hasLostAgain: boolean;
+}
+
+export interface WritesAtRisk extends Writes {
+  /** The server runs without keys: they are in the full copy that it could not read (R27). */
+  readonly isOnDisk?: true;
 }
 
 export interface HotKey {

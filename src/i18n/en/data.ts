@@ -8,8 +8,8 @@ export const data: DataTexts = {
     [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'}`, `only on ${master}`],
     [`${number(writes)}${plus} only`, `on ${master}`],
   ],
-  atRisk: (writes, server) => [
-    [count(writes, 'write', 'writes'), `at risk on ${server}`],
+  atRisk: (writes, server, isOnDisk) => [
+    [count(writes, 'write', 'writes'), `at risk on ${server}${isOnDisk ? '’s disk' : ''}`],
     [number(writes), 'at risk'],
   ],
   lost(writes, keys) {

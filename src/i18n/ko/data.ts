@@ -8,8 +8,8 @@ export const data: DataTexts = {
     [`${master}에만 있는`, `쓰기 ${number(writes)}개${plus && ' 이상'}`],
     [`${master}에만`, `${number(writes)}${plus}개`],
   ],
-  atRisk: (writes, server) => [
-    [`${server}의 쓰기 ${number(writes)}개`, '유실 위험'],
+  atRisk: (writes, server, isOnDisk) => [
+    [`${server}${isOnDisk ? ' 디스크' : ''}의 쓰기 ${number(writes)}개`, '유실 위험'],
     [`${number(writes)}개`, '유실 위험'],
     [`${number(writes)}개`, '위험'],
   ],

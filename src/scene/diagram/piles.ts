@@ -30,12 +30,12 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
     kind: 'lost',
     wordings: (writes) => texts.lost(each.writes && writes, each.keys),
   })),
-  ...atRisk.map(({ name, writes }): Pile => ({
+  ...atRisk.map(({ name, writes, isOnDisk }): Pile => ({
     kind: 'atRisk',
     name,
     writes,
     keys: 0,
-    wordings: (some) => texts.atRisk(some, shownName(name)),
+    wordings: (some) => texts.atRisk(some, shownName(name), isOnDisk),
   })),
   ...unreplicated
     .filter(({ name }) => atRisk.every((other) => other.name !== name))

@@ -93,6 +93,14 @@ test.each([
   expect(simulation.survey().totals.writesAtRisk).toBe(75);
 });
 
+test('[R27] the writes at risk on an empty replica are said to be on its disk', () => {
+  const lines = [
+    'cluster rate=100 reads=50% repl-diskless-sync-delay=0 seed=7; kill n4; restart n4 version=valkey-9.1',
+    'run until=3s; node n4 CLUSTER FAILOVER; run for=1s; kill n1; restart n1; run for=3s; kill n4; run for=1s',
+  ];
+  expect(read(lines.join('; ')).text).toMatch(/^\d+ writes at risk on n1’s disk$/m);
+});
+
 test.each([
   ['add up to the counter', 'n1', -1],
   ['that server has so many', 'n3', 0],
