@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Instant } from '../../engine/record';
+import type { Version } from '../../engine/versions';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
 import type { ServerView } from '../run';
@@ -56,7 +57,7 @@ test('a fault has no warning, whatever the other world is like', () => {
 });
 
 test('an upgrade is judged as the version that the other cluster would get', () => {
-  const withDeadReplica = (version: string): OfferContext => {
+  const withDeadReplica = (version: Version): OfferContext => {
     const run = create({}, 1);
     for (const id of ['n4', 'n5']) run.act({ type: 'kill', id });
     run.act({ type: 'restart', id: 'n5', version });
